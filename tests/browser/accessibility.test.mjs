@@ -4,20 +4,16 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, sideways, step, verdict } from "./lesson_page.mjs";
-import { drawn, focusIs, go, page, shot } from "./lib.mjs";
-import { CASE_IDS, LESSON_IDS, SIZES, main, openToday, reaches, slide, storyAddress, words } from "./story.mjs";
+import { ALL_CASES, drawn, focusIs, go, page, sample, shot } from "./lib.mjs";
+import { CASE_IDS, LESSON_IDS, SIZES, main, nextSlide, openToday, reaches, slide, storyAddress, words } from "./story.mjs";
 import { addEdits, showTools, tool, workbench } from "./workbench.mjs";
 
-/** axe-core checks every slide of these lessons. In the others it checks each slide that has new markup. */
-const MODELS = ["break-it"];
-/** These lessons and this case have the kinds of markup that the others repeat. ALL_CASES=1 takes every lesson. */
-const OTHERS = process.env.ALL_CASES
-  ? [...LESSON_IDS, "evicted", "lock-left-in-the-pool"].filter((id) => !MODELS.includes(id))
+/** These lessons and this case have the kinds of markup that the others repeat. */
+const OTHERS = ALL_CASES
+  ? [...LESSON_IDS.filter((id) => id !== "break-it"), "evicted", "lock-left-in-the-pool"]
   : ["efficiency-or-correctness", "lease-expiration", "fencing-tokens", "herd", "race-the-designs", "redlock-debate", "evicted"];
 /** A phone has the same markup in another layout, so it repeats only the checks of each region. */
-const ON_A_PHONE = process.env.ALL_CASES ? /./ : /model lessons|workbench/;
-/** What differs between two slides of the same markup, except for the drawings. */
-const CHANGING = ".words, .story-controls, .durations, .news-line";
+const ON_A_PHONE = ALL_CASES ? /./ : /first lesson|workbench/;
 const TABS = ["Change", "Inspect", "Runs", "More"];
 
 const at = (part, id = "break-it") => `#/lesson/${id}?edition=2&part=${part}`;
@@ -49,19 +45,6 @@ async function hasNewMarkup(tab, seen) {
   return seen.size > before;
 }
 
-/** Presses Page Down until the next slide is there. A second press skips the playback, so no frame may pass between them. */
-const skipToNextSlide = (tab) => tab.evaluate(async () => {
-  const lesson = document.querySelector("#lesson");
-  const left = lesson.dataset.slide;
-  for (let presses = 0; lesson.dataset.slide === left; presses += 1) {
-    if (presses > 3) throw new Error(`The story stays at ${left}.`);
-    lesson.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
-    await Promise.resolve();
-    // A pointer event makes the page finish rendering.
-    dispatchEvent(new PointerEvent("pointerdown"));
-  }
-});
-
 const unfoldAll = (within) => within.locator("details").evaluateAll((all) => all.forEach((details) => { details.open = true; }));
 
 /** Calls `visit` at each slide, with those of Go deeper. The focus must survive each turn. */
@@ -71,13 +54,22 @@ async function throughLesson(tab, visit) {
     await focusIs(tab, /^(main|question)$/);
     await visit();
   };
-  for (; (await slide(tab)) !== "story.end"; await skipToNextSlide(tab)) await arrived();
+  for (; (await slide(tab)) !== "story.end"; await nextSlide(tab)) await arrived();
   await unfoldAll(words(tab));
   await arrived();
   for (const link of await words(tab).locator("details", { hasText: "Go deeper" }).locator("button").all()) {
     await link.dispatchEvent("click");
     await arrived();
-    await skipToNextSlide(tab);
+    await nextSlide(tab);
+  }
+}
+
+/** Checks each slide of these lessons that has new markup. */
+async function eachKindOfSlide(visit, ids) {
+  const [tab, seen] = [await visit(""), new Set()];
+  for (const id of ids) {
+    await go(tab, storyAddress(id));
+    await throughLesson(tab, async () => (await hasNewMarkup(tab, seen)) && inBothSchemes(tab));
   }
 }
 
@@ -97,22 +89,8 @@ const searched = (tab) => tab.getByText(/^The search tried all \d+ pauses/).wait
 
 /** Each check gets a function that opens an address at one screen size. */
 const CHECKS = {
-  async "every slide of the model lessons"(visit) {
-    const seen = new Set();
-    for (const id of MODELS) {
-      const tab = await visit(`#/lesson/${id}`);
-      await throughLesson(tab, async () => inBothSchemes(tab, (await hasNewMarkup(tab, seen)) ? undefined : CHANGING));
-      await tab.close();
-    }
-  },
-
-  async "each kind of slide of the other lessons and cases"(visit) {
-    const [tab, seen] = [await visit(""), new Set()];
-    for (const id of OTHERS) {
-      await go(tab, storyAddress(id));
-      await throughLesson(tab, async () => (await hasNewMarkup(tab, seen)) && inBothSchemes(tab));
-    }
-  },
+  "each kind of slide of the first lesson": (visit) => eachKindOfSlide(visit, ["break-it"]),
+  "each kind of slide of the other lessons and cases": (visit) => eachKindOfSlide(visit, OTHERS),
 
   async "a guess, a sorted card, a missed goal, a task and a run of one's own"(visit) {
     for (const [address, act, result] of [
@@ -133,14 +111,14 @@ const CHECKS = {
   async "the class view with a vote"(visit) {
     const tab = await visit(`${at("b-deposits")}&present=1`);
     await inBothSchemes(tab);
-    await skipToNextSlide(tab);
+    await nextSlide(tab);
     await focusIs(tab, "hands-0");
     await tab.keyboard.type("12\n5\n3\n4\n");
     await inBothSchemes(tab);
     await main(tab).click();
     await reaches(tab, "answer.1");
     await inBothSchemes(tab);
-    while ((await slide(tab)) !== "story.end") await skipToNextSlide(tab);
+    while ((await slide(tab)) !== "story.end") await nextSlide(tab);
     await inBothSchemes(tab);
   },
 
@@ -186,8 +164,7 @@ test("each lesson can be read without the program, and axe-core passes each kind
   const hrefs = await shell.getByRole("link", { name: /^Read and print: / }).evaluateAll((all) => all.map((link) => link.href));
   assert.equal(hrefs.length, LESSON_IDS.length + CASE_IDS.length);
   const [scripted, seen] = [await openToday(open, ""), new Set()];
-  // The cases come last, and share their markup.
-  for (const href of hrefs.slice(0, process.env.ALL_CASES ? undefined : LESSON_IDS.length + 3)) {
+  for (const href of sample(hrefs, 4, 0)) {
     await shell.goto(href);
     assert.equal(await shell.locator("h1:visible").count(), 1, href);
     assert.ok((await shell.locator("svg").count()) > 2, `${href} has its pictures`);

@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { dialog, edits, hash, openLesson, step, verdict } from "./lesson_page.mjs";
-import { passes } from "./lib.mjs";
+import { ALL_CASES, passes } from "./lib.mjs";
 import { main, openToday, reaches, words } from "./story.mjs";
 import { tool, workbench } from "./workbench.mjs";
 
@@ -40,6 +40,8 @@ const choice = (target, label) => target.evaluate((select, [source, flags]) => {
 /** A keyboard without a pointer. It must reach every control with Tab. */
 export function keys(tab) {
   const key = (...names) => names.reduce((before, name) => before.then(() => tab.keyboard.press(name)), Promise.resolve());
+  // Moving the focus draws nothing that the next press would need, so this skips the wait for the page.
+  const move = (name) => Object.getPrototypeOf(tab.keyboard).press.call(tab.keyboard, name);
   const stand = (target) => target.first().evaluate((element) => {
     const now = document.activeElement;
     if (now === element) return "here";
@@ -53,16 +55,19 @@ export function keys(tab) {
   };
   const device = {
     tab,
-    /** Moves the focus to the target with Tab or Shift+Tab. */
+    /**
+     * Moves the focus to the target with Tab or Shift+Tab. Without ALL_CASES the way starts at the stop before the target.
+     * That proves its place in the order, and `accessibility.test.mjs` walks the whole order.
+     */
     async reach(target) {
-      const where = await stand(target);
       // Finding an element by its role is slow. Do it again only when the element has the focus or was replaced.
       const element = await target.first().elementHandle();
       const maybeReached = () => element.evaluate((found) => found === document.activeElement || !found.isConnected);
+      if (!ALL_CASES && !(await maybeReached())) await element.focus().then(() => move("Shift+Tab"));
+      const way = (await stand(target)) === "before" ? "Shift+Tab" : "Tab";
       for (let presses = 0; presses < 250; presses += 1) {
         if ((await maybeReached()) && (await stand(target)) === "here") return;
-        // Moving the focus draws nothing that the next press would need, so this skips the wait for the page.
-        await Object.getPrototypeOf(tab.keyboard).press.call(tab.keyboard, where === "before" ? "Shift+Tab" : "Tab");
+        await move(way);
       }
       assert.fail(`${target} cannot be reached with Tab`);
     },

@@ -9,7 +9,10 @@ import { run } from "node:test";
 import { spec } from "node:test/reporters";
 
 /** These take longest. They start first, so that no core idles at the end. */
-const SLOW = ["accessibility", "geometry", "firefox", "offline", "webkit", "keyboard", "touch", "long_run", "frame", "determinism"];
+const SLOW = [
+  "accessibility", "webkit", "geometry", "firefox", "touch", "offline", "keyboard", "saved_work", "story", "workbench",
+  "drag", "frame", "chromium", "home", "perspective", "debate", "shortcuts", "print", "determinism", "sweep", "startup",
+];
 /** Tests often wait for the page's timers, so two processes for each core keep every core busy. */
 const PROCESSES = 2 * availableParallelism();
 

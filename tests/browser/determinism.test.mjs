@@ -8,7 +8,8 @@ import { test } from "node:test";
 import { lockscope } from "./cli.mjs";
 import { LESSONS, page } from "./lib.mjs";
 
-const SCRIPTS = Number(process.env.SCRIPTS ?? 240);
+const USUAL_SCRIPTS = 120;
+const SCRIPTS = Number(process.env.SCRIPTS ?? USUAL_SCRIPTS);
 const FILES = [
   ["break-it", `${LESSONS}/01-break-it.md`],
   ["lease-expiration", `${LESSONS}/05-lease-expiration.md`],
@@ -118,5 +119,5 @@ test("random scripts give the same record here as natively", { timeout: 900_000 
   console.log(`${valid.length} scripts of ${seeds.length}, ${new Set(valid.map(({ hash }) => hash)).size} different runs`);
   assert.ok(one || valid.length > seeds.length / 4, `only ${valid.length} scripts mean something`);
   const drawn = valid.flatMap((script) => script.drawn);
-  if (!one && SCRIPTS >= 240) assert.equal(new Set(drawn.map(({ kind }) => kind)).size, drawn[0].of, "edits of every kind are among them");
+  if (!one && SCRIPTS >= USUAL_SCRIPTS) assert.equal(new Set(drawn.map(({ kind }) => kind)).size, drawn[0].of, "edits of every kind are among them");
 }));

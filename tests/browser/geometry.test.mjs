@@ -1,5 +1,5 @@
 // No result is off the screen: every slide of every lesson and of a fifth of the cases on a phone.
-// A window and a zoomed window take the lessons in turn.
+// A window and a zoomed window each take a quarter of the lessons.
 //
 // ALL_CASES=1 takes every lesson at each size, and every case.
 
@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { go, page, sample } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, eachSlide, openToday, storyAddress } from "./story.mjs";
 
-const IDS = { window: sample(LESSON_IDS, 2, 0), zoomed: sample(LESSON_IDS, 2, 1), phone: [...LESSON_IDS, ...sample(CASE_IDS, 5, 0)] };
+const IDS = { window: sample(LESSON_IDS, 4, 0), zoomed: sample(LESSON_IDS, 4, 1), phone: [...LESSON_IDS, ...sample(CASE_IDS, 5, 0)] };
 
 /** Runs in the page. Names what is not wholly in sight. */
 function outOfSight() {

@@ -39,13 +39,19 @@ export const TYPES = {
   ".wasm": "application/wasm",
 };
 
-/** Every n-th of many similar cases, from the one at the index `first`. ALL_CASES=1 takes them all. */
-export const sample = (cases, every, first) => cases.filter((_, index) => process.env.ALL_CASES || index % every === first);
+/** ALL_CASES=1 asks for the long form of each test that usually takes a sample. */
+export const ALL_CASES = Boolean(process.env.ALL_CASES);
+
+/** Every n-th of many similar cases, from the one at the index `first`. */
+export const sample = (cases, every, first) => cases.filter((_, index) => ALL_CASES || index % every === first);
 
 // ---- Server --------------------------------------------------------------------------------------------------------
 
 /** The sites whose servers only serve files. Tests share profiles for these. */
 const plainSites = new Set();
+
+/** The `Cache-Control` that docs/hosting.md advises: a file with a hash in its address never changes. */
+export const caching = ({ url }) => (/\?v=|-[0-9a-f]{16}\//.test(url) ? "max-age=31536000, immutable" : "no-cache");
 
 async function fileFor(site, url) {
   const path = decodeURIComponent(new URL(url, "http://localhost").pathname);
@@ -72,7 +78,7 @@ export async function serveDist({ intercept, site = TESTED } = {}) {
       return;
     }
     const type = TYPES[extname(file)] ?? "application/octet-stream";
-    response.writeHead(200, { "Content-Type": type, "Cache-Control": "no-cache" });
+    response.writeHead(200, { "Content-Type": type, "Cache-Control": intercept ? "no-cache" : caching(request) });
     createReadStream(file).pipe(response);
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));

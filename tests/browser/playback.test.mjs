@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, openLesson, pressKeys, stage, step, verdict } from "./lesson_page.mjs";
 import { page, passes } from "./lib.mjs";
-import { main, reaches, slide } from "./story.mjs";
+import { main, nextSlide, slide } from "./story.mjs";
 import { changeSettings, openTools, showTools, tool } from "./workbench.mjs";
 
 /** Plays the run until it stops by itself. */
@@ -40,9 +40,9 @@ test("nothing starts by itself, and nothing is drawn while time stands", page(as
   assert.equal(await tab.evaluate(() => globalThis.framesAsked), 0);
 
   await main(tab).click();
-  await reaches(tab, "question.1");
+  await tab.waitForFunction(() => globalThis.framesAsked > 3, null, { polling: 50 });
+  while ((await slide(tab)) !== "question.1") await nextSlide(tab);
   const asked = await tab.evaluate(() => globalThis.framesAsked);
-  assert.ok(asked > 0);
   await passes(tab, 500);
   assert.equal(await tab.evaluate(() => globalThis.framesAsked), asked);
 }));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { below, page, shot } from "./lib.mjs";
+import { below, page, sample, shot } from "./lib.mjs";
 import { openToday } from "./story.mjs";
 
 const LESSONS = ["break-it", "lease-expiration", "fencing-tokens"];
@@ -48,8 +48,9 @@ test("the start page leads to the lessons before the program is there", page(asy
 }));
 
 test("the pages without the program have no accessibility violations, light and dark, wide and narrow", page(async ({ open }) => {
-  for (const path of PAGES) {
-    for (const colorScheme of ["light", "dark"]) {
+  for (const [index, path] of PAGES.entries()) {
+    // Each kind of page comes twice, so it gets both schemes.
+    for (const colorScheme of sample(["light", "dark"], 2, Math.floor(index / 2))) {
       const viewport = { width: colorScheme === "dark" ? 390 : 1280, height: 844 };
       const tab = await read(open, path, { colorScheme, viewport });
       await accessible(tab, { rules: { "target-size": { enabled: true } } });

@@ -3,7 +3,7 @@
 import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { SUB_PATH, TYPES, serveDist } from "./lib.mjs";
+import { SUB_PATH, TYPES, caching, serveDist } from "./lib.mjs";
 
 /**
  * Serves a site with gzip, and caches as docs/hosting.md advises. `change` may rewrite a packed lesson on its way.
@@ -17,8 +17,7 @@ export async function compressingHost(site, change = (_, text) => text) {
     if (!file) return false;
     if (!packed.has(name)) packed.set(name, gzipSync(name.endsWith(".json") ? change(name, `${file}`) : file, { level: 9 }));
     sent.push({ name, bytes: packed.get(name).length });
-    const caching = /\?v=|-[0-9a-f]{16}\//.test(request.url) ? "max-age=31536000, immutable" : "no-cache";
-    response.writeHead(200, { "Content-Type": TYPES[extname(name)], "Content-Encoding": "gzip", "Cache-Control": caching });
+    response.writeHead(200, { "Content-Type": TYPES[extname(name)], "Content-Encoding": "gzip", "Cache-Control": caching(request) });
     return response.end(packed.get(name));
   };
   return { ...(await serveDist({ site, intercept })), sent };

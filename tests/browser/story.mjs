@@ -32,22 +32,23 @@ export const slide = (tab) => tab.locator("#lesson").getAttribute("data-slide");
 /** Waits until the story shows this slide. It may have to be read up to there. */
 export const reaches = (tab, id) => tab.locator(`#lesson[data-slide="${id}"]:not([data-playing])`).waitFor({ timeout: 60_000 });
 
-/** Turns to the next slide. Returns its id once the picture has adapted to the new words. */
+/**
+ * Presses Page Down until the next slide is there. A second press skips the playback.
+ * Returns the slide's id once the picture has adapted to the new words.
+ */
 export function nextSlide(tab) {
   // One call into the page is quicker than a real key, and some tests turn hundreds of slides.
   return tab.evaluate(async () => {
-    const frame = () => new Promise((next) => { requestAnimationFrame(next); });
     const { dataset } = document.querySelector("#lesson");
     const left = dataset.slide;
-    document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true, cancelable: true }));
-    for (let frames = 0; dataset.slide === left; frames += 1) {
-      if (frames > 1200) throw new Error(`The story stays at ${left}.`);
-      await frame();
+    for (let presses = 0; dataset.slide === left; presses += 1) {
+      if (presses > 3) throw new Error(`The story stays at ${left}.`);
+      document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true, cancelable: true }));
+      // No frame may pass before the next press. A pointer event makes the page finish rendering.
+      await Promise.resolve();
+      dispatchEvent(new PointerEvent("pointerdown"));
     }
-    // A pointer event makes the page finish rendering.
-    dispatchEvent(new PointerEvent("pointerdown"));
-    await frame();
-    await frame();
+    for (let frames = 0; frames < 2; frames += 1) await new Promise(requestAnimationFrame);
     return dataset.slide;
   });
 }

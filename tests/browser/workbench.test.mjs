@@ -48,7 +48,8 @@ for (const [size, options] of Object.entries(SIZES)) {
     for (const name of ["Change", "Inspect", "Runs", "More"]) {
       await showTools(tab, name);
       assert.equal(await tab.locator(".tool-scroll").evaluate((box) => box.scrollWidth - box.clientWidth), 0, name);
-      await accessible(tab);
+      // `accessibility.test.mjs` checks the other two sizes.
+      if (size === "zoomed") await accessible(tab);
       await tool(tab, "Play the run").focus();
       assert.ok(await inSight(verdict(tab)), name);
     }
