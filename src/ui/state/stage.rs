@@ -11,6 +11,8 @@ use crate::sim::EventId;
 
 /// Harm counts as news until the playhead is this many pixels below it.
 const RECENT: i32 = 64;
+/// The room under the news for the labels of earlier marks.
+const UNDER_NEWS: i32 = 96;
 /// The room that a ring takes around a sign, in pixels.
 const RING: i32 = 5;
 /// The most durations that are fields at once. More would crowd the picture and the tab order.
@@ -90,6 +92,17 @@ impl State {
         let event = self.ringed().filter(|event| Some(*event) <= self.head.event);
         let ring = |event| diagram::ring(&self.show.run, &self.show.picture, EventId(event));
         event.map_or_else(Vec::new, ring)
+    }
+
+    /// How far down the stage scrolls. A story at rest ends under its news, because the rest is blank.
+    pub fn picture_bottom(&self, news: Option<Area>) -> i32 {
+        let (picture, news) = (&self.show.picture, news.map_or(0, |news| news.bottom));
+        let mut bottom = picture.height;
+        if !self.shows_full_picture() && !self.playback.playing {
+            let seen = news.max(picture.y_of(self.head.at)) + UNDER_NEWS;
+            bottom = bottom.min(seen.max(self.stage.height));
+        }
+        bottom.max(news)
     }
 
     /// The part of the picture that must be in sight: the question mark, recent harm and the newest

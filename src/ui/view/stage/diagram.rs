@@ -106,7 +106,7 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
     let picture = Shared(state.show.picture.clone());
     let (width, top) = (picture.width, picture.header_height);
     let held = state.editing.drag.as_ref().map_or(0, Drag::height);
-    let height = picture.height.max(held).max(news.map_or(0, |news| news.bottom)) - top;
+    let height = state.picture_bottom(news).max(held) - top;
     let lit = Rc::new(tools(state).map_or_else(Vec::new, |chunk| (chunk.lit)(state)));
     let pending = state.pending_events();
     let signs = LayerProps {
