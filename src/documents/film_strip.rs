@@ -20,9 +20,11 @@ const UNTIL: &str = "to";
 pub const WIDTH: i32 = 600;
 /// The minimum and maximum diagram height that a frame shows above its event.
 const LEAST: i32 = 190;
-const MOST: i32 = 440;
+const MOST: i32 = 640;
 /// The maximum number of frames without a beat. Readers would skip any more.
 const MOST_UNTOLD: usize = 8;
+/// The maximum number of rows in a log, which fill about three pages.
+const MOST_ROWS: usize = 120;
 
 /// A key moment and its caption.
 #[derive(Clone, Debug)]
@@ -86,8 +88,11 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
         let shown = begun(run, frame.event).filter(|_| at == Micros::ZERO).unwrap_or(at);
         let sweep = frame.beat.and_then(|beat| prose.lesson.sweep_of(beat));
         let charts = sweep.and_then(|sweep| charts(prose.lesson, sweep, WIDTH));
-        let image = charts
-            .unwrap_or_else(|| still(run, picture, &window(picture, before, shown, frame.event)));
+        let (crop, omission) = window(picture, before, shown, frame.event);
+        let image = match charts {
+            Some(charts) => tag("div", "frame-picture", [charts]),
+            None => tag("div", "frame-picture", [still(run, picture, &crop)]).holding(omission),
+        };
         before = at;
         let mut moment = narrate::moment(at);
         if shown > at {
@@ -101,7 +106,7 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
             .holding(prose.blocks(frame.blocks()))
             .holding(frame.beat.and_then(|beat| prose.linked(beat)))
             .holding(frame.beat.and_then(|beat| deed(prose.lesson, beat)));
-        let image = tag("div", "frame-picture", [image]).holding(way(prose, frame, at));
+        let image = image.holding(way(prose, frame, at));
         let figure = tag("figure", "frame", [caption, image]);
         let item = tag("li", "", [figure]);
         match frame.beat.filter(|_| prose.links) {
@@ -146,27 +151,36 @@ fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
 }
 
 /// Crops the diagram to the time since the previous frame, plus a little context.
-fn window(picture: &Picture, from: Micros, to: Micros, event: EventId) -> Still {
+/// If that time does not fit, a note says where the crop begins.
+fn window(picture: &Picture, from: Micros, to: Micros, event: EventId) -> (Still, Option<Element>) {
     let y = picture.y_of(to);
     let crop = Still::between(picture, from, to);
     let top = crop.top.unwrap_or(0).clamp(y - MOST, y - LEAST).max(picture.header_height);
-    Still { top: Some(top), highlight: vec![event], ..crop }
+    let begins = picture.time_of(top);
+    let omission = (begins > from).then(|| said("p", "quiet", begins_at(&narrate::moment(begins))));
+    (Still { top: Some(top), highlight: vec![event], ..crop }, omission)
 }
 
-/// The event log as a table.
+/// The event log as a table. A long log keeps only its first decisions, and says so.
 pub fn log(run: &Run) -> Element {
     let harmful = |id: EventId| run.judgement.findings.iter().any(|f| f.event() == id);
-    let told = run.record.events.iter().enumerate().filter_map(|(i, e)| {
-        let id = EventId(i as u32);
-        (event::weight(e) > Weight::Detail || harmful(id)).then_some((id, e.at))
-    });
-    let rows = told.map(|(id, at)| {
-        let time = said("td", "time", narrate::moment(at));
-        tag("tr", "", [time, said("td", "", narrate::sentence(run, id))])
+    let event = |id: EventId| &run.record.events[id.0 as usize];
+    let ids = (0..run.record.events.len() as u32).map(EventId);
+    let mut told: Vec<EventId> =
+        ids.filter(|id| event::weight(event(*id)) > Weight::Detail || harmful(*id)).collect();
+    let all = told.len();
+    if all > MOST_ROWS {
+        told.retain(|id| event::weight(event(*id)) == Weight::Decision || harmful(*id));
+        told.truncate(MOST_ROWS);
+    }
+    let rows = told.iter().map(|id| {
+        let time = said("td", "time", narrate::moment(event(*id).at));
+        tag("tr", "", [time, said("td", "", narrate::sentence(run, *id))])
     });
     let head = [TIME, LOG].map(|w| said("th", "", w).with("scope", "col"));
     let head = tag("thead", "", [tag("tr", "", head)]);
-    tag("table", "events", [head, tag("tbody", "", rows)])
+    let caption = (told.len() < all).then(|| said("caption", "quiet", shortened(told.len(), all)));
+    tag("table", "events", caption).holding([head, tag("tbody", "", rows)])
 }
 
 /// The verdict in one sentence.
@@ -187,4 +201,12 @@ pub fn edits(run: &Run) -> Element {
 
 fn see_moment(moment: &str) -> String {
     format!("See {moment} in the simulation")
+}
+
+fn begins_at(moment: &str) -> String {
+    format!("This picture leaves out the time before {moment}.")
+}
+
+fn shortened(shown: usize, all: usize) -> String {
+    format!("This list has {shown} of {all} entries. The workbench’s log has them all.")
 }

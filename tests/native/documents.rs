@@ -262,6 +262,18 @@ fn routes(page: &str, lesson: &Lesson) -> impl Iterator<Item = String> + use<> {
 }
 
 #[test]
+fn a_long_log_is_cut_to_a_few_pages_and_says_so() {
+    for (lesson, page) in pages() {
+        // The log stands twice: for the screen and for paper.
+        let rows = page.matches("<td class=\"time\">").count() / 2;
+        assert!(rows <= 120, "{}: {rows}", lesson.id);
+        if lesson.id == "contention" {
+            assert!(page.contains(&format!("This list has {rows} of ")));
+        }
+    }
+}
+
+#[test]
 fn every_link_into_the_page_opens_the_edition_of_its_document() {
     let earlier: Vec<_> = crate::support::earlier().into_iter().map(with_page).collect();
     for (lesson, page) in pages().iter().chain(&earlier) {
