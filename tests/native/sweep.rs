@@ -100,6 +100,16 @@ fn the_line_of_a_limit_never_crosses_the_value_at_the_pin() {
 }
 
 #[test]
+fn the_scale_of_a_share_ends_at_one_run() {
+    let mut results = ttl_chart(0);
+    for (runs, foot) in [(1_000, "≤0.1 %"), (100, "≤1 %")] {
+        results.plan.runs = runs;
+        let marks = chart(&results, figure("false_expiry"), None, 640, 170).children;
+        assert!(marks.iter().any(|mark| mark.text.replace('\u{a0}', " ") == foot), "{runs}");
+    }
+}
+
+#[test]
 fn a_crowd_follows_the_laws_that_its_lesson_states() {
     let lesson = lesson("contention");
     let mut sweep = lesson.sweeps[0].clone();

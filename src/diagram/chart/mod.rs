@@ -93,8 +93,13 @@ fn vertical(results: &Results, figure: &Figure, plot: Area) -> (Scale, bool) {
     peaks.extend(results.limits.get(figure.key));
     peaks.extend((figure.unit == Unit::Share).then_some(ONE));
     let most = peaks.iter().copied().max().filter(|most| *most > 0).unwrap_or(ONE);
+    // A hundred runs cannot show that a share is below one per cent.
+    let finest =
+        if figure.unit == Unit::Share { ONE / u64::from(results.plan.runs.max(1)) } else { 0 };
     match peaks.into_iter().filter(|peak| *peak > 0).min() {
-        Some(least) if least < most / 20 => (Scale::logarithmic(least / 10, most), true),
+        Some(least) if least < most / 20 => {
+            (Scale::logarithmic(finest.max(least / 10), most), true)
+        }
         _ => (Scale::up_to(most, ((plot.bottom - plot.top) / 28).clamp(2, 6) as u64), false),
     }
 }
