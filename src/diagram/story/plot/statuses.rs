@@ -108,6 +108,9 @@ impl<'r> Plot<'r> {
         };
         let mut changes = vec![(Micros::ZERO, EventId(0), Change::Idle(first))];
         let mut deciding = grants;
+        // A variant may leave a client out by giving it an empty program.
+        let spec = run.compiled.scenario.clients.get(&run.names().node(nodes[0]).id);
+        let last = if spec.is_some_and(|spec| spec.program.is_empty()) { "idle" } else { "done" };
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             let own = nodes.contains(&event.node);
             let change = match (&event.what, event.note()) {
@@ -118,7 +121,7 @@ impl<'r> Plot<'r> {
                 _ if !own => continue,
                 (What::Crash(_), _) => Change::Down(true),
                 (What::Restart, _) => Change::Down(false),
-                (What::End(0), _) => Change::Idle("done"),
+                (What::End(0), _) => Change::Idle(last),
                 (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => Change::Idle("waits"),
                 (_, Some(Testimony::Answer(_, Ask::Acquire, _))) => Change::Idle(first),
                 (_, Some(Testimony::Begin(_))) => Change::Idle(first),
