@@ -81,9 +81,17 @@ async function savedPage(request) {
   return (await find(path)) ?? find(`${path}.html`);
 }
 
+/** The answer for a page that is not saved, such as the evidence. */
+function needsNetwork() {
+  const page = `<!DOCTYPE html><html lang="en"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
+    <title>Offline · Lockscope</title><h1>This page needs a network</h1><p><a href="${ROOT}">The lessons</a> work without one.`;
+  return new Response(page, { status: 503, headers: { "Content-Type": "text/html; charset=utf-8" } });
+}
+
 async function respond(request) {
   const saved = request.mode === "navigate" ? savedPage(request) : caches.match(request, { ignoreVary: true });
-  return (await saved.catch(() => undefined)) ?? fetch(request);
+  const response = await saved.catch(() => undefined);
+  return response ?? (request.mode === "navigate" ? fetch(request).catch(needsNetwork) : fetch(request));
 }
 
 addEventListener("install", (event) => event.waitUntil(save().then(() => self.skipWaiting())));

@@ -98,6 +98,8 @@ describe("a phone that has seen the start page once", () => {
     await old.getByRole("heading", { name: "On the board" }).waitFor();
     await old.getByRole("link", { name: "Lockscope" }).click();
     await old.getByText("Ready offline").waitFor();
+    await old.getByRole("link", { name: "Evidence", exact: true }).last().click();
+    await old.getByRole("heading", { name: "This page needs a network" }).waitFor();
     await old.close();
   });
 
