@@ -51,6 +51,8 @@ const unfoldAll = (within) => within.locator("details").evaluateAll((all) => all
 async function throughLesson(tab, visit) {
   const arrived = async () => {
     await drawn(tab);
+    // A sweep replaces its charts until it has measured every point.
+    await tab.waitForFunction(() => !document.querySelector(".sweep:not([data-measured])"), null, { timeout: 120_000 });
     await focusIs(tab, /^(main|question)$/);
     await visit();
   };
@@ -159,7 +161,7 @@ describe("axe-core finds nothing in light and dark", { concurrency: 2 }, () => {
   }
 });
 
-test("each lesson can be read without the program, and axe-core passes each kind of markup there", page(async ({ open }) => {
+test("the lessons can be read without the program, and axe-core passes each kind of markup there", page(async ({ open }) => {
   const shell = await openToday(open, "#/teachers", { started: false, javaScriptEnabled: false });
   const hrefs = await shell.getByRole("link", { name: /^Read and print: / }).evaluateAll((all) => all.map((link) => link.href));
   assert.equal(hrefs.length, LESSON_IDS.length + CASE_IDS.length);

@@ -22,7 +22,7 @@ const UNDECIDED = [
     why: "It cannot see what lies behind a picture's words. A native test checks the palette.",
   },
   {
-    where: ".stage *, .timeline *, .frame-picture a, .debate > .quiet, .site .ends, .site .ends *",
+    where: ".stage *, .timeline *, .frame-picture p, .frame-picture a, .debate > .quiet, .site .ends, .site .ends *",
     why: "These words lie over a drawing, or over the part of it that its frame cuts off.",
   },
   {
