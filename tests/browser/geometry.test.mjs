@@ -25,8 +25,8 @@ function outOfSight() {
   const lost = [...needed, ...ifThere.filter(([selector]) => box(selector))]
     .filter(([selector, frame]) => !box(selector) || !within(box(selector), frame))
     .map(([selector]) => selector);
-  const blank = box(".picture")?.bottom - Math.max(box(".news-area")?.bottom, picture.bottom);
-  if (blank > 120) lost.push("the picture scrolls into blank space");
+  const marks = [...document.querySelectorAll(".news-area, .picture text")].map((mark) => mark.getBoundingClientRect().bottom);
+  if (box(".picture")?.bottom > Math.max(picture.bottom, ...marks) + 32) lost.push("the picture scrolls into blank space");
   const { scrollWidth, scrollHeight } = document.documentElement;
   return scrollWidth > innerWidth || scrollHeight > innerHeight ? [...lost, "the page can scroll"] : lost;
 }

@@ -5,10 +5,8 @@ use std::cell::Cell;
 use web_sys::Element;
 
 use crate::diagram::{Area, Point};
-use crate::ui::state::State;
+use crate::ui::state::{AHEAD, State};
 
-/// The room under the playhead for the marks that are about to appear, in the picture's pixels.
-const AHEAD: i32 = 28;
 /// The room beside the news, in the picture's pixels.
 const BESIDE: i32 = 48;
 /// The diagram renders in bands of this height: the visible bands plus one on either side.
@@ -73,7 +71,7 @@ impl Viewport {
         // The selection bar covers the foot of the stage.
         let covered = state.shows_full_picture() && state.selection.chosen.is_some();
         let height = if covered { stage.height * 2 / 3 } else { stage.height };
-        let least = news.bottom.max(picture.y_of(state.head.at) + AHEAD) - height;
+        let least = state.least_offset(news, height);
         let most = news.top - picture.header_height;
         // Playing never scrolls back. In the workbench, marks stay under the pointer if they can.
         let stays =
@@ -83,8 +81,7 @@ impl Viewport {
         } else if stays {
             least.min(most)
         } else {
-            let header = picture.header_height;
-            (picture.edge_between_words(least + header) - header).min(most)
+            state.resting_offset(least).min(most)
         };
         Point { x: x.min(picture.width - stage.width).max(0), y: y.max(0) }
     }

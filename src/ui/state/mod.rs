@@ -61,4 +61,5 @@ pub use open_link::Destination;
 pub use playback::SPEEDS;
 pub use saved_work::Snapshot;
 pub use shown_run::own_edits;
+pub use stage::AHEAD;
 pub use undo::MOST_UNDO;

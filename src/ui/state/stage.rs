@@ -11,8 +11,8 @@ use crate::sim::EventId;
 
 /// Harm counts as news until the playhead is this many pixels below it.
 const RECENT: i32 = 64;
-/// The room under the news for the labels of earlier marks.
-const UNDER_NEWS: i32 = 96;
+/// The room under the playhead for the marks that are about to appear, in the picture's pixels.
+pub const AHEAD: i32 = 28;
 /// The room that a ring takes around a sign, in pixels.
 const RING: i32 = 5;
 /// The most durations that are fields at once. More would crowd the picture and the tab order.
@@ -94,15 +94,31 @@ impl State {
         event.map_or_else(Vec::new, ring)
     }
 
-    /// How far down the stage scrolls. A story at rest ends under its news, because the rest is blank.
+    /// The least scroll offset at which a stage of this height shows the news and the playhead.
+    pub fn least_offset(&self, news: Area, height: i32) -> i32 {
+        news.bottom.max(self.show.picture.y_of(self.head.at) + AHEAD) - height
+    }
+
+    /// The first offset from `least` on at which the header cuts no words.
+    pub fn resting_offset(&self, least: i32) -> i32 {
+        let picture = &self.show.picture;
+        picture.edge_between_words(least + picture.header_height) - picture.header_height
+    }
+
+    /// How far down the stage scrolls. A story at rest ends with what has happened, because the rest is blank.
     pub fn picture_bottom(&self, news: Option<Area>) -> i32 {
-        let (picture, news) = (&self.show.picture, news.map_or(0, |news| news.bottom));
+        let (picture, height) = (&self.show.picture, self.stage.height);
         let mut bottom = picture.height;
         if !self.shows_full_picture() && !self.playback.playing {
-            let seen = news.max(picture.y_of(self.head.at)) + UNDER_NEWS;
-            bottom = bottom.min(seen.max(self.stage.height));
+            let offset =
+                news.map_or(0, |news| self.resting_offset(self.least_offset(news, height)));
+            let (foot, pending) = (offset.max(0) + height, self.pending_events());
+            let lower = picture.marks_between(foot, bottom).filter(|mark| {
+                !mark.grows() && mark.from <= self.head.at && !pending.contains(&mark.event.0)
+            });
+            bottom = lower.map(|mark| mark.bounds.bottom).fold(foot, i32::max).min(bottom);
         }
-        bottom.max(news)
+        bottom.max(news.map_or(0, |news| news.bottom))
     }
 
     /// The part of the picture that must be in sight: the question mark, recent harm and the newest
