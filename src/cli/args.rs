@@ -32,7 +32,7 @@ impl<'a> Args<'a> {
                 None => (argument, None),
             };
             if !known.contains(&name) {
-                let known = crate::sim::instead(name, "options", known.iter().copied());
+                let known = lockscope_core::sim::instead(name, "options", known.iter().copied());
                 return Err(format!("There is no option `{name}` here{known}"));
             }
             let value = value.or_else(|| rest.next());

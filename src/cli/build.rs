@@ -3,11 +3,12 @@
 use std::fs;
 use std::path::{Component, Path};
 
+use lockscope_site::files::{Files, write_files};
+
 use super::args::Args;
 use super::output::Report;
 use super::shell::quoted;
 use super::site_source::SiteSource;
-use crate::site::files::{Files, write_files};
 
 /// The text for `--help`.
 pub const HELP: &str = "\

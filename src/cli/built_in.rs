@@ -4,14 +4,14 @@ use std::fs;
 use std::path::Path;
 use std::sync::OnceLock;
 
-use crate::lesson::id_of_stem;
-use crate::site::files::Files;
-use crate::site::{Folder, Program, bundle};
+use lockscope_lesson::id_of_stem;
+use lockscope_site::files::Files;
+use lockscope_site::{Folder, Program, bundle};
 
 /// The program's bundle. It is empty in a program that was built in a clone.
 pub static BUNDLE: OnceLock<&[u8]> = OnceLock::new();
 
-const CLONE: &str = env!("CARGO_MANIFEST_DIR");
+const CLONE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
 fn carried() -> Option<&'static [u8]> {
     BUNDLE.get().copied().filter(|bundle| !bundle.is_empty())

@@ -2,12 +2,13 @@
 
 use std::path::Path;
 
+use lockscope_conformance as conformance;
+use lockscope_lesson::{self as lesson, Checked, Lesson, Located, SourcePosition};
+use lockscope_site::{Folder, parallel};
+
 use super::args::Args;
 use super::lesson_file::{draft, located};
 use super::output::{Report, clean};
-use crate::lesson::{self, Checked, Lesson, Located, SourcePosition};
-use crate::site::Folder;
-use crate::{conformance, parallel};
 
 /// The text for `--help`.
 pub const HELP: &str = "\

@@ -1,10 +1,11 @@
 //! The arguments shared by the commands that simulate: lesson file, variant, edits and seed.
 
+use lockscope_core::run::ScenarioError;
+use lockscope_lesson::{BASE, Lesson};
+
 use super::args::Args;
 use super::lesson_file::runnable;
 use super::output::{Report, beginning};
-use crate::lesson::{BASE, Lesson};
-use crate::run::ScenarioError;
 
 /// The arguments that select a run.
 pub struct LessonArgs<'a> {

@@ -2,10 +2,11 @@
 
 use std::path::Path;
 
+use lockscope_core::sim::meant;
+use lockscope_lesson::{self as lesson, Draft, Lesson, Located};
+
 use super::built_in;
 use super::output::complain;
-use crate::lesson::{self, Draft, Lesson, Located};
-use crate::sim::meant;
 
 /// Loads the runnable part of a file, or of standard input for `-`. Errors have the form
 /// `file:line:column: …`.

@@ -1,13 +1,14 @@
 //! `lockscope link`: prints the URL that opens a run in the page.
 
+use lockscope_core::run::{Link, Run, node_ids};
+use lockscope_core::sim::list;
+use lockscope_core::systems::Registry;
+use lockscope_lesson::{BASE, Lesson, Level, anchor};
+
 use super::args::Args;
 use super::lesson_args::LessonArgs;
 use super::lesson_file::published;
 use super::output::Report;
-use crate::lesson::{BASE, Lesson, Level, anchor};
-use crate::run::{Link, Run, node_ids};
-use crate::sim::list;
-use crate::systems::Registry;
 
 /// The text for `--help`.
 pub const HELP: &str = "\

@@ -3,10 +3,11 @@
 use std::fs;
 use std::path::Path;
 
+use lockscope_lesson::id_of_stem;
+use lockscope_site::files::about;
+
 use super::output::Report;
 use super::shell::quoted;
-use crate::lesson::id_of_stem;
-use crate::site::files::about;
 
 /// The text for `--help`.
 pub const HELP: &str = "\

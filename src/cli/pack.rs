@@ -1,8 +1,9 @@
 //! `lockscope pack`: prints a lesson as the JSON that the page fetches.
 
+use lockscope_lesson as lesson;
+
 use super::lesson_file::published;
 use super::output::Report;
-use crate::lesson;
 
 /// The text for `--help`.
 pub const HELP: &str = "\

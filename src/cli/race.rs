@@ -1,15 +1,16 @@
 //! `lockscope race`: applies one script of faults to a lesson's designs, and prints the scoreboard.
 
+use lockscope_core::run::Link;
+use lockscope_core::search::{HarmCount, HarmCounts};
+use lockscope_core::sim::instead;
+use lockscope_documents::RaceSheet;
+use lockscope_documents::scoreboard::{self, COLUMNS, SEARCHES};
+use lockscope_lesson::{Race, RaceSearch, SkippedFault, Standing, Standings};
+use lockscope_narrate::Json;
+
 use super::args::Args;
 use super::lesson_args::LessonArgs;
 use super::output::{Report, clean};
-use crate::documents::RaceSheet;
-use crate::documents::scoreboard::{self, COLUMNS, SEARCHES};
-use crate::json::Json;
-use crate::lesson::{Race, RaceSearch, SkippedFault, Standing, Standings};
-use crate::run::Link;
-use crate::search::{HarmCount, HarmCounts};
-use crate::sim::instead;
 
 /// The command's help text.
 pub const HELP: &str = "\

@@ -1,10 +1,11 @@
 //! `lockscope replay`: checks the simulated servers for conformance with transcripts of real
 //! servers.
 
+use lockscope_conformance::{Replayed, read, replay};
+use lockscope_lesson::input;
+
 use super::args::Args;
 use super::output::{Report, clean};
-use crate::conformance::{Replayed, read, replay};
-use crate::input;
 
 /// The text for `--help`.
 pub const HELP: &str = "\

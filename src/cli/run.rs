@@ -1,12 +1,14 @@
 //! `lockscope run`: runs one variant of a lesson with the user's edits, and prints the result.
 
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Micros, list};
+use lockscope_diagram as diagram;
+use lockscope_lesson::anchor;
+use lockscope_narrate as narrate;
+
 use super::args::Args;
 use super::lesson_args::LessonArgs;
 use super::output::Report;
-use crate::lesson::anchor;
-use crate::run::Run;
-use crate::sim::{Micros, list};
-use crate::{diagram, narrate};
 
 /// The text for `--help`.
 pub const HELP: &str = "\

@@ -1,7 +1,8 @@
 //! `lockscope schema`: prints the grammar of lessons as JSON.
 
+use lockscope_lesson as lesson;
+
 use super::output::Report;
-use crate::lesson;
 
 /// The text for `--help`.
 pub const HELP: &str = "\

@@ -5,16 +5,18 @@ mod options;
 
 use std::ops::ControlFlow;
 
+use lockscope_core::judge::Verdict;
+use lockscope_core::run::{self, ScenarioError};
+use lockscope_core::search::{CheckResult, ExhaustiveSearch, MOST_WORK};
+use lockscope_core::systems::Registry;
+use lockscope_lesson::Lesson;
+use lockscope_narrate as narrate;
+use lockscope_narrate::Json;
+use lockscope_site::parallel;
+use options::{SearchOptions, parse, replay};
+
 use super::output::{Report, clean};
 use super::progress::Progress;
-use crate::json::Json;
-use crate::judge::Verdict;
-use crate::lesson::Lesson;
-use crate::run::{self, ScenarioError};
-use crate::search::{CheckResult, ExhaustiveSearch, MOST_WORK};
-use crate::systems::Registry;
-use crate::{narrate, parallel};
-use options::{SearchOptions, parse, replay};
 
 /// The text for `--help`.
 pub const HELP: &str = "\

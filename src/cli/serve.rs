@@ -5,14 +5,14 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime};
 use std::{fs, thread};
 
+use lockscope_site::files::{Files, content_hash, read_folder};
+use lockscope_site::{Folder, http};
 use serde_json::json;
 
 use super::args::Args;
 use super::built_in;
 use super::output::{Report, complain};
 use super::site_source::SiteSource;
-use crate::site::files::{Files, content_hash, read_folder};
-use crate::site::{Folder, http};
 
 /// The text for `--help`.
 pub const HELP: &str = "\

@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
+use lockscope_site::{Folder, Site};
+
 use super::args::Args;
 use super::{built_in, check};
-use crate::site::{Folder, Site};
 
 /// The folder that a site is made of.
 pub struct SiteSource<'a> {

@@ -2,15 +2,18 @@
 
 use std::ops::ControlFlow;
 
+use lockscope_core::sim::list;
+use lockscope_diagram as diagram;
+use lockscope_lesson::{Lesson, SourceText, Sweep, SweepLine};
+use lockscope_narrate as narrate;
+use lockscope_narrate::sweep::{axis_value, mean, method};
+use lockscope_site::parallel;
+use lockscope_sweep::Results;
+
 use super::args::Args;
 use super::lesson_args::LessonArgs;
 use super::output::{Report, clean};
 use super::progress::Progress;
-use crate::lesson::{Lesson, SourceText, Sweep, SweepLine};
-use crate::narrate::sweep::{axis_value, mean, method};
-use crate::sim::list;
-use crate::sweep::Results;
-use crate::{diagram, narrate, parallel};
 
 /// The text for `--help`.
 pub const HELP: &str = "\

@@ -1,9 +1,9 @@
 //! Compares simulated outcomes with recorded ones, by the rules that all systems share.
 
+use lockscope_core::sim::Table;
 use serde_json::Value;
 
 use super::fields::all_known;
-use crate::sim::Table;
 
 /// The simulated outcome of a step.
 #[derive(Clone, Debug)]

@@ -2,13 +2,14 @@
 //!
 //! A step is fully parsed before it runs, so a partly unmodelled step changes nothing.
 
+use lockscope_core::sim::{CrashKind, Fault, Micros, ProcId};
+
 use super::compare::StepOutcome;
 use super::fields::StepFields;
 use super::protocol::Protocol;
 use super::runner::Runner;
 use super::testbed::span;
 use super::transcript::NotModelled;
-use crate::sim::{CrashKind, Fault, Micros, ProcId};
 
 /// A change or a check of the environment.
 #[derive(Clone, Debug)]

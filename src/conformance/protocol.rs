@@ -2,14 +2,14 @@
 
 use std::fmt::Debug;
 
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::Body;
 use serde_json::Value;
 
 use super::compare::{Difference, Symbols};
 use super::fields::StepFields;
 use super::testbed::Testbed;
 use super::transcript::{NotModelled, RecordedEvent, Step, Transcript};
-use crate::sim::{Micros, ProcId};
-use crate::systems::Body;
 
 /// A decoded message to a client.
 #[derive(Clone, Debug)]

@@ -1,6 +1,7 @@
 //! The conformance runner: plays a transcript step by step and compares each outcome with the
 //! recording.
 
+use lockscope_core::sim::{Micros, ProcId};
 use serde_json::Value;
 
 use super::compare::{Difference, StepOutcome, Symbols, compare, describe};
@@ -8,7 +9,6 @@ use super::fields::all_known;
 use super::protocol::{Decoded, Protocol};
 use super::testbed::{Received, Testbed, span};
 use super::transcript::{NotModelled, RecordedEvent, Step, Transcript};
-use crate::sim::{Micros, ProcId};
 
 /// How long the runner waits for an expected message.
 pub const PATIENCE: Micros = Micros::from_secs(60);

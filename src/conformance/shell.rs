@@ -3,8 +3,9 @@
 //! No shell runs here. A line is one command, or `for NAME in WORDS; do COMMAND; done`. The parser
 //! reports all other syntax and never guesses.
 
+use lockscope_core::sim::Micros;
+
 use super::transcript::NotModelled;
-use crate::sim::Micros;
 
 /// The words of one command.
 pub type Argv = Vec<String>;

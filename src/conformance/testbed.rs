@@ -6,12 +6,13 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::transcript::{NotModelled, Transcript};
-use crate::sim::{
+use lockscope_core::sim::{
     Actor, Clock, Clocks, ConnId, CrashKind, Cx, Event, Fault, Halt, Local, MessageInfo, Micros,
     Plan, ProcId, ProcPlan, Ratio, Set, Sink, What, World,
 };
-use crate::systems::{Body, Locks, Settings};
+use lockscope_core::systems::{Body, Locks, Settings};
+
+use super::transcript::{NotModelled, Transcript};
 
 /// The message latency. The recorded servers ran on loopback.
 const LATENCY: Micros = Micros(5);
@@ -85,7 +86,7 @@ struct ClientSink {
 }
 
 impl Sink<Locks> for ClientSink {
-    fn event(&mut self, event: Event<<Locks as crate::sim::Domain>::Note>) {
+    fn event(&mut self, event: Event<<Locks as lockscope_core::sim::Domain>::Note>) {
         if !self.clients.get(usize::from(event.node.0)).is_some_and(|listened| *listened) {
             return;
         }

@@ -1,16 +1,17 @@
 //! The diagram from one node's perspective, timed by its own clock. The other lanes are shaded, and
 //! sent messages have no visible arrival.
 
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::run::perspective::{Observation, ObservationKind};
+use lockscope_core::sim::{EventId, Local, Micros, MsgId, ProcId};
+use lockscope_narrate as narrate;
+
 use super::layout::measures::{BARS, HEADER, name_font};
 use super::palette::Role;
 use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Scale, Shape, Style, Words};
 use super::scene::names::lane_order;
 use super::text_width::{SIZE, fit, width as width_of};
-use crate::judge::Testimony;
-use crate::narrate;
-use crate::run::Run;
-use crate::run::perspective::{Observation, ObservationKind};
-use crate::sim::{EventId, Local, Micros, MsgId, ProcId};
 
 /// The width of the axis.
 const AXIS: i32 = 62;

@@ -1,19 +1,19 @@
 //! Renders a lesson's sorting cards for print: a page to cut up, and a page of answers from the
 //! runs.
 
+use lockscope_diagram::Element;
+use lockscope_lesson::{Card, Class, Lesson, misconception};
+
 use super::prose::{plain, said, tag};
-use crate::diagram::Element;
-#[cfg(not(target_arch = "wasm32"))]
-use crate::lesson::misconception;
-use crate::lesson::{Card, Class, Lesson};
 
 const CARDS: &str = "Cards to sort";
 const CARDS_NOTE: &str = "Suppose two clients do this work at once. Is that only wasteful, or is \
     the data wrong afterwards? Choose an answer for each card before you look at that card’s run.";
-pub(super) const CARDS_SORTED: &str = "The cards, sorted by their runs";
+/// The heading of the answers.
+pub const CARDS_SORTED: &str = "The cards, sorted by their runs";
 const CARDS_HEAD: [&str; 3] = ["Card", "Done twice", "Why"];
-#[cfg(not(target_arch = "wasm32"))]
-pub(super) const SHOW_ANSWER: &str = "What the run shows";
+/// The words that unfold an answer.
+pub const SHOW_ANSWER: &str = "What the run shows";
 
 /// The trays in the order in which they are offered.
 const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
@@ -60,7 +60,6 @@ pub fn table(lesson: &Lesson) -> Option<Element> {
 }
 
 /// The misconceptions that lead learners to the wrong tray, each listed once.
-#[cfg(not(target_arch = "wasm32"))]
 pub fn tempting(lesson: &Lesson) -> Option<Element> {
     let mut beliefs: Vec<&str> = Vec::new();
     for belief in lesson.cards.iter().filter_map(|c| misconception(&c.misconception)) {
@@ -73,7 +72,6 @@ pub fn tempting(lesson: &Lesson) -> Option<Element> {
 }
 
 /// The cards for a static page, each with a collapsed answer.
-#[cfg(not(target_arch = "wasm32"))]
 pub fn to_unfold(lesson: &Lesson) -> Option<Element> {
     let card = |card: &Card| {
         let answer = tag(
@@ -100,7 +98,7 @@ const fn tray_name(tray: Class) -> &'static str {
     }
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-pub(super) fn belief_note(thought: &str) -> String {
+/// Names a misconception.
+pub fn belief_note(thought: &str) -> String {
     format!("The mistaken assumption is “{thought}”")
 }

@@ -1,9 +1,10 @@
 //! Renders a debate as tables: claims and replies, rulings, and the designs that earn a label. All
 //! outcomes come from running the variants.
 
+use lockscope_diagram::Element;
+use lockscope_lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
+
 use super::prose::{Prose, address, plain, run_link, said, tag};
-use crate::diagram::Element;
-use crate::lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
 
 const DEBATE: &str = "The debate, claim by claim";
 const DEBATE_NOTE: &str = "The claims are paraphrased. Below each claim, you find the runs that test it. The figures for each run count the leases that ended early and the leases that a \
@@ -143,7 +144,7 @@ impl DebateSheet<'_> {
             let word = said("strong", "", outcome_sentence(&outcome));
             cell(tag("div", "", [word, plain(" "), self.way(variant, None)]))
         };
-        let row = |ruling: &crate::lesson::Ruling| {
+        let row = |ruling: &lockscope_lesson::Ruling| {
             let when = said("th", "", &ruling.when).with("scope", "row");
             let (wrong, wasteful) = (came(&ruling.correctness.text), came(&ruling.efficiency.text));
             tag("tr", "", [when, wrong, wasteful, said("td", "", &ruling.says)])
@@ -184,7 +185,7 @@ pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
         let label = tag("td", "", [said("strong", "", label_fate(stays))]);
         tag("tr", "", [said("th", "", name).with("scope", "row")]).holding(cells).holding([label])
     };
-    let title = |attack: &crate::lesson::SourceText| {
+    let title = |attack: &lockscope_lesson::SourceText| {
         let title = lesson.variant(&attack.text).map_or("", |v| v.title.as_str());
         said("th", "", title).with("scope", "col")
     };

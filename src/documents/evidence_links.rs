@@ -1,7 +1,7 @@
 //! Builds links from a rule to its evidence pages.
 
-use crate::run::RuleRef;
-use crate::systems::TranscriptSteps;
+use lockscope_core::run::RuleRef;
+use lockscope_core::systems::TranscriptSteps;
 
 /// A rule's anchor on the evidence index: the rule set's name and the rule's number.
 pub fn anchor(rule_ref: &RuleRef) -> String {

@@ -1,16 +1,18 @@
 //! The film strip: a captioned diagram crop for each key moment of a run.
 
+use lockscope_core::run::event::{self, Weight};
+use lockscope_core::run::{Link, Run};
+use lockscope_core::sim::{EventId, Micros, What, sort};
+use lockscope_diagram::{Element, Picture, Still, still};
+use lockscope_lesson::{Beat, Block, Lesson};
+use lockscope_narrate as narrate;
+
 use super::prose::{Prose, address, plain, run_link, said, tag};
 use super::sweep::charts;
-use crate::diagram::{Element, Picture, Still, still};
-use crate::lesson::{Beat, Block, Lesson};
-use crate::narrate;
-use crate::run::event::{self, Weight};
-use crate::run::{Link, Run};
-use crate::sim::{EventId, Micros, What, sort};
 
 const NOTHING_DONE: &str = "none.";
-pub(super) const LOG: &str = "What happened";
+/// The heading of a run's log.
+pub const LOG: &str = "What happened";
 const MOVE_THE_PIN: &str = "Move the pin in the simulation";
 const TIME: &str = "Time";
 /// The word between the two ends of a time range.

@@ -2,15 +2,16 @@
 
 use std::rc::Rc;
 
+use lockscope_core::run::Run;
+use lockscope_diagram::{Element, Picture, blank, defs};
+use lockscope_lesson::{CaseReport, Lesson};
+
 use super::debate::{self, RunLinks};
 use super::film_strip::{self, LOG};
 use super::prose::{Prose, plain, said, tag};
 use super::questions::PrintedQuestion;
 use super::scenes::{PrintedRun, Scenes};
 use super::{cards, real_server};
-use crate::diagram::{Element, Picture, blank, defs};
-use crate::lesson::{CaseReport, Lesson};
-use crate::run::Run;
 
 const DONE_TO: &str = "Faults and fixes in this run: ";
 const EVIDENCE: &str = "Where this comes from";

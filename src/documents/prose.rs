@@ -1,8 +1,8 @@
 //! Builds document elements, and renders a lesson's prose as elements.
 
-use crate::diagram::Element;
-use crate::lesson::{BASE, Beat, Block, Inline, Lesson, LinkTarget, Variant};
-use crate::run::Link;
+use lockscope_core::run::Link;
+use lockscope_diagram::Element;
+use lockscope_lesson::{BASE, Beat, Block, Inline, Lesson, LinkTarget, Variant};
 
 /// An element with a class and children.
 pub fn tag(tag: &'static str, class: &str, children: impl IntoIterator<Item = Element>) -> Element {
@@ -34,14 +34,17 @@ pub fn address(lesson: &Lesson, link: Link) -> String {
     link.of_edition(lesson.edition).write_for_page()
 }
 
-/// The renderer for a lesson's prose. `links` is false for paper.
+/// The renderer for a lesson's prose.
 #[derive(Clone, Copy)]
 pub struct Prose<'l> {
+    /// The lesson that the prose belongs to.
     pub lesson: &'l Lesson,
+    /// False for paper.
     pub links: bool,
 }
 
 impl Prose<'_> {
+    /// Renders the blocks.
     pub fn blocks(&self, blocks: &[Block]) -> Vec<Element> {
         blocks.iter().map(|block| self.block(block)).collect()
     }

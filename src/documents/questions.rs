@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use lockscope_core::run::Run;
+use lockscope_diagram::Element;
+use lockscope_lesson::{Answer, Assertion, Beat, Lesson, Predict, anchor};
+use lockscope_narrate as narrate;
+
 use super::prose::{Prose, plain, said, tag};
-use crate::diagram::Element;
-use crate::lesson::{Answer, Assertion, Beat, Lesson, Predict, anchor};
-use crate::narrate;
-use crate::run::Run;
 
 const QUESTIONS: &str = "Questions";
 const ANSWERS: &str = "Answers";
@@ -15,8 +16,10 @@ const QUESTIONS_NOTE: &str =
 const HOW_SURE: &str = "How sure?";
 const WHY: &str = "Why?";
 const MEMORY: &str = "From memory";
-pub(super) const SAY: &str = "Say it";
-pub(super) const NONE_OF_THESE: &str = "none of these";
+/// The heading of the sentence to say in an interview.
+pub const SAY: &str = "Say it";
+/// The answer of a run that fits no offered answer.
+pub const NONE_OF_THESE: &str = "none of these";
 
 /// The confidence levels that a learner can tick.
 const SURE: [&str; 3] = ["50 %", "70 %", "90 %"];
@@ -163,6 +166,7 @@ fn asked_at(moment: &str, title: &str) -> String {
     format!("Asked at {moment} of the run “{title}”")
 }
 
-pub(super) fn the_run_says(answer: &str) -> String {
+/// Introduces the answer that the run gives.
+pub fn the_run_says(answer: &str) -> String {
     format!("The run: {answer}.")
 }

@@ -1,12 +1,13 @@
 //! A race as elements: its scoreboard, and one small picture per design.
 
+use lockscope_core::run::Link;
+use lockscope_core::search::HarmCounts;
+use lockscope_diagram::{Element, Still, StoryLayout, layout_story, still};
+use lockscope_lesson::{Lesson, RACE_VIEW, Race, Standing, Standings};
+use lockscope_narrate as narrate;
+
 use super::prose::{plain, said, tag};
 use super::scoreboard::{self, COLUMNS, LEGEND, SEARCHES, Unit};
-use crate::diagram::{Element, Still, StoryLayout, layout_story, still};
-use crate::lesson::{Lesson, RACE_VIEW, Race, Standing, Standings};
-use crate::narrate;
-use crate::run::Link;
-use crate::search::HarmCounts;
 
 const SCROLL: &str = "Scroll the table sideways for more columns.";
 const COUNTING: &str = "counting…";

@@ -1,15 +1,16 @@
 //! Renders a lesson's real-server exercises as a document section.
 
+use lockscope_diagram::Element;
+use lockscope_lesson::{Lesson, RealServer};
+
 use super::prose::{said, tag};
-use crate::diagram::Element;
-use crate::lesson::{Lesson, RealServer};
 
 const MACHINE: &str = "Do it on your machine";
 const NEEDS: &str = "You need: ";
 
 /// The commands to type, each followed by its output and a remark.
 pub fn shell_lines(server: &RealServer) -> Element {
-    let line = |typed: &crate::lesson::Typed| {
+    let line = |typed: &lockscope_lesson::Typed| {
         let prints = typed.prints.as_ref().map(|p| said("samp", "", format!("\n{}", p.text)));
         let note = typed.note.as_ref().map(|note| said("span", "remark", format!("   # {note}")));
         let end = said("span", "", "\n");

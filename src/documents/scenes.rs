@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use lockscope_core::run::Run;
+use lockscope_diagram::{Picture, StoryLayout, layout_story};
+use lockscope_lesson::{BASE, Beat, Lesson, Variant, anchor};
+
 use super::film_strip::{Frame, WIDTH};
-use crate::diagram::{Picture, StoryLayout, layout_story};
-use crate::lesson::{BASE, Beat, Lesson, Variant, anchor};
-use crate::run::Run;
 
 /// The height that sets the distance between a picture's rows.
 const HEIGHT: i32 = 480;
@@ -29,11 +30,14 @@ pub struct PrintedRun<'l> {
 /// indexed by variant.
 pub struct Scenes<'l> {
     lesson: &'l Lesson,
+    /// The run of each variant that is drawn.
     pub runs: Vec<Option<Rc<Run>>>,
+    /// The picture of each variant.
     pub pictures: Vec<Picture>,
 }
 
 impl<'l> Scenes<'l> {
+    /// Simulates and lays out the variants.
     pub fn of(lesson: &'l Lesson) -> Scenes<'l> {
         let (runs, pictures) = lesson
             .variants

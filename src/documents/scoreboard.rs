@@ -1,11 +1,11 @@
 //! The columns and texts of a race's scoreboard. The page, paper and the terminal share them.
 
-use crate::judge::{EventSpec, Testimony};
-use crate::lesson::{Finish, Race, SkippedFault, Standing, Standings};
-use crate::narrate::span;
-use crate::run::Run;
-use crate::search::HarmCount;
-use crate::sim::{Micros, What};
+use lockscope_core::judge::{EventSpec, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::search::HarmCount;
+use lockscope_core::sim::{Micros, What};
+use lockscope_lesson::{Finish, Race, SkippedFault, Standing, Standings};
+use lockscope_narrate::span;
 
 /// One figure of each design's run.
 pub struct Column {

@@ -1,10 +1,11 @@
 //! A sweep in a document: its charts without a pin. Also the table of values that the page shows.
 
+use lockscope_diagram::{Element, chart};
+use lockscope_lesson::{Lesson, Sweep};
+use lockscope_narrate::sweep::{axis_value, distribution, mean, method};
+use lockscope_sweep::{Distribution, Results};
+
 use super::prose::{said, tag};
-use crate::diagram::{Element, chart};
-use crate::lesson::{Lesson, Sweep};
-use crate::narrate::sweep::{axis_value, distribution, mean, method};
-use crate::sweep::{Distribution, Results};
 
 /// A document has this part of a sweep's runs, because a browser waits for them before it prints.
 const PART_OF_RUNS: u32 = 10;

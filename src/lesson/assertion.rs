@@ -17,13 +17,16 @@
 
 use std::fmt;
 
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{self, Names, Run, event};
+use lockscope_core::search::{CrashSearch, ExhaustiveSearch, SearchGoal};
+use lockscope_core::sim::{
+    Event, EventId, Expr, LineError, Micros, ProcId, Scanner, instead, list,
+};
+use lockscope_core::systems::Registry;
+
 use super::figures::{FIGURES, figures};
 use super::restriction::{Without, fault_count, pause_length, scan_node};
-use crate::judge::Testimony;
-use crate::run::{self, Names, Run, event};
-use crate::search::{CrashSearch, ExhaustiveSearch, SearchGoal};
-use crate::sim::{Event, EventId, Expr, LineError, Micros, ProcId, Scanner, instead, list};
-use crate::systems::Registry;
 
 /// A reference to an event by kind, node and occurrence number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -549,11 +552,12 @@ fn seconds(at: Micros) -> String {
 
 #[cfg(test)]
 mod tests {
+    use lockscope_core::run::Node;
+
     use super::*;
-    use crate::run::Node;
 
     fn error(text: &str) -> (usize, String) {
-        let client = crate::run::NodeKind::Client;
+        let client = lockscope_core::run::NodeKind::Client;
         let node = Node { id: "client-a".into(), label: "Client A".into(), kind: client };
         let cells = vec!["balance".to_string()];
         let names = Names { nodes: vec![node], cells, ..Names::default() };

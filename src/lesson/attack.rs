@@ -1,10 +1,11 @@
 //! Runs the attacks of a design challenge, and reduces each run to its outcome.
 
+use lockscope_core::judge::Verdict;
+use lockscope_core::run::{self, Run};
+use lockscope_core::systems::Registry;
+
 use super::model::Lesson;
 use super::position::SourceText;
-use crate::judge::Verdict;
-use crate::run::{self, Run};
-use crate::systems::Registry;
 
 /// The result of a run, reduced to the figures that matter in a debate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -1,7 +1,8 @@
 //! How the site tells a lesson's editions apart.
 
+use lockscope_core::run::link::FIRST_EDITION;
+
 use super::model::Lesson;
-use crate::run::link::FIRST_EDITION;
 
 /// The name of an outdated edition's files on the site. No id has a dot, so no lesson has this name.
 pub fn earlier_stem(id: &str, edition: u32) -> String {

@@ -1,7 +1,7 @@
 //! The names and definitions of the verdict figures and metrics that assertions can use.
 
-use crate::judge::Judgement;
-use crate::sim::reference;
+use lockscope_core::judge::Judgement;
+use lockscope_core::sim::reference;
 
 /// A figure that assertions can name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

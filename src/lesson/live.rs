@@ -6,9 +6,9 @@
 
 use std::fmt;
 
-use crate::narrate;
-use crate::run::{Edit, EditArgument, Run};
-use crate::sim::Micros;
+use lockscope_core::run::{Edit, EditArgument, Run};
+use lockscope_core::sim::Micros;
+use lockscope_narrate as narrate;
 
 /// The value of a live number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

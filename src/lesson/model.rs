@@ -1,5 +1,9 @@
 //! The data model of a lesson, shared by lesson files and packed lessons.
 
+use lockscope_core::judge::Verdict;
+use lockscope_core::run::{self, ClientSpec, Compiled, ResourceSpec, Scenario, ScenarioError};
+use lockscope_core::sim::Table;
+use lockscope_core::systems::{Basis, Registry};
 use serde::{Deserialize, Serialize};
 
 use super::debate::{DebatePoint, Pin, Ruling};
@@ -8,10 +12,6 @@ use super::position::SourceText;
 use super::race::Race;
 use super::sweep::Sweep;
 use super::text::{Block, LinkTarget};
-use crate::judge::Verdict;
-use crate::run::{self, ClientSpec, Compiled, ResourceSpec, Scenario, ScenarioError};
-use crate::sim::Table;
-use crate::systems::{Basis, Registry};
 
 /// The variant that is run by default; every lesson has it.
 pub const BASE: &str = "base";
@@ -41,7 +41,7 @@ pub struct Lesson {
     pub class: Class,
     /// The curriculum items that the lesson covers: `A4`, `B15.1`.
     pub covers: Vec<String>,
-    /// The fault kinds offered to the learner: at most four of [`crate::run::fault_offers`].
+    /// The fault kinds offered to the learner: at most four of [`lockscope_core::run::fault_offers`].
     pub faults: Vec<String>,
     /// The opening sentence: a concrete incident.
     pub hook: String,
@@ -568,7 +568,7 @@ impl Lesson {
     ) -> Result<Compiled, Vec<ScenarioError>> {
         let Some(found) = self.variant(variant) else {
             let names = self.variants.iter().map(|v| v.name.as_str());
-            let known = crate::sim::instead(variant, "variants", names);
+            let known = lockscope_core::sim::instead(variant, "variants", names);
             let message = format!("no variant `{variant}`{known}");
             let place = run::ErrorPath { path: vec!["variants".into()], at: 0 };
             return Err(vec![ScenarioError { place, message }]);

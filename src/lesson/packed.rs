@@ -3,6 +3,12 @@
 
 use std::fmt::Display;
 
+use lockscope_core::run::link::FIRST_EDITION;
+use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario};
+use lockscope_core::sim::Table;
+use lockscope_core::systems::Basis;
+use lockscope_narrate::Json;
+
 use super::debate::{DebatePoint, Pin, PointRun, Ruling};
 use super::exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 use super::model::{
@@ -13,11 +19,6 @@ use super::position::{SourcePosition, SourceText};
 use super::race::{FaultScript, Race};
 use super::sweep::{Sweep, SweepLine};
 use super::text::{Block, Inline, LinkTarget};
-use crate::json::Json;
-use crate::run::link::FIRST_EDITION;
-use crate::run::{ClientSpec, ResourceSpec, Scenario};
-use crate::sim::Table;
-use crate::systems::Basis;
 
 /// Parses a lesson that `pack` wrote.
 ///

@@ -1,7 +1,7 @@
 //! Assertions about the faults of a run. A task uses them to rule out what its goal forbids.
 
-use crate::run::{Edit, EditTarget, FAULTS, Names, Run};
-use crate::sim::{LineError, Micros, ProcId, Scanner, instead};
+use lockscope_core::run::{Edit, EditTarget, FAULTS, Names, Run};
+use lockscope_core::sim::{LineError, Micros, ProcId, Scanner, instead};
 
 /// The word that stands for every kind of fault.
 const ANY: &str = "faults";

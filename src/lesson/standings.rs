@@ -1,11 +1,12 @@
 //! Runs a race: one script of faults on each design, and the searches over all pauses and crashes.
 
+use lockscope_core::run::{Run, ScenarioError};
+use lockscope_core::search::{HarmCounter, HarmCounts};
+use lockscope_core::systems::Registry;
+
 use super::assertion::cells_at_end;
 use super::model::Lesson;
 use super::race::Race;
-use crate::run::{Run, ScenarioError};
-use crate::search::{HarmCounter, HarmCounts};
-use crate::systems::Registry;
 
 /// The longest script. Each fault is compiled once per design, while the page waits.
 const MOST_FAULTS: usize = 20;

@@ -1,9 +1,9 @@
 //! The data model of a sweep: a chart that a part shows in place of its run.
 
+use lockscope_core::sim::Table;
 use serde::{Deserialize, Serialize};
 
 use super::position::SourceText;
-use crate::sim::Table;
 
 /// Stands in an edit for the distribution that the learner has chosen.
 pub const DRAW: &str = "{draw}";

@@ -1,9 +1,10 @@
 //! Turns a lesson's sweep into a plan that can be measured.
 
+use lockscope_core::sim::instead;
+use lockscope_sweep::{Figure, Line, Plan, Results};
+
 use super::model::{Beat, Lesson};
 use super::sweep::{DRAW, Sweep, SweepLine};
-use crate::sim::instead;
-use crate::sweep::{Figure, Line, Plan, Results};
 
 impl Lesson {
     /// The sweep that a part shows.

@@ -1,10 +1,11 @@
 //! Describes the comparison of two runs: their divergence and the verdict counts that differ.
 
+use lockscope_core::run::{Divergence, Run};
+use lockscope_core::sim::EventId;
+
 use super::format::moment;
 use super::sentence::sentence;
 use super::verdict_counts::{Count, counts};
-use crate::run::{Divergence, Run};
-use crate::sim::EventId;
 
 /// Says until when two runs are the same, and what happens next in each.
 /// `sides` are the words for the two: `in run 1` and `In run 2`.

@@ -1,9 +1,10 @@
 //! An edit in words: fills the templates of the fault table.
 
+use lockscope_core::run::{Edit, EditArgument, EditTarget, Names, Ways, When};
+use lockscope_core::sim::Micros;
+
 use super::articles::with_article;
 use super::format::{capital, fill_template, ordinal, span};
-use crate::run::{Edit, EditArgument, EditTarget, Names, Ways, When};
-use crate::sim::Micros;
 
 /// Replaces each placeholder in a template of the fault table with that part of the edit.
 pub fn edit_text(names: &Names, edit: &Edit, template: &str) -> String {

@@ -1,9 +1,10 @@
 //! Describes the bounds of an exhaustive search. The search's counts mean nothing without them.
 
+use lockscope_core::run::NodeKind;
+use lockscope_core::search::{ExhaustiveSearch, SearchGoal};
+
 use super::articles::with_article;
 use super::format::{and, quoted, span, thousands};
-use crate::run::NodeKind;
-use crate::search::{ExhaustiveSearch, SearchGoal};
 
 /// Says whether the search goal occurs even without a pause. No pause is to blame then. `None`
 /// until the baseline runs have finished.

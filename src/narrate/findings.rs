@@ -1,14 +1,14 @@
 //! Sentences for the judge's findings, either standalone or appended to an event's sentence.
 
+use lockscope_core::judge::{
+    Finding, Grant, IntervalKind, Judge, LockId, Section, SectionEnd, Testimony, Token,
+};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{Binary, EventId, Expr, Micros, ProcId};
+
 use super::articles::sentence_case;
 use super::format::{and, count, one_line, ordinal, quoted, span};
 use super::narrator::Narrator;
-use crate::judge::{
-    Finding, Grant, IntervalKind, Judge, LockId, Section, SectionEnd, Testimony, Token,
-};
-use crate::run::NodeKind;
-use crate::run::Run;
-use crate::sim::{Binary, EventId, Expr, Micros, ProcId};
 
 /// Each finding in words, with the event that shows it, in the order of the events.
 pub fn findings(run: &Run) -> Vec<(EventId, String)> {
@@ -102,12 +102,15 @@ impl Narrator<'_> {
                     Some(Testimony::Reject(op, ..)) => self.lock(op.lock),
                     _ => "the lock".into(),
                 };
-                let lags = crate::run::why::lag(self.run, event).map_or_else(String::new, |lag| {
-                    format!(
-                        " {} lags behind, so it does not know the new holder yet.",
-                        self.name(lag.server)
-                    )
-                });
+                let lags = lockscope_core::run::why::lag(self.run, event).map_or_else(
+                    String::new,
+                    |lag| {
+                        format!(
+                            " {} lags behind, so it does not know the new holder yet.",
+                            self.name(lag.server)
+                        )
+                    },
+                );
                 Some(format!("{holder} is rejected even though it holds {lock}.{lags}"))
             }
             Finding::Torn { section, .. } => Some(self.torn(*section, event)),
@@ -166,12 +169,12 @@ impl Narrator<'_> {
 
     /// The client that received a grant.
     pub fn holder(&self, grant: Grant) -> Option<ProcId> {
-        crate::run::event::grantee(&self.run.record, grant)
+        lockscope_core::run::event::grantee(&self.run.record, grant)
     }
 
     fn lock_of(&self, grant: Grant) -> String {
         let event = self.run.record.event(grant.0);
-        let lock = crate::run::event::lock(&self.run.record, grant.0, event);
+        let lock = lockscope_core::run::event::lock(&self.run.record, grant.0, event);
         self.lock(lock.unwrap_or(LockId(0)))
     }
 
@@ -394,7 +397,7 @@ impl Narrator<'_> {
             self.judged.intervals.iter().filter(|i| {
                 i.kind == IntervalKind::Truth && i.lock == own.lock && i.grant != grant
             });
-        let has = |i: &crate::judge::Interval| self.token_at(i.grant, event);
+        let has = |i: &lockscope_core::judge::Interval| self.token_at(i.grant, event);
         let wrong = truths.find_map(|i| {
             let other: Token = has(i)?;
             let low = i.ordinal < own.ordinal && token <= other;

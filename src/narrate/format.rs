@@ -1,9 +1,9 @@
 //! Formats tokens, times, numbers and lists for display.
 
-use crate::judge::Token;
-use crate::run::{Names, Run};
-use crate::sim::{Halt, Micros};
-use crate::systems::{Body, NumberFormat};
+use lockscope_core::judge::Token;
+use lockscope_core::run::{Names, Run};
+use lockscope_core::sim::{Halt, Micros};
+use lockscope_core::systems::{Body, NumberFormat};
 
 /// Formats a token for display.
 pub fn figure(names: &Names, token: Token) -> String {

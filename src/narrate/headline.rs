@@ -1,14 +1,15 @@
 //! The headline: a run's result in at most six words, then a few sentences that explain it.
 
+use lockscope_core::judge::{
+    Finding, IntervalKind, Judgement, MarkTone, Mode, Section, Stall, Testimony, Verdict, Weight,
+};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, sort};
+
 use super::articles::sentence_case;
 use super::format::{and, count, span, times};
 use super::headline_clauses::in_total;
 use super::narrator::Narrator;
-use crate::judge::{
-    Finding, IntervalKind, Judgement, MarkTone, Mode, Section, Stall, Testimony, Verdict, Weight,
-};
-use crate::run::{NodeKind, Run};
-use crate::sim::{Event, EventId, Micros, ProcId, sort};
 
 /// The severity of a verdict.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

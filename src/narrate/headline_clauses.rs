@@ -1,12 +1,13 @@
 //! Sentences that the headline adds: counts, blame, the client's knowledge, and orphaned locks.
 
-use super::format::{and, count, span};
-use super::narrator::Narrator;
-use crate::judge::{
+use lockscope_core::judge::{
     BeliefEnd, Finding, Grant, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony,
     TruthEnd, Unmet,
 };
-use crate::sim::{EventId, Micros, What};
+use lockscope_core::sim::{EventId, Micros, What};
+
+use super::format::{and, count, span};
+use super::narrator::Narrator;
 
 /// An unused lock that delays no client is worth a sentence only if it lasts longer than this.
 const BRIEF: Micros = Micros::from_millis(100);
@@ -217,7 +218,7 @@ impl Narrator<'_> {
             let here = || open.iter().filter(|i| i.lock == one.lock);
             if here().any(|i| i.mode == Mode::Exclusive) {
                 let mut who: Vec<_> = here().map(|i| i.client).collect();
-                crate::sim::sort(&mut who);
+                lockscope_core::sim::sort(&mut who);
                 who.dedup();
                 most = most.max(who.len());
             }

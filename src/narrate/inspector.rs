@@ -2,12 +2,15 @@
 
 use std::cmp::Reverse;
 
+use lockscope_core::judge::LockId;
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{
+    ClockKind, EventId, Local, Micros, Pc, ProcId, TaskState, World, sort_by_key,
+};
+use lockscope_core::systems::{Fact, Locks, NumberFormat, ON_DISK, Piece};
+
 use super::format::{change, hex, moment, one_line, span, stopped};
 use super::narrator::Narrator;
-use crate::judge::LockId;
-use crate::run::{NodeKind, Run};
-use crate::sim::{ClockKind, EventId, Local, Micros, Pc, ProcId, TaskState, World, sort_by_key};
-use crate::systems::{Fact, Locks, NumberFormat, ON_DISK, Piece};
 
 /// The key of the row that shows the state of a client's main program.
 pub const PROGRAM: &str = "program";

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
+use lockscope_core::judge::{Seat, Testimony};
+use lockscope_core::run::{ClientSpec, ResourceSpec, Run, Scenario, event};
+use lockscope_core::sim::{Discard, EventId, Micros, MsgId, ProcId, Table, What};
+
 use super::sentence::sentence;
-use crate::json::Json;
-use crate::judge::{Seat, Testimony};
-use crate::run::{ClientSpec, ResourceSpec, Run, Scenario, event};
-use crate::sim::{Discard, EventId, Micros, MsgId, ProcId, Table, What};
+use crate::Json;
 
 /// Exports the run. New keys may be added, but existing keys must keep their meaning.
 ///

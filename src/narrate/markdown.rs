@@ -2,11 +2,12 @@
 
 use std::fmt::Write as _;
 
+use lockscope_core::run::Run;
+
 use super::format::one_line;
 use super::headline::headline;
 use super::mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
 use super::terminal_log::{event_table, listed_counts, notes};
-use crate::run::Run;
 
 /// The Markdown report: edits, verdict, diagram and log.
 pub fn markdown(run: &Run) -> String {

@@ -5,14 +5,15 @@
 //! diagram shows the order in which the nodes learned and acted. A write that was sent early but
 //! arrived late appears late.
 
+use lockscope_core::judge::{
+    Ask, BeliefEnd, Finding, IntervalKind, LockId, SessionState, Testimony, TruthEnd, Weight,
+};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Halt, Micros, MsgId, ProcId, Table, What, sort};
+
 use super::articles::sentence_case;
 use super::format::{and, capital, count, one_line, span};
 use super::narrator::Narrator;
-use crate::judge::{
-    Ask, BeliefEnd, Finding, IntervalKind, LockId, SessionState, Testimony, TruthEnd, Weight,
-};
-use crate::run::{NodeKind, Run};
-use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, Table, What, sort};
 
 /// The warning for a diagram that does not [fit](fits_mermaid).
 pub const TOO_LONG_FOR_MERMAID: &str = "Mermaid will not draw this diagram, because it has more than \
@@ -126,7 +127,7 @@ impl<'r> MermaidWriter<'r> {
                 _ => None,
             }
         });
-        let ends_by_time = |e: &crate::sim::Event<Testimony>| {
+        let ends_by_time = |e: &lockscope_core::sim::Event<Testimony>| {
             matches!(e.note(), Some(Testimony::Grant { term: Some(_), .. }))
         };
         let by_time = run.record.events.iter().any(ends_by_time);
@@ -395,7 +396,8 @@ impl<'r> MermaidWriter<'r> {
                     Ask::Acquire => {
                         let key = (info.from, info.to, info.body.request);
                         let grant = self.granted.get(&key).copied();
-                        let token = grant.map(|g| self.narrator.bracket(crate::judge::Grant(g), g));
+                        let token = grant
+                            .map(|g| self.narrator.bracket(lockscope_core::judge::Grant(g), g));
                         format!("Acquire {thing}{on}{}", token.unwrap_or_default())
                     }
                     Ask::Renew => format!("Renew {thing}{on}"),
@@ -444,7 +446,7 @@ impl<'r> MermaidWriter<'r> {
         let thing = capital(&self.thing);
         Some(match note {
             Testimony::Grant { lock, .. } => {
-                let token = self.narrator.bracket(crate::judge::Grant(id), id);
+                let token = self.narrator.bracket(lockscope_core::judge::Grant(id), id);
                 format!("{thing}{} granted{token}", self.on(*lock))
             }
             Testimony::Extend(grant, ..) => {

@@ -1,14 +1,15 @@
 //! The narrator: shared lookups for all sentences, such as labels, holders, beliefs and
 //! descriptions of operations.
 
-use super::articles::with_article;
-use super::format::{figure, one_line, quoted, span};
-use crate::judge::{
+use lockscope_core::judge::{
     Grant, Interval, IntervalKind, Judgement, LockId, Operation, Section, Testimony, Token, Write,
 };
-use crate::run::{NodeKind, Run, event};
-use crate::sim::{Event, EventId, Micros, ProcId, What, sort};
-use crate::systems::UNORDERED;
+use lockscope_core::run::{NodeKind, Run, event};
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, What, sort};
+use lockscope_core::systems::UNORDERED;
+
+use super::articles::with_article;
+use super::format::{figure, one_line, quoted, span};
 
 /// The narrator, which looks up facts in a run. It only borrows data, so creating one per sentence
 /// is cheap.
@@ -133,7 +134,7 @@ impl<'r> Narrator<'r> {
     pub fn events_to(
         &self,
         id: EventId,
-    ) -> impl Iterator<Item = &'r crate::sim::Event<Testimony>> + 'r {
+    ) -> impl Iterator<Item = &'r lockscope_core::sim::Event<Testimony>> + 'r {
         let events = self.events;
         events[..events.len().min(id.0 as usize + 1)].iter().rev()
     }
@@ -260,7 +261,7 @@ impl<'r> Narrator<'r> {
     }
 
     /// The cells of some writes in the order of the writes, each once.
-    fn cells(&self, mut writes: Vec<(u32, crate::judge::CellId)>) -> Vec<String> {
+    fn cells(&self, mut writes: Vec<(u32, lockscope_core::judge::CellId)>) -> Vec<String> {
         sort(&mut writes);
         let mut cells: Vec<String> = Vec::new();
         for (_, cell) in writes {

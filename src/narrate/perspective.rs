@@ -1,18 +1,19 @@
 //! Narrates a run from one node's perspective, by its own clock. Facts that only an observer knows
 //! are omitted.
 
+use lockscope_core::judge::{
+    Ask, BeliefEnd, Grant, Operation, Reason, Rejection, Testimony, Token, TruthEnd,
+};
+use lockscope_core::run::perspective::{Observation, ObservationKind, Perspective};
+use lockscope_core::run::{Run, event, why as causes};
+use lockscope_core::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
+use lockscope_core::systems::{Fact, Locks};
+
 use super::articles::sentence_case;
 use super::format::{carried, moment, span};
 use super::inspector::{NodeReport, last_of};
 use super::narrator::Narrator;
 use super::sentence::{fill, request};
-use crate::judge::{
-    Ask, BeliefEnd, Grant, Operation, Reason, Rejection, Testimony, Token, TruthEnd,
-};
-use crate::run::perspective::{Observation, ObservationKind, Perspective};
-use crate::run::{Run, event, why as causes};
-use crate::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
-use crate::systems::{Fact, Locks};
 
 /// Formats a clock reading, which may be negative: `12.40 s`, `-0.50 s`.
 pub fn reading(at: Local) -> String {

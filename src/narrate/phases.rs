@@ -1,10 +1,11 @@
 //! Splits a run into phases by lock holders and beliefs. The log uses the phases as headings.
 
+use lockscope_core::judge::{Finding, Interval, IntervalKind, LockId, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, What, sort};
+
 use super::format::{and, capital};
 use super::narrator::Narrator;
-use crate::judge::{Finding, Interval, IntervalKind, LockId, Testimony};
-use crate::run::Run;
-use crate::sim::{Event, EventId, Micros, ProcId, What, sort};
 
 /// A part of a run with unchanged holders and beliefs.
 #[derive(Clone, PartialEq, Eq, Debug)]

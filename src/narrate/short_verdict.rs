@@ -1,12 +1,13 @@
 //! The verdict in at most six words, and who holds the lock while there is no verdict yet.
 
+use lockscope_core::judge::{Ask, Finding, Interval, IntervalKind, Operation, Testimony};
+use lockscope_core::run::event::first_redelivery;
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Micros, ProcId, sort};
+
 use super::format::{amount, and, capital, count, one_line, span, tally, times};
 use super::headline::{DUPLICATE_WORK, Headline, Tone};
 use super::narrator::Narrator;
-use crate::judge::{Ask, Finding, Interval, IntervalKind, Operation, Testimony};
-use crate::run::event::first_redelivery;
-use crate::run::{NodeKind, Run};
-use crate::sim::{EventId, Micros, ProcId, sort};
 
 const MOST_WORDS: usize = 6;
 /// From this many clients on, the load on the service says more about a calm run than its data does.

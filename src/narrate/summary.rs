@@ -1,13 +1,14 @@
 //! The one-line summary under the picture: what clients believe, what the service says, and what
 //! the resource has seen.
 
+use lockscope_core::judge::{IntervalKind, LockId};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, ProcId, World};
+use lockscope_core::systems::{Fact, Locks};
+
 use super::articles::sentence_case;
 use super::format::{and, one_line, stopped};
 use super::narrator::Narrator;
-use crate::judge::{IntervalKind, LockId};
-use crate::run::{NodeKind, Run};
-use crate::sim::{EventId, ProcId, World};
-use crate::systems::{Fact, Locks};
 
 /// One sentence for each client that thinks it holds a lock, for each lock and for each resource.
 pub fn summary(run: &Run, world: &World<Locks>) -> String {

@@ -1,8 +1,9 @@
 //! Puts the results of a sweep into words.
 
+use lockscope_core::sim::Micros;
+use lockscope_sweep::{Distribution, Figure, ONE, Results, Unit};
+
 use super::format::{and, span, thousands};
-use crate::sim::Micros;
-use crate::sweep::{Distribution, Figure, ONE, Results, Unit};
 
 /// Stands for a value that is not measured yet, or that no run has.
 const NO_VALUE: &str = "–";

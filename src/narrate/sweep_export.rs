@@ -1,7 +1,8 @@
 //! Exports the results of a sweep as CSV and as JSON, schema version 1. Both have the same rows.
 
-use crate::json::Json;
-use crate::sweep::{ONE, Results, Unit};
+use lockscope_sweep::{ONE, Results, Unit};
+
+use crate::Json;
 
 /// The names of a row's cells. Times are in seconds, and shares are from 0 to 1.
 const COLUMNS: [&str; 14] = [

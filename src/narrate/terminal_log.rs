@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use lockscope_core::judge::{Ask, Interval, IntervalKind, Testimony};
+use lockscope_core::run::{Run, event};
+use lockscope_core::sim::{EventId, Outcome, What};
+
 use super::format::{fits_two_decimals, moment_with, one_line};
 use super::headline::headline;
 use super::narrator::Narrator;
 use super::sentence::sentence;
 use super::verdict_counts::{Count, counts};
-use crate::judge::{Ask, Interval, IntervalKind, Testimony};
-use crate::run::{Run, event};
-use crate::sim::{EventId, Outcome, What};
 
 /// The terminal log: events, verdict, non-zero counts and grants.
 pub fn log(run: &Run) -> String {
@@ -108,7 +109,7 @@ fn matters(run: &Run, id: EventId) -> bool {
             run.names().deployment.is_independent()
         }
         Some(Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome)) => outcome.unknown(),
-        Some(Testimony::Close(_, why)) => *why == crate::judge::SectionEnd::Aborted,
+        Some(Testimony::Close(_, why)) => *why == lockscope_core::judge::SectionEnd::Aborted,
         // This line explains why the program has no further lines.
         None => matches!(event.what, What::End(_)),
         _ => false,

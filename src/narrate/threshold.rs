@@ -1,11 +1,12 @@
 //! Describes a threshold: the two events that swap order when a fault lasts one millisecond longer.
 
+use lockscope_core::judge::{IntervalKind, Testimony, TruthEnd};
+use lockscope_core::run::Run;
+use lockscope_core::search::Threshold;
+use lockscope_core::sim::{EventId, Halt, What};
+
 use super::format::span;
 use super::narrator::Narrator;
-use crate::judge::{IntervalKind, Testimony, TruthEnd};
-use crate::run::Run;
-use crate::search::Threshold;
-use crate::sim::{EventId, Halt, What};
 
 /// Names the two events that swap order at the threshold.
 pub fn turned(edge: &Threshold) -> Option<String> {

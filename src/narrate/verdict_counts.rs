@@ -1,9 +1,10 @@
 //! Lists the verdict's counts, each with its key and a short description.
 
+use lockscope_core::judge::Verdict;
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
+
 use super::format::span;
-use crate::judge::Verdict;
-use crate::run::Run;
-use crate::sim::Micros;
 
 /// One count of the verdict.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

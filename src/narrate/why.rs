@@ -1,10 +1,11 @@
 //! The answer to "Why?": the causes of an event, as a short list.
 
+use lockscope_core::run::{Run, why as causes};
+use lockscope_core::sim::EventId;
+
 use super::format::moment;
 use super::sentence::sentence;
 use super::why_not::{Missing, missing};
-use crate::run::{Run, why as causes};
-use crate::sim::EventId;
 
 /// Why an event happened.
 #[derive(Clone, PartialEq, Eq, Debug)]

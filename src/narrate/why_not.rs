@@ -1,15 +1,18 @@
 //! The answer to "Why not?": the condition that a node waits for, and the rule behind a belief.
 
+use lockscope_core::judge::{
+    Ask, Interval, IntervalKind, LockId, Operation, Reason, Rejection, SessionState, Testimony,
+};
+use lockscope_core::run::{Run, event, why as causes};
+use lockscope_core::sim::{
+    EventId, Micros, MsgId, Outcome, ProcId, TaskState, Waiting, What, World,
+};
+use lockscope_core::systems::{Fact, Locks};
+
 use super::articles::sentence_case;
 use super::format::{and, moment, span, stopped};
 use super::narrator::Narrator;
 use super::sentence::sentence;
-use crate::judge::{
-    Ask, Interval, IntervalKind, LockId, Operation, Reason, Rejection, SessionState, Testimony,
-};
-use crate::run::{Run, event, why as causes};
-use crate::sim::{EventId, Micros, MsgId, Outcome, ProcId, TaskState, Waiting, What, World};
-use crate::systems::{Fact, Locks};
 
 const UNTIL_TOLD: &str = "it acts as the holder until it learns otherwise";
 

@@ -1,12 +1,13 @@
 //! The answer to "Why not?" with several servers: a connection, a majority or a watch is missing.
 
+use lockscope_core::judge::{LockId, Testimony};
+use lockscope_core::run::{NodeKind, why as causes};
+use lockscope_core::sim::{EventId, ProcId, Table, Waiting, What, World};
+use lockscope_core::systems::{Fact, Locks};
+
 use super::format::and;
 use super::narrator::Narrator;
 use super::why_not::Missing;
-use crate::judge::{LockId, Testimony};
-use crate::run::{NodeKind, why as causes};
-use crate::sim::{EventId, ProcId, Table, Waiting, What, World};
-use crate::systems::{Fact, Locks};
 
 impl Narrator<'_> {
     fn servers(&self) -> Vec<ProcId> {

@@ -2,12 +2,14 @@
 //!
 //! It is separate from the page, so that other visitors never download it.
 
-/// Exports [`lockscope::lesson::read_for_page`].
-#[cfg(target_arch = "wasm32")]
-#[wasm_bindgen::prelude::wasm_bindgen]
+use lockscope_core::systems::Registry;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// Exports [`lockscope_lesson::read_for_page`].
+#[wasm_bindgen]
 pub fn read(name: &str, bytes: &[u8]) -> String {
-    lockscope::systems::Registry::link_all();
-    lockscope::lesson::read_for_page(name, bytes)
+    Registry::link_all();
+    lockscope_lesson::read_for_page(name, bytes)
 }
 
 fn main() {}

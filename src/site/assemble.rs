@@ -1,5 +1,7 @@
 //! Puts a site together: first the pages of its lessons, then their way to the program.
 
+use lockscope_lesson::Lesson;
+
 use super::boot_tags::{self, Release};
 use super::files::Files;
 use super::folder::Folder;
@@ -7,8 +9,7 @@ use super::program::Program;
 use super::scripts::{self, Imports};
 use super::tools::{self, Tools};
 use super::{index_page, lessons, offline};
-use crate::documents::Course;
-use crate::lesson::Lesson;
+use crate::pages::Course;
 
 /// A site whose pages do not know the program yet. The program can compile meanwhile.
 pub struct Site {

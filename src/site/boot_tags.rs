@@ -1,15 +1,15 @@
 //! Writes the build's own tags into each page: the release, the preview, and the way to the program.
 
-use crate::diagram::Element;
-use crate::documents::{BUILD_TAGS, Tool, html};
-use crate::lesson::Lesson;
-use crate::sandbox::SANDBOX;
+use lockscope_diagram::Element;
+use lockscope_lesson::Lesson;
+use lockscope_lesson::sandbox::SANDBOX;
 
 use super::files::{Files, content_hash, versioned};
 use super::lessons;
 use super::program::Program;
 use super::scripts::Imports;
 use super::tools::{self, CHEAT_SHEET, Tools};
+use crate::pages::{BUILD_TAGS, Tool, html};
 
 /// What the tags say.
 pub struct Release<'r> {

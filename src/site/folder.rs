@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use lockscope_lesson::{self as lesson, Draft, input};
+
 use super::files::{Files, about};
-use crate::input;
-use crate::lesson::{self, Draft};
 
 /// The maximum depth of the search for lessons.
 const DEEPEST: usize = 8;

@@ -170,8 +170,9 @@ fn content_type(path: &str) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use std::net::SocketAddr;
+
+    use super::*;
 
     #[test]
     fn paths_are_decoded_and_never_climb() {

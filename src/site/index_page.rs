@@ -1,10 +1,11 @@
 //! Fills in the template `index.html`.
 
+use lockscope_diagram::escape;
+use lockscope_lesson::Lesson;
+
 use super::files::{Files, versioned};
 use super::folder::Folder;
-use crate::diagram::escape;
-use crate::documents::{self, Course, Tool};
-use crate::lesson::Lesson;
+use crate::pages::{self, Course, Tool};
 
 /// The file that arranges a folder's lessons.
 pub const COURSE: &str = "course.toml";
@@ -28,8 +29,8 @@ pub fn add(
     let about = "Lockscope shows why a distributed lock is not a mutex: a deterministic simulation \
         that you break and fix.";
     let parts = [
-        ("views", documents::start_page(course, lessons, tools)),
-        ("navigation", documents::navigation(lessons, tools)),
+        ("views", pages::start_page(course, lessons, tools)),
+        ("navigation", pages::navigation(lessons, tools)),
         ("title", or(&course.title, "Lockscope")),
         ("preview title", or(&course.title, "Lockscope: break a distributed lock")),
         ("description", or(&course.lead, about)),

@@ -1,11 +1,12 @@
 //! Packs the lesson files as JSON and writes their static pages.
 
+use lockscope_lesson::{self as lesson, Lesson, Located, NextLesson};
+
 use super::files::{Files, content_hash, versioned};
 use super::folder::Folder;
-use crate::documents::{self, Shell};
-use crate::lesson::{self, Lesson, Located, NextLesson};
+use crate::pages::first_slide::first_slide;
+use crate::pages::{self, Shell};
 use crate::parallel;
-use crate::ui::state::first_slide::first_slide;
 
 /// Puts each edition of each lesson into `files`, as the JSON that the page fetches.
 /// A lesson of an earlier folder hides those with its id in later ones.
@@ -85,8 +86,8 @@ pub fn pages(lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
     let pages = parallel::map(lessons, |lesson| {
         let first = lesson.newest_edition.is_none().then(|| first_slide(lesson)).flatten();
         // A case is for self-study, so it has no teacher's sheet.
-        let sheet = lesson.report.is_none().then(|| documents::teacher_page(lesson, &shell));
-        (documents::lesson_page(lesson, first.as_ref(), &shell), sheet)
+        let sheet = lesson.report.is_none().then(|| pages::teacher_page(lesson, &shell));
+        (pages::lesson_page(lesson, first.as_ref(), &shell), sheet)
     });
     for (stem, (page, sheet)) in lessons.iter().map(Lesson::stem).zip(pages) {
         files.insert(format!("lessons/{stem}.html"), page.into());

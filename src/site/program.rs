@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lockscope_lesson::Lesson;
+use lockscope_lesson::sandbox::SANDBOX;
 use serde::{Deserialize, Serialize};
 
 use super::files::Files;
-use crate::lesson::Lesson;
-use crate::sandbox::SANDBOX;
 
 /// The file of a base that holds the [`Program`]. No site publishes it.
 const MANIFEST: &str = "program.json";

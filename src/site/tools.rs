@@ -1,13 +1,13 @@
 //! Adds the advisor, the interview room and the sandbox, each if the folder of lessons has its file.
 
-use crate::documents::tools::{self, Advisor, Interview};
-use crate::documents::{Shell, Tool};
-use crate::lesson::{self, Lesson};
-use crate::sandbox::SANDBOX;
+use lockscope_lesson::sandbox::SANDBOX;
+use lockscope_lesson::{self as lesson, Lesson};
 
 use super::files::{Files, versioned};
 use super::folder::Folder;
 use super::lessons::complaint;
+use crate::pages::tools::{self, Advisor, Interview};
+use crate::pages::{Shell, Tool};
 
 /// The style sheet that only these pages load.
 pub const STYLE: &str = "tools.css";

@@ -3,13 +3,14 @@
 //!
 //! `CASES=20000 cargo test --workspace --test consensus whatever` runs more. A failure prints the command that replays it.
 
-use crate::ensemble::{Ensemble, stamp, timing};
-use crate::random::{Draws, seeds};
 use lockscope_core::sim::{Local, Micros};
 use lockscope_core::systems::consensus::{
     ElectionState, LeaderLink, LogEntry, Member, MemberEffect, MemberRole, Message, Notification,
     Peer, QuorumPacket, Vote,
 };
+
+use crate::ensemble::{Ensemble, stamp, timing};
+use crate::random::{Draws, seeds};
 
 const CASES: u64 = 3_000;
 

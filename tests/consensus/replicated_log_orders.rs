@@ -14,10 +14,11 @@ use std::collections::HashSet;
 use std::fmt;
 use std::hash::{BuildHasherDefault, Hash, Hasher};
 
-use crate::ensemble::{Ensemble, timing};
-use crate::state_key::Key;
 use expect_test::expect;
 use lockscope_core::sim::Micros;
+
+use crate::ensemble::{Ensemble, timing};
+use crate::state_key::Key;
 
 /// The remaining budget for each kind of step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use crate::support::lessons;
 use lockscope::diagram::{Element, Layout, layout};
 use lockscope::documents::{self, PrintedRun, Shell, WIDTH};
 use lockscope::lesson::{self, Lesson, anchor, misconception};
@@ -12,6 +11,8 @@ use lockscope::sim::EventId;
 use lockscope::ui::state::State;
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::first_slide::first_slide;
+
+use crate::support::lessons;
 
 const SHELL: Shell<'_> = Shell { style: "../style.css", icon: "../favicon.svg", home: "../" };
 

@@ -10,8 +10,6 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
-use crate::support::storage::Browser;
-use crate::support::{Draws, RELEASED, busy, lines, race, random_edit, replay_hint};
 use lockscope::json::Json;
 use lockscope::lesson::{self, Assertion, Lesson};
 use lockscope::run::{FAULTS, Run, ScenarioError, compile, lengthen, parse_edit, shorten};
@@ -22,6 +20,9 @@ use lockscope::ui::state::address::Route;
 use lockscope::ui::state::saved_store::SavedStore;
 use lockscope::ui::state::saved_work::SavedWork;
 use lockscope::ui::state::{Action, State, saved_format};
+
+use crate::support::storage::Browser;
+use crate::support::{Draws, RELEASED, busy, lines, race, random_edit, replay_hint};
 
 /// The timeout for one case: a hundred times the duration of the slowest case.
 const HANG: Duration = Duration::from_secs(60);

@@ -8,8 +8,6 @@ use std::process::{Command, Output, Stdio};
 use std::sync::LazyLock;
 use std::{env, fs, thread};
 
-use crate::support::storage::Browser;
-use crate::support::{RELEASED, lessons_in, words};
 use lockscope::lesson::{self, Lesson};
 use lockscope::run::link::{RULES, run_mark};
 use lockscope::run::{Run, compile, lengthen, parse_edit, shorten};
@@ -20,6 +18,9 @@ use lockscope::ui::state::settings::PageSettings;
 use lockscope::ui::state::{State, saved_format};
 use lockscope::ui::strings;
 use serde_json::Value;
+
+use crate::support::storage::Browser;
+use crate::support::{RELEASED, lessons_in, words};
 
 /// The rules version of the released links and saved work.
 const RULES_THEN: u32 = 2;

@@ -19,9 +19,9 @@ const BINDINGS: &str = "lockscope.js";
 
 /// Every cargo call for the browser names all three. They then agree on features, and share macros.
 pub const WASM_PACKAGES: [&str; 5] = [
-    "--package=lockscope",
+    "--package=lockscope-web",
     "--package=lockscope-reader",
-    "--package=lockscope-sweep",
+    "--package=lockscope-sweeper",
     "--target",
     prerequisites::WASM_TARGET,
 ];
@@ -67,7 +67,7 @@ pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
         format!("{}/worker.js", add_folder(name, made, files))
     };
     let reader = add_worker("reader", reader, include_bytes!("../../src/reader/worker.js"));
-    let sweeper = add_worker("sweeper", sweeper, include_bytes!("../../src/sweep/worker.js"));
+    let sweeper = add_worker("sweeper", sweeper, include_bytes!("../../src/sweeper/worker.js"));
     let folder = add_folder("program", page, files);
     let path = |name: &str| format!("{folder}/{name}");
     chunks.values_mut().flatten().for_each(|name| *name = path(name));
@@ -103,7 +103,7 @@ fn compile(profile: Profile) -> Result<[PathBuf; 2], String> {
     println!("Compiling the program for the browser. The first time takes a few minutes.");
     compile_for(
         profile,
-        ["lockscope", "lockscope-reader"],
+        ["lockscope-page", "lockscope-reader"],
         &[&[RELOCATIONS][..], &SMALL].concat(),
         &[],
     )
@@ -133,6 +133,7 @@ fn compile_for<const N: usize>(
     let flags = serde_json::Value::from(flags);
     let rustflags = format!("target.{}.rustflags={flags}", prerequisites::WASM_TARGET);
     let mut options = WASM_PACKAGES.to_vec();
+    options.extend(names.contains(&"lockscope-page").then_some("--features=chunks"));
     options.extend(["--profile", cargo_profile, "--config", &rustflags]);
     options.extend(settings.iter().flat_map(|setting| ["--config", setting]));
     compile_binaries(names, &options)

@@ -1,13 +1,14 @@
 //! `lockscope search --faults crash`: tries every crash point, and prints the outcome of each.
 
+use lockscope_core::judge::Verdict;
+use lockscope_core::run::{Run, ScenarioError};
+use lockscope_core::search::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME};
+use lockscope_core::systems::Registry;
+use lockscope_lesson::{Lesson, cells_at_end};
+use lockscope_narrate::Json;
+
 use super::options::{SearchOptions, replay};
-use crate::cli::output::Report;
-use crate::json::Json;
-use crate::judge::Verdict;
-use crate::lesson::{Lesson, cells_at_end};
-use crate::run::{Run, ScenarioError};
-use crate::search::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME};
-use crate::systems::Registry;
+use crate::output::Report;
 
 /// The outcome of one run.
 struct Row {

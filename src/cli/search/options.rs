@@ -1,11 +1,12 @@
 //! The options of `lockscope search`, and the command that replays a finding under them.
 
-use crate::cli::args::Args;
-use crate::cli::lesson_args::LessonArgs;
-use crate::cli::shell::quoted;
-use crate::lesson::BASE;
-use crate::search::SearchGoal;
-use crate::sim::list;
+use lockscope_core::search::SearchGoal;
+use lockscope_core::sim::list;
+use lockscope_lesson::BASE;
+
+use crate::args::Args;
+use crate::lesson_args::LessonArgs;
+use crate::shell::quoted;
 
 const OPTIONS: [&str; 7] =
     ["--variant", "--edit", "--seed", "--goal", "--faults", "--max-faults", "--format"];

@@ -1,20 +1,20 @@
 //! Carries out the steps of etcd transcripts.
 
+use lockscope_core::sim::{Micros, ProcId, Table};
+use lockscope_core::systems::etcd::Request;
 use serde_json::{Value, json};
 
 use super::cluster::{self, Roles, send};
 use super::herd;
 use super::protocol::EtcdProtocol;
 use super::requests::Reader;
-use crate::conformance::adapter::Adapter;
-use crate::conformance::compare::{StepOutcome, is_within};
-use crate::conformance::environment::{self, WorldChange};
-use crate::conformance::fields::StepFields;
-use crate::conformance::runner::{PATIENCE, Runner};
-use crate::conformance::testbed::{Testbed, clients};
-use crate::conformance::transcript::{NotModelled, Step, Transcript};
-use crate::sim::{Micros, ProcId, Table};
-use crate::systems::etcd::Request;
+use crate::adapter::Adapter;
+use crate::compare::{StepOutcome, is_within};
+use crate::environment::{self, WorldChange};
+use crate::fields::StepFields;
+use crate::runner::{PATIENCE, Runner};
+use crate::testbed::{Testbed, clients};
+use crate::transcript::{NotModelled, Step, Transcript};
 
 type Outcome = StepOutcome<Value>;
 

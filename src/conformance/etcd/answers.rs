@@ -1,9 +1,9 @@
 //! Writes simulated replies in the form of the transcripts, and compares the two.
 
+use lockscope_core::systems::etcd::{Error, Event, KeyValue, Reply, Response};
 use serde_json::{Value, json};
 
-use crate::conformance::compare::{Difference, Symbols, is_within};
-use crate::systems::etcd::{Error, Event, KeyValue, Reply, Response};
+use crate::compare::{Difference, Symbols, is_within};
 
 /// What a reply shows only on request.
 #[derive(Clone, Default, Debug)]

@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use crate::conformance::testbed::{Named, Received, Testbed};
-use crate::conformance::transcript::NotModelled;
-use crate::sim::{Micros, ProcId};
-use crate::systems::etcd::{Config, Packet, Request, Server, Version};
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::etcd::{Config, Packet, Request, Server, Version};
+
+use crate::testbed::{Named, Received, Testbed};
+use crate::transcript::NotModelled;
 
 /// The servers of a transcript's `version` and `server`, as `e1`, `e2`, ….
 pub fn servers(version: &str, described: &str) -> Result<Vec<Named>, NotModelled> {

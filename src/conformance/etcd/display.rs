@@ -2,8 +2,8 @@
 
 use serde_json::{Map, Value};
 
-use crate::conformance::transcript::Step;
-use crate::conformance::value_text::{pairs, plain, words};
+use crate::transcript::Step;
+use crate::value_text::{pairs, plain, words};
 
 fn list(value: &Value, each: impl Fn(&Value) -> String) -> String {
     let items: Vec<String> = value.as_array().into_iter().flatten().map(each).collect();

@@ -4,15 +4,16 @@
 //! `A=$(etcdctl lease grant 10 | cut -d ' ' -f 2)`. A transaction comes from `printf`, and `grep`
 //! may filter the output.
 
-use super::cluster::{packets, send, servers};
-use crate::conformance::shell::{Argv, head, seconds, words};
-use crate::conformance::system::ShellOutput;
-use crate::conformance::testbed::Testbed;
-use crate::conformance::transcript::NotModelled;
-use crate::sim::{ProcId, Table};
-use crate::systems::etcd::{
+use lockscope_core::sim::{ProcId, Table};
+use lockscope_core::systems::etcd::{
     Compare, Field, KeyValue, Keys, Op, Packet, Put, Range, Request, Response, Txn,
 };
+
+use super::cluster::{packets, send, servers};
+use crate::shell::{Argv, head, seconds, words};
+use crate::system::ShellOutput;
+use crate::testbed::Testbed;
+use crate::transcript::NotModelled;
 
 pub fn run_shell(lines: &[&str]) -> Vec<ShellOutput> {
     match servers("etcd 3.4.23", "single member, default flags") {

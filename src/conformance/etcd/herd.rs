@@ -1,15 +1,15 @@
 //! The herd experiment: counts the watch responses that each release causes.
 
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::etcd::{Key, Keys, Op, Put, Request, Watch};
 use serde_json::{Value, json};
 
 use super::cluster::send;
 use super::protocol::EtcdProtocol;
-use crate::conformance::compare::StepOutcome;
-use crate::conformance::fields::StepFields;
-use crate::conformance::runner::{PATIENCE, Runner};
-use crate::conformance::transcript::{NotModelled, Transcript};
-use crate::sim::{Micros, ProcId};
-use crate::systems::etcd::{Key, Keys, Op, Put, Request, Watch};
+use crate::compare::StepOutcome;
+use crate::fields::StepFields;
+use crate::runner::{PATIENCE, Runner};
+use crate::transcript::{NotModelled, Transcript};
 
 const MOST_CLIENTS: i64 = 100;
 

@@ -1,17 +1,17 @@
 //! Decodes etcd's messages, and remembers what later steps refer to.
 
+use lockscope_core::sim::{Micros, ProcId, Table};
+use lockscope_core::systems::Body;
+use lockscope_core::systems::etcd::{Packet, Reply};
 use serde_json::{Value, json};
 
 use super::answers::{self, Shown};
 use super::cluster::Roles;
-use crate::conformance::compare::{Difference, Symbols, another_type};
-use crate::conformance::fields::StepFields;
-use crate::conformance::protocol::{Decoded, Protocol};
-use crate::conformance::testbed::Testbed;
-use crate::conformance::transcript::{NotModelled, RecordedEvent, Step};
-use crate::sim::{Micros, ProcId, Table};
-use crate::systems::Body;
-use crate::systems::etcd::{Packet, Reply};
+use crate::compare::{Difference, Symbols, another_type};
+use crate::fields::StepFields;
+use crate::protocol::{Decoded, Protocol};
+use crate::testbed::Testbed;
+use crate::transcript::{NotModelled, RecordedEvent, Step};
 
 pub struct EtcdProtocol {
     pub roles: Roles,

@@ -2,15 +2,15 @@
 
 use std::cmp::Ordering::{Equal, Greater, Less};
 
+use lockscope_core::systems::etcd::{
+    Compare, Field, Key, Keys, LeaseId, Op, Put, Range, Request, Txn, Watch,
+};
 use serde_json::Value;
 
 use super::answers::Shown;
-use crate::conformance::compare::Symbols;
-use crate::conformance::fields::StepFields;
-use crate::conformance::transcript::NotModelled;
-use crate::systems::etcd::{
-    Compare, Field, Key, Keys, LeaseId, Op, Put, Range, Request, Txn, Watch,
-};
+use crate::compare::Symbols;
+use crate::fields::StepFields;
+use crate::transcript::NotModelled;
 
 /// The fields of a step, with the leases that earlier steps have named.
 pub struct Reader<'r, 'a> {

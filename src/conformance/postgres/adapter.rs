@@ -1,20 +1,21 @@
 //! Carries out the steps of PostgreSQL transcripts.
 
+use lockscope_core::sim::{ProcId, Set};
+use lockscope_core::systems::Body;
+use lockscope_core::systems::postgres::engine::TryRule;
+
 use super::process::{Request, SERVER, ServerProcess};
 use super::protocol::PostgresProtocol;
 use super::reply::{Outcome, Reply};
 use super::server::Server;
 use super::session_state::Timeouts;
 use super::sql::parse;
-use crate::conformance::adapter::Adapter;
-use crate::conformance::compare::StepOutcome;
-use crate::conformance::fields::StepFields;
-use crate::conformance::runner::Runner;
-use crate::conformance::testbed::{Testbed, clients};
-use crate::conformance::transcript::{NotModelled, Step, Transcript};
-use crate::sim::{ProcId, Set};
-use crate::systems::Body;
-use crate::systems::postgres::engine::TryRule;
+use crate::adapter::Adapter;
+use crate::compare::StepOutcome;
+use crate::fields::StepFields;
+use crate::runner::Runner;
+use crate::testbed::{Testbed, clients};
+use crate::transcript::{NotModelled, Step, Transcript};
 
 impl Adapter for PostgresProtocol {
     fn open(transcript: &Transcript, _: usize) -> Result<(Self, Testbed), NotModelled> {

@@ -1,11 +1,11 @@
 //! Compares a simulated reply with a recorded one.
 
+use lockscope_core::systems::postgres::engine::{TransactionStatus, Value};
 use serde_json::{Value as Json, json};
 
 use super::reply::{Outcome, Reply};
-use crate::conformance::compare::{Difference, another_type};
-use crate::conformance::fields::all_known;
-use crate::systems::postgres::engine::{TransactionStatus, Value};
+use crate::compare::{Difference, another_type};
+use crate::fields::all_known;
 
 pub const REPLY_TYPES: &[&str] = &["ok", "error"];
 const COMPARED: &[&str] = &[

@@ -1,10 +1,11 @@
 //! The server's side of one connection, with its timers.
 
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::postgres::engine::SessionId;
+
 use super::reply::Notification;
 use super::session_state::{SessionState, Timeouts};
 use super::sql::Prepared;
-use crate::sim::Micros;
-use crate::systems::postgres::engine::SessionId;
 
 /// What happens when a timer fires.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use crate::conformance::transcript::Step;
-use crate::conformance::value_text::plain;
+use crate::transcript::Step;
+use crate::value_text::plain;
 
 /// The heading for a folder of recordings.
 pub fn heading(_: &str, version: &str) -> String {

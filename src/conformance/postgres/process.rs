@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use lockscope_core::sim::{Actor, ClockKind, ConnId, CrashKind, Cx, ProcId};
+use lockscope_core::systems::{Body, Locks};
 use sqlparser::ast;
 
 use super::server::Server;
-use crate::sim::{Actor, ClockKind, ConnId, CrashKind, Cx, ProcId};
-use crate::systems::{Body, Locks};
 
 /// The server's place in the testbed. The clients follow it.
 pub const SERVER: ProcId = ProcId(0);

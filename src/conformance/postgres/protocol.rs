@@ -1,16 +1,16 @@
 //! Tells the runner about PostgreSQL's messages and connections.
 
+use lockscope_core::sim::{Micros, ProcId, Set};
+use lockscope_core::systems::Body;
 use serde_json::Value;
 
 use super::answers;
 use super::process::Request;
 use super::reply::{Message, Notification, Reply};
-use crate::conformance::compare::{Difference, Symbols};
-use crate::conformance::fields::{StepFields, all_known};
-use crate::conformance::protocol::{Decoded, Protocol};
-use crate::conformance::transcript::{NotModelled, RecordedEvent, Step};
-use crate::sim::{Micros, ProcId, Set};
-use crate::systems::Body;
+use crate::compare::{Difference, Symbols};
+use crate::fields::{StepFields, all_known};
+use crate::protocol::{Decoded, Protocol};
+use crate::transcript::{NotModelled, RecordedEvent, Step};
 
 /// The state of a replay, beside the server.
 pub struct PostgresProtocol {

@@ -3,18 +3,17 @@
 //! `psql` opens a session in the active terminal. Later lines go to that session until `\q`.
 //! `# terminal 2` switches terminals and shows the pending output there.
 
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::postgres::engine::TryRule;
+
 use super::psql_output::Format;
 use super::reply::Message;
 use super::server::Server;
 use super::session_state::Timeouts;
 use super::sql::parse;
-use crate::conformance::shell::{
-    MOST_TERMINALS, commands, head, seconds, terminal_name, terminal_named,
-};
-use crate::conformance::system::ShellOutput;
-use crate::conformance::transcript::NotModelled;
-use crate::sim::Micros;
-use crate::systems::postgres::engine::TryRule;
+use crate::shell::{MOST_TERMINALS, commands, head, seconds, terminal_name, terminal_named};
+use crate::system::ShellOutput;
+use crate::transcript::NotModelled;
 
 /// The time between two lines. It only makes `now()` grow.
 const TYPING: Micros = Micros(1);

@@ -1,9 +1,10 @@
 //! Prints replies as `psql` does, without trailing spaces and the empty line after a table.
 
+use lockscope_core::systems::postgres::engine::{Row, SqlState, Value};
+
 use super::reply::{Outcome, Reply};
 use super::sql::Column;
-use crate::conformance::transcript::NotModelled;
-use crate::systems::postgres::engine::{Row, SqlState, Value};
+use crate::transcript::NotModelled;
 
 /// The output options of one `psql`.
 #[derive(Clone, Copy, Default)]

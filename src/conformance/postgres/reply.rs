@@ -1,8 +1,9 @@
 //! What the server sends to a client.
 
+use lockscope_core::systems::postgres::engine::{Row, SqlState, TransactionStatus};
+
 use super::sql::Column;
-use crate::conformance::transcript::NotModelled;
-use crate::systems::postgres::engine::{Row, SqlState, TransactionStatus};
+use crate::transcript::NotModelled;
 
 /// A message to a client.
 #[derive(Clone, Debug)]

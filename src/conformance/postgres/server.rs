@@ -4,16 +4,16 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::postgres::engine::{
+    Answer, Database, Progress, SessionId, SqlState, TransactionStatus, TryRule, Value,
+};
 use sqlparser::ast;
 
 use super::backend::{Backend, Timer};
 use super::reply::{Message, Notification, Outcome, Reply};
 use super::session_state::Timeouts;
 use super::sql::{Catalog, Column, Effect, Rejection, Type};
-use crate::sim::Micros;
-use crate::systems::postgres::engine::{
-    Answer, Database, Progress, SessionId, SqlState, TransactionStatus, TryRule, Value,
-};
 
 const IDLE_IN_TRANSACTION_TIMEOUT: SqlState = SqlState("25P03");
 const QUERY_CANCELED: SqlState = SqlState("57014");

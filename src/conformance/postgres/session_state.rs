@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::postgres::engine::Statement;
+
 use super::reply::Notification;
 use super::sql::{Planned, duration, unmodelled};
-use crate::sim::Micros;
-use crate::systems::postgres::engine::Statement;
 
 /// The modelled settings. A timeout of zero is off.
 #[derive(Clone, Copy, Default)]

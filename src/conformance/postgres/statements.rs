@@ -2,6 +2,9 @@
 
 use std::rc::Rc;
 
+use lockscope_core::systems::postgres::engine::{
+    Expr, Function, Progress, Query, SqlState, Statement, TransactionStatus,
+};
 use sqlparser::ast;
 
 use super::backend::Timer;
@@ -10,9 +13,6 @@ use super::server::Server;
 use super::session_state::State;
 use super::sql::{
     Activity, Command, Environment, Planned, SessionCommand, define, prepare, unmodelled,
-};
-use crate::systems::postgres::engine::{
-    Expr, Function, Progress, Query, SqlState, Statement, TransactionStatus,
 };
 
 impl Server {

@@ -1,18 +1,19 @@
 //! Carries out the steps of Redis transcripts.
 
+use lockscope_core::sim::{Micros, ProcId, Set};
+use lockscope_core::systems::redis::{Command, Reply};
+
 use super::answers::ServerAnswer;
 use super::protocol::{RedisProtocol, send};
 use super::redlock::Tries;
 use super::{command_parser, servers};
-use crate::conformance::adapter::Adapter;
-use crate::conformance::compare::StepOutcome;
-use crate::conformance::fields::StepFields;
-use crate::conformance::protocol::Protocol;
-use crate::conformance::runner::{PATIENCE, Runner};
-use crate::conformance::testbed::{Testbed, clients};
-use crate::conformance::transcript::{NotModelled, Step, Transcript};
-use crate::sim::{Micros, ProcId, Set};
-use crate::systems::redis::{Command, Reply};
+use crate::adapter::Adapter;
+use crate::compare::StepOutcome;
+use crate::fields::StepFields;
+use crate::protocol::Protocol;
+use crate::runner::{PATIENCE, Runner};
+use crate::testbed::{Testbed, clients};
+use crate::transcript::{NotModelled, Step, Transcript};
 
 impl Adapter for RedisProtocol {
     fn open(transcript: &Transcript, _: usize) -> Result<(RedisProtocol, Testbed), NotModelled> {

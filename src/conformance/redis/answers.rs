@@ -1,10 +1,10 @@
 //! Compares simulated Redis replies with recorded ones.
 
+use lockscope_core::systems::redis::Reply;
 use serde_json::Value;
 
-use crate::conformance::compare::{Difference, Symbols, another_type, is_within};
-use crate::conformance::fields::all_known;
-use crate::systems::redis::Reply;
+use crate::compare::{Difference, Symbols, another_type, is_within};
+use crate::fields::all_known;
 
 /// The value compared with the recording.
 #[derive(Clone, Debug)]

@@ -3,13 +3,14 @@
 //! A command is valid, refused by the server, or not modelled. A refusal is an ordinary reply. The
 //! parser names unmodelled features and never guesses.
 
-use super::command_table::{Known, known};
-use super::config_parser::setting;
-use crate::sim::ProcId;
-use crate::systems::redis::{
+use lockscope_core::sim::ProcId;
+use lockscope_core::systems::redis::{
     Bounds, Command, Lifetime, Refusal, Script, ScriptCall, SetCommand, SetCondition, SetReply,
     Text, Version,
 };
+
+use super::command_table::{Known, known};
+use super::config_parser::setting;
 
 /// A command, or the name of an unmodelled feature.
 pub type Parsed = Result<Command, String>;

@@ -2,7 +2,7 @@
 //!
 //! An unknown command gets a server error. A known but unmodelled command is reported by name.
 
-use crate::systems::redis::Version;
+use lockscope_core::systems::redis::Version;
 
 /// The result of looking up a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

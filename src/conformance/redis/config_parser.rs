@@ -1,6 +1,6 @@
 //! Parses Redis configuration parameters, from `CONFIG SET` or from the command line.
 
-use crate::systems::redis::{ConfigParameter, Fsync, Notify, Policy, default_save};
+use lockscope_core::systems::redis::{ConfigParameter, Fsync, Notify, Policy, default_save};
 
 /// Parses a server setting. Returns `None` if unmodelled, and an error if the server would refuse
 /// the value. Some known settings have no effect here.

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::conformance::value_text::{bounded, plain, rest};
+use crate::value_text::{bounded, plain, rest};
 
 /// The heading for a folder of recordings.
 pub fn heading(system: &str, version: &str) -> String {

@@ -1,18 +1,18 @@
 //! Decodes Redis messages, and tracks connections and open transactions.
 
+use lockscope_core::sim::{Micros, ProcId, Set};
+use lockscope_core::systems::Body;
+use lockscope_core::systems::redis::{Command, Packet, Reply, Version};
 use serde_json::Value;
 
 use super::answers::ServerAnswer;
 use super::redlock::Tries;
 use super::{answers, command_table};
-use crate::conformance::compare::{Difference, Symbols};
-use crate::conformance::fields::{StepFields, all_known};
-use crate::conformance::protocol::{Decoded, Protocol};
-use crate::conformance::testbed::Testbed;
-use crate::conformance::transcript::{NotModelled, RecordedEvent, Step};
-use crate::sim::{Micros, ProcId, Set};
-use crate::systems::Body;
-use crate::systems::redis::{Command, Packet, Reply, Version};
+use crate::compare::{Difference, Symbols};
+use crate::fields::{StepFields, all_known};
+use crate::protocol::{Decoded, Protocol};
+use crate::testbed::Testbed;
+use crate::transcript::{NotModelled, RecordedEvent, Step};
 
 /// The adapter's state: open transactions, connections and Redlock vote counts.
 pub struct RedisProtocol {

@@ -3,15 +3,16 @@
 //! A command is `redis-server`, `redis-cli` or `sleep`. The output matches `redis-cli` in a
 //! terminal.
 
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::redis::{Persistence, Reply, Version};
+
 use super::command_parser::parse;
 use super::protocol::{RedisProtocol, send};
 use super::servers::{persistence, testbed, version};
-use crate::conformance::protocol::{Decoded, Protocol};
-use crate::conformance::shell::{Argv, commands, head, seconds};
-use crate::conformance::testbed::{Received, Testbed};
-use crate::conformance::transcript::NotModelled;
-use crate::sim::{Micros, ProcId};
-use crate::systems::redis::{Persistence, Reply, Version};
+use crate::protocol::{Decoded, Protocol};
+use crate::shell::{Argv, commands, head, seconds};
+use crate::testbed::{Received, Testbed};
+use crate::transcript::NotModelled;
 
 /// The server version that lessons are checked against.
 const RELEASE: &str = "redis 7.0.15";
@@ -90,7 +91,7 @@ impl Terminal {
         let Some(place) = self.ports.iter().position(|p| *p == port) else { return };
         let server = ProcId(place as u16);
         if self.testbed.is_down(server) {
-            self.testbed.strike(&crate::sim::Fault::Restart(server));
+            self.testbed.strike(&lockscope_core::sim::Fault::Restart(server));
         }
         self.up[place] = true;
         self.testbed.settle();

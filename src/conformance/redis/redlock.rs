@@ -1,13 +1,14 @@
 //! Computes a Redlock library's decisions from the masters' replies.
 
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::redis::redlock::{drift, quorum, validity};
+use lockscope_core::systems::redis::{Command, Reply, Script, SetCondition};
+
 use super::answers::{RedlockDecision, ServerAnswer};
-use crate::conformance::compare::{StepOutcome, thousandths};
-use crate::conformance::fields::StepFields;
-use crate::conformance::testbed::span;
-use crate::conformance::transcript::Step;
-use crate::sim::Micros;
-use crate::systems::redis::redlock::{drift, quorum, validity};
-use crate::systems::redis::{Command, Reply, Script, SetCondition};
+use crate::compare::{StepOutcome, thousandths};
+use crate::fields::StepFields;
+use crate::testbed::span;
+use crate::transcript::Step;
 
 /// One client's attempts on one lock.
 #[derive(Default, Debug)]

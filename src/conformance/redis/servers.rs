@@ -1,10 +1,13 @@
 //! Builds the simulated Redis servers from a transcript's server description.
 
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::redis::{
+    ConfigParameter, Persistence, Server, Start, Version, default_save,
+};
+
 use super::config_parser::{save_points, setting};
-use crate::conformance::testbed::{Named, Testbed};
-use crate::conformance::transcript::{NotModelled, Transcript};
-use crate::sim::{Micros, ProcId};
-use crate::systems::redis::{ConfigParameter, Persistence, Server, Start, Version, default_save};
+use crate::testbed::{Named, Testbed};
+use crate::transcript::{NotModelled, Transcript};
 
 /// Builds the testbed. The servers at the indexes in `replicas` replicate the first server.
 pub fn testbed(

@@ -1,5 +1,6 @@
 //! Carries out the steps of ZooKeeper transcripts.
 
+use lockscope_core::sim::{ProcId, Table};
 use serde_json::{Value, json};
 
 use super::answers::ServerAnswer;
@@ -8,15 +9,14 @@ use super::protocol::ZooKeeperProtocol;
 use super::raw_client::{connect, ping, seen, send};
 use super::roles::{Roles, role};
 use super::{herd, kazoo, kazoo_steps, requests, servers};
-use crate::conformance::adapter::Adapter;
-use crate::conformance::compare::{StepOutcome, is_within};
-use crate::conformance::environment::WorldChange;
-use crate::conformance::fields::StepFields;
-use crate::conformance::protocol::Protocol;
-use crate::conformance::runner::Runner;
-use crate::conformance::testbed::{Testbed, clients};
-use crate::conformance::transcript::{NotModelled, Step, Transcript};
-use crate::sim::{ProcId, Table};
+use crate::adapter::Adapter;
+use crate::compare::{StepOutcome, is_within};
+use crate::environment::WorldChange;
+use crate::fields::StepFields;
+use crate::protocol::Protocol;
+use crate::runner::Runner;
+use crate::testbed::{Testbed, clients};
+use crate::transcript::{NotModelled, Step, Transcript};
 
 impl Adapter for ZooKeeperProtocol {
     fn open(

@@ -1,10 +1,10 @@
 //! Converts simulated ZooKeeper replies to the transcript format and compares them with recorded
 //! ones.
 
+use lockscope_core::systems::zookeeper::{Change, CreateMode, Path, Reply, Request, Stat, Zxid};
 use serde_json::{Map, Value, json};
 
-use crate::conformance::compare::{Difference, Symbols, another_type, is_within};
-use crate::systems::zookeeper::{Change, CreateMode, Path, Reply, Request, Stat, Zxid};
+use crate::compare::{Difference, Symbols, another_type, is_within};
 
 /// A simulated result in the transcript format.
 #[derive(Clone, Debug)]

@@ -4,8 +4,8 @@
 use serde_json::{Map, Value};
 
 use super::roles::role;
-use crate::conformance::transcript::Step;
-use crate::conformance::value_text::{pairs, plain, quoted};
+use crate::transcript::Step;
+use crate::value_text::{pairs, plain, quoted};
 
 /// The heading for a folder of recordings.
 pub fn heading(_system: &str, version: &str) -> String {

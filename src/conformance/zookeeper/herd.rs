@@ -1,17 +1,17 @@
 //! The thundering herd experiment: clients queue for a lock, and each release's watch events are
 //! counted.
 
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::zookeeper::{Change, CreateMode, Path, Request, Zxid};
 use serde_json::{Value, json};
 
 use super::answers::ServerAnswer;
 use super::protocol::{Push, ZooKeeperProtocol};
 use super::raw_client::send;
-use crate::conformance::compare::StepOutcome;
-use crate::conformance::fields::StepFields;
-use crate::conformance::runner::{PATIENCE, Runner};
-use crate::conformance::transcript::{NotModelled, Step, Transcript};
-use crate::sim::{Micros, ProcId};
-use crate::systems::zookeeper::{Change, CreateMode, Path, Request, Zxid};
+use crate::compare::StepOutcome;
+use crate::fields::StepFields;
+use crate::runner::{PATIENCE, Runner};
+use crate::transcript::{NotModelled, Step, Transcript};
 
 /// The maximum number of clients in a herd.
 const MOST: u64 = 100;

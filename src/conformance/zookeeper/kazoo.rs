@@ -10,10 +10,15 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use crate::conformance::testbed::Named;
-use crate::sim::{Actor, ClockKind, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId};
-use crate::systems::zookeeper::{Code, Packet, Password, Path, Reply, Request, SessionId, Zxid};
-use crate::systems::{Body, Locks};
+use lockscope_core::sim::{
+    Actor, ClockKind, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId,
+};
+use lockscope_core::systems::zookeeper::{
+    Code, Packet, Password, Path, Reply, Request, SessionId, Zxid,
+};
+use lockscope_core::systems::{Body, Locks};
+
+use crate::testbed::Named;
 
 /// The interval between units of work while the application believes that it holds the lock.
 const WORK: Micros = Micros::from_millis(5);

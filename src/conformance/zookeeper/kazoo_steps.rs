@@ -1,19 +1,19 @@
 //! Carries out the transcript steps of clients that run the kazoo library.
 
+use lockscope_core::sim::{Fault, ProcId};
+use lockscope_core::systems::Body;
+use lockscope_core::systems::zookeeper::Zxid;
 use serde_json::{Value, json};
 
 use super::answers::ServerAnswer;
 use super::kazoo::{AppCommand, AppEntries};
 use super::protocol::{Push, ZooKeeperProtocol};
 use super::requests;
-use crate::conformance::compare::StepOutcome;
-use crate::conformance::fields::StepFields;
-use crate::conformance::runner::Runner;
-use crate::conformance::testbed::span;
-use crate::conformance::transcript::{NotModelled, Step, Transcript};
-use crate::sim::{Fault, ProcId};
-use crate::systems::Body;
-use crate::systems::zookeeper::Zxid;
+use crate::compare::StepOutcome;
+use crate::fields::StepFields;
+use crate::runner::Runner;
+use crate::testbed::span;
+use crate::transcript::{NotModelled, Step, Transcript};
 
 /// The names of a transcript's kazoo clients.
 pub fn client_names(transcript: &Transcript) -> Vec<String> {

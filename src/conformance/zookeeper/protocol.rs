@@ -2,20 +2,22 @@
 
 use std::rc::Rc;
 
+use lockscope_core::sim::{Micros, ProcId, Table};
+use lockscope_core::systems::Body;
+use lockscope_core::systems::zookeeper::{
+    Change, Packet, Password, Path, Reply, Request, SessionId, Zxid,
+};
 use serde_json::Value;
 
 use super::answers::ServerAnswer;
 use super::kazoo::AppLog;
 use super::roles::{Roles, role};
 use super::{answers, requests};
-use crate::conformance::compare::{Difference, Symbols, any_order_after};
-use crate::conformance::fields::StepFields;
-use crate::conformance::protocol::{Decoded, Protocol};
-use crate::conformance::testbed::Testbed;
-use crate::conformance::transcript::{NotModelled, RecordedEvent, Step, Transcript};
-use crate::sim::{Micros, ProcId, Table};
-use crate::systems::Body;
-use crate::systems::zookeeper::{Change, Packet, Password, Path, Reply, Request, SessionId, Zxid};
+use crate::compare::{Difference, Symbols, any_order_after};
+use crate::fields::StepFields;
+use crate::protocol::{Decoded, Protocol};
+use crate::testbed::Testbed;
+use crate::transcript::{NotModelled, RecordedEvent, Step, Transcript};
 
 /// A push message to a client.
 #[derive(Clone, Debug)]

@@ -2,19 +2,19 @@
 
 use std::rc::Rc;
 
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::Body;
+use lockscope_core::systems::zookeeper::{Packet, Password, Request, SessionId, Zxid};
 use serde_json::Value;
 
 use super::answers::ServerAnswer;
 use super::protocol::ZooKeeperProtocol;
-use crate::conformance::compare::StepOutcome;
-use crate::conformance::fields::StepFields;
-use crate::conformance::protocol::Protocol;
-use crate::conformance::runner::{PATIENCE, Runner};
-use crate::conformance::testbed::span;
-use crate::conformance::transcript::{NotModelled, Step};
-use crate::sim::{Micros, ProcId};
-use crate::systems::Body;
-use crate::systems::zookeeper::{Packet, Password, Request, SessionId, Zxid};
+use crate::compare::StepOutcome;
+use crate::fields::StepFields;
+use crate::protocol::Protocol;
+use crate::runner::{PATIENCE, Runner};
+use crate::testbed::span;
+use crate::transcript::{NotModelled, Step};
 
 /// Sends a request and returns the number that its reply will carry.
 pub fn send(

@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
+use lockscope_core::systems::zookeeper::{AddWatch, CreateMode, Path, Request, WatchKind, Zxid};
 use serde_json::Value;
 
-use crate::conformance::fields::StepFields;
-use crate::conformance::transcript::NotModelled;
-use crate::systems::zookeeper::{AddWatch, CreateMode, Path, Request, WatchKind, Zxid};
+use crate::fields::StepFields;
+use crate::transcript::NotModelled;
 
 /// Operations that are not modelled, and that change neither a server nor a session.
 const LOOKS: [&str; 12] = [

@@ -3,9 +3,10 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use crate::conformance::runner::PATIENCE;
-use crate::conformance::testbed::Testbed;
-use crate::sim::{Micros, ProcId};
+use lockscope_core::sim::{Micros, ProcId};
+
+use crate::runner::PATIENCE;
+use crate::testbed::Testbed;
 
 /// A server's role as `srvr` reports it. `None` while the server has no leader.
 pub type ReportedRole = Option<&'static str>;

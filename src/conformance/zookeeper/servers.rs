@@ -3,13 +3,14 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use lockscope_core::sim::{Actor, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
+use lockscope_core::systems::consensus::{MemberRole, Timing};
+use lockscope_core::systems::zookeeper::{Server, Start};
+use lockscope_core::systems::{Body, Fact, Locks, Settings};
+
 use super::roles::RoleCell;
-use crate::conformance::testbed::Named;
-use crate::conformance::transcript::NotModelled;
-use crate::sim::{Actor, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
-use crate::systems::consensus::{MemberRole, Timing};
-use crate::systems::zookeeper::{Server, Start};
-use crate::systems::{Body, Fact, Locks, Settings};
+use crate::testbed::Named;
+use crate::transcript::NotModelled;
 
 /// The defaults for values that a description omits. All recordings share this base configuration.
 const TICK_MS: u64 = 500;

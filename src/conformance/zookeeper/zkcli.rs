@@ -8,17 +8,16 @@
 
 use std::rc::Rc;
 
-use super::servers;
-use crate::conformance::shell::{
-    Argv, MOST_TERMINALS, commands, head, seconds, terminal_name, terminal_named,
-};
-use crate::conformance::testbed::{Received, Testbed};
-use crate::conformance::transcript::NotModelled;
-use crate::sim::{Micros, ProcId};
-use crate::systems::Body;
-use crate::systems::zookeeper::{
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::Body;
+use lockscope_core::systems::zookeeper::{
     Code, CreateMode, Packet, Path, Reply, Request, Stat, WatchKind, Zxid,
 };
+
+use super::servers;
+use crate::shell::{Argv, MOST_TERMINALS, commands, head, seconds, terminal_name, terminal_named};
+use crate::testbed::{Received, Testbed};
+use crate::transcript::NotModelled;
 
 /// The configuration that ships with ZooKeeper.
 const SERVER: &str = "standalone, tickTime=2000 initLimit=10 syncLimit=5";

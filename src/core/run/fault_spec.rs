@@ -35,7 +35,7 @@ pub struct FaultSpec {
     pub noun: &'static str,
     /// The texts of the generic event, if the fault emits that instead of an event of its own.
     pub event: Option<FaultEvent>,
-    /// The reference for `lockscope schema`. Empty in the browser.
+    /// The reference for `lockscope schema`.
     pub docs: &'static [SyntaxDoc],
 }
 

@@ -9,7 +9,7 @@
 //!
 //! `clock` is an example of all three. `fault_spec.rs` explains the columns and the placeholders.
 
-use super::fault_spec::{EditForm, FaultEvent, FaultSpec, MenuButton, MenuSlot, SyntaxDoc};
+use super::fault_spec::{EditForm, FaultEvent, FaultSpec, MenuButton, MenuSlot};
 use crate::judge::{EventMark, MarkIcon, MarkTone};
 use crate::sim::{CrashKind, Fault, Halt, MessageFault};
 
@@ -32,7 +32,7 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node} is paused",
         noun: "the pause of {target}",
         event: None,
-        docs: native_only(&[
+        docs: &[
             (
                 "at TIME pause NODE for DURATION",
                 "at 3s pause client-a for 12s",
@@ -55,7 +55,7 @@ pub static FAULTS: &[FaultSpec] = &[
                 "One task is paused while the other tasks keep running. This form also takes \
                  `before WORD#N`.",
             ),
-        ]),
+        ],
     },
     FaultSpec {
         word: "suspend",
@@ -66,11 +66,11 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node}’s host sleeps",
         noun: "the suspension of {node}",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME suspend NODE for DURATION",
             "at 3s suspend client-a for 12s",
             "The host is suspended, so the process and its monotonic clock stop.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "freeze",
@@ -81,12 +81,12 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node}’s machine freezes",
         noun: "the freeze of {node}",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME freeze NODE for DURATION",
             "at 3s freeze client-a for 12s",
             "The virtual machine is frozen, so the process and all its clocks stop. The clocks \
              stay behind afterwards. `suspend` and `freeze` also take `before WORD#N`.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "cut",
@@ -100,7 +100,7 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node}’s link to {peer} is cut",
         noun: "the cut",
         event: None,
-        docs: native_only(&[
+        docs: &[
             (
                 "at TIME cut NODE NODE [for DURATION]",
                 "at 5s cut client-a lock-service for 6s",
@@ -117,7 +117,7 @@ pub static FAULTS: &[FaultSpec] = &[
                 "at 5s cut {client-a client-b}|{lock-service} for 2s",
                 "A partition cuts every link between the two groups.",
             ),
-        ]),
+        ],
     },
     FaultSpec {
         word: "heal",
@@ -128,12 +128,12 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node}’s link to {peer} is restored",
         noun: "the reconnection",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME heal NODE NODE",
             "at 9s heal client-a lock-service",
             "The link is reconnected and delivers the messages that it held. `heal` has the same \
              three forms as `cut`.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "kill",
@@ -144,7 +144,7 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node} crashes",
         noun: "the crash of {node}",
         event: None,
-        docs: native_only(&[
+        docs: &[
             (
                 "at TIME kill NODE",
                 "at 2s kill client-a",
@@ -156,7 +156,7 @@ pub static FAULTS: &[FaultSpec] = &[
                 "The client crashes just before its main program executes that word for the N-th \
                  time. `power-off` and `shut-down` also take this form.",
             ),
-        ]),
+        ],
     },
     FaultSpec {
         word: "power-off",
@@ -167,12 +167,12 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node} loses power",
         noun: "the crash of {node}",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME power-off NODE",
             "at 2s power-off resource",
             "The machine loses power, so the process loses its memory and all unsynced writes. \
              Its peers are not notified.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "shut-down",
@@ -183,11 +183,11 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node} shuts down",
         noun: "the crash of {node}",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME shut-down NODE",
             "at 2s shut-down resource",
             "The process syncs all its writes and shuts down cleanly.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "restart",
@@ -198,11 +198,11 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node} restarts",
         noun: "the restart of {node}",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME restart NODE",
             "at 6s restart client-a",
             "A process that is down restarts from its first line.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "clock",
@@ -224,11 +224,11 @@ pub static FAULTS: &[FaultSpec] = &[
                 long_label: None,
             },
         }),
-        docs: native_only(&[(
+        docs: &[(
             "at TIME clock NODE +DURATION",
             "at 4s clock lock-service +8s",
             "The node's wall clock jumps forward, or back with `-`. The limit is one year.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "rate",
@@ -239,12 +239,12 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node}’s clocks change to {rate} times normal speed",
         noun: "the change of {node}’s clock",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME rate NODE RATIO",
             "at 4s rate client-a 4/5",
             "All the node's clocks run at that speed from then on. The ratio ranges from `1/1000` \
              to `1000`.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "delay",
@@ -255,12 +255,12 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "Message {number} from {node} to {peer} is delayed",
         noun: "the delay of message {number} from {node} to {peer}",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "delay NODE>NODE#N by DURATION",
             "delay client-a>resource#1 by 4s",
             "The N-th message on that link is delayed. Later messages on its stream wait behind \
              it.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "drop",
@@ -271,11 +271,11 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "Message {number} from {node} to {peer} is lost",
         noun: "",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "drop NODE>NODE#N",
             "drop client-a>resource#1",
             "The N-th message on that link is lost, along with all later messages on its stream.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "duplicate",
@@ -286,12 +286,12 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "Message {number} from {node} to {peer} arrives again, delayed",
         noun: "the copy of message {number} from {node} to {peer}",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "duplicate NODE>NODE#N [by DURATION]",
             "duplicate client-a>resource#1 by 4s",
             "A copy of the N-th message arrives on a separate connection. The copy is late by \
              that duration, or by one latency.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "fail-over",
@@ -302,11 +302,11 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{value} takes over from {node}",
         noun: "the failover",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME fail-over SERVER to SERVER",
             "at 4s fail-over redis-a to redis-b",
             "A replica takes over from its master, with only the data that it has received so far.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "evict",
@@ -317,11 +317,11 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node} evicts the key “{value}”",
         noun: "the eviction",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME evict SERVER LOCK",
             "at 4s evict redis-a lock",
             "The server evicts the lock's key, as it would under memory pressure.",
-        )]),
+        )],
     },
     FaultSpec {
         word: "set",
@@ -332,7 +332,7 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{target} is set to {value}",
         noun: "the change of {target}",
         event: None,
-        docs: native_only(&[
+        docs: &[
             (
                 "set SETTING VALUE",
                 "set resource.check token",
@@ -343,7 +343,7 @@ pub static FAULTS: &[FaultSpec] = &[
                 "at 6s set lease.ttl 20s",
                 "The setting has this value from that time on.",
             ),
-        ]),
+        ],
     },
     FaultSpec {
         word: "send",
@@ -354,7 +354,7 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "Token {value} is sent to {node}",
         noun: "the token sent by hand",
         event: None,
-        docs: native_only(&[
+        docs: &[
             (
                 "send RESOURCE TOKEN",
                 "send resource 42",
@@ -366,7 +366,7 @@ pub static FAULTS: &[FaultSpec] = &[
                 "at 3s send resource 42",
                 "You send a token by hand at that time.",
             ),
-        ]),
+        ],
     },
     FaultSpec {
         word: "terminate",
@@ -377,18 +377,13 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node} ends {value}’s session",
         noun: "the end of {value}’s session",
         event: None,
-        docs: native_only(&[(
+        docs: &[(
             "at TIME terminate SERVER CLIENT",
             "at 4s terminate postgres client-a",
             "An administrator ends the client’s session. The client finds out at its next request.",
-        )]),
+        )],
     },
 ];
-
-/// Leaves the reference out of the browser's download. The page never shows it.
-const fn native_only(docs: &'static [SyntaxDoc]) -> &'static [SyntaxDoc] {
-    if cfg!(target_arch = "wasm32") { &[] } else { docs }
-}
 
 /// The distinct values of [`FaultSpec::offered_as`] among the rows that `wanted` selects.
 pub fn fault_offers(wanted: fn(&FaultSpec) -> bool) -> Vec<(&'static str, &'static str)> {

@@ -15,12 +15,11 @@
 //! longest duration in any setting. An edit that names a message by number disables detection,
 //! because message numbers grow with each period.
 
+use super::fingerprint::Mix;
+use crate::judge::Testimony;
 use crate::run::event;
 use crate::sim::{Event, MessageInfo, Micros, Pending, Sink, World};
 use crate::systems::{Body, Fact, Locks};
-
-use super::fingerprint::Mix;
-use crate::judge::Testimony;
 
 /// The minimum number of repetitions.
 const TIMES: u64 = 4;

@@ -13,14 +13,14 @@
 //! example. So the search also runs the far end of each stretch. If that run contradicts the
 //! prediction, bisection finds the change, and a new stretch begins there.
 
+use std::rc::Rc;
+
 use super::fingerprint::Fingerprint;
 use super::periodicity::{Repeat, Tape, repeat};
 use crate::judge::Setup;
 use crate::run::Compiled;
 use crate::sim::{Execution, Halt, Micros, Plan, ProcId, Stop, StopEffect, World, sort_by_key};
 use crate::systems::{Fact, Locks};
-
-use std::rc::Rc;
 
 /// An endless pause. All pauses that reach the end of the run are equivalent.
 const FOREVER: Micros = Micros(u64::MAX);

@@ -1,6 +1,7 @@
-//! Keeps the texts of the schema and the manual out of the browser's download.
+//! A function that only programs for 0.2.0 call.
 
-/// A text that the page never shows. It is empty in the browser.
+/// Returns the text.
+#[doc(hidden)]
 pub const fn reference(text: &'static str) -> &'static str {
-    if cfg!(target_arch = "wasm32") { "" } else { text }
+    text
 }

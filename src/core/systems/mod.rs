@@ -55,7 +55,7 @@ pub use domain::Locks;
 pub use facts::{Fact, ON_DISK, Piece};
 pub use message::{Body, Content, Inquiry, Spell};
 pub use own_word::{OwnOp, OwnWord, ParseWord, WordDoc};
-pub use registry::Registry;
+pub use registry::{NotLoaded, Registry};
 pub use resource::{Condition, Gateway, RESOURCE_RULES, Resource, by_hand};
 pub use rules::{Basis, Rule, Rules, TranscriptSteps};
 pub use settings::{COMMON, Preset, Setting, SettingKind, Settings, SettingsError};

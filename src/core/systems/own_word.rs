@@ -21,7 +21,7 @@ pub struct OwnWord {
     pub keywords: &'static [&'static str],
     /// The parser.
     pub parse: ParseWord,
-    /// The reference for `lockscope schema` and the manual. Make it with [`WordDoc::native`].
+    /// The reference for `lockscope schema` and the manual.
     pub doc: Option<WordDoc>,
 }
 
@@ -37,13 +37,14 @@ pub struct WordDoc {
 }
 
 impl WordDoc {
-    /// An entry that stays out of the browser's download. The page never shows it.
+    /// The entry, as [`OwnWord::doc`] holds it. Only programs for 0.2.0 call this.
+    #[doc(hidden)]
     pub const fn native(
         form: &'static str,
         outcomes: &'static [Outcome],
         about: &'static str,
     ) -> Option<WordDoc> {
-        if cfg!(target_arch = "wasm32") { None } else { Some(WordDoc { form, outcomes, about }) }
+        Some(WordDoc { form, outcomes, about })
     }
 }
 

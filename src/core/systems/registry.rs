@@ -1,10 +1,4 @@
-//! The list of systems. In the browser each one is a chunk, which loads with its first lesson.
-
-#[cfg(target_arch = "wasm32")]
-use std::cell::RefCell;
-
-#[cfg(target_arch = "wasm32")]
-use wasm_split_helpers::{SplitLoaderError, wasm_split};
+//! The list of systems. In the page of a release each one is a chunk, which loads with its first lesson.
 
 use super::system::System;
 use super::{etcd, kafka, lease, postgres, records, redis, zookeeper};
@@ -17,19 +11,17 @@ macro_rules! systems {
             vec![&lease::Lease, $(&$system),*]
         }
 
-        $(
-            #[cfg(target_arch = "wasm32")]
-            #[wasm_split($name, fallible)]
-            fn $name() -> Result<&'static dyn System, SplitLoaderError> {
-                Ok(&$system)
-            }
-        )*
-
-        #[cfg(target_arch = "wasm32")]
-        async fn chunk(name: &str) -> Option<Result<&'static dyn System, SplitLoaderError>> {
+        #[cfg(feature = "chunks")]
+        async fn chunk(name: &str) -> Result<Option<&'static dyn System>, NotLoaded> {
+            $(
+                #[wasm_split_helpers::wasm_split($name, fallible)]
+                fn $name() -> Result<&'static dyn System, wasm_split_helpers::SplitLoaderError> {
+                    Ok(&$system)
+                }
+            )*
             match name {
-                $(stringify!($name) => Some($name().await),)*
-                _ => None,
+                $(stringify!($name) => $name().await.map(Some).map_err(|_| NotLoaded),)*
+                _ => Ok(None),
             }
         }
 
@@ -50,24 +42,17 @@ systems! {
     dynamodb => records::DynamoDb,
 }
 
-#[cfg(target_arch = "wasm32")]
-thread_local! {
-    static LOADED: RefCell<Vec<&'static dyn System>> = RefCell::new(vec![&lease::Lease]);
-}
-
 /// The available systems.
 #[derive(Clone)]
 pub struct Registry {
     systems: Vec<&'static dyn System>,
 }
 
-impl Registry {
-    /// All built-in systems.
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn standard() -> Registry {
-        Registry { systems: all() }
-    }
+/// A system's chunk did not arrive.
+#[derive(Clone, Copy, Debug)]
+pub struct NotLoaded;
 
+impl Registry {
     /// Adds a system.
     #[must_use]
     pub fn with(mut self, system: &'static dyn System) -> Registry {
@@ -86,7 +71,29 @@ impl Registry {
     }
 }
 
-#[cfg(target_arch = "wasm32")]
+#[cfg(not(feature = "chunks"))]
+impl Registry {
+    /// All built-in systems.
+    pub fn standard() -> Registry {
+        Registry { systems: all() }
+    }
+
+    /// Does nothing, because a build without chunks has every system.
+    pub async fn load(_name: &str) -> Result<(), NotLoaded> {
+        Ok(())
+    }
+
+    /// Does nothing, because a build without chunks has every system.
+    pub fn link_all() {}
+}
+
+#[cfg(feature = "chunks")]
+thread_local! {
+    static LOADED: std::cell::RefCell<Vec<&'static dyn System>> =
+        std::cell::RefCell::new(vec![&lease::Lease]);
+}
+
+#[cfg(feature = "chunks")]
 impl Registry {
     /// The built-in systems that have loaded.
     pub fn standard() -> Registry {
@@ -97,9 +104,9 @@ impl Registry {
     ///
     /// # Errors
     /// The system's chunk did not arrive.
-    pub async fn load(name: &str) -> Result<(), SplitLoaderError> {
+    pub async fn load(name: &str) -> Result<(), NotLoaded> {
         if Registry::standard().find(name).is_none()
-            && let Some(system) = chunk(name).await.transpose()?
+            && let Some(system) = chunk(name).await?
         {
             LOADED.with_borrow_mut(|loaded| loaded.push(system));
         }

@@ -4,7 +4,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use super::stored::Stored;
-use crate::sim::{ClockKind, Micros, Table, instead, list, meant, reference};
+use crate::sim::{ClockKind, Micros, Table, instead, list, meant};
 
 /// The value type of a setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,88 +64,76 @@ pub const COMMON: &[Setting] = &[
         kind: SettingKind::Span,
         default: "50ms",
         fixed: true,
-        about: reference("The minimum one-way delay of a message."),
+        about: "The minimum one-way delay of a message.",
     },
     Setting {
         key: "link.jitter",
         kind: SettingKind::Span,
         default: "0s",
         fixed: true,
-        about: reference(
-            "The longest random delay that is added to `link.delay`. The seed decides the \
+        about: "The longest random delay that is added to `link.delay`. The seed decides the \
                 delay of each message.",
-        ),
     },
     Setting {
         key: "request.timeout",
         kind: SettingKind::Span,
         default: "2s",
         fixed: false,
-        about: reference(
-            "How long a client waits for a reply before it times out. This timeout does not \
+        about: "How long a client waits for a reply before it times out. This timeout does not \
                 apply to a queued acquire.",
-        ),
     },
     Setting {
         key: "acquire.wait",
         kind: SettingKind::Choice(&["queue", "retry"]),
         default: "queue",
         fixed: false,
-        about: reference(
-            "What a client does while another client holds the lock: it waits in the service's \
+        about: "What a client does while another client holds the lock: it waits in the service's \
                 queue; it retries.",
-        ),
     },
     Setting {
         key: "acquire.retry",
         kind: SettingKind::Span,
         default: "1s",
         fixed: false,
-        about: reference("How long a refused client waits before it retries."),
+        about: "How long a refused client waits before it retries.",
     },
     Setting {
         key: "renew.failure",
         kind: SettingKind::Choice(&["carry-on", "stop", "stop-and-undo"]),
         default: "carry-on",
         fixed: false,
-        about: reference(
-            "What happens when a client learns that it has lost the lock: its program \
+        about: "What happens when a client learns that it has lost the lock: its program \
                 continues; its program ends; its program ends and its `on.undo` handler runs. The \
                 client learns this from a refusal, a notification or its own deadline.",
-        ),
     },
     Setting {
         key: "client.clock",
         kind: SettingKind::Choice(&["mono", "wall", "boot"]),
         default: "mono",
         fixed: true,
-        about: reference("Which clock a client uses for its own deadline."),
+        about: "Which clock a client uses for its own deadline.",
     },
     Setting {
         key: "client.margin",
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: reference(
-            "The safety margin between a client's own deadline and the expiry of its lease.",
-        ),
+        about: "The safety margin between a client's own deadline and the expiry of its lease.",
     },
     Setting {
         key: "deadline.rule",
         kind: SettingKind::Choice(&["checked", "timer"]),
         default: "checked",
         fixed: false,
-        about: reference(
-            "Whether a client notices its deadline only at a `check` in its program, or \
+        about: "Whether a client notices its deadline only at a `check` in its program, or \
                 immediately through a timer.",
-        ),
     },
     Setting {
         key: "resume.order",
         kind: SettingKind::Choice(&["program-first", "timers-first"]),
         default: "program-first",
         fixed: true,
-        about: reference("What a process does first when it wakes up."),
+        about: "What a process does first when it wakes up.",
     },
     Setting {
         key: "resource.check",
@@ -163,60 +151,50 @@ pub const COMMON: &[Setting] = &[
         ]),
         default: "none",
         fixed: false,
-        about: reference(
-            "What the resource checks: nothing; token >= the highest token; token > the \
+        about: "What the resource checks: nothing; token >= the highest token; token > the \
                 highest token; token >= the highest token, but it writes `resource.gap` later; \
                 token >= a highest token that a restart erases; that the token was claimed; that \
                 the token was claimed last; that the cell still has the version that the writer \
                 read; that the lock service confirms the holder's token; nothing, because its \
                 gateway checks token >= the highest token.",
-        ),
     },
     Setting {
         key: "resource.gap",
         kind: SettingKind::Span,
         default: "100ms",
         fixed: false,
-        about: reference(
-            "The delay after the check, before `token-racy` applies a write or `gateway` \
+        about: "The delay after the check, before `token-racy` applies a write or `gateway` \
                 forwards it.",
-        ),
     },
     Setting {
         key: "gateway.order",
         kind: SettingKind::Choice(&["concurrent", "serial"]),
         default: "concurrent",
         fixed: false,
-        about: reference(
-            "Whether a gateway forwards operations concurrently, or waits up to \
+        about: "Whether a gateway forwards operations concurrently, or waits up to \
                 `request.timeout` for each reply.",
-        ),
     },
     Setting {
         key: "gateway.bypass",
         kind: SettingKind::Client,
         default: "none",
         fixed: false,
-        about: reference("Which client bypasses the gateway and talks to the resource directly."),
+        about: "Which client bypasses the gateway and talks to the resource directly.",
     },
     Setting {
         key: "resource.marks",
         kind: SettingKind::Choice(&["per-lock", "shared"]),
         default: "per-lock",
         fixed: false,
-        about: reference(
-            "Whether a resource keeps one highest token per lock, or one for all locks, like a \
+        about: "Whether a resource keeps one highest token per lock, or one for all locks, like a \
                 table with a single token column.",
-        ),
     },
     Setting {
         key: "resource.reads",
         kind: SettingKind::Choice(&["plain", "token"]),
         default: "plain",
         fixed: false,
-        about: reference(
-            "Whether reads also carry the token and raise the resource's highest token.",
-        ),
+        about: "Whether reads also carry the token and raise the resource's highest token.",
     },
 ];
 

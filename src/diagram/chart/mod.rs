@@ -2,13 +2,14 @@
 
 mod scale;
 
+use lockscope_narrate::sweep::{axis_value, quantity};
+use lockscope_sweep::{Figure, ONE, Results, Summary, Unit};
+use scale::Scale;
+
 use super::paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, filled};
 use super::paint::svg::still_svg;
 use super::palette::Role;
 use super::picture::{Anchor, Area, Point};
-use crate::narrate::sweep::{axis_value, quantity};
-use crate::sweep::{Figure, ONE, Results, Summary, Unit};
-use scale::Scale;
 
 const TEXT: i32 = 12;
 const ROW: i32 = 14;
@@ -197,7 +198,7 @@ impl Chart<'_> {
         let end = |index: usize| Some((self.y(self.points(index).last()?.1.mean), index));
         let mut ends: Vec<_> =
             (0..self.lines.len()).filter(|_| self.lines.len() > 1).filter_map(end).collect();
-        crate::sim::sort(&mut ends);
+        lockscope_core::sim::sort(&mut ends);
         let (mut marks, mut free) = (Vec::new(), self.plot.top - ROW / 2);
         for (place, (y, index)) in ends.iter().enumerate() {
             let y = free.max(*y.min(&(self.plot.bottom - (ends.len() - 1 - place) as i32 * ROW)));

@@ -1,6 +1,6 @@
 //! The scales of a chart: where a value stands, and which values get a tick.
 
-use crate::sweep::round_step;
+use lockscope_sweep::round_step;
 
 /// A scale from its least to its greatest value.
 pub struct Scale {

@@ -1,12 +1,13 @@
 //! Places and labels the bars beside a client's lifeline: belief, truth, promise, waiting and work
 //! without a lock.
 
+use lockscope_core::judge::IntervalKind;
+use lockscope_core::sim::{Micros, ProcId, Set, sort};
+
 use super::composer::Composer;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Area, Point, Shape};
-use crate::diagram::scene::model::Bar;
-use crate::judge::IntervalKind;
-use crate::sim::{Micros, ProcId, Set, sort};
+use crate::palette::Role;
+use crate::picture::{Area, Point, Shape};
+use crate::scene::model::Bar;
 
 impl Composer<'_> {
     pub(super) fn bars(&mut self) {

@@ -1,17 +1,18 @@
 //! The state of one layout pass. The file of each kind of mark adds its own methods.
 
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, ProcId};
+
 use super::label_placement::{LabelRequest, LabelSlots, LabelText, Placement, single};
 use super::label_space::LabelSpace;
 use super::lanes::{lanes, reach};
 use super::measures::{BarOffsets, HEADER};
 use super::time_axis::axis_width;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Area, Knot, Lane, Layout, Mark, Picture, Point, Scale, Shape};
-use crate::diagram::scene::Scene;
-use crate::diagram::scene::messages::slow;
-use crate::diagram::scene::model::{Leg, Stretch};
-use crate::run::Run;
-use crate::sim::{EventId, Micros, ProcId};
+use crate::palette::Role;
+use crate::picture::{Area, Knot, Lane, Layout, Mark, Picture, Point, Scale, Shape};
+use crate::scene::Scene;
+use crate::scene::messages::slow;
+use crate::scene::model::{Leg, Stretch};
 
 /// On a page narrower than this, lanes move together so that all of them are in sight.
 const NARROW: i32 = 560;

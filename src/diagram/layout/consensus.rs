@@ -1,14 +1,15 @@
 //! Places and labels the marks of consensus systems: replication rounds, commits and session
 //! timeouts.
 
+use lockscope_core::sim::Micros;
+use lockscope_narrate as narrate;
+
 use super::composer::Composer;
 use super::label_placement::{LabelText, Placement, TextLine, blocks};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Area, Point, Shape};
-use crate::diagram::scene::crowd::BURST;
-use crate::diagram::scene::names::session;
-use crate::narrate;
-use crate::sim::Micros;
+use crate::palette::Role;
+use crate::picture::{Area, Point, Shape};
+use crate::scene::crowd::BURST;
+use crate::scene::names::session;
 
 impl Composer<'_> {
     /// Lays out each replication round as thin lines: proposal, acknowledgements and commit.

@@ -1,12 +1,13 @@
 //! Places and labels network cuts.
 
+use lockscope_core::sim::ProcId;
+
 use super::composer::Composer;
 use super::label_placement::{LabelSlots, LabelText, Placement, blocks};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Point, Shape};
-use crate::diagram::scene::model::CutSpan;
-use crate::diagram::scene::names::short;
-use crate::sim::ProcId;
+use crate::palette::Role;
+use crate::picture::{Point, Shape};
+use crate::scene::model::CutSpan;
+use crate::scene::names::short;
 
 /// The distance of a cut from a grouped lane, and the length of its line.
 const NEAR: i32 = 10;

@@ -1,14 +1,15 @@
 //! Places and labels the folds that stand for idle time.
 
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::Micros;
+use lockscope_narrate as narrate;
+
 use super::composer::Composer;
 use super::label_placement::{LabelSlots, Placement, blocks};
 use super::label_space::LabelSlot;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Shape};
-use crate::diagram::scene::folds::Fold;
-use crate::narrate;
-use crate::run::NodeKind;
-use crate::sim::Micros;
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Shape};
+use crate::scene::folds::Fold;
 
 impl Composer<'_> {
     pub(super) fn fold(&mut self, fold: &Fold) {

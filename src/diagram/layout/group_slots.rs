@@ -1,10 +1,11 @@
 //! The slots for labels around a group of servers, whose lanes are too close for text.
 
+use lockscope_core::run::NodeKind;
+
 use super::composer::Composer;
 use super::label_placement::{LabelSlots, LabelText};
 use super::label_space::LabelSlot;
-use crate::diagram::picture::{Anchor, Area, Lane};
-use crate::run::NodeKind;
+use crate::picture::{Anchor, Area, Lane};
 
 impl Composer<'_> {
     /// Slots across the lanes of a group, usable where the gaps are empty.

@@ -1,11 +1,12 @@
 //! Label placement: generates candidate slots and gives each label one that is free.
 
+use lockscope_core::judge::Ballot;
+use lockscope_core::sim::{EventId, Micros, sort_by_key};
+
 use super::label_space::{LabelSlot, LabelSpace, height};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, Words, seats_width};
-use crate::diagram::text_width::{FIGURES, LINE, SIZE, width};
-use crate::judge::Ballot;
-use crate::sim::{EventId, Micros, sort_by_key};
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, Words, seats_width};
+use crate::text_width::{FIGURES, LINE, SIZE, width};
 
 /// The height of a token's plate.
 const PLATE: i32 = 20;

@@ -1,6 +1,6 @@
 //! Collision index for label placement. Labels must avoid its boxes and should avoid its lines.
 
-use crate::diagram::picture::{Anchor, Area, Point};
+use crate::picture::{Anchor, Area, Point};
 
 /// The height of a row of the index.
 const ROW: i32 = 64;

@@ -1,14 +1,15 @@
 //! Places the lanes: the x position and header of each node.
 
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::ProcId;
+
 use super::measures::{BarOffsets, HEADER, name_font};
 use super::short_names::{crowd_name, cut_short};
 use super::status_lines::{LaneStatuses, crowd_statuses, shorten};
-use crate::diagram::picture::{Area, GroupHeader, Lane, LaneStatus};
-use crate::diagram::scene::Scene;
-use crate::diagram::scene::names::lane_order;
-use crate::diagram::text_width::{SIZE, width as width_of};
-use crate::run::{NodeKind, Run};
-use crate::sim::ProcId;
+use crate::picture::{Area, GroupHeader, Lane, LaneStatus};
+use crate::scene::Scene;
+use crate::scene::names::lane_order;
+use crate::text_width::{SIZE, width as width_of};
 
 /// The minimum and maximum distance between two lanes of a crowd.
 const NARROW: [i32; 2] = [19, 44];

@@ -1,11 +1,12 @@
 //! Places lifelines, with their downtime.
 
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, ProcId};
+
 use super::composer::Composer;
 use super::measures::HEADER;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Area, Point, Shape};
-use crate::run::NodeKind;
-use crate::sim::{EventId, Micros, ProcId};
+use crate::palette::Role;
+use crate::picture::{Area, Point, Shape};
 
 impl Composer<'_> {
     pub(super) fn lifelines(&mut self) {

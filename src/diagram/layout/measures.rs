@@ -1,8 +1,8 @@
 //! The measures that several parts of a diagram must agree on, in pixels.
 
-use crate::diagram::picture::Area;
-use crate::diagram::scene::Scene;
-use crate::diagram::text_width::SIZE;
+use crate::picture::Area;
+use crate::scene::Scene;
+use crate::text_width::SIZE;
 
 /// The height of the header with its margins.
 pub(crate) const HEADER: i32 = 60;

@@ -1,14 +1,15 @@
 //! Places message arrows, message bundles and their labels.
 
+use lockscope_core::sim::{EventId, Micros, MsgId, sort_by_key};
+use lockscope_narrate as narrate;
+
 use super::composer::Composer;
 use super::label_placement::{LabelSlots, LabelText, Placement, blocks, single};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Fate, Point, Shape};
-use crate::diagram::scene::broadcasts::repeated;
-use crate::diagram::scene::crowd::MessageBundle;
-use crate::diagram::scene::model::{End, Flight};
-use crate::narrate;
-use crate::sim::{EventId, Micros, MsgId, sort_by_key};
+use crate::palette::Role;
+use crate::picture::{Fate, Point, Shape};
+use crate::scene::broadcasts::repeated;
+use crate::scene::crowd::MessageBundle;
+use crate::scene::model::{End, Flight};
 
 /// The minimum distance from any lane for an arrow that ends between lanes.
 const CLEAR: i32 = 18;

@@ -22,15 +22,16 @@ mod status_lines;
 pub(super) mod time_axis;
 mod votes;
 
+use composer::Composer;
+use label_placement::place_labels;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Micros, sort_by_key};
+use measures::HEADER;
+use time_axis::{Frozen, knots, ticks};
+
 use super::picture::{Knot, Layout, Picture};
 use super::scene::Scene;
 use super::scene::signs::{Sign, signs};
-use crate::run::Run;
-use crate::sim::{Micros, sort_by_key};
-use composer::Composer;
-use label_placement::place_labels;
-use measures::HEADER;
-use time_axis::{Frozen, knots, ticks};
 
 /// The maximum number of layout passes. Each retry adds room for labels that did not fit.
 const ROUNDS: usize = 4;

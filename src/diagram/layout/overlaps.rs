@@ -1,14 +1,15 @@
 //! Places and labels the band that shows several clients believing at once.
 
+use lockscope_core::judge::Finding;
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_narrate as narrate;
+
 use super::composer::Composer;
 use super::label_placement::{LabelSlots, LabelText, Placement, TextLine};
 use super::label_space::LabelSlot;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Lane, Point, Shape};
-use crate::judge::Finding;
-use crate::narrate;
-use crate::run::NodeKind;
-use crate::sim::{EventId, Micros, ProcId};
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Lane, Point, Shape};
 
 impl Composer<'_> {
     pub(super) fn overlaps(&mut self) {

@@ -1,10 +1,11 @@
 //! Places and labels pauses.
 
+use lockscope_core::sim::{Halt, What};
+use lockscope_narrate as narrate;
+
 use super::composer::Composer;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Area, Point, Shape};
-use crate::narrate;
-use crate::sim::{Halt, What};
+use crate::palette::Role;
+use crate::picture::{Area, Point, Shape};
 
 impl Composer<'_> {
     pub(super) fn pauses(&mut self) {

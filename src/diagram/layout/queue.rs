@@ -1,14 +1,15 @@
 //! Places and labels the marks of client-managed lock queues: entries, watches and wake-up counts.
 
+use lockscope_core::judge::Seat;
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, ProcId, Table};
+
 use super::composer::Composer;
 use super::label_placement::{LabelText, Placement, TextLine};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Lane, Point, SEAT, Shape, seat_width};
-use crate::diagram::scene::crowd::BURST;
-use crate::diagram::scene::names::short;
-use crate::judge::Seat;
-use crate::run::NodeKind;
-use crate::sim::{EventId, Micros, ProcId, Table};
+use crate::palette::Role;
+use crate::picture::{Lane, Point, SEAT, Shape, seat_width};
+use crate::scene::crowd::BURST;
+use crate::scene::names::short;
 
 /// The number of queue entries to draw. The rest appear as a count.
 const DRAWN: usize = 6;

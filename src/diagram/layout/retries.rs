@@ -1,13 +1,14 @@
 //! Places and labels a client's retry delays.
 
+use lockscope_core::sim::Micros;
+use lockscope_narrate as narrate;
+
 use super::composer::Composer;
 use super::label_placement::{LabelSlots, Placement, single};
 use super::measures::BARS;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Area, Point, Shape};
-use crate::diagram::scene::retries::delay_length;
-use crate::narrate;
-use crate::sim::Micros;
+use crate::palette::Role;
+use crate::picture::{Area, Point, Shape};
+use crate::scene::retries::delay_length;
 
 impl Composer<'_> {
     /// Marks the end of each delay with a line, and labels its length.

@@ -1,9 +1,10 @@
 //! Shortens a node's name to the width that it may take.
 
-use crate::diagram::scene::names::short;
-use crate::diagram::text_width::{SIZE, fit, width};
-use crate::run::Run;
-use crate::sim::ProcId;
+use lockscope_core::run::Run;
+use lockscope_core::sim::ProcId;
+
+use crate::scene::names::short;
+use crate::text_width::{SIZE, fit, width};
 
 /// Shortens a name to a width. Names with a common prefix keep their distinguishing end: `Paym… 1`
 /// for `Payment worker 1`.

@@ -1,12 +1,13 @@
 //! Places signs and their labels on the lanes.
 
+use lockscope_core::judge::Testimony;
+use lockscope_core::sim::{MsgId, sort_by_key};
+
 use super::composer::{Composer, SHORT_LINE};
 use super::label_placement::{LabelSlots, LabelText, Placement, blocks};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Point, Shape};
-use crate::diagram::scene::signs::{Sign, SignKind};
-use crate::judge::Testimony;
-use crate::sim::{MsgId, sort_by_key};
+use crate::palette::Role;
+use crate::picture::{Point, Shape};
+use crate::scene::signs::{Sign, SignKind};
 
 /// The horizontal length of an arrow that comes from outside the diagram.
 const HAND: i32 = 52;

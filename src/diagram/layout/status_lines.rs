@@ -1,16 +1,17 @@
 //! Words the status line under each lane's name, such as `has token 42`, and fits it to the header.
 
+use lockscope_core::judge::{Ask, Grant, Rejection, Testimony, Token};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table, What};
+use lockscope_narrate as narrate;
+
 use super::short_names::cut_short;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::LaneStatus;
-use crate::diagram::scene::Scene;
-use crate::diagram::scene::names::value;
-use crate::diagram::scene::queue::Woken;
-use crate::diagram::text_width::{SIZE, fit, width as width_of};
-use crate::judge::{Ask, Grant, Rejection, Testimony, Token};
-use crate::narrate;
-use crate::run::{NodeKind, Run};
-use crate::sim::{EventId, Micros, ProcId, Set, Table, What};
+use crate::palette::Role;
+use crate::picture::LaneStatus;
+use crate::scene::Scene;
+use crate::scene::names::value;
+use crate::scene::queue::Woken;
+use crate::text_width::{SIZE, fit, width as width_of};
 
 /// Builds the status line of each lane, event by event.
 pub(super) struct LaneStatuses<'r> {
@@ -215,7 +216,9 @@ impl LaneStatuses<'_> {
 
     fn restarted(&mut self, id: EventId, node: ProcId) {
         let mut text = "restarted".to_string();
-        if let Some(highest) = crate::run::why::forgotten(self.run, id).iter().map(|m| m.1).max() {
+        if let Some(highest) =
+            lockscope_core::run::why::forgotten(self.run, id).iter().map(|m| m.1).max()
+        {
             self.highest.remove(&node);
             text = format!("restarted, forgot {}", self.figure(highest));
         }

@@ -1,12 +1,13 @@
 //! The time axis: maps time to y coordinates. Busy moments get extra room, and idle stretches are
 //! folded.
 
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Knot, Mark, Picture, Point, Shape, Words, time_of, y_of};
-use crate::diagram::scene::Scene;
-use crate::diagram::text_width::{SIZE, width};
-use crate::run::Run;
-use crate::sim::{EventId, Micros, Set};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, Set};
+
+use crate::palette::Role;
+use crate::picture::{Anchor, Knot, Mark, Picture, Point, Shape, Words, time_of, y_of};
+use crate::scene::Scene;
+use crate::text_width::{SIZE, width};
 
 /// The default height of one second.
 const SECOND: u64 = 40;

@@ -1,15 +1,16 @@
 //! Places and labels the marks of majority locks: each server's record, and the client's vote
 //! count.
 
+use lockscope_narrate as narrate;
+
 use super::composer::Composer;
 use super::label_placement::{LabelSlots, LabelText, Placement, TextLine};
 use super::label_space::LabelSlot;
 use super::measures::{ASIDE, BARS};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Point, Shape, Words};
-use crate::diagram::scene::names::short;
-use crate::diagram::scene::votes::VoteCount;
-use crate::narrate;
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Point, Shape, Words};
+use crate::scene::names::short;
+use crate::scene::votes::VoteCount;
 
 impl Composer<'_> {
     /// Lays out each server's lock records as slim bars in the holder's pattern.

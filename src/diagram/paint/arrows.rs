@@ -1,8 +1,8 @@
 //! Draws messages: single arrows, bundles and replication rounds.
 
 use super::primitives::{Dash, Fill, Primitive, pen, push_tenths, through, trace};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Fate, Point};
+use crate::palette::Role;
+use crate::picture::{Fate, Point};
 
 /// Draws one message. Its end shows its fate.
 pub(super) fn message_arrow(track: &[Point], fate: Fate, soft: bool, role: Role) -> Vec<Primitive> {

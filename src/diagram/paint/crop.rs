@@ -2,15 +2,16 @@
 
 use std::ops::Range;
 
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros};
+use lockscope_narrate as narrate;
+
 use super::header::header;
 use super::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, filled, level, pen, upright};
 use super::shapes::paths;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
-use crate::diagram::text_width::{SIZE, width};
-use crate::narrate;
-use crate::run::Run;
-use crate::sim::{EventId, Micros};
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
+use crate::text_width::{SIZE, width};
 
 /// The margin above the first moment and below the last.
 const MARGIN: i32 = 14;
@@ -24,7 +25,7 @@ const OFF: i32 = 3;
 /// The options for a still picture.
 ///
 /// A still has no element ids, so one page can hold many. Hatched areas refer to the patterns of
-/// [`crate::diagram::defs`], which the page includes once.
+/// [`crate::defs`], which the page includes once.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Still {
     /// The playhead. Later marks are not drawn. `None` draws the whole run.

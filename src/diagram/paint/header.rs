@@ -1,15 +1,14 @@
 //! Draws the header: the lanes' names and status lines.
 
+use lockscope_core::judge::ServerRole;
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::Micros;
+
 use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, level, pen, text};
-use crate::diagram::layout::measures::{HEADER, name_font};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{
-    Anchor, Area, GroupHeader, LaneStatus, Picture, Point, Style, Words,
-};
-use crate::diagram::text_width::{SIZE, width as width_of};
-use crate::judge::ServerRole;
-use crate::run::NodeKind;
-use crate::sim::Micros;
+use crate::layout::measures::{HEADER, name_font};
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, GroupHeader, LaneStatus, Picture, Point, Style, Words};
+use crate::text_width::{SIZE, width as width_of};
 
 /// The inset of a crowd's name from the edge of its first lane, which may have a frame.
 const INSET: i32 = 24;

@@ -1,10 +1,11 @@
 //! The diagram's icons. Each is a set of paths around a point, in tenths of a pixel.
 
+use lockscope_core::judge::Ballot;
+use lockscope_core::sim::Halt;
+
 use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, pen, tenths, through};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Area, Point, Shape, TICK};
-use crate::judge::Ballot;
-use crate::sim::Halt;
+use crate::palette::Role;
+use crate::picture::{Area, Point, Shape, TICK};
 
 /// The primitives that draw an icon.
 pub(super) fn icon(shape: &Shape, at: Point, role: Role) -> Vec<Primitive> {

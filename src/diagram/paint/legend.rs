@@ -1,14 +1,15 @@
 //! The one list that explains the marks, for the page's Help and for exported files.
 
+use lockscope_core::judge::Ballot;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Halt, ProcId};
+
 use super::primitives::{Dash, Element, Fill, Ink, Primitive, filled, pen, text};
 use super::shapes::paths;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
-use crate::diagram::scene::names::short;
-use crate::diagram::text_width::{SIZE, width};
-use crate::judge::Ballot;
-use crate::run::Run;
-use crate::sim::{Halt, ProcId};
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
+use crate::scene::names::short;
+use crate::text_width::{SIZE, width};
 
 /// The height of the legend's rows.
 const ROW: i32 = 22;

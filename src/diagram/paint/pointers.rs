@@ -1,11 +1,12 @@
 //! Draws what points at an event: the question mark before it, and the ring around it.
 
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, ProcId, What};
+
 use super::primitives::{Dash, Fill, Ink, Primitive, pen, text};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Picture, Point, Words};
-use crate::judge::Testimony;
-use crate::run::Run;
-use crate::sim::{EventId, ProcId, What};
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Picture, Point, Words};
 
 /// The radius of the circle around the question mark.
 const RADIUS: i32 = 12;

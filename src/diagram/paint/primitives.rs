@@ -1,9 +1,10 @@
 //! Drawing primitives and their conversion to SVG elements. The page and exported files share this
 //! code.
 
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Point, Words};
-use crate::narrate;
+use lockscope_narrate as narrate;
+
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Point, Words};
 
 /// The fill of a primitive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

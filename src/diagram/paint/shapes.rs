@@ -6,11 +6,11 @@ use super::icons::{eyes, icon};
 use super::primitives::{
     Dash, Fill, Ink, Pen, Primitive, filled, level, pen, text, through, upright,
 };
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{
+use crate::palette::Role;
+use crate::picture::{
     Anchor, Area, EMPTY_QUEUE, Point, SEAT, Shape, Words, more_words, seat_width,
 };
-use crate::diagram::text_width::FIGURES;
+use crate::text_width::FIGURES;
 
 /// The primitives that draw a shape in a role, from back to front.
 pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {

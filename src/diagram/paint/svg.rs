@@ -2,14 +2,15 @@
 
 use std::fmt::Write;
 
+use lockscope_core::run::Run;
+use lockscope_narrate as narrate;
+
 use super::header::header;
 use super::legend::legend;
 use super::primitives::{Element, Fill, HATCHED, defs, filled};
 use super::shapes::paths;
-use crate::diagram::palette::{DARK, LIGHT, Palette, Role};
-use crate::diagram::picture::{Area, Picture, Scale};
-use crate::narrate;
-use crate::run::Run;
+use crate::palette::{DARK, LIGHT, Palette, Role};
+use crate::picture::{Area, Picture, Scale};
 
 /// Opens the style rules that apply on a dark system.
 const IF_DARK: &str = "@media (prefers-color-scheme:dark){\n";

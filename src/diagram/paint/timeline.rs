@@ -1,12 +1,13 @@
 //! The marks on the page's time line: pauses, and the signs of writes, expiries and crashes.
 
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros};
+
 use super::primitives::Primitive;
 use super::shapes::paths;
-use crate::diagram::picture::{Point, Shape};
-use crate::diagram::scene::signs::{SignKind, signs};
-use crate::diagram::scene::spans::LaneSpans;
-use crate::run::Run;
-use crate::sim::{EventId, Micros};
+use crate::picture::{Point, Shape};
+use crate::scene::signs::{SignKind, signs};
+use crate::scene::spans::LaneSpans;
 
 /// The most signs of one kind that fit side by side.
 const MOST_ALIKE: u64 = 24;

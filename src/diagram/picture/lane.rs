@@ -1,10 +1,11 @@
 //! Lanes and their headers: names, status lines and consensus roles over time.
 
+use lockscope_core::judge::ServerRole;
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, ProcId};
+
 use super::geometry::Area;
-use crate::diagram::palette::Role;
-use crate::judge::ServerRole;
-use crate::run::NodeKind;
-use crate::sim::{EventId, Micros, ProcId};
+use crate::palette::Role;
 
 /// The status line under a lane's name, from a given time on.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -4,15 +4,15 @@ mod geometry;
 mod lane;
 mod shape;
 
-use super::palette::Role;
-use super::text_width::SIZE;
-use crate::run::Run;
-use crate::sim::{EventId, Micros, ProcId};
-
 pub use geometry::{Area, Point};
 pub use lane::{GroupHeader, Lane, LaneStatus};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, ProcId};
 pub use shape::{Anchor, Fate, Shape, Words};
 pub(super) use shape::{EMPTY_QUEUE, SEAT, TICK, more_words, seat_width, seats_width};
+
+use super::palette::Role;
+use super::text_width::SIZE;
 
 /// The words of an event stand at most this far above or below it.
 const NEAR: i32 = 64;

@@ -1,9 +1,10 @@
 //! The shapes of marks, with their sizes and their behaviour.
 
+use lockscope_core::judge::Ballot;
+use lockscope_core::sim::{Halt, Micros, MsgId};
+
 use super::geometry::{Area, Point};
-use crate::diagram::text_width::{SIZE, width};
-use crate::judge::Ballot;
-use crate::sim::{Halt, Micros, MsgId};
+use crate::text_width::{SIZE, width};
 
 /// The horizontal alignment of text relative to its anchor point.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -66,7 +67,7 @@ pub enum Fate {
 }
 
 /// The shape of a mark. The page and exported files draw every variant through
-/// [`crate::diagram::paths`].
+/// [`crate::paths`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "each variant says what its fields are")]
 pub enum Shape {

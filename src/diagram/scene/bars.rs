@@ -1,9 +1,10 @@
 //! Finds the bars beside a client's lifeline: belief, truth and promise.
 
+use lockscope_core::judge::{Finding, Grant, IntervalKind, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, ProcId, Table};
+
 use super::model::Bar;
-use crate::judge::{Finding, Grant, IntervalKind, Testimony};
-use crate::run::Run;
-use crate::sim::{EventId, Micros, ProcId, Table};
 
 /// Belief and truth of each client; a belief is split where its truth ends.
 pub(crate) fn bars(run: &Run) -> Vec<Bar> {

@@ -1,11 +1,12 @@
 //! Groups a request to several servers and their replies into a fan-out. Each arrow is its own
 //! mark, but equal messages share one label.
 
+use lockscope_core::judge::{Ask, LockId, Testimony, Token};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{Micros, MsgId, ProcId, Table};
+
 use super::model::{End, Flight};
 use super::votes::VoteCount;
-use crate::judge::{Ask, LockId, Testimony, Token};
-use crate::run::{NodeKind, Run};
-use crate::sim::{Micros, MsgId, ProcId, Table};
 
 /// A client's request to several servers, and their replies.
 pub(crate) struct Broadcast {

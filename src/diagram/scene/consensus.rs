@@ -1,10 +1,11 @@
 //! Finds what a consensus system shows: replication rounds, role changes and session timeouts. Also
 //! finds the routine messages to hide.
 
+use lockscope_core::judge::{ServerRole, Testimony, Token};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
+
 use super::model::{End, Flight, Leg};
-use crate::judge::{ServerRole, Testimony, Token};
-use crate::run::Run;
-use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
 
 /// The replication of one change: the leader's proposal, the acknowledgements and the commit.
 #[derive(Clone, Debug)]

@@ -1,9 +1,10 @@
 //! Recognises runs with many clients, and bundles their messages.
 
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
+
 use super::model::{End, Flight, Leg};
-use crate::judge::Testimony;
-use crate::run::{NodeKind, Run};
-use crate::sim::{EventId, Micros, ProcId, Set, Table};
 
 /// More clients than this are a crowd.
 const CROWD: usize = 8;

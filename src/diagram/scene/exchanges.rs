@@ -1,9 +1,10 @@
 //! Finds repeated request-reply exchanges, such as refused polls and renewals.
 
+use lockscope_core::judge::{Ask, LockId, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What, sort_by_key};
+
 use super::broadcasts::Broadcast;
-use crate::judge::{Ask, LockId, Testimony};
-use crate::run::Run;
-use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What, sort_by_key};
 
 /// The kind of a repeated exchange.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,11 +1,12 @@
 //! Decides which idle stretches of time to fold, and which exchanges a fold hides.
 
+use lockscope_core::judge::{SessionState, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Event, EventId, Micros, MsgId, Set, What, sort};
+
 use super::exchanges::{Exchange, Routine};
 use super::model::Stretch;
 use super::retries::delay_range;
-use crate::judge::{SessionState, Testimony};
-use crate::run::Run;
-use crate::sim::{Event, EventId, Micros, MsgId, Set, What, sort};
 
 /// The minimum idle time for a stretch to be folded.
 const IDLE: Micros = Micros::from_millis(2_500);

@@ -1,11 +1,12 @@
 //! Finds the messages that get an arrow, their labels, and how each one ends.
 
+use lockscope_core::judge::{CellId, Testimony, Token, TruthEnd};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, MessageInfo, Micros, MsgId, ProcId, Set, Table, What};
+use lockscope_core::systems::Body;
+
 use super::model::{End, Flight};
 use super::names::value;
-use crate::judge::{CellId, Testimony, Token, TruthEnd};
-use crate::run::Run;
-use crate::sim::{EventId, MessageInfo, Micros, MsgId, ProcId, Set, Table, What};
-use crate::systems::Body;
 
 /// The travel time above which a message is labelled as slow.
 pub(crate) fn slow(run: &Run) -> Micros {

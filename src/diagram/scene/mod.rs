@@ -15,13 +15,13 @@ pub(super) mod signs;
 pub(super) mod spans;
 pub(super) mod votes;
 
-use crate::judge::Finding;
-use crate::run::Run;
-use crate::sim::{EventId, Micros, MsgId, Set, sort_by_key};
 use consensus::{Decision, Lapse, ReplicationRound, RoleChange};
 use crowd::MessageBundle;
 use exchanges::Exchange;
 use folds::Fold;
+use lockscope_core::judge::Finding;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, MsgId, Set, sort_by_key};
 use model::{Bar, Flight, Stretch};
 use queue::{QueueState, QueueWatch, Woken};
 use spans::LaneSpans;

@@ -1,7 +1,7 @@
 //! The records that several parts of a scene share: messages, bars and spans.
 
-use crate::judge::{IntervalKind, Token};
-use crate::sim::{EventId, Micros, MsgId, ProcId};
+use lockscope_core::judge::{IntervalKind, Token};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 
 /// How a message ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,9 +1,9 @@
 //! How labels name a client, a session and the value of a cell, and the order of the lanes.
 
-use crate::judge::CellId;
-use crate::narrate;
-use crate::run::{NodeKind, Run};
-use crate::sim::{EventId, ProcId};
+use lockscope_core::judge::CellId;
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, ProcId};
+use lockscope_narrate as narrate;
 
 /// `write 90`, or `write x = 90` where there are several cells.
 pub(crate) fn value(run: &Run, verb: &str, cell: CellId, value: i64) -> String {

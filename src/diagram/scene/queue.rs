@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::judge::{LockId, Seat, Testimony};
-use crate::run::Run;
-use crate::sim::{EventId, Micros, ProcId, Table};
+use lockscope_core::judge::{LockId, Seat, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, ProcId, Table};
 
 /// The queue of a lock from one moment on.
 #[derive(Clone, Debug)]

@@ -1,9 +1,10 @@
 //! Finds a client's retry delays, if they vary through jitter or backoff.
 
+use lockscope_core::judge::{Ask, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, ProcId, Table, sort_by_key};
+
 use super::model::Stretch;
-use crate::judge::{Ask, Testimony};
-use crate::run::Run;
-use crate::sim::{EventId, Micros, ProcId, Table, sort_by_key};
 
 /// The retry delays of each client whose delays vary, in time order.
 pub(super) fn retry_delays(run: &Run) -> Vec<Stretch> {

@@ -1,10 +1,11 @@
 //! Finds the intervals shown on lanes: pauses, downtime, waits, network cuts and work without a
 //! lock.
 
+use lockscope_core::judge::{Ask, IntervalKind, Section, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, Table, What, sort_by_key};
+
 use super::model::{Bar, CutSpan, Stretch};
-use crate::judge::{Ask, IntervalKind, Section, Testimony};
-use crate::run::Run;
-use crate::sim::{Event, EventId, Micros, ProcId, Table, What, sort_by_key};
 
 /// The intervals on and between the lanes.
 #[derive(Debug, Default)]

@@ -1,9 +1,9 @@
 //! Finds what a majority lock such as Redlock shows: each server's record, and the client's vote
 //! count.
 
-use crate::judge::{Ask, Ballot, IntervalKind, LockId, Testimony, TruthEnd};
-use crate::run::Run;
-use crate::sim::{EventId, Micros, ProcId, Table, sort_by_key};
+use lockscope_core::judge::{Ask, Ballot, IntervalKind, LockId, Testimony, TruthEnd};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, ProcId, Table, sort_by_key};
 
 /// An interval in which one server records a client as the holder.
 #[derive(Clone, Copy, Debug)]

@@ -1,15 +1,16 @@
 //! Places what runs across the lanes: messages with their tokens, watches and wake-ups.
 
+use lockscope_core::judge::{Ask, Testimony, Token};
+use lockscope_core::sim::{EventId, ProcId, Table};
+use lockscope_narrate as narrate;
+
 use super::canvas::Canvas;
 use super::plot::model::{Arrow, Note};
-use crate::diagram::layout::label_space::height;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Fate, Mark, Point, Shape, Words};
-use crate::diagram::scene::model::{End, Flight};
-use crate::diagram::text_width::{FIGURES, width};
-use crate::judge::{Ask, Testimony, Token};
-use crate::narrate;
-use crate::sim::{EventId, ProcId, Table};
+use crate::layout::label_space::height;
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Fate, Mark, Point, Shape, Words};
+use crate::scene::model::{End, Flight};
+use crate::text_width::{FIGURES, width};
 
 impl Canvas<'_> {
     /// Draws a message. `sign` is the centre and radius of the sign that it causes.

@@ -1,11 +1,12 @@
 //! The state of one layout pass. `spans`, `arrows` and `labels` add their own methods.
 
+use lockscope_core::sim::{EventId, Micros, ProcId};
+
 use super::plot::Plot;
-use crate::diagram::layout::label_space::LabelSpace;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Area, Knot, Mark, Picture, Point, Shape};
-use crate::diagram::text_width::SIZE;
-use crate::sim::{EventId, Micros, ProcId};
+use crate::layout::label_space::LabelSpace;
+use crate::palette::Role;
+use crate::picture::{Area, Knot, Mark, Picture, Point, Shape};
+use crate::text_width::SIZE;
 
 /// The room under the last row.
 const FOOT: i32 = 24;

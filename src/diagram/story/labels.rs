@@ -1,13 +1,14 @@
 //! Places the words of notes. Each label takes the wording, line breaks and side that cost least.
 
+use lockscope_core::judge::Testimony;
+use lockscope_core::sim::{EventId, What};
+use lockscope_narrate as narrate;
+
 use super::canvas::Canvas;
 use super::plot::model::{Note, Subject};
 use super::rows::sign;
-use crate::diagram::picture::{Anchor, Area, DurationSlot, Mark, Point, Shape, Words};
-use crate::diagram::text_width::{SIZE, fit, width};
-use crate::judge::Testimony;
-use crate::narrate;
-use crate::sim::{EventId, What};
+use crate::picture::{Anchor, Area, DurationSlot, Mark, Point, Shape, Words};
+use crate::text_width::{SIZE, fit, width};
 
 /// The least size of the field for a duration.
 const FIELD: (i32, i32) = (52, 24);

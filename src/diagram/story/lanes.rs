@@ -1,13 +1,14 @@
 //! Fits the lanes into the width: lock service, clients, resources.
 
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{ProcId, What};
+
 use super::plot::Plot;
-use crate::diagram::layout::short_names::cut_short;
-use crate::diagram::picture::{Area, GroupHeader, Lane, LaneStatus, Picture, Style};
-use crate::diagram::scene::names::lane_order;
-use crate::diagram::text_width::{SIZE, fit, width};
-use crate::judge::Testimony;
-use crate::run::{NodeKind, Run};
-use crate::sim::{ProcId, What};
+use crate::layout::short_names::cut_short;
+use crate::picture::{Area, GroupHeader, Lane, LaneStatus, Picture, Style};
+use crate::scene::names::lane_order;
+use crate::text_width::{SIZE, fit, width};
 
 /// From this width on, text is larger and servers can have lanes of their own.
 const WIDE: i32 = 640;

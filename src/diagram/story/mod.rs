@@ -11,16 +11,17 @@ mod plot;
 mod rows;
 mod spans;
 
+use canvas::Canvas;
+use labels::LAST_RESORT;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, MsgId, Table, sort_by_key};
+use plot::model::{Note, Subject};
+
 use super::palette::Role;
 use super::picture::{Area, Picture, Point, Shape};
 use super::scene::messages::flights;
 use super::scene::model::Flight;
-use crate::judge::Testimony;
-use crate::run::Run;
-use crate::sim::{EventId, Micros, MsgId, Table, sort_by_key};
-use canvas::Canvas;
-use labels::LAST_RESORT;
-use plot::model::{Note, Subject};
 
 /// How far words may stand from their mark, in each pass. A pass adds room where they did not fit.
 const REACH: [i32; 5] = [24, 24, 30, 42, LAST_RESORT];

@@ -3,13 +3,14 @@
 //! A row's height depends only on the rows above it. Two runs that begin alike therefore begin in
 //! the same places, and a rejection stands where the harm stood.
 
+use lockscope_core::sim::{Micros, Table, sort};
+
 use super::plot::Plot;
 use super::plot::model::{Note, Subject};
-use crate::diagram::layout::signs::icon_shape;
-use crate::diagram::picture::{Knot, Picture, Point, Shape, TICK};
-use crate::diagram::scene::model::{End, Flight};
-use crate::diagram::text_width::SIZE;
-use crate::sim::{Micros, Table, sort};
+use crate::layout::signs::icon_shape;
+use crate::picture::{Knot, Picture, Point, Shape, TICK};
+use crate::scene::model::{End, Flight};
+use crate::text_width::SIZE;
 
 /// A gap of this length is drawn as a break in the lanes.
 pub(super) const IDLE: Micros = Micros::from_millis(4_000);

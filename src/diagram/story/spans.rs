@@ -1,15 +1,16 @@
 //! Places what runs along the lanes: lifelines, bars, pauses, cuts and breaks in time.
 
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
+
 use super::canvas::Canvas;
 use super::plot::model::Standing;
 use super::rows::IDLE;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Area, Point, Shape};
-use crate::diagram::scene::model::CutSpan;
-use crate::diagram::scene::names::short;
-use crate::diagram::scene::votes::held_by;
-use crate::run::NodeKind;
-use crate::sim::{EventId, Micros, ProcId, Set, Table};
+use crate::palette::Role;
+use crate::picture::{Area, Point, Shape};
+use crate::scene::model::CutSpan;
+use crate::scene::names::short;
+use crate::scene::votes::held_by;
 
 /// The side of the square that names the holder on a server's bar.
 const HOLDER: i32 = 16;

@@ -1,12 +1,13 @@
 //! The topology view while it is built. The file of each part adds its own methods.
 
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Mark, Point, Shape, Words};
-use crate::diagram::text_width::SIZE;
-use crate::judge::{Interval, IntervalKind, Testimony};
-use crate::run::{NodeKind, Run};
-use crate::sim::{EventId, Micros, ProcId, What, World};
-use crate::systems::Locks;
+use lockscope_core::judge::{Interval, IntervalKind, Testimony};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Micros, ProcId, What, World};
+use lockscope_core::systems::Locks;
+
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Mark, Point, Shape, Words};
+use crate::text_width::SIZE;
 
 /// A positioned node.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,11 +1,12 @@
 //! Topology view of the network: links, cuts and the line from a lock to its resource.
 
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, ProcId, What};
+
 use super::builder::TopologyBuilder;
 use super::nodes::BOX;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Point, Shape};
-use crate::run::NodeKind;
-use crate::sim::{EventId, ProcId, What};
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Point, Shape};
 
 /// How far the ends of two links lie apart at a box.
 const PORT: i32 = 16;

@@ -1,16 +1,17 @@
 //! Topology view of the messages in flight and their labels.
 
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, MsgId, ProcId, What};
+use lockscope_narrate as narrate;
+
 use super::builder::TopologyBuilder;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Fate, Point, Shape};
-use crate::diagram::scene::broadcasts::repeated;
-use crate::diagram::scene::consensus::heartbeats;
-use crate::diagram::scene::messages::{message_label, slow};
-use crate::diagram::text_width::{SIZE, width as width_of};
-use crate::judge::Testimony;
-use crate::narrate;
-use crate::run::NodeKind;
-use crate::sim::{EventId, MsgId, ProcId, What};
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Fate, Point, Shape};
+use crate::scene::broadcasts::repeated;
+use crate::scene::consensus::heartbeats;
+use crate::scene::messages::{message_label, slow};
+use crate::text_width::{SIZE, width as width_of};
 
 /// The label of one or more equal messages in flight.
 struct MessageLabel {

@@ -8,14 +8,14 @@ mod nodes;
 mod queue;
 mod servers;
 
+use builder::TopologyBuilder;
+pub use builder::{Spot, Topology};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, World};
+use lockscope_core::systems::Locks;
+
 use super::picture::{Area, Lane};
 use super::scene::crowd::is_crowd;
-use crate::run::Run;
-use crate::sim::{EventId, World};
-use crate::systems::Locks;
-use builder::TopologyBuilder;
-
-pub use builder::{Spot, Topology};
 
 /// Lays out the current state of a world. `lanes` supplies the status lines. `last` is the last
 /// event that has happened.

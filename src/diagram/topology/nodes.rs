@@ -1,16 +1,17 @@
 //! Topology view of the nodes: their boxes, status lines, bars and session countdowns.
 
+use lockscope_core::judge::IntervalKind;
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Halt, Micros, ProcId};
+use lockscope_core::systems::Fact;
+use lockscope_narrate as narrate;
+
 use super::builder::{Spot, TopologyBuilder};
-use crate::diagram::layout::short_names::cut_short;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Lane, Point, Shape, Words};
-use crate::diagram::scene::names::short;
-use crate::diagram::text_width::{SIZE, fit, width as width_of};
-use crate::judge::IntervalKind;
-use crate::narrate;
-use crate::run::NodeKind;
-use crate::sim::{EventId, Halt, Micros, ProcId};
-use crate::systems::Fact;
+use crate::layout::short_names::cut_short;
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Lane, Point, Shape, Words};
+use crate::scene::names::short;
+use crate::text_width::{SIZE, fit, width as width_of};
 
 /// The height of a node's box.
 pub(super) const BOX: i32 = 74;

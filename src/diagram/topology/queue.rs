@@ -1,15 +1,16 @@
 //! Topology view of the lock queue and its watches.
 
+use lockscope_core::judge::{ServerRole, Testimony};
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, ProcId};
+use lockscope_core::systems::Fact;
+
 use super::builder::TopologyBuilder;
-use crate::diagram::layout::short_names::cut_short;
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Point, Shape, Words};
-use crate::diagram::scene::queue::watches;
-use crate::diagram::text_width::{SIZE, fit};
-use crate::judge::{ServerRole, Testimony};
-use crate::run::NodeKind;
-use crate::sim::{EventId, ProcId};
-use crate::systems::Fact;
+use crate::layout::short_names::cut_short;
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Point, Shape, Words};
+use crate::scene::queue::watches;
+use crate::text_width::{SIZE, fit};
 
 /// The size of a queue entry's box, and the room above it for watches.
 const WIDE: i32 = 34;
@@ -77,7 +78,8 @@ impl TopologyBuilder<'_> {
         let places: Vec<QueueBox> = places.collect();
         let changed = self.previous(|_, what| {
             let note = match what {
-                crate::sim::What::Note(note) | crate::sim::What::Send(_, Some(note)) => note,
+                lockscope_core::sim::What::Note(note)
+                | lockscope_core::sim::What::Send(_, Some(note)) => note,
                 _ => return false,
             };
             matches!(note, Testimony::Line(..))

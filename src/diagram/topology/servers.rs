@@ -1,14 +1,15 @@
 //! Topology view of a server group: server cards, expiry countdowns and vote counts.
 
+use lockscope_core::judge::{Ballot, ServerRole, Testimony};
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, ProcId, What};
+use lockscope_core::systems::Fact;
+
 use super::builder::{Spot, TopologyBuilder};
-use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, Point, Shape, TICK, Words};
-use crate::diagram::scene::names::short;
-use crate::diagram::text_width::{SIZE, fit, width as width_of};
-use crate::judge::{Ballot, ServerRole, Testimony};
-use crate::run::NodeKind;
-use crate::sim::{EventId, Micros, ProcId, What};
-use crate::systems::Fact;
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, Point, Shape, TICK, Words};
+use crate::scene::names::short;
+use crate::text_width::{SIZE, fit, width as width_of};
 
 /// The height of a server's card in a row, and of the name above them.
 const CARD: i32 = 64;

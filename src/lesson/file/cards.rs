@@ -1,7 +1,7 @@
 //! Parses the cards to sort in the front matter.
 
 use super::toml_reader::{FrontMatterReader, TomlValue};
-use crate::lesson::model::{Card, Class};
+use crate::model::{Card, Class};
 
 /// The maximum number of cards in a lesson. Learners would not sort more.
 pub const MOST_CARDS: usize = 16;

@@ -1,22 +1,23 @@
 //! Runs a lesson's assertions.
 
+use lockscope_core::judge::Finding;
+use lockscope_core::run::{Run, ScenarioError, compile};
+use lockscope_core::sim::{EventId, instead, list};
+use lockscope_core::systems::Registry;
+use lockscope_narrate as narrate;
+
 use super::debate::MOST_PINNED;
 use super::source::Located;
 use super::toml_reader::short;
-use crate::judge::Finding;
-use crate::lesson::assertion::{Assertion, EventRef, anchor};
-use crate::lesson::attack::{Design, RunOutcome};
-use crate::lesson::debate::Pin;
-use crate::lesson::exercise::{LessonTask, Level, Predict};
-use crate::lesson::live::{self, LiveValue};
-use crate::lesson::model::{Beat, Card, Class, Lesson, Variant};
-use crate::lesson::position::SourceText;
-use crate::lesson::standings::{Finish, Standings};
-use crate::lesson::text::{Block, Inline, LinkTarget};
-use crate::narrate;
-use crate::run::{Run, ScenarioError, compile};
-use crate::sim::{EventId, instead, list};
-use crate::systems::Registry;
+use crate::assertion::{Assertion, EventRef, anchor};
+use crate::attack::{Design, RunOutcome};
+use crate::debate::Pin;
+use crate::exercise::{LessonTask, Level, Predict};
+use crate::live::{self, LiveValue};
+use crate::model::{Beat, Card, Class, Lesson, Variant};
+use crate::position::SourceText;
+use crate::standings::{Finish, Standings};
+use crate::text::{Block, Inline, LinkTarget};
 
 /// The result of checking a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

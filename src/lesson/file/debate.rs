@@ -1,11 +1,12 @@
 //! Parses and validates the debate, its verdict and the design challenge in the front matter.
 
+use lockscope_core::sim::list;
+
 use super::toml_reader::{FrontMatterReader, TomlValue, short};
 use super::validate::{Checker, unknown_variant};
-use crate::lesson::debate::{DebatePoint, Pin, PointRun, Ruling};
-use crate::lesson::model::Lesson;
-use crate::lesson::position::SourceText;
-use crate::sim::list;
+use crate::debate::{DebatePoint, Pin, PointRun, Ruling};
+use crate::model::Lesson;
+use crate::position::SourceText;
 
 /// How many points a debate may have.
 pub const MOST_POINTS: usize = 24;

@@ -1,7 +1,7 @@
 //! Parses the defences in the front matter.
 
 use super::toml_reader::{FrontMatterReader, TomlValue};
-use crate::lesson::model::Defence;
+use crate::model::Defence;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn defences(&mut self, value: &TomlValue<'_>) -> Option<Vec<Defence>> {

@@ -1,8 +1,9 @@
 //! Parses the evidence entries in the front matter.
 
+use lockscope_core::systems::Basis;
+
 use super::toml_reader::{FrontMatterReader, TomlValue, one_of};
-use crate::lesson::model::Evidence;
-use crate::systems::Basis;
+use crate::model::Evidence;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn evidence(&mut self, value: &TomlValue<'_>) -> Option<Vec<Evidence>> {

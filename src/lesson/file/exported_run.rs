@@ -1,11 +1,11 @@
 //! Reads the JSON of an exported run as a lesson without words. The run is simulated again.
 
+use lockscope_core::run::{Run, Scenario};
 use serde::Deserialize;
 
 use crate::input;
-use crate::lesson::model::{BASE, Lesson};
-use crate::lesson::position::{SourcePosition, SourceText};
-use crate::run::{Run, Scenario};
+use crate::model::{BASE, Lesson};
+use crate::position::{SourcePosition, SourceText};
 
 const MEND: &str = "export the run again with `lockscope run --format json`, or under Share";
 

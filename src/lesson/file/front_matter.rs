@@ -1,5 +1,6 @@
 //! Parses the top-level keys of a lesson's TOML front matter.
 
+use lockscope_core::run::link::FIRST_EDITION;
 use toml::Spanned;
 use toml::de::DeTable;
 
@@ -7,8 +8,7 @@ use super::grammar::fault_words;
 use super::source::Source;
 use super::toml_reader::{Fields, FrontMatterReader, TomlValue, one_of};
 use super::variants::default_base;
-use crate::lesson::model::{Class, Lesson};
-use crate::run::link::FIRST_EDITION;
+use crate::model::{Class, Lesson};
 
 pub const MOST_FAULTS: usize = 4;
 pub const MOST_MINUTES: u32 = 60;

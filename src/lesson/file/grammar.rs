@@ -1,6 +1,6 @@
 //! Reference tables for the syntax of programs, edits and assertions. The examples are tested.
 
-use crate::run::{FAULTS, fault_offers};
+use lockscope_core::run::{FAULTS, fault_offers};
 
 /// One syntax form, with an example and its meaning.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

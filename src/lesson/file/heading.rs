@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use super::source::Source;
 use super::toml_reader::{is_id, one_of, short};
-use crate::lesson::model::{BASE, Beat, Deed};
-use crate::lesson::position::SourceText;
+use crate::model::{BASE, Beat, Deed};
+use crate::position::SourceText;
 
 const KEYS: [&str; 7] = ["at", "variant", "do", "button", "goal", "hint", "sweep"];
 const WANTED: &str = "expected `{#id at=\"EVENT\"}` at the end of the heading";

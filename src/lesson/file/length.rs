@@ -3,8 +3,8 @@
 use super::heading::BeatDraft;
 use super::markdown::LessonBody;
 use super::source::Source;
-use crate::lesson::model::Lesson;
-use crate::lesson::text::Block;
+use crate::model::Lesson;
+use crate::text::Block;
 
 const MOST_WORDS: usize = 45;
 const MOST_PARTS: usize = 8;

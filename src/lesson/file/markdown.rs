@@ -7,8 +7,8 @@ use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, T
 use super::heading::{self, BeatDraft};
 use super::source::Source;
 use super::toml_reader::{one_of, short};
-use crate::lesson::exercise::Level;
-use crate::lesson::text::{Block, Inline, LinkTarget};
+use crate::exercise::Level;
+use crate::text::{Block, Inline, LinkTarget};
 
 pub const MOST_BEATS: usize = 40;
 /// The maximum nesting depth of lists and quotes. Deeper text would be hard to read and render.
@@ -362,7 +362,7 @@ impl MarkdownReader<'_, '_> {
         for (id, byte) in std::mem::take(&mut self.links) {
             if !self.body.misread && !self.body.beats.iter().any(|d| d.beat.id == id) {
                 let known = self.body.beats.iter().map(|d| d.beat.id.as_str());
-                let known = crate::sim::list(known);
+                let known = lockscope_core::sim::list(known);
                 let message = format!("no part `#{}`; the parts are {known}", short(&id));
                 self.wrong(byte, message);
             }

@@ -6,7 +6,7 @@ use super::check::check;
 use super::pack::pack;
 use super::read::draft_with;
 use super::source::Located;
-use crate::lesson::position::SourcePosition;
+use crate::position::SourcePosition;
 
 /// Reads and checks a file, and replies in JSON.
 ///

@@ -1,6 +1,6 @@
 //! Packs a lesson as the JSON that the page fetches.
 
-use crate::lesson::model::Lesson;
+use crate::model::Lesson;
 
 /// Serialises a lesson to the JSON that the page fetches.
 pub fn pack(lesson: &Lesson) -> String {

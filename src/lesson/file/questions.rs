@@ -1,9 +1,9 @@
 //! Parses the predictions and recall questions in the front matter.
 
 use super::toml_reader::{FrontMatterReader, TomlValue};
-use crate::lesson::exercise::{Answer, Predict, Recall};
-use crate::lesson::misconception::{MISCONCEPTIONS, misconception};
-use crate::lesson::model::BASE;
+use crate::exercise::{Answer, Predict, Recall};
+use crate::misconception::{MISCONCEPTIONS, misconception};
+use crate::model::BASE;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn predictions(&mut self, value: &TomlValue<'_>) -> Option<Vec<Predict>> {

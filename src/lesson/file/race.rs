@@ -1,7 +1,7 @@
 //! Parses the race in the front matter.
 
 use super::toml_reader::{FrontMatterReader, TomlValue};
-use crate::lesson::race::{FaultScript, Race};
+use crate::race::{FaultScript, Race};
 
 const MOST_DESIGNS: usize = 12;
 const MOST_SCRIPTS: usize = 8;

@@ -5,18 +5,17 @@ use std::path::Path;
 
 use toml::de::DeTable;
 
-use super::exported_run;
 use super::front_matter::front;
 use super::markdown::{body, id_of_stem};
 use super::punctuation::{FENCE, Parts, Trouble, plain};
 use super::source::{Located, Source};
-use super::teacher;
 use super::toml_errors::syntax_errors;
 use super::toml_reader::short;
 use super::validate::Checker;
+use super::{exported_run, teacher};
 use crate::input;
-use crate::lesson::model::Lesson;
-use crate::lesson::position::SourcePosition;
+use crate::model::Lesson;
+use crate::position::SourcePosition;
 
 /// The reason why a lesson file failed to load.
 #[derive(Debug)]

@@ -1,8 +1,8 @@
 //! Parses the front matter's exercises for real servers (`[[machine]]`).
 
 use super::toml_reader::{FrontMatterReader, TomlValue};
-use crate::lesson::model::{RealServer, Typed};
-use crate::lesson::position::SourceText;
+use crate::model::{RealServer, Typed};
+use crate::position::SourceText;
 
 /// The maximum number of commands in an exercise. A lesson is not a server manual.
 pub const MOST_LINES: usize = 12;

@@ -1,10 +1,10 @@
-//! Parses the front matter's scenario into the input of [`crate::run::compile`].
+//! Parses the front matter's scenario into the input of [`lockscope_core::run::compile`].
 
+use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario};
+use lockscope_core::sim::{Micros, Table};
 use toml::de::DeValue;
 
 use super::toml_reader::{FrontMatterReader, SCENARIO_NAME, TomlValue, short};
-use crate::run::{ClientSpec, ResourceSpec, Scenario};
-use crate::sim::{Micros, Table};
 
 /// The maximum number of copies of a client. More would exceed a scenario's node limit.
 pub const MOST_COPIES: u32 = 60;

@@ -1,5 +1,13 @@
 //! Exports the grammar of lesson files and edits as JSON, for tools and as a quick reference.
 
+use lockscope_core::judge::EventSpec;
+use lockscope_core::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP, event};
+use lockscope_core::search::MOST_WORK;
+use lockscope_core::sim::{MOST_AT_ONCE, MOST_EVENTS, MOST_LINES, MOST_STEPS, Outcome};
+use lockscope_core::systems::{
+    COMMON, Example, Preset, RESOURCE_RULES, Registry, Rule, Rules, Setting, SettingKind, Settings,
+    System, TranscriptSteps,
+};
 use serde_json::{Value, json};
 
 use super::cards::MOST_CARDS;
@@ -11,16 +19,8 @@ use super::markdown::{DEEPEST, MOST_BEATS};
 use super::scenario::MOST_COPIES;
 use super::toml_reader::{MOST_CHARS, MOST_ITEMS};
 use super::variants::MOST_VARIANTS;
+use crate::figures::FIGURES;
 use crate::input::MOST_BYTES;
-use crate::judge::EventSpec;
-use crate::lesson::figures::FIGURES;
-use crate::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP, event};
-use crate::search::MOST_WORK;
-use crate::sim::{MOST_AT_ONCE, MOST_EVENTS, MOST_LINES, MOST_STEPS, Outcome};
-use crate::systems::{
-    COMMON, Example, Preset, RESOURCE_RULES, Registry, Rule, Rules, Setting, SettingKind, Settings,
-    System, TranscriptSteps,
-};
 
 /// The whole grammar as JSON, indented.
 pub fn schema() -> String {
@@ -210,9 +210,10 @@ fn limits() -> Value {
 
 #[cfg(test)]
 mod tests {
+    use lockscope_core::run::{Compiled, Scenario, ScenarioError, compile};
+
     use super::*;
-    use crate::lesson::assertion::Assertion;
-    use crate::run::{Compiled, Scenario, ScenarioError, compile};
+    use crate::assertion::Assertion;
 
     /// Compiles under the first system that accepts these lines, with the settings of its example.
     fn with(program: &[&str], edits: &[&str]) -> Result<Compiled, Vec<ScenarioError>> {

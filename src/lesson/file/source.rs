@@ -3,7 +3,7 @@
 use std::fmt;
 use std::ops::Range;
 
-use crate::lesson::position::SourcePosition;
+use crate::position::SourcePosition;
 
 /// The maximum number of errors to report. A longer list would go unread.
 const MOST_ERRORS: usize = 100;

@@ -1,9 +1,10 @@
 //! Parses the sweeps in the front matter.
 
+use lockscope_core::sim::Table;
+
 use super::toml_reader::{FrontMatterReader, TomlValue};
-use crate::lesson::model::BASE;
-use crate::lesson::sweep::{Sweep, SweepLine};
-use crate::sim::Table;
+use crate::model::BASE;
+use crate::sweep::{Sweep, SweepLine};
 
 /// A chart has as many shapes of markers.
 const MOST_LINES: usize = 5;

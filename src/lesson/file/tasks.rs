@@ -1,8 +1,8 @@
 //! Parses the tasks in the front matter.
 
 use super::toml_reader::{FrontMatterReader, TomlValue, one_of};
-use crate::lesson::exercise::{LessonTask, Level, TaskStep};
-use crate::lesson::model::BASE;
+use crate::exercise::{LessonTask, Level, TaskStep};
+use crate::model::BASE;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn tasks_to_do(&mut self, value: &TomlValue<'_>) -> Option<Vec<LessonTask>> {

@@ -1,13 +1,13 @@
 //! Parses the teacher's notes (`[teach]`) in the front matter.
 
+use lockscope_core::sim::list;
 use toml::de::DeValue;
 
 use super::markdown::LessonBody;
 use super::source::Source;
 use super::toml_reader::{FrontMatterReader, TomlValue, short};
-use crate::lesson::model::{Cue, Teach};
-use crate::lesson::position::SourceText;
-use crate::sim::list;
+use crate::model::{Cue, Teach};
+use crate::position::SourceText;
 
 /// The last minute of a teacher's script, which must stay shorter than a lecture.
 pub const LAST_MINUTE: i64 = 9;

@@ -2,13 +2,13 @@
 
 use std::ops::Range;
 
+use lockscope_core::sim::{instead, list, meant};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use super::source::Source;
-use crate::lesson::model::Class;
-use crate::lesson::position::SourceText;
-use crate::sim::{instead, list, meant};
+use crate::model::Class;
+use crate::position::SourceText;
 
 /// The maximum length of a string in a lesson file, such as a title, edit or program line.
 pub const MOST_CHARS: usize = 1000;

@@ -2,6 +2,10 @@
 
 use std::rc::Rc;
 
+use lockscope_core::run::{self, ClientSpec, Compiled, Names, ScenarioError};
+use lockscope_core::sim::{LineError, Scanner, instead, list};
+use lockscope_core::systems::Registry;
+use lockscope_narrate::sweep::fill_in;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -11,13 +15,9 @@ use super::markdown::LessonBody;
 use super::scenario::copied;
 use super::source::Source;
 use super::toml_reader::short;
-use crate::lesson::assertion::{Assertion, EventRef};
-use crate::lesson::exercise::{LessonTask, Predict};
-use crate::lesson::model::{BASE, Lesson, Variant};
-use crate::narrate::sweep::fill_in;
-use crate::run::{self, ClientSpec, Compiled, Names, ScenarioError};
-use crate::sim::{LineError, Scanner, instead, list};
-use crate::systems::Registry;
+use crate::assertion::{Assertion, EventRef};
+use crate::exercise::{LessonTask, Predict};
+use crate::model::{BASE, Lesson, Variant};
 
 /// Runs the checks that need a compiled scenario, and locates their errors in the file.
 pub(super) struct Checker<'c, 's, 't> {

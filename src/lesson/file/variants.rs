@@ -1,7 +1,7 @@
 //! Parses the front matter's variants.
 
 use super::toml_reader::{FrontMatterReader, TomlValue, is_id, short};
-use crate::lesson::model::{BASE, Variant};
+use crate::model::{BASE, Variant};
 
 pub const MOST_VARIANTS: usize = 40;
 

@@ -1,9 +1,10 @@
 //! Words for a goal about events.
 
-use crate::judge::Token;
-use crate::lesson::assertion::{EventFact, EventRef, happen};
-use crate::narrate;
-use crate::run::{NodeKind, Run};
+use lockscope_core::judge::Token;
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_narrate as narrate;
+
+use crate::assertion::{EventFact, EventRef, happen};
 
 /// An event's kind, its subject if that is not the node itself, and its verb.
 const PHRASES: &[(&str, &str, &str)] = &[

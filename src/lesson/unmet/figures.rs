@@ -1,10 +1,11 @@
 //! Words for a goal about figures and cells.
 
-use crate::lesson::assertion::{holds, values};
-use crate::lesson::figures::FIGURES;
-use crate::narrate;
-use crate::run::Run;
-use crate::sim::{Binary, Expr, Micros};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Binary, Expr, Micros};
+use lockscope_narrate as narrate;
+
+use crate::assertion::{holds, values};
+use crate::figures::FIGURES;
 
 /// The figures that count: the key, what it counts, and what was done to that.
 const COUNTS: &[(&str, &str, &str)] = &[

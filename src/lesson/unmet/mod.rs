@@ -4,13 +4,14 @@
 mod events;
 mod figures;
 
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
+use lockscope_narrate::{self as narrate, span};
+
 use super::assertion::{Assertion, AssertionForm};
 use super::live::LiveValue;
 use super::position::SourceText;
 use super::restriction::{fault_count, pause_length};
-use crate::narrate::{self, span};
-use crate::run::Run;
-use crate::sim::Micros;
 
 /// The first condition of `goal` that the run misses, as a sentence. `None` if the goal holds.
 pub fn unmet(run: &Run, goal: &SourceText) -> Option<String> {

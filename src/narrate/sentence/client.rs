@@ -1,12 +1,13 @@
 //! Sentences for a client's dealings with a lock: requests, beliefs, sections and sessions.
 
-use crate::judge::{
+use lockscope_core::judge::{
     Ask, BeliefEnd, Grant, IntervalKind, LockId, Mode, SectionEnd, SessionState, Testimony,
     TruthEnd,
 };
-use crate::narrate::format::ordinal;
-use crate::narrate::narrator::Narrator;
-use crate::sim::{Event, EventId, Outcome, ProcId, What};
+use lockscope_core::sim::{Event, EventId, Outcome, ProcId, What};
+
+use crate::format::ordinal;
+use crate::narrator::Narrator;
 
 impl Narrator<'_> {
     pub(super) fn ask(&self, me: &str, lock: LockId, ask: Ask, first: bool) -> String {
@@ -54,7 +55,7 @@ impl Narrator<'_> {
 
     /// Whether the client only assumed this grant, and no server issued it.
     pub fn is_only_assumed(&self, grant: Grant) -> bool {
-        if !crate::run::why::is_presumed(self.run, grant.0) {
+        if !lockscope_core::run::why::is_presumed(self.run, grant.0) {
             return false;
         }
         let truth = self.interval(IntervalKind::Truth, grant);
@@ -132,7 +133,7 @@ impl Narrator<'_> {
 pub(super) const UNKNOWN: &str = "The request may or may not have taken effect.";
 
 /// A request as a noun: `renewal request`.
-pub(in crate::narrate) fn request(ask: Ask, lock: &str) -> String {
+pub(crate) fn request(ask: Ask, lock: &str) -> String {
     match ask {
         Ask::Acquire => format!("request for {lock}"),
         Ask::Renew => "renewal request".into(),

@@ -1,9 +1,10 @@
 //! Sentences for consensus systems: leaders, decided changes, sessions and client-kept lock queues.
 
-use crate::judge::{LockId, Seat, ServerRole, Testimony};
-use crate::narrate::format::{and, change, ordinal, span};
-use crate::narrate::narrator::Narrator;
-use crate::sim::{EventId, ProcId};
+use lockscope_core::judge::{LockId, Seat, ServerRole, Testimony};
+use lockscope_core::sim::{EventId, ProcId};
+
+use crate::format::{and, change, ordinal, span};
+use crate::narrator::Narrator;
 
 /// The maximum number of waiting clients that a sentence names.
 const NAMED: usize = 4;

@@ -1,11 +1,12 @@
 //! Sentences for faults: pauses, crashes, cuts, clock changes and changed settings.
 
-use crate::judge::{IntervalKind, LockId, Testimony, TruthEnd};
-use crate::narrate::edit::edit_text;
-use crate::narrate::format::{and, one_line, span};
-use crate::narrate::narrator::Narrator;
-use crate::run::{Edit, EditArgument};
-use crate::sim::{CrashKind, EventId, Halt, ProcId, What};
+use lockscope_core::judge::{IntervalKind, LockId, Testimony, TruthEnd};
+use lockscope_core::run::{Edit, EditArgument};
+use lockscope_core::sim::{CrashKind, EventId, Halt, ProcId, What};
+
+use crate::edit::edit_text;
+use crate::format::{and, one_line, span};
+use crate::narrator::Narrator;
 
 impl Narrator<'_> {
     /// The sentence for a simulator event about a process, message, link or clock.
@@ -135,7 +136,7 @@ impl Narrator<'_> {
     /// Names the high-water marks that a resource lost in this restart.
     pub fn forgotten(&self, restart: EventId) -> String {
         let me = self.actor(restart);
-        let marks = crate::run::why::forgotten(self.run, restart);
+        let marks = lockscope_core::run::why::forgotten(self.run, restart);
         match marks.as_slice() {
             [] => String::new(),
             [(_, token)] => {

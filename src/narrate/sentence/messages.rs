@@ -1,10 +1,11 @@
 //! Sentences for messages that leave, arrive, are lost or are held up.
 
-use crate::judge::Testimony;
-use crate::narrate::format::{carried, quoted};
-use crate::narrate::narrator::Narrator;
-use crate::run::NodeKind;
-use crate::sim::{EventId, MsgId, What};
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, MsgId, What};
+
+use crate::format::{carried, quoted};
+use crate::narrator::Narrator;
 
 impl Narrator<'_> {
     /// Appends the full command to a request's sentence, if the system can print it.

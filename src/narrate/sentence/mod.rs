@@ -11,17 +11,16 @@ mod resource;
 mod service;
 mod votes;
 
-use client::{close, session};
-
 pub(super) use client::request;
+use client::{close, session};
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, ProcId};
 pub use own_event::fill;
 
-use crate::judge::Testimony;
-use crate::narrate::articles::sentence_case;
-use crate::narrate::format::ordinal;
-use crate::narrate::narrator::Narrator;
-use crate::run::Run;
-use crate::sim::{EventId, ProcId};
+use crate::articles::sentence_case;
+use crate::format::ordinal;
+use crate::narrator::Narrator;
 
 /// An event's sentence, followed by its consequences. The event's time is omitted.
 pub fn sentence(run: &Run, id: EventId) -> String {

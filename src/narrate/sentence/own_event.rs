@@ -1,10 +1,11 @@
 //! Fills in the sentence and the label of an event that a system defines for itself.
 
-use crate::judge::OwnEvent;
-use crate::narrate::format::{fill_template, one_line, span};
-use crate::narrate::narrator::Narrator;
-use crate::run::Run;
-use crate::sim::ProcId;
+use lockscope_core::judge::OwnEvent;
+use lockscope_core::run::Run;
+use lockscope_core::sim::ProcId;
+
+use crate::format::{fill_template, one_line, span};
+use crate::narrator::Narrator;
 
 /// Replaces the placeholders in a sentence or label of `event`, which `node` reported.
 pub fn fill(run: &Run, node: ProcId, event: &OwnEvent, template: &str) -> String {

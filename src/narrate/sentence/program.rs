@@ -1,9 +1,10 @@
 //! Sentences for a program that starts, works, sleeps, ends or reaches a limit of the run.
 
-use crate::judge::Testimony;
-use crate::narrate::format::{quoted, span, thousands};
-use crate::narrate::narrator::Narrator;
-use crate::sim::{Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, ProcId, What};
+use lockscope_core::judge::Testimony;
+use lockscope_core::sim::{Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, ProcId, What};
+
+use crate::format::{quoted, span, thousands};
+use crate::narrator::Narrator;
 
 impl Narrator<'_> {
     pub(super) fn program_sentence(

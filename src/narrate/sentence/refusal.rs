@@ -1,13 +1,14 @@
 //! Sentences for lock requests that are refused, queued or unanswered.
 
+use lockscope_core::judge::{Ask, Interval, IntervalKind, LockId, Reason, Testimony, TruthEnd};
+use lockscope_core::run::{NodeKind, why as causes};
+use lockscope_core::sim::{EventId, Micros, Outcome, ProcId, What, World};
+use lockscope_core::systems::{Fact, Locks};
+
 use super::client::{UNKNOWN, queued, request};
-use crate::judge::{Ask, Interval, IntervalKind, LockId, Reason, Testimony, TruthEnd};
-use crate::narrate::format::{moment, span, times};
-use crate::narrate::narrator::Narrator;
-use crate::narrate::why_not::{Missing, waits};
-use crate::run::{NodeKind, why as causes};
-use crate::sim::{EventId, Micros, Outcome, ProcId, What, World};
-use crate::systems::{Fact, Locks};
+use crate::format::{moment, span, times};
+use crate::narrator::Narrator;
+use crate::why_not::{Missing, waits};
 
 impl Narrator<'_> {
     /// `The lock service refuses Client B's request because Client A holds the lock (token 41).`

@@ -1,12 +1,12 @@
 //! Sentences for reads, writes and claims, and for the resource that accepts or rejects them.
 
-use super::client::UNKNOWN;
-use crate::judge::{
+use lockscope_core::judge::{
     BeliefEnd, Interval, IntervalKind, Operation, Rejection, Testimony, Token, Unmet,
 };
+use lockscope_core::sim::{EventId, Outcome};
 
-use crate::narrate::narrator::Narrator;
-use crate::sim::{EventId, Outcome};
+use super::client::UNKNOWN;
+use crate::narrator::Narrator;
 
 impl Narrator<'_> {
     pub(super) fn at_resource(&self, id: EventId, me: &str, note: &Testimony) -> String {

@@ -1,10 +1,11 @@
 //! Sentences for the lock service: grants, renewals, expiries and releases.
 
-use crate::judge::{BeliefEnd, Grant, IntervalKind, LockId, Mode, Testimony, TruthEnd};
-use crate::narrate::format::{moment, span};
-use crate::narrate::narrator::Narrator;
-use crate::run::why;
-use crate::sim::{EventId, Micros, ProcId};
+use lockscope_core::judge::{BeliefEnd, Grant, IntervalKind, LockId, Mode, Testimony, TruthEnd};
+use lockscope_core::run::why;
+use lockscope_core::sim::{EventId, Micros, ProcId};
+
+use crate::format::{moment, span};
+use crate::narrator::Narrator;
 
 impl Narrator<'_> {
     pub(super) fn by_service(&self, id: EventId, me: &str, note: &Testimony) -> String {

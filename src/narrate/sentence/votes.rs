@@ -1,10 +1,11 @@
 //! Sentences for majority locks such as Redlock: each server's lock record, and the client's vote
 //! count.
 
-use crate::judge::{Ask, Ballot, LockId, Testimony, Token, TruthEnd};
-use crate::narrate::format::{moment, span};
-use crate::narrate::narrator::Narrator;
-use crate::sim::{EventId, Micros, ProcId};
+use lockscope_core::judge::{Ask, Ballot, LockId, Testimony, Token, TruthEnd};
+use lockscope_core::sim::{EventId, Micros, ProcId};
+
+use crate::format::{moment, span};
+use crate::narrator::Narrator;
 
 impl Narrator<'_> {
     /// The sentence for testimony from a voting server or from the counting client.

@@ -3,12 +3,13 @@
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use super::{RACE, SCENARIO, SMALL, lockscope};
-use crate::support::words;
 use lockscope::run::event;
 use lockscope::sim::EventId;
 use lockscope::ui::state::State;
 use lockscope::ui::state::address::Route;
+
+use super::{RACE, SCENARIO, SMALL, lockscope};
+use crate::support::words;
 
 /// Neither a label from a scenario nor a very long argument may control or flood the terminal.
 #[test]

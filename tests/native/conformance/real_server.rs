@@ -1,9 +1,10 @@
 //! Tests of the commands that lessons suggest for a real server. Simulated servers must print the
 //! output that the lesson shows.
 
-use crate::support::{cases, lessons, released_text};
 use lockscope::conformance::run_shell;
 use lockscope::lesson::{self, Lesson};
+
+use crate::support::{cases, lessons, released_text};
 
 #[test]
 fn every_line_that_a_lesson_offers_prints_what_the_lesson_says() {

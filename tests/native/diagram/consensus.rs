@@ -1,6 +1,5 @@
 //! Diagram tests for consensus systems: leader and followers, the lock queue, and many clients.
 
-use crate::support::Case;
 use lockscope::diagram::{
     Layout, Mark, Picture, Primitive, Shape, header, layout, paths, topology,
 };
@@ -9,6 +8,8 @@ use lockscope::narrate;
 use lockscope::run::{Run, compile, event};
 use lockscope::sim::{EventId, Micros, Set, What};
 use lockscope::systems::Registry;
+
+use crate::support::Case;
 
 const WORK: &str = "acquire; read x; work 1s; write x = x + 1; release";
 const LONG: &str = "acquire; read x; work 4s; write x = x + 1; release";

@@ -1,12 +1,13 @@
 //! Tests of cropped still diagrams. A still shows the run up to its moment and nothing later.
 
-use crate::support::released;
 use lockscope::diagram::{
     Element, Layout, Picture, Still, StoryLayout, layout, layout_story, still, still_svg,
 };
 use lockscope::lesson::anchor;
 use lockscope::run::Run;
 use lockscope::sim::{EventId, Micros};
+
+use crate::support::released;
 
 fn race() -> (Run, Picture) {
     let lesson = released("05-lease-expiration");

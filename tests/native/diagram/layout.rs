@@ -1,7 +1,6 @@
 //! Tests of the space-time diagram: marks match the run, time is ordered, and labels do not
 //! overlap.
 
-use crate::support::replay_hint;
 use lockscope::diagram::{
     Area, Fate, Layout, Mark, Picture, Scale, Shape, header, layout, paths, svg, timeline_signs,
 };
@@ -9,6 +8,8 @@ use lockscope::narrate;
 use lockscope::run::{ClientSpec, Run, Scenario, compile};
 use lockscope::sim::{Micros, ProcId, Purpose, Table, keyed, up_to};
 use lockscope::systems::Registry;
+
+use crate::support::replay_hint;
 
 const PAUSE: &str = "pause client-a before write#1 for 12s";
 const CHECK: &str = "set resource.check token";

@@ -1,8 +1,5 @@
 //! Tests of the story's picture: it fits its width, its words are readable, and it has the news.
 
-use crate::support::{
-    Case, cases, lessons, nth_event, postgres, random_case, released, replay_hint, seeds,
-};
 use lockscope::diagram::{
     Area, Layout, Mark, Picture, Primitive, Role, Shape, StoryLayout, layout, layout_story,
     question_mark,
@@ -10,6 +7,10 @@ use lockscope::diagram::{
 use lockscope::lesson::anchor;
 use lockscope::run::{EditForm, Run};
 use lockscope::sim::{EventId, Micros, ProcId, What};
+
+use crate::support::{
+    Case, cases, lessons, nth_event, postgres, random_case, released, replay_hint, seeds,
+};
 
 const SIZES: [(i32, i32); 3] = [(896, 630), (390, 420), (320, 300)];
 const PAUSE: &str = "pause client-a before write#1 for 12s";

@@ -3,12 +3,13 @@
 //! `UPDATE_EXPECT=1 cargo test diagram::topology` rewrites the snapshots. Read them before
 //! committing.
 
-use crate::support::{Case, counters, race, random_case, seeds};
 use expect_test::{Expect, expect};
 use lockscope::diagram::{Layout, Point, Shape, Topology, hit, layout, topology};
 use lockscope::narrate;
 use lockscope::run::Run;
 use lockscope::sim::{EventId, Micros};
+
+use crate::support::{Case, counters, race, random_case, seeds};
 
 fn at(run: &Run, moment: &str, width: i32) -> Topology {
     let at = Micros::parse(moment).expect("a moment");

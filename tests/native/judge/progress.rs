@@ -1,9 +1,10 @@
 //! Tests of liveness verdicts: deadlock, livelock, ignored refusals and orphaned locks.
 
-use crate::support::Case;
 use lockscope::narrate::headline;
 use lockscope::run::Run;
 use lockscope::sim::Table;
+
+use crate::support::Case;
 
 fn word(run: &Run) -> String {
     headline(run).word

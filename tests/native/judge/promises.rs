@@ -4,12 +4,13 @@
 //! `CASES=50000 cargo test --release judge::promises` runs more. A failure prints the command that
 //! replays it. Add `SHOW=1` to that command to print the run's log.
 
-use crate::support::{Case, Draws, counters, replaying, seeds};
 use lockscope::judge::{Finding, IntervalKind, Testimony, TruthEnd};
 use lockscope::run::{EditArgument, NodeKind, Run, compile};
 use lockscope::sim::{CrashKind, ProcId, What};
 use lockscope::systems::Registry;
 use lockscope::systems::redis::PROFILES;
+
+use crate::support::{Case, Draws, counters, replaying, seeds};
 
 const CASES: u64 = 2_000;
 

@@ -1,10 +1,11 @@
 //! Tests of how the judge groups operations into sections. A task's reads count regardless of where
 //! its lock begins and ends. Two tasks of one client are separate workers.
 
-use crate::support::{Case, Draws, replaying, seeds};
 use lockscope::judge::{CellId, Testimony, Verdict};
 use lockscope::run::Run;
 use lockscope::sim::ProcId;
+
+use crate::support::{Case, Draws, replaying, seeds};
 
 fn harm(v: &Verdict) -> (u64, u64) {
     (v.lost_updates, v.corruption)

@@ -1,8 +1,9 @@
 //! Tests of the judge on runs with known verdicts. Each run is a case that is easy to misjudge.
 
-use crate::support::{self, Case, overlaps, race, seeds, transfer, when};
 use lockscope::judge::IntervalKind;
 use lockscope::run::{ResourceSpec, event};
+
+use crate::support::{self, Case, overlaps, race, seeds, transfer, when};
 
 #[test]
 fn the_lease_race_corrupts_without_a_check_and_is_refused_with_one() {

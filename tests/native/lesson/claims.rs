@@ -1,12 +1,13 @@
 //! Tests of lesson claims that span several runs. An assertion in a lesson file covers only one
 //! run.
 
-use crate::support::{lessons, released};
 use lockscope::judge::Testimony;
 use lockscope::lesson::{Class, Lesson};
 use lockscope::run::{Run, compile, event};
 use lockscope::sim::Micros;
 use lockscope::systems::Registry;
+
+use crate::support::{lessons, released};
 
 fn mutex() -> Lesson {
     released("02-why-a-mutex-does-not-stretch")

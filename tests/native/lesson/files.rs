@@ -3,11 +3,12 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::manual::examples;
-use crate::support::{cases, earlier, lessons, released};
 use lockscope::judge::Testimony;
 use lockscope::lesson::{self, BASE, Lesson};
 use lockscope::run::Run;
+
+use super::manual::examples;
+use crate::support::{cases, earlier, lessons, released};
 
 /// The number of mutated lessons to try.
 const ROUNDS: usize = 400;

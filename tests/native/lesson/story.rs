@@ -1,9 +1,10 @@
 //! Tests of the forms of a story: deeds, live numbers, sections, editions and shuffled answers.
 
-use crate::support::{race, released};
 use lockscope::lesson;
 use lockscope::lesson::live::{self, LiveValue};
 use lockscope::sim::Micros;
+
+use crate::support::{race, released};
 
 const STORY: &str = r#"+++
 id = "story"

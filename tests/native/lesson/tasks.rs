@@ -1,10 +1,11 @@
 //! Tests that a task accepts every true way to its goal, refuses cheats, and says what is missing.
 
-use crate::support::{earlier, lessons, lines, race};
 use expect_test::expect_file;
 use lockscope::lesson::Level::{self, Challenge, Help};
 use lockscope::lesson::{FIGURES, Lesson, SourceText, unmet};
 use lockscope::run::Run;
+
+use crate::support::{earlier, lessons, lines, race};
 
 /// A lesson's number and edition, a task, and all edits of a run.
 type Attempt = (u32, u32, Level, &'static str);

@@ -1,10 +1,11 @@
 //! Tests of the headline and the log. They must name the culprit, the number of occurrences, and
 //! the client's knowledge.
 
-use crate::support::{self, Case};
 use lockscope::lesson::Assertion;
 use lockscope::narrate;
 use lockscope::run::Run;
+
+use crate::support::{self, Case};
 
 /// A holder whose renewal reply is lost. It gives up although its lease is still valid.
 fn gives_up() -> Case {

@@ -1,10 +1,11 @@
 //! Tests of phases, the headings of the log. Each heading names the holder or the believers.
 
-use crate::support::{Case, race, random_case, seeds};
 use lockscope::judge::Testimony;
 use lockscope::narrate::phases;
 use lockscope::run::Run;
 use lockscope::sim::{Event, EventId};
+
+use crate::support::{Case, race, random_case, seeds};
 
 fn titles(run: &Run) -> Vec<String> {
     phases(run).into_iter().map(|p| p.title).collect()

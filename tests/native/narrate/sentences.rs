@@ -5,7 +5,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::support::{Case, counters, race, random_case, replaying, seeds, transfer};
 use expect_test::expect_file;
 use lockscope::judge::{
     Ask, Ballot, CellId, Finding, Grant, LockId, Operation, Seat, Section, ServerRole, Testimony,
@@ -15,6 +14,8 @@ use lockscope::narrate::{self, Tone};
 use lockscope::run::{Run, event};
 use lockscope::sim::{Causes, Event, EventId, Limit, Micros, MsgId, ProcId, Ratio, What};
 use lockscope::ui::state::live_verdict::LiveVerdict;
+
+use crate::support::{Case, counters, race, random_case, replaying, seeds, transfer};
 
 const CASES: u64 = 300;
 

@@ -4,12 +4,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::support::{Case, Draws, nth_event, race, random_case, replaying, seeds, world_at};
 use expect_test::{Expect, expect};
 use lockscope::judge::{SessionState, Testimony};
 use lockscope::narrate;
 use lockscope::run::{Run, event, why};
 use lockscope::sim::{EventId, Micros, What};
+
+use crate::support::{Case, Draws, nth_event, race, random_case, replaying, seeds, world_at};
 
 const CASES: u64 = 50;
 

@@ -1,9 +1,10 @@
 //! Tests of the scenario language: program instructions, named locks and error messages.
 
-use crate::support::{Case, when};
 use lockscope::run::{Run, compile, event};
 use lockscope::sim::{Limit, Micros};
 use lockscope::systems::Registry;
+
+use crate::support::{Case, when};
 
 /// All compile errors of a scenario.
 fn wrong(case: &Case) -> Vec<String> {

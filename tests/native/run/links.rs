@@ -1,13 +1,14 @@
 //! Tests of shareable links. Every edit survives the round trip through a link. The page reports
 //! unusable parts of a link and opens the lesson without them.
 
-use crate::support::{Draws, random_edit, released, replaying, seeds};
 use lockscope::lesson::{Lesson, Level};
 use lockscope::run::link::{RULES, VERSION};
 use lockscope::run::{Link, MOST_EDITS, lengthen, shorten};
 use lockscope::ui::state::action::{EditAction, PlaybackAction};
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::{Action, Destination, State};
+
+use crate::support::{Draws, random_edit, released, replaying, seeds};
 
 fn race() -> Lesson {
     released("05-lease-expiration")

@@ -1,12 +1,13 @@
 //! Tests of a single node's perspective on a run. Equal observations must render equally.
 
-use crate::support::{Case, Draws, busy, race, random_edit, replaying, seeds};
 use lockscope::diagram::{Picture, layout_perspective};
 use lockscope::narrate;
 use lockscope::run::perspective::{Observation, ObservationKind, Perspective, alike};
 use lockscope::run::{Run, compile};
 use lockscope::sim::{EventId, Local, ProcId, What};
 use lockscope::systems::Registry;
+
+use crate::support::{Case, Draws, busy, race, random_edit, replaying, seeds};
 
 const CASES: u64 = 120;
 

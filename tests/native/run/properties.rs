@@ -5,11 +5,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::support::{Draws, random_case, random_edit, replay_hint, seeds};
 use lockscope::judge::{Finding, IntervalKind, Testimony};
 use lockscope::run::{EditForm, EditTarget, Run, event, parse_edit};
 use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
 use lockscope::systems::Locks;
+
+use crate::support::{Draws, random_case, random_edit, replay_hint, seeds};
 
 const CASES: u64 = 750;
 

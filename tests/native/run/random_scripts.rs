@@ -6,12 +6,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::support::{self, Case, Draws, busy, random_edit};
 use lockscope::judge::{Finding, IntervalKind, Testimony};
 use lockscope::run::{Run, compile, event, node_ids, parse_edit};
 use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
 use lockscope::systems::{COMMON, Locks, Registry, Setting, SettingKind};
 use lockscope::{diagram, narrate};
+
+use crate::support::{self, Case, Draws, busy, random_edit};
 
 const SCRIPTS: u64 = 600;
 

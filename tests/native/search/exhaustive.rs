@@ -4,12 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use crate::support::{Case, Draws, busy, race, seeds, transfer};
 use lockscope::judge::{Testimony, Verdict};
 use lockscope::run::{EditNumber, NodeKind, Run, compile, event};
 use lockscope::search::{CHECKS, ExhaustiveSearch, Schedule, SearchGoal};
 use lockscope::sim::{Micros, What};
 use lockscope::systems::Registry;
+
+use crate::support::{Case, Draws, busy, race, seeds, transfer};
 
 fn compiled(case: &Case, edits: &[String]) -> Run {
     Run::of(compile(&case.scenario, edits, &Registry::standard()).expect("it compiles"))

@@ -1,10 +1,11 @@
 //! Tests of the threshold search. The shortest harmful pause must match a formula. The safe and
 //! harmful runs show which two events swapped.
 
-use crate::support::{Draws, race, released, seeds};
 use lockscope::run::{Run, compile, event};
 use lockscope::search::{Goal, NoThreshold, find_threshold};
 use lockscope::systems::Registry;
+
+use crate::support::{Draws, race, released, seeds};
 
 #[test]
 fn the_shortest_harmful_pause_is_the_one_that_arithmetic_predicts() {

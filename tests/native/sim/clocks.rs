@@ -5,12 +5,13 @@
 //! So the lease expires at `delay + ttl` on the service's clock. The holder counts from its
 //! request, so its deadline is `ttl` on its own clock.
 
-use crate::support::{Case, released, when};
 use lockscope::judge::{Interval, IntervalKind};
 use lockscope::lesson::Lesson;
 use lockscope::run::{Run, compile, event};
 use lockscope::sim::{ClockKind, EventId, Micros, ProcId};
 use lockscope::systems::Registry;
+
+use crate::support::{Case, released, when};
 
 const DELAY: u64 = 50_000;
 const TTL: u64 = 10_000_000;

@@ -1,10 +1,11 @@
 //! Tests of each fault on its own. They cover pauses, lost requests and replies, late messages,
 //! duplicates and three kinds of crash.
 
-use crate::support::{Case, lines, when};
 use lockscope::judge::Testimony;
 use lockscope::run::{Run, event};
 use lockscope::sim::{CrashKind, Disk, Micros, Outcome, ProcId, What};
+
+use crate::support::{Case, lines, when};
 
 /// A program with many different instructions.
 const PROGRAM: &str =

@@ -1,10 +1,11 @@
 //! Scenarios on PostgreSQL, and a check of their runs.
 
-use super::{Case, lines};
 use lockscope::lesson::Assertion;
 use lockscope::narrate;
 use lockscope::run::{NodeKind, ResourceSpec, Run, rules_behind};
 use lockscope::sim::{EventId, What};
+
+use super::{Case, lines};
 
 /// An account of 100 inside the database.
 pub fn database() -> Case {

@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use crate::support;
 use lockscope::run::event::kind;
 use lockscope::run::{NodeKind, Run, rules_behind};
 use lockscope::sim::{Event, EventId, What};
 use lockscope::systems::{Basis, RESOURCE_RULES, Registry, Rule, SettingKind};
 use lockscope::{conformance, narrate};
+
+use crate::support;
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use super::pretend_system::registry;
-use crate::support::{self, counters, race};
 use lockscope::judge::{LockId, OwnEvent, Testimony, Token};
 use lockscope::run::{Run, compile, event};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::systems::COMMON;
 use lockscope::{diagram, narrate};
+
+use super::pretend_system::registry;
+use crate::support::{self, counters, race};
 
 #[test]
 fn system_names_setting_keys_and_event_kinds_collide_with_none() {

@@ -1,9 +1,10 @@
 //! Tests of PostgreSQL in scenarios: advisory locks, sessions, the pool, failover and cells.
 
-use crate::support::postgres::{assert_shows, database, deposits};
-use crate::support::{Case, Draws, count, seeds};
 use lockscope::run::compile;
 use lockscope::systems::Registry;
+
+use crate::support::postgres::{assert_shows, database, deposits};
+use crate::support::{Case, Draws, count, seeds};
 
 const IN_TRANSACTION: &str =
     "begin; acquire; read balance; work 1s; write balance = balance + $; commit";

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::support::postgres::{assert_shows, database, deposits};
-use crate::support::{Case, count};
 use lockscope::judge::Testimony;
 use lockscope::run::{Run, compile};
 use lockscope::search::CrashSearch;
 use lockscope::systems::Registry;
+
+use crate::support::postgres::{assert_shows, database, deposits};
+use crate::support::{Case, count};
 
 /// The run of every crash point. The crashed client restarts.
 fn crashes(case: &Case) -> Vec<Run> {

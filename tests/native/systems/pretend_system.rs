@@ -1,7 +1,6 @@
 //! Tests that a new system needs only its own file and one registry line. This file defines the
 //! system, and `registry` registers it.
 
-use crate::support::{counters, race};
 use lockscope::judge::{
     BeliefEnd, EventMark, EventSpec, Grant, LockId, MarkIcon, MarkTone, Mode, OwnEvent, Testimony,
     TruthEnd, Weight,
@@ -17,6 +16,8 @@ use lockscope::systems::{
 };
 use lockscope::{diagram, lesson, narrate};
 use serde_json::{Value, json};
+
+use crate::support::{counters, race};
 
 /// The simplest broken lock service: it grants every request.
 #[derive(Clone, Copy, Debug)]

@@ -1,10 +1,11 @@
 //! Tests of Redis replication and failover: replication lag, promotion, and the limits of a
 //! client's knowledge.
 
-use crate::support::{Case, counters};
 use lockscope::judge::IntervalKind;
 use lockscope::run::{Run, compile, event};
 use lockscope::systems::{Fact, Piece, Registry};
+
+use crate::support::{Case, counters};
 
 const PROGRAM: &str = "acquire; read x; work 1s; write x = x + 1; release";
 const LONGER: &str = "acquire; read x; work 6s; write x = x + 1; release";

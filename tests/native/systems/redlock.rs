@@ -1,13 +1,14 @@
 //! Tests of Redlock on simulated masters. They examine its safety assumptions one at a time.
 
-use crate::support::redis::{assert_one_holder, random_fault};
-use crate::support::{Case, counters, replaying, seeds, stream};
 use lockscope::judge::{IntervalKind, Testimony};
 use lockscope::run::{Run, compile};
 use lockscope::sim::{Micros, Purpose, keyed, up_to};
 use lockscope::systems::Registry;
 use lockscope::systems::redis::PROFILES;
 use lockscope::systems::redis::redlock::{drift, quorum, validity};
+
+use crate::support::redis::{assert_one_holder, random_fault};
+use crate::support::{Case, counters, replaying, seeds, stream};
 
 const PROGRAM: &str = "acquire; read x; work 1s; write x = x + 1; release";
 const LONGER: &str = "acquire; read x; work 5s; write x = x + 1; release";

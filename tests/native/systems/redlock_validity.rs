@@ -1,12 +1,13 @@
 //! Tests of the validity time that each Redlock library computes. A reference model here uses the
 //! same replies, independently of the simulated client.
 
-use crate::support::{Case, Draws, counters, replaying, seeds};
 use lockscope::judge::{Interval, IntervalKind, Testimony, Token};
 use lockscope::run::Run;
 use lockscope::sim::{MessageInfo, Micros, ProcId};
 use lockscope::systems::redis::PROFILES;
 use lockscope::systems::{Body, Fact, Registry};
+
+use crate::support::{Case, Draws, counters, replaying, seeds};
 
 const CASES: u64 = 150;
 const REDISSON: &str = "redisson";

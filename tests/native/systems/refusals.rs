@@ -1,11 +1,12 @@
 //! Tests of refused requests on each system: the deciding node, the program's outcome, and the
 //! narrated reason.
 
-use crate::support::{Case, when};
 use lockscope::judge::{Ask, IntervalKind, Reason, Testimony};
 use lockscope::narrate::{headline, log, waits, why_text};
 use lockscope::run::{NodeKind, Run, event};
 use lockscope::sim::{Event, EventId, Micros, Outcome};
+
+use crate::support::{Case, when};
 
 const SYSTEMS: [&str; 4] = ["lease", "redis", "redlock", "zookeeper"];
 

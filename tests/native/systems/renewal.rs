@@ -1,9 +1,10 @@
 //! Tests of correct and careless renewal and release, and of a client's reaction to a lost lock.
 //! Each kind of failure from the public reports also has a run here.
 
-use crate::support::{Case, count, lines, race, when};
 use lockscope::judge::Verdict;
 use lockscope::run::event;
+
+use crate::support::{Case, count, lines, race, when};
 
 const BEAT: &str = "loop; sleep 3s; renew; end";
 

@@ -1,9 +1,10 @@
 //! Tests of every resource check, and of the stale writes that each check lets through.
 
-use crate::support::{Case, count, lines, when};
 use lockscope::judge::{IntervalKind, Verdict};
 use lockscope::run::{compile, event};
 use lockscope::systems::Registry;
+
+use crate::support::{Case, count, lines, when};
 
 /// Two clients each subtract 10. A pauses before its write and resumes after B's write.
 fn late(check: &str) -> Case {

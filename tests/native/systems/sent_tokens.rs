@@ -1,11 +1,12 @@
 //! Tests of the `send` edit, which lets the learner send a token straight to a resource.
 
-use crate::support::{Case, Draws, race, seeds};
 use lockscope::diagram::{Layout, Shape, layout};
 use lockscope::judge::Testimony;
 use lockscope::narrate;
 use lockscope::run::{Run, parse_edit};
 use lockscope::sim::{EventId, What};
+
+use crate::support::{Case, Draws, race, seeds};
 
 /// The tokens that a resource compared, each with whether it passed.
 fn compared(run: &Run) -> Vec<(i64, bool)> {

@@ -1,14 +1,15 @@
 //! Tests of the simulated ZooKeeper servers, driven through raw connections.
 
-use crate::support::zookeeper::{
-    Heard, Zoo, children, create, delete, draws, exists, number, path, set,
-};
-use crate::support::{self, Case};
 use lockscope::judge::Testimony;
 use lockscope::sim::Micros;
 use lockscope::systems::zookeeper::{
     AddWatch, Change, Code, CreateMode, Password, Reply, Request, WatchKind,
 };
+
+use crate::support::zookeeper::{
+    Heard, Zoo, children, create, delete, draws, exists, number, path, set,
+};
+use crate::support::{self, Case};
 
 const TICK: u64 = 500;
 

@@ -1,13 +1,14 @@
 //! Tests of the ZooKeeper lock recipe: its requests, its wake-ups, and the effect of each known
 //! mistake.
 
-use crate::support::zookeeper::standalone;
-use crate::support::{Case, Draws, seeds, sentences, waits, when};
 use lockscope::judge::{Ask, SessionState, Testimony};
 use lockscope::run::{Run, compile, event};
 use lockscope::sim::{Micros, Outcome};
 use lockscope::systems::Registry;
 use lockscope::systems::zookeeper::PROFILES;
+
+use crate::support::zookeeper::standalone;
+use crate::support::{Case, Draws, seeds, sentences, waits, when};
 
 const WORK: &str = "acquire; read x; work 1s; write x = x + 1; release";
 

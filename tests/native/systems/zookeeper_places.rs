@@ -1,9 +1,10 @@
 //! Tests of client-side rules for ZooKeeper queue entries: read-write lock pairs, remembered names,
 //! and a client's own orphans. The judge must not blame the service for their effects.
 
+use lockscope::sim::Micros;
+
 use crate::support::zookeeper::standalone;
 use crate::support::{Case, sentences, waits, when};
-use lockscope::sim::Micros;
 
 const WORK: &str = "acquire; read x; work 1s; write x = x + 1; release";
 

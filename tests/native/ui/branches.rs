@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use super::support::{after, race_in_workbench};
-use crate::support::{inject, released};
 use lockscope::narrate::Tone;
 use lockscope::run::{Divergence, EditNumber, MOST_EDITS, RunKey, event};
 use lockscope::sim::{Micros, ProcId};
@@ -16,6 +14,9 @@ use lockscope::ui::state::model::{Comparison, Field, Number};
 use lockscope::ui::state::saved_work::SavedWork;
 use lockscope::ui::state::{Action, Destination, State};
 use lockscope::ui::strings;
+
+use super::support::{after, race_in_workbench};
+use crate::support::{inject, released};
 
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
 

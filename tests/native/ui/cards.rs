@@ -1,11 +1,12 @@
 //! Tests of sorting cards: their validation in lesson files, and sorting them on the page.
 
-use super::support::open;
-use crate::support::released_text;
 use lockscope::lesson::{self, Class};
 use lockscope::ui::state::Action;
 use lockscope::ui::state::action::{AnswerAction, StoryAction};
 use lockscope::ui::state::script::Content;
+
+use super::support::open;
+use crate::support::released_text;
 
 const FILE: &str = "03-efficiency-or-correctness";
 

@@ -1,8 +1,6 @@
 //! Tests of debates and design labels, in lesson files and on the page. Runs back each claim of a
 //! debate. A design earns its label by surviving attacks.
 
-use super::support::{open, spoilt};
-use crate::support::released;
 use lockscope::documents::{self, RunLinks, Shell};
 use lockscope::judge::IntervalKind;
 use lockscope::lesson::{self, Lesson, RunOutcome};
@@ -11,6 +9,9 @@ use lockscope::sim::Micros;
 use lockscope::ui::state::action::{DebateAction, EditAction};
 use lockscope::ui::state::script::Content;
 use lockscope::ui::state::{Action, Destination, State};
+
+use super::support::{open, spoilt};
+use crate::support::released;
 
 const FILE: &str = "16-redlock-under-fire";
 

@@ -1,7 +1,6 @@
 //! Tests of dragging, nudging and typing the times in edits. Each change updates the run at once,
 //! is one undo step, and keeps the playhead.
 
-use crate::support::inject;
 use lockscope::narrate::Tone;
 use lockscope::run::EditNumber;
 use lockscope::search::{Goal, NoThreshold};
@@ -15,6 +14,7 @@ use lockscope::ui::state::number_field::{in_seconds, seconds};
 use lockscope::ui::state::{Action, Destination, State};
 
 use super::support::{after, race_lesson};
+use crate::support::inject;
 
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
 const START: Number = Number { edit: 0, span: EditNumber::Moment };

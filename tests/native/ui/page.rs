@@ -1,7 +1,5 @@
 //! Native tests of the page: keyboard shortcuts and announcements.
 
-use super::support::{opened, race, race_in_workbench};
-use crate::support::{inject, released};
 use lockscope::run::{FAULTS, MenuSlot};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::{
@@ -13,6 +11,9 @@ use lockscope::ui::state::keyboard::{KeyCommand, Press, command_for};
 use lockscope::ui::state::model::{Act, DialogKind, Panel};
 use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::{Action, State};
+
+use super::support::{opened, race, race_in_workbench};
+use crate::support::{inject, released};
 
 fn press(state: &State, keys: &str, letters: bool) -> Option<KeyCommand> {
     let (held, key) = keys.rsplit_once('+').unwrap_or(("", keys));

@@ -4,9 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::support::{after, guessed, race, race_lesson};
-use crate::support::storage::Browser;
-use crate::support::{Draws, released, seeds};
 use lockscope::lesson::{Class, Level};
 use lockscope::run::{MOST_EDITS, MOST_UNNAMED, RunKey};
 use lockscope::sim::Micros;
@@ -21,6 +18,10 @@ use lockscope::ui::state::saved_store::{
 use lockscope::ui::state::saved_work::{SavedWork, Undo};
 use lockscope::ui::state::script::Content;
 use lockscope::ui::state::{Action, Destination, MOST_UNDO, Snapshot, State, saved_format};
+
+use super::support::{after, guessed, race, race_lesson};
+use crate::support::storage::Browser;
+use crate::support::{Draws, released, seeds};
 
 /// The saved work that a freshly opened page finds for a lesson.
 fn found(browser: &Browser, lesson: &str) -> SavedWork {

@@ -1,7 +1,5 @@
 //! Tests of tasks, and of tokens sent by hand.
 
-use super::support::{after, open, opened, race_in_workbench, spoilt};
-use crate::support::{inject, lessons, released};
 use lockscope::lesson::Level;
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::{EditAction, PlaybackAction, SelectAction, TaskAction};
@@ -9,6 +7,9 @@ use lockscope::ui::state::address::Route;
 use lockscope::ui::state::faults::MenuChoice;
 use lockscope::ui::state::tasks::StepStatus;
 use lockscope::ui::state::{Action, Destination, State};
+
+use super::support::{after, open, opened, race_in_workbench, spoilt};
+use crate::support::{inject, lessons, released};
 
 fn variant(state: &State) -> &str {
     state.lesson.variants[state.variant].name.as_str()

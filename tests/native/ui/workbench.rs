@@ -1,11 +1,12 @@
 //! Tests of the workbench's tools: adding faults, the shortest pause, seeds and comparisons.
 
-use super::support::race;
-use crate::support::lessons;
 use lockscope::sim::Micros;
 use lockscope::ui::state::action::{Against, EditAction, SearchAction};
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::{Action, Destination, State};
+
+use super::support::race;
+use crate::support::lessons;
 
 fn edited(state: &State, action: EditAction) -> State {
     state.after(Action::Edit(action))

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use lockscope_core::systems::postgres::engine::{Context, Interrupt, Row, Value};
+
 use super::typed::{Evaluated, Typed, evaluate, number_in};
 use super::types::Type;
-use crate::systems::postgres::engine::{Context, Interrupt, Row, Value};
 
 /// One call of an aggregate function.
 pub struct Aggregate {

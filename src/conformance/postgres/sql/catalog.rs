@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use lockscope_core::systems::postgres::engine::{Database, Expr, SequenceId, TableDef, TableId};
 use sqlparser::ast;
 
 use super::rejection::{Planned, UNDEFINED_COLUMN, UNDEFINED_TABLE, unmodelled};
 use super::types::Column;
-use crate::systems::postgres::engine::{Database, Expr, SequenceId, TableDef, TableId};
 
 /// What the engine's table and sequence numbers stand for.
 #[derive(Clone, Default)]

@@ -3,6 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::postgres::engine::{Database, Isolation, Query, Statement};
 use sqlparser::ast::{self, SetExpr, Statement as Sql, TransactionIsolationLevel as Level};
 
 use super::catalog::Catalog;
@@ -10,8 +12,6 @@ use super::planner::{Attempt, Effect, Environment, Planner, Relation};
 use super::rejection::{Planned, unmodelled};
 use super::syntax::{call_parts, folded, is_default, literal_text, unqualified};
 use super::types::{Column, duration};
-use crate::sim::Micros;
-use crate::systems::postgres::engine::{Database, Isolation, Query, Statement};
 
 /// The kind of a statement.
 pub enum Command {

@@ -1,5 +1,6 @@
 //! Translates expressions.
 
+use lockscope_core::systems::postgres::engine::{Interrupt, SqlState, Value};
 use sqlparser::ast::{self, BinaryOperator as Op, Expr, UnaryOperator};
 
 use super::operators::{binary, membership, negate_if, same};
@@ -8,7 +9,6 @@ use super::rejection::{Planned, SYNTAX_ERROR, unmodelled};
 use super::syntax::folded;
 use super::typed::{Typed, evaluate, unify};
 use super::types::{Column, Type, text};
-use crate::systems::postgres::engine::{Interrupt, SqlState, Value};
 
 impl Planner<'_> {
     pub fn expr(&mut self, expr: &Expr) -> Planned<Typed> {

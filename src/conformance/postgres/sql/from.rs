@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lockscope_core::systems::postgres::engine::{Query, Row, RowAction, Scan, TableId, Value};
 use sqlparser::ast::{self, BinaryOperator, Expr, JoinConstraint, JoinOperator, TableFactor};
 
 use super::planner::{Planner, Relation, Rows};
@@ -9,7 +10,6 @@ use super::rejection::{Planned, forbid, unmodelled};
 use super::syntax::{folded, literal_number, positional, unqualified};
 use super::types::{Column, Type};
 use super::views;
-use crate::systems::postgres::engine::{Query, Row, RowAction, Scan, TableId, Value};
 
 /// The most rows of `generate_series`. The engine searches tables and locks linearly.
 const LONGEST_SERIES: u32 = 2_000;

@@ -1,5 +1,8 @@
 //! Translates calls of built-in functions.
 
+use lockscope_core::judge::Mode;
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::postgres::engine::{AdvisoryKey, Function, Scope, SessionId, Value};
 use sqlparser::ast;
 
 use super::aggregates::Aggregate;
@@ -10,9 +13,6 @@ use super::syntax::{call_parts, literal_text};
 use super::typed::{Typed, evaluate, number_in, text_in, unify};
 use super::types::{Type, text};
 use super::views::pid;
-use crate::judge::Mode;
-use crate::sim::Micros;
-use crate::systems::postgres::engine::{AdvisoryKey, Function, Scope, SessionId, Value};
 
 impl Planner<'_> {
     pub fn call(&mut self, call: &ast::Function) -> Planned<Typed> {

@@ -3,6 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use lockscope_core::systems::postgres::engine::{
+    Expr, OnConflict, Query, Row, RowAction, TableId, Value,
+};
 use sqlparser::ast::{self, ConflictTarget, OnConflictAction, SetExpr, TableFactor};
 
 use super::catalog::{ColumnDefault, Table};
@@ -12,7 +15,6 @@ use super::rejection::{INVALID_COLUMN_REFERENCE, Planned, SYNTAX_ERROR, forbid, 
 use super::select::{filtered, is_bare, projected, scanned, values_width};
 use super::syntax::{folded, is_default, unqualified};
 use super::typed::{Typed, evaluate};
-use crate::systems::postgres::engine::{Expr, OnConflict, Query, Row, RowAction, TableId, Value};
 
 impl<'a> Planner<'a> {
     /// Without `RETURNING`, the result has an empty row for each row that the statement wrote.

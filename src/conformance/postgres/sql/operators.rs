@@ -2,12 +2,12 @@
 
 use std::cmp::Ordering;
 
+use lockscope_core::systems::postgres::engine::Value;
 use sqlparser::ast::BinaryOperator as Op;
 
 use super::rejection::{DIVISION_BY_ZERO, Planned, unmodelled};
 use super::typed::{Typed, evaluate, number_in, text_in, unify};
 use super::types::{Type, text};
-use crate::systems::postgres::engine::Value;
 
 pub fn binary(left: Typed, op: &Op, right: Typed) -> Planned<Typed> {
     let test = match op {

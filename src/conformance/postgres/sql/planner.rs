@@ -6,14 +6,15 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::postgres::engine::{Context, Database, Row, SessionId, Value};
+
 use super::aggregates::Aggregate;
 use super::catalog::Catalog;
 use super::rejection::{AMBIGUOUS_COLUMN, Planned, UNDEFINED_COLUMN, UNDEFINED_TABLE, unmodelled};
 use super::typed::{Evaluated, Typed};
 use super::types::Column;
 use super::views::Activity;
-use crate::sim::Micros;
-use crate::systems::postgres::engine::{Context, Database, Row, SessionId, Value};
 
 /// Names that PostgreSQL resolves although no table declares them.
 const SYSTEM_COLUMNS: [&str; 6] = ["ctid", "xmin", "xmax", "cmin", "cmax", "tableoid"];

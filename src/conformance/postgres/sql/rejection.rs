@@ -2,8 +2,9 @@
 
 use std::fmt::Display;
 
-use crate::conformance::transcript::NotModelled;
-use crate::systems::postgres::engine::SqlState;
+use lockscope_core::systems::postgres::engine::SqlState;
+
+use crate::transcript::NotModelled;
 
 pub const OUT_OF_RANGE: SqlState = SqlState("22003");
 pub const DIVISION_BY_ZERO: SqlState = SqlState("22012");

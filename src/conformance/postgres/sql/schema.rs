@@ -2,6 +2,9 @@
 
 use std::rc::Rc;
 
+use lockscope_core::systems::postgres::engine::{
+    Database, Expr, Interrupt, TransactionStatus, Value,
+};
 use sqlparser::ast::helpers::stmt_create_table::CreateTableBuilder;
 use sqlparser::ast::{self, ColumnOption, TableConstraint};
 
@@ -11,7 +14,6 @@ use super::rejection::{CHECK_VIOLATION, DUPLICATE_TABLE, NOT_NULL_VIOLATION, Pla
 use super::syntax::{folded, literal_number, unqualified};
 use super::typed::evaluate;
 use super::types::{Column, Type};
-use crate::systems::postgres::engine::{Database, Expr, Interrupt, TransactionStatus, Value};
 
 /// Changes the schema, and returns the command tag.
 pub fn define(

@@ -3,6 +3,8 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
+use lockscope_core::judge::Mode;
+use lockscope_core::systems::postgres::engine::{Order, Query, Row, RowAction, Scan, WaitPolicy};
 use sqlparser::ast::{self, Expr, SelectItem, SetExpr};
 
 use super::aggregates::Grouping;
@@ -11,8 +13,6 @@ use super::rejection::{INVALID_COLUMN_REFERENCE, Planned, SYNTAX_ERROR, forbid, 
 use super::syntax::{folded, literal_number, unqualified};
 use super::typed::{Form, Typed, evaluate, unify};
 use super::types::{Column, Type};
-use crate::judge::Mode;
-use crate::systems::postgres::engine::{Order, Query, Row, RowAction, Scan, WaitPolicy};
 
 /// One key of `ORDER BY`.
 struct SortKey {

@@ -6,7 +6,7 @@ use sqlparser::parser::Parser;
 use sqlparser::tokenizer::{Token, Tokenizer};
 
 use super::rejection::{Planned, unmodelled};
-use crate::conformance::transcript::NotModelled;
+use crate::transcript::NotModelled;
 
 /// Bounds the depth of the tree. The parser limits nesting, but not a chain such as `1 + 1 + …`.
 const MOST_TOKENS: usize = 500;

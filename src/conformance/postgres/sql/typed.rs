@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
+use lockscope_core::systems::postgres::engine::{Context, Expr, Interrupt, Row, SqlState, Value};
+
 use super::rejection::{Planned, unmodelled};
 use super::types::{Type, duration};
-use crate::systems::postgres::engine::{Context, Expr, Interrupt, Row, SqlState, Value};
 
 /// The result of running a part of a query.
 pub type Evaluated<T> = Result<T, Interrupt>;

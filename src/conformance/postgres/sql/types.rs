@@ -1,11 +1,11 @@
 //! SQL's types, and conversions of their values.
 
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::postgres::engine::{SqlState, Value};
 use sqlparser::ast::DataType;
 
 use super::rejection::{INVALID_TEXT, OUT_OF_RANGE, Planned, unmodelled};
-use crate::conformance::shell::seconds;
-use crate::sim::Micros;
-use crate::systems::postgres::engine::{SqlState, Value};
+use crate::shell::seconds;
 
 /// A type. The integer types are ordered by width.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -1,10 +1,11 @@
 //! The modelled rows and columns of `pg_locks` and `pg_stat_activity`.
 
-use super::types::{Column, Type, text};
-use crate::judge::Mode;
-use crate::systems::postgres::engine::{
+use lockscope_core::judge::Mode;
+use lockscope_core::systems::postgres::engine::{
     AdvisoryKey, Database, LockTag, Row, SessionId, TransactionStatus, Value,
 };
+
+use super::types::{Column, Type, text};
 
 /// What the server knows about a session, beyond the engine's state.
 #[derive(Clone)]

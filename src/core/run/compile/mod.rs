@@ -12,17 +12,17 @@ mod settings;
 
 use std::rc::Rc;
 
+use builder::Builder;
+pub use builder::{ErrorPath, ScenarioError};
+pub use compiled::Compiled;
+use edits::place_edits;
+use judge_setup::setup;
+pub use names::{MOST_CELLS, MOST_NODES};
+use settings::defaults;
+
 use crate::run::scenario::Scenario;
 use crate::sim::{Micros, Plan, list};
 use crate::systems::Registry;
-use builder::Builder;
-use edits::place_edits;
-use judge_setup::setup;
-use settings::defaults;
-
-pub use builder::{ErrorPath, ScenarioError};
-pub use compiled::Compiled;
-pub use names::{MOST_CELLS, MOST_NODES};
 
 /// The longest run.
 pub const LONGEST: Micros = Micros::from_secs(24 * 60 * 60);

@@ -1,14 +1,13 @@
 //! etcd's own events, with their sentences and marks.
 
 use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, Weight};
-use crate::sim::reference;
 
 pub(super) const EVENTS: &[EventSpec] =
     &[LEASE, OVERDUE, DEQUEUE, REFRESH, DEPOSED, SESSION_SILENT, LEASE_GONE, KEY_GONE];
 
 pub(super) const LEASE: EventSpec = EventSpec {
     kind: "lease",
-    about: reference("The cluster grants a lease."),
+    about: "The cluster grants a lease.",
     weight: Weight::Step,
     says: "{node} grants {client} a lease with a TTL of {span}.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "lease: {span}"),
@@ -16,7 +15,7 @@ pub(super) const LEASE: EventSpec = EventSpec {
 
 pub(super) const OVERDUE: EventSpec = EventSpec {
     kind: "overdue",
-    about: reference("The leader's check finds a lease whose TTL has passed."),
+    about: "The leader's check finds a lease whose TTL has passed.",
     weight: Weight::Step,
     says: "{node} finds that the lease of {client} ran out {span} ago, and sets out to revoke it.",
     mark: None,
@@ -24,7 +23,7 @@ pub(super) const OVERDUE: EventSpec = EventSpec {
 
 pub(super) const DEQUEUE: EventSpec = EventSpec {
     kind: "dequeue",
-    about: reference("A waiter's key is deleted against its will."),
+    about: "A waiter's key is deleted against its will.",
     weight: Weight::Decision,
     says: "{node} revokes the lease of {client} and deletes its key from the queue.",
     mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Stale, "waiter’s key deleted"),
@@ -32,7 +31,7 @@ pub(super) const DEQUEUE: EventSpec = EventSpec {
 
 pub(super) const REFRESH: EventSpec = EventSpec {
     kind: "refresh",
-    about: reference("A new leader gives every lease its full TTL again."),
+    about: "A new leader gives every lease its full TTL again.",
     weight: Weight::Decision,
     says: "{node} does not know when the leases were last renewed, so it gives each its full TTL \
            plus {span}.",
@@ -41,7 +40,7 @@ pub(super) const REFRESH: EventSpec = EventSpec {
 
 pub(super) const DEPOSED: EventSpec = EventSpec {
     kind: "deposed",
-    about: reference("A former leader drops the revocations that it had prepared."),
+    about: "A former leader drops the revocations that it had prepared.",
     weight: Weight::Decision,
     says: "{node} is no longer the leader, so it revokes no lease.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "revokes nothing"),
@@ -49,7 +48,7 @@ pub(super) const DEPOSED: EventSpec = EventSpec {
 
 pub(super) const SESSION_SILENT: EventSpec = EventSpec {
     kind: "session-silent",
-    about: reference("A session ends because no keepalive was answered in time."),
+    about: "A session ends because no keepalive was answered in time.",
     weight: Weight::Decision,
     says: "{node} ends its session because no keepalive has been answered for {span}.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Stale, "session ends"),
@@ -57,7 +56,7 @@ pub(super) const SESSION_SILENT: EventSpec = EventSpec {
 
 pub(super) const LEASE_GONE: EventSpec = EventSpec {
     kind: "lease-gone",
-    about: reference("A session ends because etcd says that its lease no longer exists."),
+    about: "A session ends because etcd says that its lease no longer exists.",
     weight: Weight::Decision,
     says: "{node} learns that its lease no longer exists, so its session ends.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Stale, "lease is gone"),
@@ -65,7 +64,7 @@ pub(super) const LEASE_GONE: EventSpec = EventSpec {
 
 pub(super) const KEY_GONE: EventSpec = EventSpec {
     kind: "key-gone",
-    about: reference("A client that has waited finds that its own key was deleted."),
+    about: "A client that has waited finds that its own key was deleted.",
     weight: Weight::Decision,
     says: "{node} finds that its own key is gone, so it does not take {lock}.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "key is gone"),

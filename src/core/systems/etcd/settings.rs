@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::sim::{Micros, ProcId, reference};
+use crate::sim::{Micros, ProcId};
 use crate::systems::{Setting, SettingKind, Settings};
 
 /// A release whose behaviour differs from the one before.
@@ -59,91 +59,75 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(&["1", "3", "5"]),
         default: "3",
         fixed: true,
-        about: reference("The number of servers. The last one leads at the start."),
+        about: "The number of servers. The last one leads at the start.",
     },
     Setting {
         key: "etcd.version",
         kind: SettingKind::Choice(&["etcd-3.4", "etcd-3.5.1", "etcd-3.5.13"]),
         default: "etcd-3.5.13",
         fixed: true,
-        about: reference(
-            "The release of servers and library. In 3.4, a mutex does not read its key again \
+        about: "The release of servers and library. In 3.4, a mutex does not read its key again \
              after waiting. Before 3.5.13, a deposed leader can revoke leases.",
-        ),
     },
     Setting {
         key: "etcd.heartbeat",
         kind: SettingKind::Least(Micros::from_millis(50)),
         default: "100ms",
         fixed: true,
-        about: reference("The time between two heartbeats of the leader."),
+        about: "The time between two heartbeats of the leader.",
     },
     Setting {
         key: "etcd.election",
         kind: SettingKind::Least(Micros::from_millis(250)),
         default: "1s",
         fixed: true,
-        about: reference(
-            "A follower starts an election after one to two times this long without a leader.",
-        ),
+        about: "A follower starts an election after one to two times this long without a leader.",
     },
     Setting {
         key: "lease.ttl",
         kind: SettingKind::Term,
         default: "60s",
         fixed: false,
-        about: reference(
-            "The TTL that a client asks for, rounded up to whole seconds. The server grants at \
+        about: "The TTL that a client asks for, rounded up to whole seconds. The server grants at \
              least one and a half election timeouts.",
-        ),
     },
     Setting {
         key: "lease.keepalive",
         kind: SettingKind::Choice(&["session", "manual"]),
         default: "session",
         fixed: false,
-        about: reference(
-            "What renews a new lease: a `Session`, in the background after each third of the TTL; \
+        about: "What renews a new lease: a `Session`, in the background after each third of the TTL; \
              only the program's `renew`.",
-        ),
     },
     Setting {
         key: "lease.deadline",
         kind: SettingKind::Choice(&["none", "send", "receipt"]),
         default: "none",
         fixed: false,
-        about: reference(
-            "Whether the program keeps a deadline of its own, and whether it counts the TTL from \
+        about: "Whether the program keeps a deadline of its own, and whether it counts the TTL from \
              sending the last answered renewal or from receiving that answer.",
-        ),
     },
     Setting {
         key: "lock.recipe",
         kind: SettingKind::Choice(&["mutex", "election", "txn"]),
         default: "mutex",
         fixed: true,
-        about: reference(
-            "How a client locks: `concurrency.Mutex`; `concurrency.Election`; a transaction that \
+        about: "How a client locks: `concurrency.Mutex`; `concurrency.Election`; a transaction that \
              creates one key. Only `txn` reads `acquire.wait`: it watches the key, or retries.",
-        ),
     },
     Setting {
         key: "lock.recheck",
         kind: SettingKind::Choice(&["library", "always"]),
         default: "library",
         fixed: false,
-        about: reference(
-            "Whether a client reads its own key again after waiting: as its library does; always.",
-        ),
+        about: "Whether a client reads its own key again after waiting: as its library does; always.",
     },
     Setting {
         key: "lock.waiter",
         kind: SettingKind::Choice(&["library", "ends-with-session"]),
         default: "library",
         fixed: false,
-        about: reference(
-            "What a waiting client does when its session ends: it waits on, as the library does; \
+        about: "What a waiting client does when its session ends: it waits on, as the library does; \
              it starts again with a new session.",
-        ),
     },
 ];

@@ -9,7 +9,7 @@ use super::rules::RULES;
 use super::settings::{Config, SETTINGS, Version};
 use super::state::Server;
 use crate::judge::EventSpec;
-use crate::sim::{ProcId, reference};
+use crate::sim::ProcId;
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, Rules, ServerSpec, Setting, Settings,
     System, Wording,
@@ -27,10 +27,8 @@ impl System for Etcd {
     }
 
     fn about(&self) -> &'static str {
-        reference(
-            "A cluster of etcd servers commits changes with Raft. A lock is a key with a lease, and \
-             the key's create revision is its token.",
-        )
+        "A cluster of etcd servers commits changes with Raft. A lock is a key with a lease, and \
+             the key's create revision is its token."
     }
 
     fn wording(&self, _: &Settings) -> Wording {

@@ -1,7 +1,7 @@
 //! The queue's own events, with their sentences and marks.
 
 use crate::judge::{EventMark, EventSpec, LockId, MarkIcon, MarkTone, OwnEvent, Testimony, Weight};
-use crate::sim::{ProcId, reference};
+use crate::sim::ProcId;
 
 pub(super) const EVENTS: &[EventSpec] =
     &[APPEND, CONSUME, REDELIVER, COMMIT, REFUSE_COMMIT, REBALANCE, OVERDUE];
@@ -23,7 +23,7 @@ pub(super) fn in_partition(
 
 pub(super) const APPEND: EventSpec = EventSpec {
     kind: "append",
-    about: reference("The broker appends a message to a partition."),
+    about: "The broker appends a message to a partition.",
     weight: Weight::Step,
     says: "{node} appends the message “{value}” from {client} to {lock}.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "queues “{value}”"),
@@ -31,7 +31,7 @@ pub(super) const APPEND: EventSpec = EventSpec {
 
 pub(super) const CONSUME: EventSpec = EventSpec {
     kind: "consume",
-    about: reference("A poll returns a message."),
+    about: "A poll returns a message.",
     weight: Weight::Step,
     says: "{node} receives the message “{value}” from {lock}.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "gets “{value}”"),
@@ -39,7 +39,7 @@ pub(super) const CONSUME: EventSpec = EventSpec {
 
 pub(super) const REDELIVER: EventSpec = EventSpec {
     kind: EventSpec::REDELIVERY,
-    about: reference("The broker sends a message that it has sent before."),
+    about: "The broker sends a message that it has sent before.",
     weight: Weight::Decision,
     says: "{node} redelivers the message “{value}” to {client}.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Stale, "redelivers “{value}”"),
@@ -47,7 +47,7 @@ pub(super) const REDELIVER: EventSpec = EventSpec {
 
 pub(super) const COMMIT: EventSpec = EventSpec {
     kind: "commit",
-    about: reference("The broker stores a new committed offset."),
+    about: "The broker stores a new committed offset.",
     weight: Weight::Step,
     says: "{node} accepts the commit from {client}, so the next consumer of {lock} will start at \
            offset {value}.",
@@ -56,7 +56,7 @@ pub(super) const COMMIT: EventSpec = EventSpec {
 
 pub(super) const REFUSE_COMMIT: EventSpec = EventSpec {
     kind: "refuse-commit",
-    about: reference("The broker refuses the commit of a consumer whose assignment has ended."),
+    about: "The broker refuses the commit of a consumer whose assignment has ended.",
     weight: Weight::Decision,
     says: "{node} refuses the commit from {client} because the assignment with token {token} has \
            ended.",
@@ -65,7 +65,7 @@ pub(super) const REFUSE_COMMIT: EventSpec = EventSpec {
 
 pub(super) const REBALANCE: EventSpec = EventSpec {
     kind: "rebalance",
-    about: reference("The broker starts to wait for the consumers to rejoin."),
+    about: "The broker starts to wait for the consumers to rejoin.",
     weight: Weight::Step,
     says: "{node} starts a rebalance and waits for every consumer to rejoin the group.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "rebalance"),
@@ -73,7 +73,7 @@ pub(super) const REBALANCE: EventSpec = EventSpec {
 
 pub(super) const OVERDUE: EventSpec = EventSpec {
     kind: "overdue",
-    about: reference("A consumer leaves the group because its program polls too late."),
+    about: "A consumer leaves the group because its program polls too late.",
     weight: Weight::Decision,
     says: "{node} leaves the consumer group because its program has not polled for {span}.",
     mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Stale, "poll overdue"),

@@ -1,6 +1,6 @@
 //! The settings of the broker and its consumers. The durations default to those of Kafka 3.8.0.
 
-use crate::sim::{Micros, reference};
+use crate::sim::Micros;
 use crate::systems::{Setting, SettingKind};
 
 pub(super) const SETTINGS: &[Setting] = &[
@@ -9,29 +9,27 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Term,
         default: "45s",
         fixed: true,
-        about: reference("How long the broker waits for a heartbeat before it removes a consumer."),
+        about: "How long the broker waits for a heartbeat before it removes a consumer.",
     },
     Setting {
         key: "consumer.heartbeat",
         kind: SettingKind::Least(Micros::from_millis(10)),
         default: "3s",
         fixed: false,
-        about: reference("The time between two heartbeats of a consumer."),
+        about: "The time between two heartbeats of a consumer.",
     },
     Setting {
         key: "consumer.max_poll_interval",
         kind: SettingKind::Term,
         default: "5m",
         fixed: false,
-        about: reference(
-            "How long a program may work between two polls before it loses its partitions.",
-        ),
+        about: "How long a program may work between two polls before it loses its partitions.",
     },
     Setting {
         key: "lock.first_token",
         kind: SettingKind::Number,
         default: "1",
         fixed: true,
-        about: reference("The token of the first assignment. Each rebalance adds 1."),
+        about: "The token of the first assignment. Each rebalance adds 1.",
     },
 ];

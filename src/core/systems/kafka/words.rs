@@ -17,31 +17,31 @@ pub(super) const WORDS: &[OwnWord] = &[
     OwnWord {
         keywords: &["produce"],
         parse: produce,
-        doc: WordDoc::native(
-            "produce EXPRESSION [to PARTITION]",
-            &[Outcome::Ok, Timeout, Closed],
-            "Appends a message with that value to a partition, by default to the first.",
-        ),
+        doc: Some(WordDoc {
+            form: "produce EXPRESSION [to PARTITION]",
+            outcomes: &[Outcome::Ok, Timeout, Closed],
+            about: "Appends a message with that value to a partition, by default to the first.",
+        }),
     },
     OwnWord {
         keywords: &["poll"],
         parse: poll,
-        doc: WordDoc::native(
-            "poll LOCAL [within DURATION]",
-            &[Outcome::Ok, Timeout, Refused],
-            "Ends the critical section, joins the group if necessary, and waits for the next \
+        doc: Some(WordDoc {
+            form: "poll LOCAL [within DURATION]",
+            outcomes: &[Outcome::Ok, Timeout, Refused],
+            about: "Ends the critical section, joins the group if necessary, and waits for the next \
              message. The library refuses the call while another task polls.",
-        ),
+        }),
     },
     OwnWord {
         keywords: &["commit"],
         parse: |_, _, _| Ok(OwnOp::new(Instruction::Commit)),
-        doc: WordDoc::native(
-            "commit",
-            &[Outcome::Ok, Refused, Timeout, Closed],
-            "Tells the broker that all polled messages are done. The call is refused if the \
+        doc: Some(WordDoc {
+            form: "commit",
+            outcomes: &[Outcome::Ok, Refused, Timeout, Closed],
+            about: "Tells the broker that all polled messages are done. The call is refused if the \
              consumer holds no partition.",
-        ),
+        }),
     },
     OwnWord { keywords: &["acquire"], parse: no_locks, doc: None },
     OwnWord { keywords: &["renew"], parse: no_locks, doc: None },

@@ -1,6 +1,5 @@
 //! The settings of the lease service and its client.
 
-use crate::sim::reference;
 use crate::systems::{Setting, SettingKind};
 
 pub(super) const SETTINGS: &[Setting] = &[
@@ -9,7 +8,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Term,
         default: "10s",
         fixed: false,
-        about: reference("The TTL of a grant or an accepted renewal."),
+        about: "The TTL of a grant or an accepted renewal.",
     },
     Setting {
         key: "lease.token",
@@ -22,79 +21,65 @@ pub(super) const SETTINGS: &[Setting] = &[
         ]),
         default: "generation",
         fixed: false,
-        about: reference(
-            "Where a token comes from: a counter incremented with the grant; a random value; a \
+        about: "Where a token comes from: a counter incremented with the grant; a random value; a \
                 counter incremented in a second request after the grant; the service's wall clock \
                 at the grant, in milliseconds; the lock's newest token, read in a second request \
                 after the grant.",
-        ),
     },
     Setting {
         key: "lock.first_token",
         kind: SettingKind::Number,
         default: "1",
         fixed: true,
-        about: reference(
-            "The first token, or the counter's first value. `lock.first_token.NAME` sets it \
+        about: "The first token, or the counter's first value. `lock.first_token.NAME` sets it \
                 for one lock.",
-        ),
     },
     Setting {
         key: "lease.clock",
         kind: SettingKind::Choice(&["mono", "wall", "boot"]),
         default: "mono",
         fixed: true,
-        about: reference("Which clock the lock service uses to expire leases."),
+        about: "Which clock the lock service uses to expire leases.",
     },
     Setting {
         key: "lease.deadline",
         kind: SettingKind::Choice(&["send", "receipt", "none"]),
         default: "send",
         fixed: false,
-        about: reference(
-            "When a client starts counting toward its own deadline. Without a deadline, the \
+        about: "When a client starts counting toward its own deadline. Without a deadline, the \
                 client thinks it holds the lock until it is told otherwise. A client that waited \
                 in the queue always counts from the arrival of the grant.",
-        ),
     },
     Setting {
         key: "renew.rule",
         kind: SettingKind::Choice(&["correct", "careless"]),
         default: "correct",
         fixed: false,
-        about: reference(
-            "What the lock service does with a renewal when the lease no longer exists: it \
+        about: "What the lock service does with a renewal when the lease no longer exists: it \
                 refuses the renewal; it silently recreates the lease as an exclusive one.",
-        ),
     },
     Setting {
         key: "release.rule",
         kind: SettingKind::Choice(&["correct", "careless", "get-then-del"]),
         default: "correct",
         fixed: false,
-        about: reference(
-            "Which lease a release ends: only the client's own; any current lease; any current \
+        about: "Which lease a release ends: only the client's own; any current lease; any current \
                 lease, after the client has checked the holder in a separate request.",
-        ),
     },
     Setting {
         key: "lock.delay",
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: reference(
-            "How long the lock service waits after a lease expires before it grants the lock \
+        about: "How long the lock service waits after a lease expires before it grants the lock \
                 again.",
-        ),
     },
     Setting {
         key: "lease.store",
         kind: SettingKind::Choice(&["durable", "cached", "memory"]),
         default: "durable",
         fixed: false,
-        about: reference(
-            "Where the lock service keeps leases and the last token: synced to disk; in its \
+        about: "Where the lock service keeps leases and the last token: synced to disk; in its \
                 host’s cache, which a power loss erases; in memory only.",
-        ),
     },
 ];

@@ -2,7 +2,7 @@
 
 use crate::judge::Weight::{Decision, Step};
 use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, OwnEvent, Testimony};
-use crate::sim::{Cx, ProcId, reference};
+use crate::sim::{Cx, ProcId};
 use crate::systems::Locks;
 
 /// Reports an event that concerns a client.
@@ -22,7 +22,7 @@ const fn row_mark(label: &'static str, long: &'static str) -> Option<EventMark> 
 
 pub(super) const STATEMENT: EventSpec = EventSpec {
     kind: "statement",
-    about: reference("A client sends a statement."),
+    about: "A client sends a statement.",
     weight: Step,
     says: "{node} sends “{text}”.",
     mark: None,
@@ -30,7 +30,7 @@ pub(super) const STATEMENT: EventSpec = EventSpec {
 
 pub(super) const PING: EventSpec = EventSpec {
     kind: "ping",
-    about: reference("A client tests its session."),
+    about: "A client tests its session.",
     weight: Step,
     says: "{node} sends “SELECT 1” to test its session.",
     mark: None,
@@ -38,7 +38,7 @@ pub(super) const PING: EventSpec = EventSpec {
 
 pub(super) const NO_ANSWER: EventSpec = EventSpec {
     kind: "no-answer",
-    about: reference("A statement gets no result."),
+    about: "A statement gets no result.",
     weight: Decision,
     says: "{node} closes its connection because its statement got no result.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Stale, "no result"),
@@ -46,7 +46,7 @@ pub(super) const NO_ANSWER: EventSpec = EventSpec {
 
 pub(super) const NOT_SENT: EventSpec = EventSpec {
     kind: "not-sent",
-    about: reference("A client has no connection for a statement."),
+    about: "A client has no connection for a statement.",
     weight: Step,
     says: "{node} cannot send its statement because it has no connection.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Stale, "no connection"),
@@ -54,7 +54,7 @@ pub(super) const NOT_SENT: EventSpec = EventSpec {
 
 pub(super) const COMMIT: EventSpec = EventSpec {
     kind: "commit",
-    about: reference("A transaction commits."),
+    about: "A transaction commits.",
     weight: Decision,
     says: "{node} commits {client}'s transaction.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Hold, "commit"),
@@ -62,7 +62,7 @@ pub(super) const COMMIT: EventSpec = EventSpec {
 
 pub(super) const ROLLBACK: EventSpec = EventSpec {
     kind: "rollback",
-    about: reference("A transaction is rolled back."),
+    about: "A transaction is rolled back.",
     weight: Decision,
     says: "{node} rolls back {client}'s transaction.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "rollback"),
@@ -70,7 +70,7 @@ pub(super) const ROLLBACK: EventSpec = EventSpec {
 
 pub(super) const ABORTED: EventSpec = EventSpec {
     kind: "aborted",
-    about: reference("A statement arrives in a failed transaction."),
+    about: "A statement arrives in a failed transaction.",
     weight: Step,
     says: "{node} refuses {client}'s statement because the transaction has already failed.",
     mark: None,
@@ -78,7 +78,7 @@ pub(super) const ABORTED: EventSpec = EventSpec {
 
 pub(super) const UNCOMMITTED: EventSpec = EventSpec {
     kind: "uncommitted",
-    about: reference("A transaction writes a cell."),
+    about: "A transaction writes a cell.",
     weight: Step,
     says: "{node} sets “{text}” to {value} inside {client}'s transaction. Other clients cannot see \
            the new value yet.",
@@ -87,7 +87,7 @@ pub(super) const UNCOMMITTED: EventSpec = EventSpec {
 
 pub(super) const LOCK_ROW: EventSpec = EventSpec {
     kind: "lock-row",
-    about: reference("A transaction locks the row of a cell."),
+    about: "A transaction locks the row of a cell.",
     weight: Step,
     says: "{node} locks the “{text}” row for {client}.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Hold, "row locked"),
@@ -95,7 +95,7 @@ pub(super) const LOCK_ROW: EventSpec = EventSpec {
 
 pub(super) const SELECT: EventSpec = EventSpec {
     kind: "select",
-    about: reference("A select finds the row whose id is `value`."),
+    about: "A select finds the row whose id is `value`.",
     weight: Step,
     says: "{node} returns row {value} of the {text} table to {client}.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "finds row {value}"),
@@ -103,7 +103,7 @@ pub(super) const SELECT: EventSpec = EventSpec {
 
 pub(super) const READ_COLUMN: EventSpec = EventSpec {
     kind: "read-column",
-    about: reference("A client reads `value` from a returned row."),
+    about: "A client reads `value` from a returned row.",
     weight: Step,
     says: "{node} reads {text} = {value} from the returned row.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "reads {text} {value}"),
@@ -111,7 +111,7 @@ pub(super) const READ_COLUMN: EventSpec = EventSpec {
 
 pub(super) const INSERT: EventSpec = EventSpec {
     kind: "insert",
-    about: reference("A statement inserts the row whose id is `value`."),
+    about: "A statement inserts the row whose id is `value`.",
     weight: Decision,
     says: "{node} inserts row {value} into the {text} table for {client}.",
     mark: row_mark("inserts row {value}", "inserts row {value}\ninto {text}"),
@@ -119,7 +119,7 @@ pub(super) const INSERT: EventSpec = EventSpec {
 
 pub(super) const UPDATE: EventSpec = EventSpec {
     kind: "update",
-    about: reference("An update or upsert writes the row whose id is `value`."),
+    about: "An update or upsert writes the row whose id is `value`.",
     weight: Step,
     says: "{node} writes row {value} of the {text} table for {client}.",
     mark: row_mark("writes row {value}", "writes row {value}\nof {text}"),
@@ -127,7 +127,7 @@ pub(super) const UPDATE: EventSpec = EventSpec {
 
 pub(super) const DELETE: EventSpec = EventSpec {
     kind: "delete",
-    about: reference("A statement deletes the row whose id is `value`."),
+    about: "A statement deletes the row whose id is `value`.",
     weight: Step,
     says: "{node} deletes row {value} of the {text} table for {client}.",
     mark: row_mark("deletes row {value}", "deletes row {value}\nfrom {text}"),
@@ -135,7 +135,7 @@ pub(super) const DELETE: EventSpec = EventSpec {
 
 pub(super) const NO_ROW: EventSpec = EventSpec {
     kind: "no-row",
-    about: reference("A statement matches no row."),
+    about: "A statement matches no row.",
     weight: Step,
     says: "{node} finds no matching row in the {text} table for {client}.",
     mark: None,
@@ -143,7 +143,7 @@ pub(super) const NO_ROW: EventSpec = EventSpec {
 
 pub(super) const CONFLICT: EventSpec = EventSpec {
     kind: "conflict",
-    about: reference("A row’s key already exists."),
+    about: "A row’s key already exists.",
     weight: Decision,
     says: "{node} rejects {client}'s row because the {text} table already has that key.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "key exists"),
@@ -151,7 +151,7 @@ pub(super) const CONFLICT: EventSpec = EventSpec {
 
 pub(super) const ROW_WAIT: EventSpec = EventSpec {
     kind: EventSpec::ROW_WAIT,
-    about: reference("A statement waits for another transaction."),
+    about: "A statement waits for another transaction.",
     weight: Step,
     says: "{node} makes {client} wait because {other}'s transaction is using the same row.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "{client} waits"),
@@ -159,7 +159,7 @@ pub(super) const ROW_WAIT: EventSpec = EventSpec {
 
 pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
     kind: "lock-timeout",
-    about: reference("A statement may not wait any longer for a lock."),
+    about: "A statement may not wait any longer for a lock.",
     weight: Decision,
     says: "{node} cancels {client}'s statement because a lock is still taken.",
     mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Neutral, "still locked"),
@@ -167,7 +167,7 @@ pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
 
 pub(super) const DEADLOCK: EventSpec = EventSpec {
     kind: "deadlock",
-    about: reference("The server cancels the victim of a deadlock."),
+    about: "The server cancels the victim of a deadlock.",
     weight: Decision,
     says: "{node} detects a deadlock and cancels {client}'s statement.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Stale, "deadlock"),
@@ -175,7 +175,7 @@ pub(super) const DEADLOCK: EventSpec = EventSpec {
 
 pub(super) const STACK: EventSpec = EventSpec {
     kind: "stack",
-    about: reference("A session locks or unlocks, and then holds the lock `value` times."),
+    about: "A session locks or unlocks, and then holds the lock `value` times.",
     weight: Step,
     says: "{node} sets {client}'s hold count for {lock} to {value}.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Hold, "hold count {value}"),
@@ -183,7 +183,7 @@ pub(super) const STACK: EventSpec = EventSpec {
 
 pub(super) const SAME_KEY: EventSpec = EventSpec {
     kind: "same-key",
-    about: reference("Two locks collide on one key."),
+    about: "Two locks collide on one key.",
     weight: Step,
     says: "{node} cannot grant {client} {lock} because {other} holds another lock with the same \
            key.",
@@ -192,7 +192,7 @@ pub(super) const SAME_KEY: EventSpec = EventSpec {
 
 pub(super) const ASSIGN: EventSpec = EventSpec {
     kind: "assign",
-    about: reference("The pool gives a client the session numbered `value`."),
+    about: "The pool gives a client the session numbered `value`.",
     weight: Step,
     says: "The connection pool gives {client} session {value}.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "session {value}"),
@@ -200,7 +200,7 @@ pub(super) const ASSIGN: EventSpec = EventSpec {
 
 pub(super) const POOL_WAIT: EventSpec = EventSpec {
     kind: "pool-wait",
-    about: reference("A client waits for the pool."),
+    about: "A client waits for the pool.",
     weight: Step,
     says: "{client} waits because all sessions of the connection pool are in use.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "pool full"),
@@ -208,7 +208,7 @@ pub(super) const POOL_WAIT: EventSpec = EventSpec {
 
 pub(super) const POOL_CLOSE: EventSpec = EventSpec {
     kind: "pool-close",
-    about: reference("The pool closes an unused session."),
+    about: "The pool closes an unused session.",
     weight: Decision,
     says: "The connection pool closes session {value} because it was unused for {span}.",
     mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Neutral, "session {value} closed"),
@@ -216,7 +216,7 @@ pub(super) const POOL_CLOSE: EventSpec = EventSpec {
 
 pub(super) const DISCONNECT: EventSpec = EventSpec {
     kind: "disconnect",
-    about: reference("A session ends with its connection."),
+    about: "A session ends with its connection.",
     weight: Step,
     says: "{node} ends {client}'s session because the connection is closed.",
     mark: None,
@@ -224,7 +224,7 @@ pub(super) const DISCONNECT: EventSpec = EventSpec {
 
 pub(super) const KEEPALIVE: EventSpec = EventSpec {
     kind: "keepalive",
-    about: reference("TCP keepalive finds a connection dead."),
+    about: "TCP keepalive finds a connection dead.",
     weight: Decision,
     says: "{node} closes {client}'s connection because the client's machine has not answered for \
            {span}.",
@@ -233,7 +233,7 @@ pub(super) const KEEPALIVE: EventSpec = EventSpec {
 
 pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
     kind: "idle-timeout",
-    about: reference("The server ends an idle session."),
+    about: "The server ends an idle session.",
     weight: Decision,
     says: "{node} ends {client}'s session because it was idle for {span}.",
     mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Neutral, "idle timeout"),
@@ -241,7 +241,7 @@ pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
 
 pub(super) const TERMINATE: EventSpec = EventSpec {
     kind: "terminate",
-    about: reference("An administrator ends a session."),
+    about: "An administrator ends a session.",
     weight: Decision,
     says: "{node} ends {client}'s session at an administrator's request.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Neutral, "session terminated"),
@@ -249,7 +249,7 @@ pub(super) const TERMINATE: EventSpec = EventSpec {
 
 pub(super) const NO_SESSION: EventSpec = EventSpec {
     kind: "no-session",
-    about: reference("A request arrives without a session."),
+    about: "A request arrives without a session.",
     weight: Step,
     says: "{node} refuses {client}'s request because the connection has no session.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "no session"),
@@ -257,7 +257,7 @@ pub(super) const NO_SESSION: EventSpec = EventSpec {
 
 pub(super) const NOT_PRIMARY: EventSpec = EventSpec {
     kind: "not-primary",
-    about: reference("A server that is not the primary refuses a client."),
+    about: "A server that is not the primary refuses a client.",
     weight: Step,
     says: "{node} refuses {client}'s request because it is not the primary.",
     mark: None,
@@ -265,7 +265,7 @@ pub(super) const NOT_PRIMARY: EventSpec = EventSpec {
 
 pub(super) const STEP_DOWN: EventSpec = EventSpec {
     kind: "step-down",
-    about: reference("The old primary learns of a failover."),
+    about: "The old primary learns of a failover.",
     weight: Decision,
     says: "{node} learns of the failover and ends all its sessions.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Neutral, "steps down"),

@@ -1,6 +1,5 @@
 //! The settings of PostgreSQL, its pool and its client.
 
-use crate::sim::reference;
 use crate::systems::{Setting, SettingKind, Settings};
 
 pub(super) fn keeps_cells(settings: &Settings) -> bool {
@@ -13,131 +12,107 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(&["inside", "outside"]),
         default: "inside",
         fixed: true,
-        about: reference(
-            "Where the scenario’s `cells` are stored: inside the database and its \
+        about: "Where the scenario’s `cells` are stored: inside the database and its \
                 transactions, or outside in the node `resource`.",
-        ),
     },
     Setting {
         key: "postgres.standby",
         kind: SettingKind::Choice(&["no", "yes"]),
         default: "no",
         fixed: true,
-        about: reference(
-            "Whether a node `standby` receives the commits asynchronously and can take over.",
-        ),
+        about: "Whether a node `standby` receives the commits asynchronously and can take over.",
     },
     Setting {
         key: "postgres.deadlock_timeout",
         kind: SettingKind::Span,
         default: "1s",
         fixed: false,
-        about: reference(
-            "How long a statement waits for a lock before the server looks for a deadlock.",
-        ),
+        about: "How long a statement waits for a lock before the server looks for a deadlock.",
     },
     Setting {
         key: "postgres.idle_timeout",
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: reference(
-            "How long a session may be idle outside a transaction (`idle_session_timeout`). \
+        about: "How long a session may be idle outside a transaction (`idle_session_timeout`). \
                 `0s` sets no limit.",
-        ),
     },
     Setting {
         key: "postgres.idle_in_transaction",
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: reference(
-            "How long a session may be idle inside a transaction \
+        about: "How long a session may be idle inside a transaction \
                 (`idle_in_transaction_session_timeout`). `0s` sets no limit.",
-        ),
     },
     Setting {
         key: "postgres.keepalive",
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: reference(
-            "How long TCP keepalive takes to close the connection of an unreachable machine. \
+        about: "How long TCP keepalive takes to close the connection of an unreachable machine. \
                 `0s` turns it off. Linux takes 7875 s by default.",
-        ),
     },
     Setting {
         key: "lock.scope",
         kind: SettingKind::Choice(&["auto", "session"]),
         default: "auto",
         fixed: false,
-        about: reference(
-            "With `auto`, a lock taken inside a transaction ends with that transaction. With \
+        about: "With `auto`, a lock taken inside a transaction ends with that transaction. With \
                 `session`, every lock lasts until its release.",
-        ),
     },
     Setting {
         key: "lock.key",
         kind: SettingKind::UpTo(i32::MAX as u64),
         default: "0",
         fixed: true,
-        about: reference(
-            "The advisory key; `lock.key.NAME` sets it for one lock. 0 stands for the lock’s \
+        about: "The advisory key; `lock.key.NAME` sets it for one lock. 0 stands for the lock’s \
                 position in `locks`, from 1.",
-        ),
     },
     Setting {
         key: "lock.class",
         kind: SettingKind::UpTo(i32::MAX as u64),
         default: "0",
         fixed: true,
-        about: reference(
-            "The first half of a two-part advisory key; `lock.class.NAME` sets it for one \
+        about: "The first half of a two-part advisory key; `lock.class.NAME` sets it for one \
                 lock. With 0, the key has one part.",
-        ),
     },
     Setting {
         key: "lock.token",
         kind: SettingKind::Choice(&["none", "sequence"]),
         default: "none",
         fixed: false,
-        about: reference(
-            "Whether the statement that gets a lock also takes a fencing token from a \
+        about: "Whether the statement that gets a lock also takes a fencing token from a \
                 sequence.",
-        ),
     },
     Setting {
         key: "lock.first_token",
         kind: SettingKind::Number,
         default: "1",
         fixed: true,
-        about: reference("The first value of a lock’s sequence."),
+        about: "The first value of a lock’s sequence.",
     },
     Setting {
         key: "pool.mode",
         kind: SettingKind::Choice(&["none", "session", "transaction"]),
         default: "none",
         fixed: true,
-        about: reference(
-            "How long a connection pool lends a session to a client: until the client \
+        about: "How long a connection pool lends a session to a client: until the client \
                 disconnects, or for one transaction.",
-        ),
     },
     Setting {
         key: "pool.size",
         kind: SettingKind::UpTo(64),
         default: "20",
         fixed: true,
-        about: reference("The most sessions that the pool opens. 0 sets no limit."),
+        about: "The most sessions that the pool opens. 0 sets no limit.",
     },
     Setting {
         key: "pool.idle_timeout",
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: reference(
-            "How long the pool keeps an unused session. `0s` sets no limit. PgBouncer’s \
+        about: "How long the pool keeps an unused session. `0s` sets no limit. PgBouncer’s \
                 default is 600 s.",
-        ),
     },
 ];

@@ -26,84 +26,88 @@ pub(super) const WORDS: &[OwnWord] = &[
     OwnWord {
         keywords: &["begin"],
         parse: |s, _, _| send(s, "begin", Command::Begin),
-        doc: WordDoc::native("begin", MAY_FAIL, "Begins a transaction and a critical section."),
+        doc: Some(WordDoc {
+            form: "begin",
+            outcomes: MAY_FAIL,
+            about: "Begins a transaction and a critical section.",
+        }),
     },
     OwnWord {
         keywords: &["commit"],
         parse: |s, _, _| send(s, "commit", Command::Commit),
-        doc: WordDoc::native(
-            "commit",
-            MAY_FAIL,
-            "Makes the transaction’s writes count, and releases its locks. The outcome is \
+        doc: Some(WordDoc {
+            form: "commit",
+            outcomes: MAY_FAIL,
+            about: "Makes the transaction’s writes count, and releases its locks. The outcome is \
              `rejected` if an error has already rolled the transaction back.",
-        ),
+        }),
     },
     OwnWord {
         keywords: &["rollback"],
         parse: |s, _, _| send(s, "rollback", Command::Rollback),
-        doc: WordDoc::native(
-            "rollback",
-            ANSWERED,
-            "Undoes the transaction’s writes, and releases its locks. Session locks stay.",
-        ),
+        doc: Some(WordDoc {
+            form: "rollback",
+            outcomes: ANSWERED,
+            about: "Undoes the transaction’s writes, and releases its locks. Session locks stay.",
+        }),
     },
     OwnWord {
         keywords: &["try-acquire"],
         parse: |s, _, known| {
             Ok(OwnOp::new(Instruction::TryAcquire(optional_lock(s, known)?, mode(s, known)?)))
         },
-        doc: WordDoc::native(
-            "try-acquire [LOCK] [shared]",
-            MAY_MISS,
-            "Asks for an advisory lock once. The outcome is `refused` if the lock is taken.",
-        ),
+        doc: Some(WordDoc {
+            form: "try-acquire [LOCK] [shared]",
+            outcomes: MAY_MISS,
+            about: "Asks for an advisory lock once. The outcome is `refused` if the lock is taken.",
+        }),
     },
     OwnWord {
         keywords: &["lock-row"],
         parse: lock_row,
-        doc: WordDoc::native(
-            "lock-row CELL",
-            MAY_FAIL,
-            "Locks the row of a cell until the transaction ends, like `SELECT … FOR UPDATE`.",
-        ),
+        doc: Some(WordDoc {
+            form: "lock-row CELL",
+            outcomes: MAY_FAIL,
+            about: "Locks the row of a cell until the transaction ends, like `SELECT … FOR UPDATE`.",
+        }),
     },
     OwnWord {
         keywords: &["select"],
         parse: select,
-        doc: WordDoc::native(
-            "select COLUMNS from TABLE [where CONDITION] [for update [skip locked|nowait]]",
-            MAY_MISS,
-            "Reads the matching row with the lowest `id`. The outcome is `refused` if no row matches.",
-        ),
+        doc: Some(WordDoc {
+            form: "select COLUMNS from TABLE [where CONDITION] [for update [skip locked|nowait]]",
+            outcomes: MAY_MISS,
+            about: "Reads the matching row with the lowest `id`. The outcome is `refused` if no row matches.",
+        }),
     },
     OwnWord {
         keywords: &["insert", "into"],
         parse: insert,
-        doc: WordDoc::native(
-            "insert into TABLE [set VALUES] [on conflict do nothing|on conflict do update set VALUES \
+        doc: Some(WordDoc {
+            form: "insert into TABLE [set VALUES] [on conflict do nothing|on conflict do update set VALUES \
              [where CONDITION]] [returning COLUMNS]",
-            MAY_MISS,
-            "Inserts a row. If its `id` exists, the outcome is `rejected`. With `on conflict`, the \
+            outcomes: MAY_MISS,
+            about: "Inserts a row. If its `id` exists, the outcome is `rejected`. With `on conflict`, the \
              outcome is `refused` if nothing was written.",
-        ),
+        }),
     },
     OwnWord {
         keywords: &["update"],
         parse: update,
-        doc: WordDoc::native(
-            "update TABLE set VALUES [where CONDITION] [returning COLUMNS]",
-            MAY_MISS,
-            "Changes all matching rows. The outcome is `refused` if no row matches.",
-        ),
+        doc: Some(WordDoc {
+            form: "update TABLE set VALUES [where CONDITION] [returning COLUMNS]",
+            outcomes: MAY_MISS,
+            about: "Changes all matching rows. The outcome is `refused` if no row matches.",
+        }),
     },
     OwnWord {
         keywords: &["delete"],
         parse: delete,
-        doc: WordDoc::native(
-            "delete from TABLE [where CONDITION] [returning COLUMNS]",
-            MAY_MISS,
-            "Deletes all matching rows. The outcome is `refused` if no row matches.",
-        ),
+        doc: Some(WordDoc {
+            form: "delete from TABLE [where CONDITION] [returning COLUMNS]",
+            outcomes: MAY_MISS,
+            about: "Deletes all matching rows. The outcome is `refused` if no row matches.",
+        }),
     },
 ];
 

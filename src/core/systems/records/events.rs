@@ -1,14 +1,13 @@
 //! The clients' own events, with their sentences and marks.
 
 use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, Weight};
-use crate::sim::reference;
 
 pub(super) const ELECTOR_EVENTS: &[EventSpec] = &[OBSERVE, TAKE_OVER, SUCCESSOR];
 pub(super) const LOCK_CLIENT_EVENTS: &[EventSpec] = &[OBSERVE, TAKE_OVER, HEARTBEATS_END];
 
 pub(super) const OBSERVE: EventSpec = EventSpec {
     kind: "observe",
-    about: reference("A waiter sees a new version of the record."),
+    about: "A waiter sees a new version of the record.",
     weight: Weight::Step,
     says: "{node} sees a new version of the record, so it starts counting {span} on its own clock.",
     mark: None,
@@ -16,7 +15,7 @@ pub(super) const OBSERVE: EventSpec = EventSpec {
 
 pub(super) const TAKE_OVER: EventSpec = EventSpec {
     kind: "take-over",
-    about: reference("A waiter concludes that the holder's lease has expired."),
+    about: "A waiter concludes that the holder's lease has expired.",
     weight: Weight::Decision,
     says: "{node} has seen no change of the record for {span}, so it tries to take over {lock}.",
     mark: EventMark::short(MarkIcon::Clock, MarkTone::Neutral, "unchanged for {span}"),
@@ -24,7 +23,7 @@ pub(super) const TAKE_OVER: EventSpec = EventSpec {
 
 pub(super) const SUCCESSOR: EventSpec = EventSpec {
     kind: "successor",
-    about: reference("A leader reads that another client holds the Lease."),
+    about: "A leader reads that another client holds the Lease.",
     weight: Weight::Decision,
     says: "{node} reads that another client leads, but stops only at its renew deadline.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Stale, "sees its successor"),
@@ -32,7 +31,7 @@ pub(super) const SUCCESSOR: EventSpec = EventSpec {
 
 pub(super) const HEARTBEATS_END: EventSpec = EventSpec {
     kind: "heartbeats-end",
-    about: reference("The library gives up a lock without telling the program."),
+    about: "The library gives up a lock without telling the program.",
     weight: Weight::Decision,
     says: "{node} sends no more heartbeats for {lock}. Its library does not tell the program.",
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Stale, "stops heartbeats"),

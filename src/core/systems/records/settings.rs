@@ -1,6 +1,6 @@
 //! The settings of Kubernetes' leader election and of the DynamoDB lock client, with their defaults.
 
-use crate::sim::{Micros, reference};
+use crate::sim::Micros;
 use crate::systems::{Setting, SettingKind};
 
 pub(super) const ELECTOR: &[Setting] = &[
@@ -9,78 +9,66 @@ pub(super) const ELECTOR: &[Setting] = &[
         kind: SettingKind::Least(Micros::from_secs(1)),
         default: "15s",
         fixed: false,
-        about: reference(
-            "`LeaseDuration`: how long a candidate must see no change of the Lease before it takes \
+        about: "`LeaseDuration`: how long a candidate must see no change of the Lease before it takes \
              over. The Lease stores whole seconds.",
-        ),
     },
     Setting {
         key: "leader.renew_deadline",
         kind: SettingKind::Term,
         default: "10s",
         fixed: false,
-        about: reference("`RenewDeadline`: how long a leader tries to renew before it stops."),
+        about: "`RenewDeadline`: how long a leader tries to renew before it stops.",
     },
     Setting {
         key: "leader.retry_period",
         kind: SettingKind::Least(Micros::from_millis(10)),
         default: "2s",
         fixed: false,
-        about: reference("`RetryPeriod`: the wait between two tries of a leader or a candidate."),
+        about: "`RetryPeriod`: the wait between two tries of a leader or a candidate.",
     },
     Setting {
         key: "leader.jitter",
         kind: SettingKind::UpTo(1000),
         default: "120",
         fixed: false,
-        about: reference(
-            "The longest random wait that a candidate adds, in percent of the retry period.",
-        ),
+        about: "The longest random wait that a candidate adds, in percent of the retry period.",
     },
     Setting {
         key: "leader.timeout",
         kind: SettingKind::Choice(&["deadline", "half-deadline", "none"]),
         default: "deadline",
         fixed: false,
-        about: reference(
-            "What ends an unanswered renewal: the renew deadline; also a timeout of half that \
+        about: "What ends an unanswered renewal: the renew deadline; also a timeout of half that \
              deadline, as `NewFromKubeconfig` sets; nothing. `none` selects the whole loop of \
              client-go 4.0, which reads before each update and counts from the last success.",
-        ),
     },
     Setting {
         key: "leader.identity",
         kind: SettingKind::Choice(&["unique", "shared"]),
         default: "unique",
         fixed: true,
-        about: reference("Whether each process has its own identity, or all have the same."),
+        about: "Whether each process has its own identity, or all have the same.",
     },
     Setting {
         key: "leader.release",
         kind: SettingKind::Choice(&["never", "on-cancel"]),
         default: "never",
         fixed: false,
-        about: reference(
-            "`ReleaseOnCancel`: whether a leader that stops also clears the holder of the Lease.",
-        ),
+        about: "`ReleaseOnCancel`: whether a leader that stops also clears the holder of the Lease.",
     },
     Setting {
         key: "lock.token",
         kind: SettingKind::Choice(&["none", "transitions"]),
         default: "none",
         fixed: true,
-        about: reference(
-            "The leader's epoch: the library gives none; the program reads `leaseTransitions`.",
-        ),
+        about: "The leader's epoch: the library gives none; the program reads `leaseTransitions`.",
     },
     Setting {
         key: "lock.first_token",
         kind: SettingKind::UpTo(i32::MAX as u64),
         default: "0",
         fixed: true,
-        about: reference(
-            "`leaseTransitions` under the first leader. Above 0, a free Lease exists at the start.",
-        ),
+        about: "`leaseTransitions` under the first leader. Above 0, a free Lease exists at the start.",
     },
 ];
 
@@ -90,23 +78,21 @@ pub(super) const LOCK_CLIENT: &[Setting] = &[
         kind: SettingKind::Term,
         default: "20s",
         fixed: false,
-        about: reference("How long a waiter must see the same version before it takes over."),
+        about: "How long a waiter must see the same version before it takes over.",
     },
     Setting {
         key: "heartbeat.period",
         kind: SettingKind::Least(Micros::from_millis(10)),
         default: "5s",
         fixed: false,
-        about: reference("The time between two heartbeats. Each writes a new random version."),
+        about: "The time between two heartbeats. Each writes a new random version.",
     },
     Setting {
         key: "heartbeat.condition",
         kind: SettingKind::Choice(&["old-version", "either-version"]),
         default: "old-version",
         fixed: false,
-        about: reference(
-            "What a repeated write demands of the record: the version before the write; that \
+        about: "What a repeated write demands of the record: the version before the write; that \
              version or the new one.",
-        ),
     },
 ];

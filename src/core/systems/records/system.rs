@@ -7,7 +7,7 @@ use super::protocol::Record;
 use super::server::RecordStore;
 use super::{rules, settings};
 use crate::judge::EventSpec;
-use crate::sim::{Micros, ProcId, reference};
+use crate::sim::{Micros, ProcId};
 use crate::systems::{
     Example, LockClient, Rules, ServerSpec, Setting, Settings, System, UNORDERED, Wording,
 };
@@ -26,10 +26,8 @@ impl System for Kubernetes {
     }
 
     fn about(&self) -> &'static str {
-        reference(
-            "Clients elect a leader on a Lease object, as client-go does. The server's node is \
-             `api-server`.",
-        )
+        "Clients elect a leader on a Lease object, as client-go does. The server's node is \
+             `api-server`."
     }
 
     fn wording(&self, _: &Settings) -> Wording {
@@ -78,10 +76,8 @@ impl System for DynamoDb {
     }
 
     fn about(&self) -> &'static str {
-        reference(
-            "Clients lock with conditional writes and heartbeats, as the DynamoDB lock client does. \
-             The server's node is `dynamodb`.",
-        )
+        "Clients lock with conditional writes and heartbeats, as the DynamoDB lock client does. \
+             The server's node is `dynamodb`."
     }
 
     fn wording(&self, _: &Settings) -> Wording {

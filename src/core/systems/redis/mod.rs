@@ -42,17 +42,13 @@ mod wait;
 mod wording;
 
 pub use commands::Engine;
-pub use config::Start;
-pub use config::{ConfigParameter, Notify, Policy};
-pub use keyspace::KeyEvent;
-pub use keyspace::{KeyEntry, KeyValue, Keyspace};
-pub use persistence::Fsync;
-pub use persistence::Persistence;
-pub use persistence::{DEFAULT_FSYNC, default_save};
+pub use config::{ConfigParameter, Notify, Policy, Start};
+pub use keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
+pub use persistence::{DEFAULT_FSYNC, Fsync, Persistence, default_save};
 pub use presets::PROFILES;
-pub use protocol::Packet;
 pub use protocol::{
-    Bounds, Command, Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply,
+    Bounds, Command, Lifetime, Packet, Refusal, Reply, ScriptCall, SetCommand, SetCondition,
+    SetReply,
 };
 pub use replication_stream::ReplicationMessage;
 pub use rules::{REDLOCK_RULES, SERVER_RULES};

@@ -1,5 +1,4 @@
-//! Redis commands that locks do not use. Only transcripts need them, so the web build leaves them
-//! out.
+//! Redis commands that locks do not use. Only transcripts need them.
 
 use std::collections::VecDeque;
 
@@ -12,15 +11,9 @@ use super::string::Text;
 use crate::sim::{ConnId, Cx, ProcId};
 use crate::systems::{Body, Locks};
 
-/// Whether this build leaves the commands out. The compiler then drops the code behind each check.
-const LEFT_OUT: bool = cfg!(target_arch = "wasm32");
-
 impl Engine<'_> {
     /// Executes the remaining key commands. Returns `None` for other commands.
     pub(super) fn other_command(&mut self, command: &Command) -> Option<CommandResult> {
-        if LEFT_OUT {
-            return None;
-        }
         Some(match command {
             Command::GetMany(keys) => {
                 Ok(Reply::Array(keys.iter().map(|k| self.string_or_nil(k)).collect()))
@@ -207,9 +200,6 @@ impl Server {
         whose: (ConnId, ProcId),
         command: &Command,
     ) -> Option<Option<Reply>> {
-        if LEFT_OUT {
-            return None;
-        }
         Some(match command {
             Command::Subscribe(channels, patterns) => {
                 self.subscribe(cx, whose, channels, *patterns)
@@ -236,9 +226,6 @@ impl Server {
 
     /// Sends keyspace notifications to subscribers.
     pub(super) fn notify(&mut self, cx: &mut Cx<'_, Locks>, changes: &[(Text, KeyEvent)]) {
-        if LEFT_OUT {
-            return;
-        }
         if self.config.notify != Notify::default() {
             for (key, what) in changes {
                 self.notify_of(cx, key, *what);
@@ -361,9 +348,6 @@ impl Server {
     /// Evicts keys when out of memory. Key sizes are not modelled, so any memory limit counts as
     /// exceeded.
     pub(super) fn make_room(&mut self, cx: &mut Cx<'_, Locks>) {
-        if LEFT_OUT {
-            return;
-        }
         if self.config.max_memory == 0 || self.config.policy == Policy::NoEviction {
             return;
         }

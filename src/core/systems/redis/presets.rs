@@ -3,7 +3,6 @@
 //! Each library's error handling, retries and clock come from its source code. A preset's
 //! description names the behaviour that is not modelled.
 
-use crate::sim::reference;
 use crate::systems::Preset;
 
 const KEY: &str = "redlock.profile";
@@ -27,13 +26,11 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "by-the-book",
-        about: reference(
-            "The client asks all Redis nodes at once, with a fresh value per attempt. It \
+        about: "The client asks all Redis nodes at once, with a fresh value per attempt. It \
                 checks the time when all nodes have replied, and deletes its keys after a \
                 failure. It extends at most three times; the documentation names no number, so \
                 Lockscope chose this one. The documentation suggests a 5 to 50 ms timeout per \
                 node for a 10-second TTL, but messages take longer here.",
-        ),
         place: "Redis documentation, “Distributed Locks with Redis”",
         settings: &[
             ("redlock.order", "parallel"),
@@ -57,10 +54,8 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "redlock-rb",
-        about: reference(
-            "The reference client asks one Redis node after another and uses the wall clock. \
+        about: "The reference client asks one Redis node after another and uses the wall clock. \
                 It makes three attempts with the same value, up to 200 ms apart.",
-        ),
         place: "antirez/redlock-rb, 2021, redlock.rb",
         settings: &[
             ("redlock.order", "sequential"),
@@ -84,13 +79,11 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "redlock-rb-2023",
-        about: reference(
-            "The client asks one Redis node after another. It makes four attempts, each with a \
+        about: "The client asks one Redis node after another. It makes four attempts, each with a \
                 fresh value, 200 to 250 ms apart. An extension is another attempt, so it \
                 recreates an expired lock and deletes all its keys if it fails. The client also \
                 accepts a lock with zero time left. The library waits 100 ms per node; Lockscope \
                 doubles that, because a round trip takes 100 ms here.",
-        ),
         place: "leandromoreira/redlock-rb 2.0.6, 2023, client.rb",
         settings: &[
             ("redlock.order", "sequential"),
@@ -114,11 +107,9 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "redlock-py",
-        about: reference(
-            "The client asks one Redis node after another. It makes three attempts with the \
+        about: "The client asks one Redis node after another. It makes three attempts with the \
                 same value, 200 ms apart. If one node fails although a majority granted the lock \
                 in time, the client raises an error and leaves its keys.",
-        ),
         place: "SPSCommerce/redlock-py, 2016",
         settings: &[
             ("redlock.order", "sequential"),
@@ -142,13 +133,11 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "redsync",
-        about: reference(
-            "The client asks all Redis nodes at once. It makes 32 attempts with the same \
+        about: "The client asks all Redis nodes at once. It makes 32 attempts with the same \
                 value, 50 to 250 ms apart. It allows 1 % for clock drift, without the extra 2 ms. \
                 An attempt times out after 5 % of the TTL, and this profile assumes an 8-second \
                 TTL. Extensions and releases use the connection’s timeout, which is 3 s as in \
                 go-redis.",
-        ),
         place: "go-redsync/redsync 4.17.0, 2026, mutex.go",
         settings: &[
             ("redlock.order", "parallel"),
@@ -172,13 +161,11 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "node-redlock",
-        about: reference(
-            "The client decides as soon as a majority agrees. It counts the TTL from its first \
+        about: "The client decides as soon as a majority agrees. It counts the TTL from its first \
                 attempt on the wall clock, and never checks whether time is left. The keys of a \
                 failed attempt block the next attempt, until the client gives up and deletes \
                 them. It makes eleven attempts, 100 to 300 ms apart. The library also retries \
                 extensions and releases, which Lockscope does not model.",
-        ),
         place: "mike-marcacci/node-redlock 5.0.0-beta.2, 2022, index.ts; issue 299 and pull request 369",
         settings: &[
             ("redlock.order", "parallel"),
@@ -202,14 +189,12 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "redisson",
-        about: reference(
-            "The client asks one Redis node after another, and checks its time budget after \
+        about: "The client asks one Redis node after another, and checks its time budget after \
                 each. Its keys start with a TTL of twice that budget, and get the full TTL after \
                 the last node. It allows nothing for clock drift. Lockscope leaves out three \
                 details. The library picks its budget at random. It stops asking after three \
                 refusals, or after one refusal that follows three grants. It waits for \
                 notifications instead of retrying.",
-        ),
         place: "redisson/redisson 4.7.0, 2026, RedissonMultiLock.tryLock; RedissonRedLock is deprecated",
         settings: &[
             ("redlock.order", "sequential"),
@@ -233,11 +218,9 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "pottery",
-        about: reference(
-            "The client asks all Redis nodes at once and decides as soon as a majority has \
+        about: "The client asks all Redis nodes at once and decides as soon as a majority has \
                 granted the lock in time. Its attempts are up to 200 ms apart, each with a fresh \
                 value. It extends at most three times.",
-        ),
         place: "brainix/pottery 3.0.1, 2026, redlock.py",
         settings: &[
             ("redlock.order", "parallel"),
@@ -261,11 +244,9 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "redlock-net",
-        about: reference(
-            "The client asks all Redis nodes at once. It makes three attempts with the same \
+        about: "The client asks all Redis nodes at once. It makes three attempts with the same \
                 value, up to 400 ms apart. It extends without a limit, and an extension recreates \
                 an expired lock.",
-        ),
         place: "samcook/RedLock.net, 2022, Extend.lua",
         settings: &[
             ("redlock.order", "parallel"),

@@ -3,12 +3,12 @@
 //! No simulated process decides by this state. The first server that commits a log entry reports
 //! its effects to the judge, once.
 
+use std::rc::Rc;
+
 use super::path::{Path, number_of};
 use super::protocol::{SessionId, Zxid};
 use super::tree::{Tree, Znode};
 use super::txn::{Txn, TxnOp, ZnodeOwner};
-use std::rc::Rc;
-
 use crate::judge::{self, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
 use crate::sim::{Cx, Micros, ProcId, Table};
 use crate::systems::Locks;

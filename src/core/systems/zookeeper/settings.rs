@@ -1,7 +1,7 @@
 //! The settings of ZooKeeper's servers and of its client.
 
 use super::presets::WORDS;
-use crate::sim::{Micros, reference};
+use crate::sim::Micros;
 use crate::systems::{Setting, SettingKind};
 
 /// With a shorter tick, traffic between servers would outweigh client traffic.
@@ -14,61 +14,49 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(&["1", "3", "5"]),
         default: "3",
         fixed: true,
-        about: reference(
-            "The number of servers. Their ids are `zk-a` to `zk-e`, and the last server is the \
+        about: "The number of servers. Their ids are `zk-a` to `zk-e`, and the last server is the \
                 first leader.",
-        ),
     },
     Setting {
         key: "zookeeper.tick",
         kind: SettingKind::Least(SHORTEST_TICK),
         default: "2s",
         fixed: true,
-        about: reference(
-            "The servers’ unit of time (`tickTime`), at least 100 ms. A session timeout is 2 \
+        about: "The servers’ unit of time (`tickTime`), at least 100 ms. A session timeout is 2 \
                 to 20 ticks, and the expiry is rounded up to the next tick.",
-        ),
     },
     Setting {
         key: "zookeeper.sync_limit",
         kind: SettingKind::Choice(&["2", "5", "10"]),
         default: "5",
         fixed: true,
-        about: reference(
-            "How many ticks of silence a leader or follower tolerates before it drops their \
+        about: "How many ticks of silence a leader or follower tolerates before it drops their \
                 connection (`syncLimit`).",
-        ),
     },
     Setting {
         key: "zookeeper.init_limit",
         kind: SettingKind::Choice(&["5", "10", "20"]),
         default: "10",
         fixed: true,
-        about: reference(
-            "How many ticks a follower may take to sync with a new leader (`initLimit`).",
-        ),
+        about: "How many ticks a follower may take to sync with a new leader (`initLimit`).",
     },
     Setting {
         key: "zookeeper.version",
         kind: SettingKind::Choice(&["zookeeper-3.5", "zookeeper-3.8", "zookeeper-3.9.3"]),
         default: "zookeeper-3.8",
         fixed: true,
-        about: reference(
-            "Which release to simulate. Up to 3.5, the sequence number wraps to a negative \
+        about: "Which release to simulate. Up to 3.5, the sequence number wraps to a negative \
                 value. From 3.6 on, it stays at its maximum. From 3.9.3 on, a client assumes that \
                 its session has expired after four thirds of the session timeout.",
-        ),
     },
     Setting {
         key: "zookeeper.created",
         kind: SettingKind::UpTo(i32::MAX as u64),
         default: "0",
         fixed: true,
-        about: reference(
-            "How many children each lock’s parent had before the run. This is the next \
+        about: "How many children each lock’s parent had before the run. This is the next \
                 sequence number, and its maximum is 2147483647. `zookeeper.created.NAME` sets it \
                 for one lock.",
-        ),
     },
     // The client.
     Setting {
@@ -76,82 +64,66 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(WORDS),
         default: "by-the-book",
         fixed: false,
-        about: reference(
-            "Which client library to simulate. The profile sets `lock.watch`, `lock.name`, \
+        about: "Which client library to simulate. The profile sets `lock.watch`, `lock.name`, \
                 `lock.sort`, `lock.disconnected`, `lock.adopt` and `lock.release`, but a scenario \
                 can override them.",
-        ),
     },
     Setting {
         key: "session.timeout",
         kind: SettingKind::Term,
         default: "10s",
         fixed: false,
-        about: reference(
-            "The session timeout that a client requests. The servers grant between 2 and 20 \
+        about: "The session timeout that a client requests. The servers grant between 2 and 20 \
                 ticks.",
-        ),
     },
     Setting {
         key: "session.backoff",
         kind: SettingKind::Span,
         default: "1s",
         fixed: false,
-        about: reference(
-            "The longest random backoff before a client tries the next server. The client also \
+        about: "The longest random backoff before a client tries the next server. The client also \
                 waits this long before it retries the server that it was last connected to.",
-        ),
     },
     Setting {
         key: "lock.watch",
         kind: SettingKind::Choice(&["predecessor", "parent", "lowest"]),
         default: "predecessor",
         fixed: false,
-        about: reference(
-            "What a waiting client watches: the znode ahead of it; the parent, so every change \
+        about: "What a waiting client watches: the znode ahead of it; the parent, so every change \
                 notifies all waiting clients; the first znode, so its deletion notifies all \
                 waiting clients.",
-        ),
     },
     Setting {
         key: "lock.name",
         kind: SettingKind::Choice(&["guid", "plain", "session"]),
         default: "guid",
         fixed: false,
-        about: reference(
-            "The prefix of a znode’s name: a unique id, which lets a client find its znode \
+        about: "The prefix of a znode’s name: a unique id, which lets a client find its znode \
                 after a lost reply; no prefix; the session id.",
-        ),
     },
     Setting {
         key: "lock.sort",
         kind: SettingKind::Choice(&["number", "name", "digits"]),
         default: "number",
         fixed: false,
-        about: reference(
-            "How a client sorts the queue: by sequence number; by the whole name, so the \
+        about: "How a client sorts the queue: by sequence number; by the whole name, so the \
                 prefix decides; by the sequence number as text.",
-        ),
     },
     Setting {
         key: "lock.disconnected",
         kind: SettingKind::Choice(&["stop", "wait", "ignore"]),
         default: "stop",
         fixed: false,
-        about: reference(
-            "When a client stops thinking it holds the lock: when it loses its connection; \
+        about: "When a client stops thinking it holds the lock: when it loses its connection; \
                 when it learns that its session has expired; only when it releases the lock.",
-        ),
     },
     Setting {
         key: "lock.rewatch",
         kind: SettingKind::Choice(&["again", "forget"]),
         default: "again",
         fixed: false,
-        about: reference(
-            "What a waiting client does when its connection breaks: it checks the queue again \
+        about: "What a waiting client does when its connection breaks: it checks the queue again \
                 and restores its watches after reconnecting; it forgets its watches.",
-        ),
     },
     Setting {
         key: "lock.token",
@@ -160,42 +132,34 @@ pub(super) const SETTINGS: &[Setting] = &[
         ]),
         default: "czxid",
         fixed: false,
-        about: reference(
-            "What a client uses as its token: the transaction that created its znode; the \
+        about: "What a client uses as its token: the transaction that created its znode; the \
                 sequence number; the znode’s data version; the transaction that last set the \
                 data; the parent’s count of child changes; the transaction of the last child \
                 change; the session id.",
-        ),
     },
     Setting {
         key: "lock.parent",
         kind: SettingKind::Choice(&["keep", "delete"]),
         default: "keep",
         fixed: false,
-        about: reference(
-            "What happens to a lock’s empty parent after a release: it stays; the releasing \
+        about: "What happens to a lock’s empty parent after a release: it stays; the releasing \
                 client deletes it, and the next client recreates it with sequence numbers from 0.",
-        ),
     },
     Setting {
         key: "lock.adopt",
         kind: SettingKind::Choice(&["own-session", "any", "as-anothers"]),
         default: "own-session",
         fixed: false,
-        about: reference(
-            "Which znode with its own prefix a client adopts: only a znode of its current \
+        about: "Which znode with its own prefix a client adopts: only a znode of its current \
                 session; any znode, even from an expired session; any znode, but it then waits \
                 for that znode as if another client owned it.",
-        ),
     },
     Setting {
         key: "lock.release",
         kind: SettingKind::Choice(&["again", "once"]),
         default: "again",
         fixed: false,
-        about: reference(
-            "What a client does if its connection breaks before a release is confirmed: it \
+        about: "What a client does if its connection breaks before a release is confirmed: it \
                 retries the release; it does nothing.",
-        ),
     },
 ];

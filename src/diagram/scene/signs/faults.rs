@@ -1,13 +1,14 @@
 //! The signs for faults and other events of the simulator: crashes, clocks, paused tasks, changed
 //! settings and limits.
 
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{Edit, NodeKind, Run};
+use lockscope_core::sim::{CrashKind, Event, EventId, Limit, What};
+use lockscope_narrate as narrate;
+
 use super::sign::{Sign, SignKind};
-use crate::diagram::palette::Role;
-use crate::diagram::scene::names::task_name;
-use crate::judge::Testimony;
-use crate::narrate;
-use crate::run::{Edit, NodeKind, Run};
-use crate::sim::{CrashKind, Event, EventId, Limit, What};
+use crate::palette::Role;
+use crate::scene::names::task_name;
 
 /// The sign of an event without testimony, if it has one.
 pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {

@@ -1,10 +1,11 @@
 //! The signs for the judge's findings, and an index of the findings that change other signs.
 
+use lockscope_core::judge::{Finding, Testimony};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{Event, EventId, Set, Table};
+
 use super::sign::{Sign, SignKind};
-use crate::diagram::palette::Role;
-use crate::judge::{Finding, Testimony};
-use crate::run::{NodeKind, Run};
-use crate::sim::{Event, EventId, Set, Table};
+use crate::palette::Role;
 
 /// The judge's findings, indexed by event.
 #[derive(Default)]

@@ -5,13 +5,12 @@ mod findings;
 mod sign;
 mod testimony;
 
-use crate::run::Run;
-use crate::sim::EventId;
 use faults::of_fault;
 use findings::{FindingIndex, of_finding};
-use testimony::of_testimony;
-
+use lockscope_core::run::Run;
+use lockscope_core::sim::EventId;
 pub(crate) use sign::{Sign, SignKind};
+use testimony::of_testimony;
 
 /// The signs of a run, in the order of their events.
 pub(crate) fn signs(run: &Run) -> Vec<Sign> {

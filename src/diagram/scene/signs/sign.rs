@@ -1,8 +1,9 @@
 //! A sign: the icon and label of one event.
 
-use crate::diagram::palette::Role;
-use crate::judge::{EventMark, MarkIcon, MarkTone, Testimony};
-use crate::sim::{Event, EventId, Micros, MsgId, ProcId};
+use lockscope_core::judge::{EventMark, MarkIcon, MarkTone, Testimony};
+use lockscope_core::sim::{Event, EventId, Micros, MsgId, ProcId};
+
+use crate::palette::Role;
 
 /// The kind of icon.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,16 +1,17 @@
 //! The signs for what nodes testify: writes, rejections, expiries, votes, roles and sessions.
 
-use super::findings::FindingIndex;
-use super::sign::{Sign, SignKind};
-use crate::diagram::palette::Role;
-use crate::diagram::scene::names::{session, short, value};
-use crate::judge::{
+use lockscope_core::judge::{
     Ask, BeliefEnd, Grant, Operation, OwnEvent, Rejection, ServerRole, SessionState, Testimony,
     Token, TruthEnd, Unmet, Write,
 };
-use crate::narrate;
-use crate::run::{NodeKind, Run, event};
-use crate::sim::{Event, EventId, Micros, MsgId, ProcId, What};
+use lockscope_core::run::{NodeKind, Run, event};
+use lockscope_core::sim::{Event, EventId, Micros, MsgId, ProcId, What};
+use lockscope_narrate as narrate;
+
+use super::findings::FindingIndex;
+use super::sign::{Sign, SignKind};
+use crate::palette::Role;
+use crate::scene::names::{session, short, value};
 
 /// The sign of a statement, if it has one.
 pub(super) fn of_testimony(

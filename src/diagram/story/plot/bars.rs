@@ -1,13 +1,14 @@
 //! One bar for each client, with its words: what it has, or only thinks that it has.
 
+use lockscope_core::judge::{Interval, IntervalKind, Mode, Testimony, TruthEnd};
+use lockscope_core::sim::{EventId, Micros, Table};
+use lockscope_narrate as narrate;
+
 use super::draft::Plot;
 use super::model::{ClientBar, Standing, Subject};
-use crate::diagram::palette::Role;
-use crate::diagram::scene::messages::slow;
-use crate::diagram::scene::names::short;
-use crate::judge::{Interval, IntervalKind, Mode, Testimony, TruthEnd};
-use crate::narrate;
-use crate::sim::{EventId, Micros, Table};
+use crate::palette::Role;
+use crate::scene::messages::slow;
+use crate::scene::names::short;
 
 impl Plot<'_> {
     pub(super) fn client_bars(&mut self) {

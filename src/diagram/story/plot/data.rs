@@ -1,14 +1,15 @@
 //! Reads, writes and their results, harm included.
 
+use lockscope_core::judge::{CellId, Finding, Operation, Testimony, Write};
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Outcome};
+use lockscope_narrate as narrate;
+
 use super::draft::Plot;
 use super::model::{Arrow, Note, Subject};
-use crate::diagram::palette::Role;
-use crate::diagram::scene::names::{short, value};
-use crate::diagram::scene::signs::SignKind;
-use crate::judge::{CellId, Finding, Operation, Testimony, Write};
-use crate::narrate;
-use crate::run::NodeKind;
-use crate::sim::{EventId, Outcome};
+use crate::palette::Role;
+use crate::scene::names::{short, value};
+use crate::scene::signs::SignKind;
 
 impl Plot<'_> {
     pub(super) fn reads_and_writes(&mut self) {

@@ -1,11 +1,12 @@
 //! The plot while it is collected. The file of each topic adds its own methods.
 
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, MsgId, ProcId, Set, What};
+
 use super::ledger::Ledger;
 use super::model::{Arrow, ClientBar, Note, Subject};
-use crate::diagram::scene::queue::Woken;
-use crate::diagram::scene::spans::LaneSpans;
-use crate::run::{NodeKind, Run};
-use crate::sim::{EventId, MsgId, ProcId, Set, What};
+use crate::scene::queue::Woken;
+use crate::scene::spans::LaneSpans;
 
 /// An event follows the message that triggers it within this many causes.
 const CAUSES: usize = 4;

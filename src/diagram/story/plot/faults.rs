@@ -1,12 +1,13 @@
 //! The faults that have no sign in the full picture: pauses, cuts and faults of messages.
 
+use lockscope_core::run::EditForm;
+use lockscope_core::sim::{EventId, Halt, MsgId, ProcId, Set, What};
+use lockscope_narrate as narrate;
+
 use super::draft::Plot;
 use super::model::{Arrow, Subject};
-use crate::diagram::scene::model::CutSpan;
-use crate::diagram::scene::names::{listed, task_name};
-use crate::narrate;
-use crate::run::EditForm;
-use crate::sim::{EventId, Halt, MsgId, ProcId, Set, What};
+use crate::scene::model::CutSpan;
+use crate::scene::names::{listed, task_name};
 
 impl Plot<'_> {
     pub(super) fn faults(&mut self) {

@@ -1,9 +1,9 @@
 //! Follows the numbers in the resource: what each write adds, and what a cell should hold.
 
-use crate::judge::{CellId, Cells, Finding, Judge, Operation, Section, Testimony, Write};
-use crate::run::Run;
-use crate::run::event::first_redelivery;
-use crate::sim::{Binary, EventId, Expr, ProcId, Set, Table};
+use lockscope_core::judge::{CellId, Cells, Finding, Judge, Operation, Section, Testimony, Write};
+use lockscope_core::run::Run;
+use lockscope_core::run::event::first_redelivery;
+use lockscope_core::sim::{Binary, EventId, Expr, ProcId, Set, Table};
 
 /// The arithmetic of a run's writes.
 #[derive(Default)]

@@ -1,17 +1,18 @@
 //! What happens to a lock: grants, refusals, renewals, votes and ends. Repetitions are left out.
 
+use lockscope_core::judge::{Ask, Grant, OwnEvent, ServerRole, SessionState, Testimony, TruthEnd};
+use lockscope_core::run::event;
+use lockscope_core::run::why::forgotten;
+use lockscope_core::sim::{EventId, ProcId, Set, Table, What};
+use lockscope_narrate as narrate;
+
 use super::draft::Plot;
 use super::model::{Arrow, Note, Subject};
-use crate::diagram::palette::Role;
-use crate::diagram::scene::broadcasts::broadcasts;
-use crate::diagram::scene::names::short;
-use crate::diagram::scene::signs::{Sign, SignKind, signs};
-use crate::diagram::scene::votes::{VoteCount, vote_counts};
-use crate::judge::{Ask, Grant, OwnEvent, ServerRole, SessionState, Testimony, TruthEnd};
-use crate::narrate;
-use crate::run::event;
-use crate::run::why::forgotten;
-use crate::sim::{EventId, ProcId, Set, Table, What};
+use crate::palette::Role;
+use crate::scene::broadcasts::broadcasts;
+use crate::scene::names::short;
+use crate::scene::signs::{Sign, SignKind, signs};
+use crate::scene::votes::{VoteCount, vote_counts};
 
 /// How many renewals of one grant, or like vote counts in a row, are shown before the rest is not.
 const REPEATS: usize = 2;

@@ -11,14 +11,14 @@ mod queue;
 pub(super) mod statuses;
 mod told;
 
-use crate::diagram::scene::bars::bars;
-use crate::diagram::scene::spans::LaneSpans;
-use crate::run::Run;
-use crate::sim::{EventId, sort, sort_by_key};
+pub(super) use draft::Plot;
 use ledger::Ledger;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, sort, sort_by_key};
 use model::Standing;
 
-pub(super) use draft::Plot;
+use crate::scene::bars::bars;
+use crate::scene::spans::LaneSpans;
 
 /// The plot of a run, with its notes in time order and its bars in drawing order.
 pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], crowd: bool) -> Plot<'r> {

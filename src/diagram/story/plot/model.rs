@@ -1,10 +1,11 @@
 //! The parts of a plot: notes, arrows and bars.
 
-use crate::diagram::palette::Role;
-use crate::diagram::scene::signs::SignKind;
-use crate::judge::{Ballot, Token};
-use crate::run::Run;
-use crate::sim::{EventId, Halt, Micros, MsgId, ProcId};
+use lockscope_core::judge::{Ballot, Token};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Halt, Micros, MsgId, ProcId};
+
+use crate::palette::Role;
+use crate::scene::signs::SignKind;
 
 /// What the words of a note stand beside.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,13 +1,14 @@
 //! A queue that the clients keep: their numbers, watches and wake-ups.
 
+use lockscope_core::judge::{LockId, Testimony};
+use lockscope_core::sim::{EventId, Set};
+
 use super::draft::Plot;
 use super::model::{Arrow, ClientBar, Standing, Subject};
-use crate::diagram::palette::Role;
-use crate::diagram::scene::crowd::is_crowd;
-use crate::diagram::scene::names::short;
-use crate::diagram::scene::queue::{watches, woken};
-use crate::judge::{LockId, Testimony};
-use crate::sim::{EventId, Set};
+use crate::palette::Role;
+use crate::scene::crowd::is_crowd;
+use crate::scene::names::short;
+use crate::scene::queue::{watches, woken};
 
 impl Plot<'_> {
     pub(super) fn queue(&mut self) {

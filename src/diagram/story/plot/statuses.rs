@@ -1,12 +1,13 @@
 //! The line under each name: what the node thinks or has.
 
+use lockscope_core::judge::{Ask, CellId, Interval, IntervalKind, Testimony};
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, ProcId, What, sort_by_key};
+use lockscope_narrate as narrate;
+
 use super::draft::Plot;
-use crate::diagram::palette::Role;
-use crate::diagram::scene::names::{short, value};
-use crate::judge::{Ask, CellId, Interval, IntervalKind, Testimony};
-use crate::narrate;
-use crate::run::NodeKind;
-use crate::sim::{EventId, Micros, ProcId, What, sort_by_key};
+use crate::palette::Role;
+use crate::scene::names::{short, value};
 
 const NO_LOCK: &str = "no lock";
 const REPLACED: &str = "replaced";

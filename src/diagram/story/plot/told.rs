@@ -1,12 +1,13 @@
 //! A few words for any event that the story speaks of and that has no mark otherwise.
 
+use lockscope_core::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
+use lockscope_core::run::{Run, event};
+use lockscope_core::sim::{Event, EventId, MsgId, Outcome, What};
+use lockscope_narrate as narrate;
+
 use super::draft::Plot;
 use super::model::{Arrow, Subject};
-use crate::diagram::scene::names::short;
-use crate::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
-use crate::narrate;
-use crate::run::{Run, event};
-use crate::sim::{Event, EventId, MsgId, Outcome, What};
+use crate::scene::names::short;
 
 impl Plot<'_> {
     pub(super) fn told_events(&mut self) {

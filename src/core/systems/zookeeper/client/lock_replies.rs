@@ -1,5 +1,7 @@
 //! Handles the reply to each step of the lock recipe, and chooses the next step.
 
+use std::rc::Rc;
+
 use super::lock::ZooKeeperClient;
 use super::options::{Adopting, TokenOf, Watching};
 use super::state::{
@@ -12,7 +14,6 @@ use crate::systems::zookeeper::observer::QueueObserver;
 use crate::systems::zookeeper::path::{Path, number_of};
 use crate::systems::zookeeper::protocol::{Code, CreateMode, Reply, Request, SessionId, Stat};
 use crate::systems::{ClientCx, asks};
-use std::rc::Rc;
 
 impl ZooKeeperClient {
     /// Handles a reply.

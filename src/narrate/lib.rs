@@ -1,0 +1,62 @@
+//! Turns a run into text: sentences, log, Mermaid, JSON and Markdown.
+//!
+//! Everything here is a pure function of a [`Run`](lockscope_core::run::Run). The page, screen reader,
+//! terminal and exports all use these texts, so they agree. Texts come from labels, the system's
+//! facts and the judge's findings. They should not depend on the system's name.
+
+mod articles;
+mod comparison;
+mod edit;
+mod exhaustive;
+mod findings;
+mod format;
+mod headline;
+mod headline_clauses;
+mod inspector;
+mod json;
+mod json_value;
+mod markdown;
+mod mermaid;
+mod narrator;
+mod perspective;
+mod phases;
+mod sentence;
+mod short_verdict;
+mod summary;
+pub mod sweep;
+mod sweep_export;
+mod terminal_log;
+mod threshold;
+mod verdict_counts;
+mod why;
+mod why_not;
+mod why_not_servers;
+
+pub use articles::with_article;
+pub use comparison::{differing, divergence};
+pub use edit::{edit_sentence, edit_text};
+pub use exhaustive::{bounds, without_pause};
+pub use findings::findings;
+pub use format::{
+    amount, carried, change, figure, isolated, moment, ordinal, span, stopped, tally,
+};
+pub use headline::{Headline, Tone, headline, headline_at};
+pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
+pub use json::json;
+pub use json_value::Json;
+pub use markdown::markdown;
+pub use mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
+pub use perspective::{
+    message_words, own_report, own_time, own_world, reading, seen_sentence, seen_words,
+    worth_telling,
+};
+pub use phases::{Phase, phases};
+pub use sentence::{fill, sentence, sentence_then};
+pub use short_verdict::{holders, short_verdict};
+pub use summary::summary;
+pub use sweep_export::{plan_json, sweep_csv, sweep_json};
+pub use terminal_log::{folded_log, log};
+pub use threshold::{lease_used, turned};
+pub use verdict_counts::{Count, counts};
+pub use why::{Why, why, why_text};
+pub use why_not::{Missing, beliefs, missing, waits};

@@ -1,0 +1,169 @@
+//! The format of `course.toml`, which arranges a site's lessons in groups and learning paths.
+
+use lockscope_lesson::{self as lesson, Lesson};
+use serde::Deserialize;
+
+/// How the start page presents the lessons. The default lists them all under one heading.
+#[derive(Default, Debug, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Course {
+    /// The site's public address. Most link previews need it to find their picture.
+    pub address: Option<String>,
+    /// The start page's heading, in place of Lockscope's.
+    pub title: Option<String>,
+    /// The sentence under the heading.
+    pub lead: Option<String>,
+    /// Whether the site also has the lessons, cases and tools of Lockscope.
+    pub built_in_lessons: bool,
+    pub(super) links: Vec<OwnLink>,
+    pub(super) start: Option<Start>,
+    pub(super) groups: Vec<Group>,
+    pub(super) paths: Vec<LearningPath>,
+}
+
+/// A page beside the lessons.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Tool {
+    /// Leads from six questions to a design.
+    Advisor,
+    /// Asks an interviewer's questions.
+    Interview,
+    /// An empty stage.
+    Sandbox,
+}
+
+impl Tool {
+    /// The tool's file in the site.
+    pub const fn page(self) -> &'static str {
+        match self {
+            Tool::Advisor => "advisor.html",
+            Tool::Interview => "interview.html",
+            Tool::Sandbox => "lessons/sandbox.html",
+        }
+    }
+}
+
+/// A link below the start page's heading.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct OwnLink {
+    pub title: String,
+    pub url: String,
+}
+
+/// The lesson that a first visit offers, and the words that offer it.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Start {
+    pub lesson: String,
+    pub lead: String,
+    pub button: String,
+}
+
+/// Lessons under one heading.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Group {
+    pub title: String,
+    #[serde(default)]
+    pub lessons: Vec<String>,
+    /// Tools, whose cards follow those of the lessons.
+    #[serde(default)]
+    pub tools: Vec<Tool>,
+    /// Whether a path leaves these lessons out of its length.
+    #[serde(default)]
+    pub optional: bool,
+}
+
+/// A selection of lessons for one purpose.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct LearningPath {
+    pub id: String,
+    pub title: String,
+    pub hook: String,
+    pub lead: String,
+    /// Whether the lessons open in the class view.
+    #[serde(default)]
+    pub present: bool,
+    /// A tool that the path's door opens instead, if the site has it.
+    pub door: Option<Tool>,
+    pub groups: Vec<Group>,
+}
+
+impl Course {
+    /// Parses the text of a course file.
+    pub fn parse(text: &str) -> Result<Course, String> {
+        let course: Course =
+            toml::from_str(&lesson::plain_toml(text)).map_err(|error| error.to_string())?;
+        let is_known =
+            |url: &str| ["https://", "http://", "mailto:"].iter().any(|s| url.starts_with(s));
+        if let Some(OwnLink { url, .. }) = course.links.iter().find(|link| !is_known(&link.url)) {
+            return Err(format!(
+                "found the link `{url}`, expected one with `https://` or `mailto:`"
+            ));
+        }
+        if let Some(address) = course.address.as_ref().filter(|a| !a.starts_with("http")) {
+            return Err(format!("found the address `{address}`, expected one with `https://`"));
+        }
+        for (index, LearningPath { id, .. }) in course.paths.iter().enumerate() {
+            if id.is_empty() || !id.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-')) {
+                return Err(format!(
+                    "found the path id `{id}`, expected lower-case letters, digits and `-`"
+                ));
+            }
+            if course.paths[..index].iter().any(|earlier| earlier.id == *id) {
+                return Err(format!("found the path id `{id}` twice, expected each id once"));
+            }
+        }
+        Ok(course)
+    }
+
+    /// Gives a course without groups those of another one, after a group of all other lessons.
+    pub fn borrow_groups(&mut self, other: Course, lessons: &[Lesson]) {
+        if !self.groups.is_empty() {
+            return;
+        }
+        let ids = lessons.iter().map(|lesson| lesson.id.clone());
+        let own = ids.filter(|id| other.groups.iter().all(|group| !group.lessons.contains(id)));
+        let title = "This course".into();
+        self.groups.push(Group {
+            title,
+            lessons: own.collect(),
+            tools: Vec::new(),
+            optional: false,
+        });
+        self.groups.extend(other.groups);
+    }
+
+    /// The ids that name none of `lessons`, sorted. The start page leaves them out.
+    pub fn unknown_lessons(&self, lessons: &[Lesson]) -> Vec<&str> {
+        let groups = self.groups.iter().chain(self.paths.iter().flat_map(|path| &path.groups));
+        let mut ids: Vec<&str> = groups
+            .flat_map(|group| &group.lessons)
+            .chain(self.start.as_ref().map(|start| &start.lesson))
+            .map(String::as_str)
+            .filter(|id| lessons.iter().all(|lesson| lesson.id != *id))
+            .collect();
+        ids.sort_unstable();
+        ids.dedup();
+        ids
+    }
+}
+
+impl Group {
+    /// The group's lessons that exist, in the group's order.
+    pub(super) fn among<'l>(&self, lessons: &[&'l Lesson]) -> Vec<&'l Lesson> {
+        let find = |id: &String| lessons.iter().copied().find(|lesson| lesson.id == *id);
+        self.lessons.iter().filter_map(find).collect()
+    }
+}
+
+impl LearningPath {
+    /// The lessons that count towards the path's length.
+    pub(super) fn required<'l>(&self, lessons: &[&'l Lesson]) -> Vec<&'l Lesson> {
+        let groups = self.groups.iter().filter(|group| !group.optional);
+        groups.flat_map(|group| group.among(lessons)).collect()
+    }
+}

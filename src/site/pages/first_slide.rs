@@ -1,0 +1,57 @@
+//! The slide that a lesson opens with, for the static page that stands until the program runs.
+
+use lockscope_diagram::{Element, still_svg, uncovered};
+use lockscope_lesson::Lesson;
+use lockscope_state::action::PageAction;
+use lockscope_state::race::OpenRace;
+use lockscope_state::script::Content;
+use lockscope_state::{Action, Destination, State};
+
+use super::opening::Opening;
+
+/// The stage's width and height in a window of 1280 by 800 pixels, and on a phone.
+const STAGES: [(i32, i32); 2] = [(886, 640), (390, 440)];
+/// The stage for a link's preview. A preview is between these heights, and cuts a taller picture off.
+const PREVIEW: (i32, i32) = (800, 400);
+const PREVIEW_HEIGHTS: (i32, i32) = (440, 760);
+const PREVIEW_MARGIN: i32 = 20;
+
+/// `None` if the lesson opens with a race, or cannot run.
+pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
+    let place = Destination::default();
+    let state = State::open(lesson.clone(), &place).ok();
+    let state = state.filter(|_| !OpenRace::is_meant(lesson, &place))?;
+    let has_intro = state.story.script.position(Content::Intro).is_none();
+    let (hook, part) = match state.slide().content {
+        Content::Part(beat) => (None, &lesson.beats[beat].blocks[..]),
+        _ => (Some(lesson.hook.as_str()), &[][..]),
+    };
+    Some(Opening {
+        hook,
+        blocks: [if has_intro { &lesson.intro } else { &[] }, part],
+        pictures: STAGES.map(|size| picture(&state, size)),
+    })
+}
+
+/// The SVG file for a link's preview, in the usual shape of 1200 by 630. It shows the first slide's
+/// picture, or the whole run if that picture is empty.
+pub fn preview_svg(lesson: &Lesson) -> Option<String> {
+    let mut state = State::open(lesson.clone(), &Destination::default()).ok()?;
+    if state.head.event.is_none() {
+        state.head = state.show.end();
+    }
+    let picture = picture(&state, PREVIEW);
+    let (_, drawn) = picture.attributes.iter().find(|(name, _)| *name == "height")?;
+    let height = drawn.parse::<i32>().ok()? + 2 * PREVIEW_MARGIN;
+    let height = height.clamp(PREVIEW_HEIGHTS.0, PREVIEW_HEIGHTS.1);
+    let width = height * 1200 / 630;
+    let view = format!("{} -{PREVIEW_MARGIN} {width} {height}", (PREVIEW.0 - width) / 2);
+    let frame = Element::new("svg").with("viewBox", view).with("width", 1200).with("height", 630);
+    Some(still_svg(&frame.holding([picture])))
+}
+
+fn picture(state: &State, (width, height): (i32, i32)) -> Element {
+    let sized = state.after(Action::Page(PageAction::Resize { width, height }));
+    let at = sized.head.event.map(|_| sized.head.at);
+    uncovered(&sized.show.run, &sized.show.picture, at, &sized.pending_events())
+}

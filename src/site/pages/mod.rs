@@ -1,0 +1,21 @@
+//! The static pages of a site, with their fixed texts. They need no scripts.
+
+mod course;
+mod evidence;
+pub mod first_slide;
+mod html;
+mod opening;
+mod read_and_print;
+mod start_page;
+mod static_page;
+mod teacher;
+pub mod tools;
+
+pub use course::{Course, Tool};
+pub use evidence::{Recording, evidence_page, recording_page};
+pub use html::html;
+pub use opening::Opening;
+pub use read_and_print::lesson_page;
+pub use start_page::{navigation, start_page};
+pub use static_page::{BUILD_TAGS, Shell};
+pub use teacher::{teacher, teacher_page};

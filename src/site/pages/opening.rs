@@ -1,0 +1,57 @@
+//! The top of a lesson's page: its first slide, which stands until the program takes the page over.
+//!
+//! The markup borrows the classes of the program's page, so that words and picture keep their places.
+
+use lockscope_diagram::Element;
+use lockscope_documents::prose::{Prose, plain, said, tag};
+use lockscope_lesson::{Block, Lesson};
+
+use super::static_page::{Shell, header};
+
+const LOADING: &str = "Loading the simulation…";
+const READ: &str = "Read as one page";
+const TRY_AGAIN: &str = "Try again";
+
+/// A lesson's first slide.
+#[derive(Debug)]
+pub struct Opening<'l> {
+    /// The hook, if the slide shows it.
+    pub hook: Option<&'l str>,
+    /// The introduction, and the words of the first part. Either may be empty.
+    pub blocks: [&'l [Block]; 2],
+    /// The picture for a window, and the one for a phone.
+    pub pictures: [Element; 2],
+}
+
+/// The slide, with the download's progress in place of the main button.
+pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>, shell: &Shell<'_>) -> Element {
+    let prose = Prose { lesson, links: false };
+    let blocks = opening.blocks.iter().filter(|blocks| !blocks.is_empty());
+    let slide = tag("section", "slide", [said("h1", "", &lesson.title)])
+        .holding(opening.hook.map(|hook| said("p", "hook", hook)))
+        .holding(blocks.map(|blocks| tag("div", "prose", prose.blocks(blocks))));
+    let read = said("a", "", READ).with("href", "#read");
+    let regions = [
+        tag("div", "words", [slide]),
+        tag("div", "story-controls", [loading(), read]),
+        tag("div", "opening-picture", opening.pictures.clone()),
+        tag("div", "news", []),
+    ];
+    tag("div", "opening", [header(shell), tag("main", "opening-grid", regions)])
+}
+
+/// The download's progress, which `static/loader.js` keeps up to date.
+pub(super) fn loading() -> Element {
+    let label = said("label", "", LOADING).with("for", "loading-progress");
+    let progress = Element::new("progress").with("id", "loading-progress").with("max", 1);
+    tag("div", "", [progress.with("value", 0), label.with("id", "loading-words")])
+        .with("id", "loading")
+}
+
+/// The note in which `static/loader.js` explains a failed start.
+pub(super) fn trouble_note() -> Element {
+    let problem = tag("p", "", []).with("id", "loading-problem").with("role", "alert");
+    let retry = tag("button", "plain", [plain(TRY_AGAIN)]).with("type", "button");
+    let note = tag("div", "note screen", [problem, retry.with("id", "loading-retry")]);
+    note.with("id", "loading-trouble").with("hidden", "")
+}

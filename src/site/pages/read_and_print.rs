@@ -1,0 +1,149 @@
+//! A lesson's page. Any browser shows its words and pictures, without WebAssembly or scripts.
+//! Where the program runs, it takes the page over.
+
+use lockscope_core::run::Link;
+use lockscope_diagram::Element;
+use lockscope_documents::cards::{self, SHOW_ANSWER};
+use lockscope_documents::debate::{self, RunLinks};
+use lockscope_documents::film_strip::LOG;
+use lockscope_documents::handout::{exercises, log, opening, patterns, solutions, sources, told};
+use lockscope_documents::prose::{Prose, address, plain, said, tag};
+use lockscope_documents::questions::{
+    NONE_OF_THESE, PrintedQuestion, SAY, decided, shuffled, the_run_says,
+};
+use lockscope_documents::race::{RaceSheet, race_legend};
+use lockscope_documents::scenes::Scenes;
+use lockscope_documents::{real_server, scoreboard};
+use lockscope_lesson::{Lesson, RaceSearch, Standings};
+
+use super::opening::{Opening, first_screen, trouble_note};
+use super::static_page::{Shell, document, header, page};
+use super::teacher::TEACHER;
+
+const RECALL: &str = "Answer first, then look";
+const OPEN: &str = "Open the simulation";
+const PRINT_NOTE: &str = "Print this page (Ctrl+P or ⌘P) to get a hand-out with room to draw.";
+const NO_SCRIPTS: &str =
+    "With JavaScript switched on, this lesson is a simulation that you can change.";
+const OPEN_RACE: &str = "Change these faults in the simulation";
+const DECIDE_FIRST: &str = "Decide first";
+
+/// A lesson's static page: prose with film strips, questions and log. Printing adds the pages for
+/// drawing, questions and answers. The page of an outdated edition is only text.
+pub fn lesson_page(lesson: &Lesson, first: Option<&Opening<'_>>, shell: &Shell<'_>) -> String {
+    if lesson.newest_edition.is_some() {
+        return page(shell, &lesson.title, &lesson.hook, text(lesson, None));
+    }
+    let text = tag("div", "", [header(shell), text(lesson, Some(trouble_note()))]);
+    let static_part = tag("div", "static-part", [patterns()])
+        .holding(first.map(|first| first_screen(lesson, first, shell)))
+        .holding([text.with("id", "read")]);
+    let app = tag("div", "", []).with("id", "app").with("hidden", "");
+    document(shell, &lesson.title, &lesson.hook, [static_part, app])
+}
+
+fn text(lesson: &Lesson, note: Option<Element>) -> Element {
+    let (prose, scenes) = (Prose { lesson, links: true }, Scenes::of(lesson));
+    let (story, asked) = (scenes.story(), PrintedQuestion::of(lesson, &scenes.runs));
+    tag("main", "handout site", note)
+        .holding(opening(prose))
+        .holding(outdated(lesson))
+        .holding([ways(lesson)])
+        .holding(race(lesson))
+        .holding(asked.each().next().is_some().then(|| decide(lesson, &asked)))
+        .holding(cards::to_unfold(lesson))
+        .holding(exercises(lesson, &asked, &story))
+        .holding(told(prose, &story, &scenes.deeper()))
+        .holding(debate::debated(lesson, RunLinks::Site))
+        .holding(debate::pinned(lesson, RunLinks::Site))
+        .holding(real_server::section(lesson))
+        .holding(sources(prose))
+        .holding([recall(lesson)])
+        .holding(log(&story).map(|log| folded(LOG, log)))
+        .holding(solutions(lesson, &asked))
+}
+
+/// The scoreboard of each ready script. Only the first has pictures, which keeps the page short.
+fn race(lesson: &Lesson) -> Vec<Element> {
+    let Some(race) = &lesson.race else { return Vec::new() };
+    let sheet = RaceSheet { lesson, race, is_static: true, link: opening_link(lesson) };
+    let counts = RaceSearch::finished(lesson, race);
+    let sections = race.scripts.iter().enumerate().map(|(index, script)| {
+        let standings = Standings::of(lesson, race, &script.edits);
+        let summary = said("strong", "", scoreboard::summary(race, &standings));
+        let words = tag("p", "race-words", [summary, plain(format!(" {}", script.shows))]);
+        let open = said("a", "", OPEN_RACE).with("href", sheet.address(&script.edits));
+        let details = (index == 0).then(|| [race_legend(), sheet.pictures(&standings)]);
+        tag("section", "", [said("h2", "", &script.title), words])
+            .holding([sheet.scoreboard(&script.title, &standings, &counts)])
+            .holding([tag("p", "race-ways screen needs-program", [open])])
+            .holding(details.into_iter().flatten())
+    });
+    sections.collect()
+}
+
+/// Leads from an earlier edition to the newest.
+fn outdated(lesson: &Lesson) -> Option<Element> {
+    let newest = said("a", "", format!("Read edition {}", lesson.newest_edition?));
+    let own = plain(format!("This is edition {}. ", lesson.edition));
+    Some(tag("p", "ways screen", [own, newest.with("href", format!("{}.html#read", lesson.id))]))
+}
+
+fn opening_link(lesson: &Lesson) -> Link {
+    Link { lesson: lesson.id.clone(), ..Link::default() }
+}
+
+fn ways(lesson: &Lesson) -> Element {
+    let open =
+        said("a", "open needs-program", OPEN).with("href", address(lesson, opening_link(lesson)));
+    let teacher = said("a", "", TEACHER).with("href", format!("{}-teacher.html", lesson.stem()));
+    tag("p", "ways screen", [open])
+        .holding(lesson.report.is_none().then_some(teacher))
+        .holding([said("span", "", PRINT_NOTE), said("noscript", "", NO_SCRIPTS)])
+}
+
+/// The predictions, each with an answer that stays collapsed until the learner opens it.
+fn decide(lesson: &Lesson, asked: &PrintedQuestion<'_>) -> Element {
+    let each = asked.each().map(|(question, run)| {
+        let answers = shuffled(lesson, question).map(|(_, a)| said("li", "", &a.text));
+        let answer = run.and_then(|run| decided(question, run));
+        let text = answer.and_then(|i| question.answers.get(i));
+        let text = text.map_or(NONE_OF_THESE, |a| a.text.trim_end_matches('.'));
+        let result = tag(
+            "details",
+            "",
+            [
+                said("summary", "", SHOW_ANSWER),
+                said("p", "", the_run_says(text)),
+                said("p", "", &question.why),
+            ],
+        );
+        tag(
+            "li",
+            "asked",
+            [said("p", "question", &question.question), tag("ul", "reveals", answers), result],
+        )
+    });
+    tag("section", "screen", [said("h2", "", DECIDE_FIRST), tag("ol", "questions", each)])
+}
+
+fn recall(lesson: &Lesson) -> Element {
+    let items = lesson.recall.iter().map(|item| {
+        tag("details", "", [said("summary", "", &item.question), said("p", "", &item.answer)])
+    });
+    let title = (!lesson.recall.is_empty()).then(|| said("h2", "", RECALL));
+    let answer = said("p", "say", &lesson.say);
+    let answer = match &lesson.ask {
+        Some(ask) => tag("details", "", [said("summary", "", ask), answer]),
+        None => answer,
+    };
+    tag("section", "screen", title).holding(items).holding([said("h2", "", SAY), answer])
+}
+
+/// A section that is collapsed on screen and expanded on paper.
+fn folded(title: &str, inside: impl IntoIterator<Item = Element> + Clone) -> Element {
+    let summary = said("summary", "", title);
+    let screen = tag("details", "screen", [summary]).holding(inside.clone());
+    let paper = tag("section", "paper", [said("h2", "", title)]).holding(inside);
+    tag("div", "", [screen, paper])
+}

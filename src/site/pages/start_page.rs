@@ -1,0 +1,233 @@
+//! Renders the views of the start page: lessons, learning paths, cases and material for teachers.
+//!
+//! The page works without scripts. A view's id is its URL fragment, so `:target` selects it.
+
+use lockscope_core::run::Link;
+use lockscope_diagram::Element;
+use lockscope_documents::prose::{said, tag};
+use lockscope_lesson::Lesson;
+
+use super::course::{Course, Group, LearningPath, Tool};
+use super::html::html;
+use super::teacher::TEACHER;
+
+const TITLE: &str = "Break a distributed lock";
+const LEAD: &str = "Pause a client or cut a link. Does the lock still protect the data?";
+const CASES_LEAD: &str = "Each case turns a public report about real software into a run that you \
+    can change. Some reports describe an incident. Other reports ask a question or point out a bug.";
+const TEACHERS_LEAD: &str = "Each lesson comes with a projector view, a teacher’s script and a \
+    printable hand-out. In a lesson, “Share” copies it for a course page.";
+const PRESENT: &str = "Present";
+const READ: &str = "Read and print";
+
+/// The HTML of all views. Outdated editions are not listed.
+pub fn start_page(course: &Course, lessons: &[Lesson], tools: &[Tool]) -> String {
+    let (cases, lessons): (Vec<_>, Vec<_>) = lessons
+        .iter()
+        .filter(|lesson| lesson.newest_edition.is_none())
+        .partition(|lesson| lesson.report.is_some());
+    let paths: Vec<_> = course.paths.iter().filter(|p| !p.required(&lessons).is_empty()).collect();
+    let mut views = vec![lessons_view(course, &paths, &lessons, tools)];
+    views.extend(paths.iter().map(|path| path_view(path, &lessons, tools)));
+    views.extend([cases_view(&cases), teachers_view(&lessons, &cases)]);
+    views.iter().map(html).collect()
+}
+
+/// The HTML of the links in the start page's header.
+pub fn navigation(lessons: &[Lesson], tools: &[Tool]) -> String {
+    let links = [
+        (true, "Lessons", "#/"),
+        (lessons.iter().any(|lesson| lesson.report.is_some()), "Reported", "#/cases"),
+        (tools.contains(&Tool::Sandbox), "Sandbox", Tool::Sandbox.page()),
+        (true, "Teachers", "#/teachers"),
+    ];
+    let links = links.iter().filter(|(is_there, ..)| *is_there);
+    links.map(|(_, words, to)| html(&said("a", "", *words).with("href", to))).collect()
+}
+
+fn lessons_view(
+    course: &Course,
+    paths: &[&LearningPath],
+    lessons: &[&Lesson],
+    tools: &[Tool],
+) -> Element {
+    let doors = paths.iter().map(|path| {
+        if let Some(tool) = path.door.filter(|tool| tools.contains(tool)) {
+            return card(
+                tool_link(tool),
+                &path.title,
+                tool_words(tool)[1],
+                tool_words(tool)[2].into(),
+            );
+        }
+        let link = tag("a", "", []).with("href", format!("#/path/{}", path.id));
+        card(link, &path.title, &path.hook, length(&path.required(lessons)))
+    });
+    let groups = course.groups.iter().filter_map(|group| {
+        section(
+            &group.title,
+            "cards",
+            group.among(lessons).into_iter().map(lesson_card).chain(tool_cards(group, tools)),
+        )
+    });
+    let is_grouped = |lesson: &Lesson| course.groups.iter().any(|g| g.lessons.contains(&lesson.id));
+    let rest: Vec<_> = lessons.iter().copied().filter(|lesson| !is_grouped(lesson)).collect();
+    let rest_title = if rest.len() == lessons.len() { "Lessons" } else { "More lessons" };
+    tag("div", "home-view", [hero(course, lessons)])
+        .holding((!paths.is_empty()).then(|| tag("ul", "doors", doors)))
+        .holding(groups)
+        .holding(section(rest_title, "cards", rest.into_iter().map(lesson_card)))
+}
+
+/// The heading and the main button. The first lesson stands in if the course names none that exists.
+fn hero(course: &Course, lessons: &[&Lesson]) -> Element {
+    let start = course
+        .start
+        .as_ref()
+        .and_then(|start| Some((start, *lessons.iter().find(|lesson| lesson.id == start.lesson)?)));
+    let (lead, button) = match start {
+        Some((start, lesson)) => (start.lead.as_str(), Some((lesson, start.button.clone()))),
+        None => (LEAD, lessons.first().map(|l| (*l, format!("Start with “{}”", l.title)))),
+    };
+    let button = button.map(|(lesson, text)| {
+        Element { text, ..lesson_link(lesson, false) }.with("class", "start-button")
+    });
+    let links = course.links.iter().map(|link| said("a", "", &link.title).with("href", &link.url));
+    let links = (!course.links.is_empty()).then(|| tag("p", "course-links", links));
+    let (title, own_lead) = (course.title.as_deref(), course.lead.as_deref());
+    let heading = heading(title.unwrap_or(TITLE), own_lead.unwrap_or(lead));
+    tag("div", "hero", [heading]).holding(button).holding(links)
+}
+
+fn path_view(path: &LearningPath, lessons: &[&Lesson], tools: &[Tool]) -> Element {
+    let card = if path.present { class_card } else { lesson_card };
+    let groups = path.groups.iter().filter_map(|group| {
+        section(
+            &group.title,
+            "cards",
+            group.among(lessons).into_iter().map(card).chain(tool_cards(group, tools)),
+        )
+    });
+    let lead = format!("{}. {}", length(&path.required(lessons)), path.lead);
+    view(&format!("/path/{}", path.id), &path.title, &lead).holding(groups)
+}
+
+fn cases_view(cases: &[&Lesson]) -> Element {
+    let cards = cases.iter().filter_map(|case| {
+        let report = case.report.as_ref()?;
+        Some(card(lesson_link(case, false), &case.title, &report.symptom, report.thread.clone()))
+    });
+    let lead = if cases.is_empty() { "This site has no reported cases." } else { CASES_LEAD };
+    view("/cases", "Reported", lead).holding([tag("ul", "cards", cards)])
+}
+
+fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson]) -> Element {
+    let row = |lesson: &Lesson| {
+        let title = Element { text: lesson.title.clone(), ..lesson_link(lesson, false) };
+        tag("li", "", [title.with("class", "material-title")])
+    };
+    let lessons = lessons.iter().map(|lesson| {
+        row(lesson).holding([
+            labelled(lesson_link(lesson, true), PRESENT, lesson),
+            teacher_link(lesson),
+            labelled(text_link(lesson), READ, lesson),
+        ])
+    });
+    let cases = cases.iter().map(|case| row(case).holding([labelled(text_link(case), READ, case)]));
+    view("/teachers", "For teachers", TEACHERS_LEAD)
+        .holding(section("Lessons", "material", lessons))
+        .holding(section("Reported cases", "material", cases))
+}
+
+fn view(fragment: &str, title: &str, lead: &str) -> Element {
+    tag("div", "home-view", [heading(title, lead)]).with("id", fragment)
+}
+
+fn heading(title: &str, lead: &str) -> Element {
+    tag("hgroup", "", [said("h1", "", title).with("tabindex", "-1"), said("p", "", lead)])
+}
+
+/// A list under a heading, or nothing if the list is empty.
+fn section(title: &str, class: &str, items: impl Iterator<Item = Element>) -> Option<Element> {
+    let list = tag("ol", class, items);
+    (!list.children.is_empty()).then(|| tag("section", "", [said("h2", "", title), list]))
+}
+
+fn lesson_card(lesson: &Lesson) -> Element {
+    card(lesson_link(lesson, false), &lesson.title, &lesson.hook, minutes(&[lesson]))
+}
+
+/// A tool's title, hook and facts.
+fn tool_words(tool: Tool) -> [&'static str; 3] {
+    match tool {
+        Tool::Advisor => [
+            "Advisor",
+            "Get a design for your job, and what it guarantees",
+            "Up to six questions, 3 min",
+        ],
+        Tool::Interview => [
+            "Interview room",
+            "Answer aloud, show it in a run, and compare with a model answer",
+            "With a cheat sheet",
+        ],
+        Tool::Sandbox => {
+            ["Sandbox", "Build your own scenario, or rebuild an incident", "An empty stage"]
+        }
+    }
+}
+
+fn tool_link(tool: Tool) -> Element {
+    tag("a", "", []).with("href", tool.page())
+}
+
+/// The cards of a group's tools that the site has.
+fn tool_cards(group: &Group, tools: &[Tool]) -> impl Iterator<Item = Element> {
+    group.tools.iter().filter(|tool| tools.contains(tool)).map(|tool| {
+        let [title, hook, facts] = tool_words(*tool);
+        card(tool_link(*tool), title, hook, facts.into())
+    })
+}
+
+fn class_card(lesson: &Lesson) -> Element {
+    card(lesson_link(lesson, true), &lesson.title, &lesson.hook, minutes(&[lesson]))
+        .holding([teacher_link(lesson).with("class", "card-more")])
+}
+
+fn card(link: Element, title: &str, hook: &str, facts: String) -> Element {
+    let words = [
+        said("span", "card-title", title),
+        said("span", "card-hook", hook),
+        said("span", "card-facts", facts),
+    ];
+    tag("li", "", [link.with("class", "card-link").holding(words)])
+}
+
+fn text_link(lesson: &Lesson) -> Element {
+    tag("a", "", []).with("href", format!("lessons/{}.html#read", lesson.id))
+}
+
+/// The link names no edition, so it opens the newest.
+fn lesson_link(lesson: &Lesson, present: bool) -> Element {
+    let link = Link { lesson: lesson.id.clone(), present, ..Link::default() };
+    let href = format!("lessons/{}", link.write_for_page());
+    tag("a", "", []).with("href", href).with("data-lesson", &lesson.id)
+}
+
+fn teacher_link(lesson: &Lesson) -> Element {
+    let link = tag("a", "", []).with("href", format!("lessons/{}-teacher.html", lesson.id));
+    labelled(link, TEACHER, lesson)
+}
+
+/// Many links share their text, so a screen reader also gets the lesson's title.
+fn labelled(link: Element, text: &str, lesson: &Lesson) -> Element {
+    Element { text: text.into(), ..link }.with("aria-label", format!("{text}: {}", lesson.title))
+}
+
+fn length(lessons: &[&Lesson]) -> String {
+    let noun = if lessons.len() == 1 { "lesson" } else { "lessons" };
+    format!("{} {noun}, {}", lessons.len(), minutes(lessons))
+}
+
+fn minutes(lessons: &[&Lesson]) -> String {
+    format!("{} min", lessons.iter().map(|lesson| lesson.minutes).sum::<u32>())
+}

@@ -1,0 +1,214 @@
+//! The teacher's sheet: a plan for teaching a lesson in a few minutes with a projector and a board.
+
+use lockscope_core::run::{Link, Run};
+use lockscope_diagram::{Element, Picture};
+use lockscope_documents::cards::{self, CARDS_SORTED, belief_note};
+use lockscope_documents::debate::{self, RunLinks};
+use lockscope_documents::prose::{Prose, address, plain, run_link, said, tag};
+use lockscope_documents::questions::{PrintedQuestion, decided, shuffled};
+use lockscope_documents::scenes::{self, Scenes};
+use lockscope_documents::{handout, real_server};
+use lockscope_lesson::{Answer, BASE, Beat, Cue, Lesson, Predict, anchor, misconception};
+use lockscope_narrate as narrate;
+
+use super::static_page::{Shell, page};
+
+pub(super) const TEACHER: &str = "Teacher’s sheet";
+const ON_THE_WALL: &str = "Present the lesson";
+const FOR_THE_CLASS: &str = "Hand-out to print";
+const SCRIPT: &str = "What to say, in three minutes";
+const MINUTE: &str = "Minute";
+const SAY_THIS: &str = "What to say and show";
+const SHOW: &str = "On the projector: ";
+const BOARD: &str = "On the board";
+const VOTES: &str = "Let them vote";
+const SCRIPT_NOTE: &str = "Press “Present” in the lesson’s header. Press the main button or PageDown to advance by one part.";
+const VOTES_NOTE: &str = "Count hands and type the counts into the first column. Give the students 30 seconds to talk in pairs. Then count hands again and fill in the second column. Do not reveal the answer. \
+    Press “Let the run decide” to show the outcome and both votes. This sheet explains why each \
+    wrong answer is tempting.";
+const ASK_AT: &str = "The page asks here: ";
+const PRESS: &str = "The main button then says: ";
+const CAME_TRUE: &str = "(this is what the run does)";
+const DISCUSS: &str = "Talk about it";
+const TAKE_ALONG: &str = "Takeaway";
+const MOMENTS: &str = "All moments of the story";
+
+/// Builds the sheet. `runs` is indexed by variant. `picture` is the diagram of the first run.
+pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Picture) -> Element {
+    let sheet = TeacherSheet { lesson, runs };
+    let prose = Prose { lesson, links: true };
+    let asked = PrintedQuestion::of(lesson, runs);
+    let heading = |text: &str| said("h2", "", text);
+    tag("main", "handout teacher", [])
+        .holding([
+            said("p", "kicker", teacher_kicker(lesson.minutes)),
+            said("h1", "", &lesson.title),
+            said("p", "hook", &lesson.hook),
+            sheet.ways(),
+            heading(SCRIPT),
+            said("p", "quiet", SCRIPT_NOTE),
+            sheet.script(),
+            heading(BOARD),
+            said("pre", "board", &lesson.teach.board).with("tabindex", 0),
+            heading(VOTES),
+            said("p", "quiet", VOTES_NOTE),
+            tag(
+                "ol",
+                "questions",
+                asked.each().zip(1..).map(|((q, run), n)| sheet.vote(n, q, run)),
+            ),
+        ])
+        .holding(cards::table(lesson).map(|table| {
+            let section = tag("section", "", [heading(CARDS_SORTED), table]);
+            section.holding(cards::tempting(lesson))
+        }))
+        .holding(debate::debated(lesson, RunLinks::Site))
+        .holding(debate::pinned(lesson, RunLinks::Site))
+        .holding([heading(DISCUSS), sheet.discussion()])
+        .holding(handout::remember(prose))
+        .holding([heading(TAKE_ALONG)])
+        .holding(lesson.ask.as_ref().map(|ask| said("p", "question", ask)))
+        .holding([said("p", "say", &lesson.say), heading(MOMENTS), sheet.moments()])
+        .holding(real_server::section(lesson))
+        .holding(handout::sources(prose))
+        .holding([handout::to_draw(picture)])
+        .holding(cards::to_cut(lesson))
+}
+
+struct TeacherSheet<'l> {
+    lesson: &'l Lesson,
+    runs: &'l [Option<std::rc::Rc<Run>>],
+}
+
+impl TeacherSheet<'_> {
+    /// Links to the lesson’s class view and to its hand-out.
+    fn ways(&self) -> Element {
+        let wall = address(self.lesson, Link { present: true, ..run_link(self.lesson, BASE) });
+        let leaf = format!("{}.html", self.lesson.stem());
+        tag("p", "ways", [link(&wall, ON_THE_WALL), plain(" · "), link(&leaf, FOR_THE_CLASS)])
+    }
+
+    fn script(&self) -> Element {
+        let cue = |cue: &Cue| {
+            let beat = cue
+                .show
+                .as_ref()
+                .and_then(|show| self.lesson.beats.iter().find(|b| b.id == show.text));
+            let shown = beat.map(|beat| tag("p", "show", [plain(SHOW), self.beat(beat)]));
+            let deed = beat.and_then(|beat| beat.deed.as_ref());
+            let press = deed.map(|deed| said("p", "show", format!("{PRESS}“{}”", deed.button)));
+            [Some(said("p", "", &cue.say)), shown, press].into_iter().flatten()
+        };
+        let row = |cues: &[Cue]| {
+            let minute = said("td", "time", format!("{}:00", cues[0].minute));
+            tag("tr", "", [minute, tag("td", "", cues.iter().flat_map(cue))])
+        };
+        let head = [MINUTE, SAY_THIS].map(|w| said("th", "", w).with("scope", "col"));
+        let head = tag("thead", "", [tag("tr", "", head)]);
+        let body = tag(
+            "tbody",
+            "",
+            self.lesson.teach.script.chunk_by(|a, b| a.minute == b.minute).map(row),
+        );
+        tag("table", "events script", [head, body])
+    }
+
+    fn beat(&self, beat: &Beat) -> Element {
+        self.moment(&beat.title, &beat.variant, &beat.at.text, beat.id.clone())
+    }
+
+    /// A link to an event and its part of the story, with the URL spelled out for the printed sheet.
+    fn moment(&self, title: &str, variant: &str, line: &str, part: String) -> Element {
+        let place = self.lesson.variants.iter().position(|v| v.name == variant);
+        let run = place.and_then(|p| self.runs.get(p)).and_then(Option::as_ref);
+        let event = run.and_then(|run| Some((run, anchor(run, line).ok()?)));
+        let to = address(
+            self.lesson,
+            Link {
+                event: event.map(|(_, id)| id.0),
+                part: Some(part),
+                present: true,
+                ..run_link(self.lesson, variant)
+            },
+        );
+        let at = event.and_then(|(run, e)| run.record.events.get(e.0 as usize)).map(|e| e.at);
+        let at = at.map_or_else(String::new, |at| format!(", {}", narrate::moment(at)));
+        let named = format!("{title}{at}");
+        tag(
+            "span",
+            "",
+            [link(&to, &named), plain(" "), said("code", "paper", to.trim_start_matches("../"))],
+        )
+    }
+
+    /// A question for a class vote, with the misconception behind each wrong answer.
+    fn vote(&self, number: usize, question: &Predict, run: Option<&Run>) -> Element {
+        let right = run.and_then(|run| decided(question, run));
+        let answers = shuffled(self.lesson, question).map(|(i, answer)| {
+            let meaning = if right == Some(i) { came_true() } else { behind(answer) };
+            tag("li", "", [plain(format!("{}. ", answer.text.trim_end_matches('.'))), meaning])
+        });
+        let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
+        let ask = self.moment(
+            &scenes::heading(title),
+            &question.variant,
+            &question.at.text,
+            format!("question.{number}"),
+        );
+        tag(
+            "li",
+            "asked",
+            [
+                said("p", "question", &question.question),
+                tag("p", "kicker", [plain(ASK_AT), ask]),
+                tag("ul", "reveals", answers),
+                said("p", "", &question.why),
+            ],
+        )
+    }
+
+    fn discussion(&self) -> Element {
+        let teach = &self.lesson.teach;
+        let own = teach.discuss.iter().map(|(q, a)| (q, a));
+        let recall = self.lesson.recall.iter().map(|r| (&r.question, &r.answer));
+        let items = own.chain(recall).map(|(question, answer)| {
+            tag("li", "asked", [said("p", "question", question), said("p", "", answer)])
+        });
+        tag("ol", "questions", items)
+    }
+
+    fn moments(&self) -> Element {
+        let items = self.lesson.beats.iter().map(|beat| tag("li", "", [self.beat(beat)]));
+        tag("ol", "moments", items)
+    }
+}
+
+fn came_true() -> Element {
+    said("strong", "", CAME_TRUE)
+}
+
+fn behind(answer: &Answer) -> Element {
+    let thought = answer.misconception.as_deref().and_then(misconception).unwrap_or("");
+    let reply = answer.why.as_ref().map(|why| format!(" Your reply: {why}")).unwrap_or_default();
+    said("span", "quiet", belief_note(thought) + &reply)
+}
+
+fn link(to: &str, text: &str) -> Element {
+    said("a", "", text).with("href", to)
+}
+
+/// The teacher's sheet of a lesson.
+pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
+    let Scenes { runs, pictures, .. } = Scenes::of(lesson);
+    let picture = pictures.into_iter().next().unwrap_or_default();
+    let title = teacher_title(&lesson.title);
+    page(shell, &title, &lesson.hook, teacher(lesson, &runs, &picture))
+}
+
+fn teacher_kicker(minutes: u32) -> String {
+    format!("{TEACHER} · the whole lesson takes {minutes} min")
+}
+
+fn teacher_title(title: &str) -> String {
+    format!("{TEACHER}: {title}")
+}

@@ -1,0 +1,193 @@
+//! The format of `advisor.toml`: questions whose answers lead to a design and fill in its statement.
+
+use std::collections::BTreeMap;
+
+use lockscope_lesson::Lesson;
+use serde::Deserialize;
+
+use super::comparison::Comparison;
+use super::lesson_run::{LessonRun, lesson_named};
+
+/// The texts for the names that stand between braces.
+pub(super) type Words = BTreeMap<String, String>;
+
+/// The advisor's content.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Advisor {
+    /// Each name's text, until a job or an answer replaces it.
+    pub(super) words: Words,
+    pub(super) jobs: Vec<Job>,
+    /// The first one opens. An answer leads only to a later one.
+    pub questions: Vec<Question>,
+    pub(super) designs: Vec<Design>,
+    pub(super) comparison: Comparison,
+}
+
+/// A job to choose a design for. It changes the words, but answers no question.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Job {
+    pub id: String,
+    pub title: String,
+    pub words: Words,
+    /// Help with a question, by its id.
+    #[serde(default)]
+    pub hints: BTreeMap<String, String>,
+}
+
+/// A question of the checklist.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Question {
+    /// The name in links.
+    pub id: String,
+    pub(super) text: String,
+    pub(super) why: String,
+    /// The answers.
+    pub answers: Vec<Answer>,
+}
+
+/// An answer, and what follows from it.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Answer {
+    /// The name in links.
+    pub id: String,
+    pub(super) text: String,
+    /// The question that follows. Without one, the design is shown.
+    pub next: Option<String>,
+    /// The design that this answer decides on.
+    pub design: Option<String>,
+    #[serde(default)]
+    pub(super) words: Words,
+    /// What the user still has to do.
+    pub(super) todo: Option<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Design {
+    pub id: String,
+    pub title: String,
+    pub summary: String,
+    /// The ids of the lessons that explain it.
+    pub lessons: Vec<String>,
+    /// The id of its row in the comparison.
+    pub row: String,
+    pub shown: Example,
+    pub cheaper: Example,
+    pub statement: Statement,
+}
+
+/// A run with its caption.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Example {
+    /// `LESSON/VARIANT`.
+    pub run: String,
+    pub title: String,
+    pub says: String,
+}
+
+/// What a design guarantees, for a design document.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Statement {
+    protected: String,
+    means: String,
+    pause: String,
+    crash: String,
+    partition: String,
+    clock: String,
+    check: String,
+    monitored: String,
+    risk: String,
+}
+
+impl Statement {
+    /// Each line's heading and text.
+    pub fn lines(&self) -> [(&'static str, &str); 9] {
+        [
+            ("What is protected", &self.protected),
+            ("By what", &self.means),
+            ("At a pause", &self.pause),
+            ("At a crash", &self.crash),
+            ("At a partition", &self.partition),
+            ("At a clock jump", &self.clock),
+            ("Who checks", &self.check),
+            ("What is monitored", &self.monitored),
+            ("What is still possible", &self.risk),
+        ]
+    }
+}
+
+impl Advisor {
+    /// Parses the file, and checks it against the lessons' runs.
+    ///
+    /// # Errors
+    /// The first mistake.
+    pub fn parse(text: &str, lessons: &[Lesson]) -> Result<Advisor, String> {
+        let advisor: Advisor = toml::from_str(text).map_err(|error| error.to_string())?;
+        advisor.check_paths(0, false)?;
+        for design in &advisor.designs {
+            advisor
+                .check_design(design, lessons)
+                .map_err(|why| format!("in the design `{}`: {why}", design.id))?;
+        }
+        Ok(advisor)
+    }
+
+    /// Every path from this question on must end, and must decide on a design exactly once.
+    fn check_paths(&self, index: usize, is_decided: bool) -> Result<(), String> {
+        let question = self.questions.get(index).ok_or("expected at least one question")?;
+        for answer in &question.answers {
+            let wrong =
+                |why: &str| format!("the answer `{}` to `{}` {why}", answer.id, question.id);
+            if let Some(design) = &answer.design {
+                if is_decided {
+                    return Err(wrong("names a second design"));
+                }
+                self.designs
+                    .iter()
+                    .find(|known| known.id == *design)
+                    .ok_or_else(|| wrong("names an unknown design"))?;
+            }
+            let is_decided = is_decided || answer.design.is_some();
+            match &answer.next {
+                Some(next) => {
+                    let next = self
+                        .questions
+                        .iter()
+                        .position(|known| known.id == *next)
+                        .filter(|next| *next > index);
+                    self.check_paths(
+                        next.ok_or_else(|| wrong("leads to no later question"))?,
+                        is_decided,
+                    )?;
+                }
+                None if is_decided => {}
+                None => return Err(wrong("ends without a design")),
+            }
+        }
+        Ok(())
+    }
+
+    /// The design's run must avoid the damage that the cheaper choice suffers.
+    fn check_design(&self, design: &Design, lessons: &[Lesson]) -> Result<(), String> {
+        design.lessons.iter().try_for_each(|id| lesson_named(lessons, id).map(drop))?;
+        if !self.comparison.has_row(&design.row) {
+            return Err(format!("the comparison has no row `{}`", design.row));
+        }
+        let is_damaged = |example: &Example| {
+            let verdict = LessonRun::of(lessons, &example.run)?.run.judgement.verdict;
+            Ok::<_, String>(verdict.lost_updates > 0 || verdict.duplicate_work > Some(0))
+        };
+        if is_damaged(&design.shown)? || !is_damaged(&design.cheaper)? {
+            return Err(
+                "expected a lost update or duplicate work in `cheaper`, and none in `shown`".into(),
+            );
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,66 @@
+//! The table that sets the lock services and the designs without a lock side by side.
+
+use lockscope_diagram::Element;
+use lockscope_documents::prose::{said, tag};
+use lockscope_lesson::Lesson;
+use serde::Deserialize;
+
+use super::lesson_run::LessonRun;
+
+const DESIGN: &str = "Design";
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Comparison {
+    columns: Vec<String>,
+    rows: Vec<Row>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Row {
+    id: String,
+    title: String,
+    cells: Vec<Cell>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Cell {
+    text: String,
+    /// The run that shows it, as `LESSON/VARIANT`.
+    run: Option<String>,
+}
+
+impl Comparison {
+    pub fn has_row(&self, id: &str) -> bool {
+        self.rows.iter().any(|row| row.id == id)
+    }
+
+    /// The table. A cell that has a run links to it.
+    pub fn table(&self, lessons: &[Lesson]) -> Result<Element, String> {
+        let titles = [DESIGN].into_iter().chain(self.columns.iter().map(String::as_str));
+        let head = tag("tr", "", titles.map(|title| said("th", "", title).with("scope", "col")));
+        let rows =
+            self.rows.iter().map(|row| self.row(row, lessons)).collect::<Result<Vec<_>, _>>()?;
+        Ok(tag("table", "side-by-side", [tag("thead", "", [head]), tag("tbody", "", rows)]))
+    }
+
+    fn row(&self, row: &Row, lessons: &[Lesson]) -> Result<Element, String> {
+        if row.cells.len() != self.columns.len() {
+            return Err(format!("the row `{}` needs one cell for each column", row.id));
+        }
+        let mut line = tag("tr", "", [said("th", "", &row.title).with("scope", "row")]);
+        for (cell, column) in row.cells.iter().zip(&self.columns) {
+            let content = match &cell.run {
+                Some(run) => {
+                    said("a", "", &cell.text).with("href", LessonRun::of(lessons, run)?.href)
+                }
+                None => said("span", "", &cell.text),
+            };
+            // A phone shows each row as a list, with the column's name before each cell.
+            line.children.push(tag("td", "", [content]).with("data-column", column));
+        }
+        Ok(line.with("data-row", &row.id))
+    }
+}

@@ -1,0 +1,122 @@
+//! State of the debate and the label exercise.
+//!
+//! Each debate point has its own runs. A label stays on a design until an attack causes harm.
+
+use std::rc::Rc;
+
+use lockscope_lesson::RunOutcome;
+
+use super::State;
+use super::action::DebateAction;
+use super::model::{DebatePosition, Trial};
+use super::script::Content;
+use crate::strings;
+
+impl Trial {
+    /// Whether the label is still on.
+    pub fn stays(&self) -> bool {
+        !self.outcomes.iter().any(RunOutcome::harmed)
+    }
+}
+
+/// The debate.
+impl State {
+    pub(super) fn reduce_debate(&mut self, action: DebateAction) {
+        match action {
+            DebateAction::Point(point, run) => self.hear(point, run),
+            DebateAction::AllClaims(on) => self.show_all_claims(on),
+            DebateAction::PinLabel => self.pin_label(),
+            DebateAction::TryAttack => self.try_attack(),
+            DebateAction::ShowAttack(attack) => self.show_attack(attack),
+        }
+    }
+
+    /// Opens a point and shows one of its runs at the deciding event.
+    pub(crate) fn hear(&mut self, index: usize, shown: usize) {
+        let lesson = self.lesson.clone();
+        let Some(point) = lesson.debate.get(index) else { return };
+        let Some(run) = point.runs.get(shown) else { return };
+        let name = &run.variant.text;
+        let Some(variant) = lesson.variants.iter().position(|v| v.name == *name) else { return };
+        self.open_content(Content::Point(index));
+        self.load_variant(variant);
+        self.set_slide(self.story.slide);
+        self.debate = DebatePosition { run: shown, table: false };
+        let words = strings::heard(&point.id, &point.by, &point.title, &run.shows);
+        self.jump(self.show.head(Some(self.show.decided)));
+        self.done(words);
+    }
+
+    /// Opens or closes the table of all claims.
+    pub(crate) fn show_all_claims(&mut self, on: bool) {
+        self.playback.playing = false;
+        self.debate.table = on && !self.lesson.debate.is_empty();
+    }
+}
+
+/// The label.
+impl State {
+    /// Pins the label on the design on screen; nothing is tried yet.
+    pub(crate) fn pin_label(&mut self) {
+        let Some(pin) = &self.lesson.pin else { return };
+        let words = strings::label_pinned(&pin.label, pin.attacks.len());
+        let design = self.lesson.design(&self.edits);
+        self.trial = Some(Rc::new(Trial { design, outcomes: Vec::new() }));
+        self.done(words);
+    }
+
+    /// Whether attacks are left to try.
+    pub fn tries(&self) -> bool {
+        let attacks = self.lesson.pin.as_ref().map_or(0, |pin| pin.attacks.len());
+        self.trial.as_ref().is_some_and(|trial| trial.outcomes.len() < attacks)
+    }
+
+    /// Runs the next attack. Announces the result after the last one.
+    pub(crate) fn try_attack(&mut self) {
+        let (Some(pin), Some(trial)) = (&self.lesson.pin, &self.trial) else { return };
+        let Some(attack) = pin.attacks.get(trial.outcomes.len()) else { return };
+        let outcome = self.lesson.outcome_of_attack(&attack.text, &trial.design);
+        let mut trial = (**trial).clone();
+        // `check` has already run this attack, so no error is expected.
+        trial.outcomes.push(outcome.unwrap_or_default());
+        let words = (trial.outcomes.len() == pin.attacks.len()).then(|| self.came_of(&trial));
+        self.trial = Some(Rc::new(trial));
+        if let Some(words) = words {
+            self.done(words);
+        }
+    }
+
+    /// Describes whether the label survived the attacks.
+    pub fn came_of(&self, trial: &Trial) -> String {
+        let label = self.lesson.pin.as_ref().map_or("", |pin| pin.label.as_str());
+        let harmful = trial.outcomes.iter().filter(|outcome| outcome.harmed()).count();
+        strings::label_came_of(label, harmful, trial.outcomes.len())
+    }
+
+    /// An attack's title.
+    pub fn attack_title(&self, attack: usize) -> &str {
+        let name = self.lesson.pin.as_ref().and_then(|pin| pin.attacks.get(attack));
+        name.and_then(|name| self.lesson.variant(&name.text)).map_or("", |v| v.title.as_str())
+    }
+
+    /// Shows an attack against the current design, at the deciding event.
+    pub(crate) fn show_attack(&mut self, attack: usize) {
+        let lesson = self.lesson.clone();
+        let name = lesson.pin.as_ref().and_then(|pin| pin.attacks.get(attack));
+        let Some(name) = name.map(|name| name.text.as_str()) else { return };
+        let Some(variant) = lesson.variants.iter().position(|v| v.name == name) else { return };
+        let edits = lesson.attack(name, &lesson.design(&self.edits));
+        let words = strings::attack_shown(self.attack_title(attack));
+        self.edit(variant, edits, None, words.clone());
+        self.jump(self.show.head(Some(self.show.decided)));
+        self.done(words);
+    }
+
+    /// Removes the label if the design has changed.
+    pub(crate) fn keep_label(&mut self) {
+        let design = self.lesson.design(&self.edits);
+        if self.trial.as_ref().is_some_and(|trial| trial.design != design) {
+            self.trial = None;
+        }
+    }
+}

@@ -1,0 +1,190 @@
+//! Deeds: what a part of the story asks the learner to do, and whether it is done.
+
+use lockscope_core::run::{Edit, Run, When};
+use lockscope_lesson::{Defence, live, unmet};
+
+use super::model::{Fit, Stride};
+use super::script::{Content, Slide, first_harm, variant_index};
+use super::{State, own_edits};
+
+/// A line of the paused client's program, before which the learner can put the pause.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PausePlace {
+    /// The instruction.
+    pub instruction: String,
+    /// The pause comes before this line now.
+    pub chosen: bool,
+}
+
+impl State {
+    /// Whether the run on screen is what the slide's deed asks for.
+    pub fn deed_is_done(&self) -> bool {
+        self.deed().is_some_and(|deed| match &deed.goal {
+            Some(goal) => unmet(&self.show.run, goal).is_none(),
+            None => {
+                self.story.fit != Fit::Exact
+                    && self.fit(variant_index(&self.lesson, &deed.variant)) != Fit::Other
+            }
+        })
+    }
+
+    /// What the learner's attempt at the slide's goal lacks.
+    pub fn missing_for_goal(&self) -> Option<String> {
+        let deed = self.deed().filter(|_| self.story.fit != Fit::Exact)?;
+        let missing = unmet(&self.show.run, deed.goal.as_ref()?)?;
+        Some(deed.hint.iter().fold(missing, |missing, hint| format!("{missing} {hint}")))
+    }
+
+    /// Whether words about a variant can use the run on screen. Other numbers stay only if the
+    /// learner chose them: two of the lesson's own runs may also differ in just a live number.
+    pub(super) fn can_stay_for(&self, variant: usize) -> bool {
+        match self.fit(variant) {
+            Fit::Exact => true,
+            Fit::Retimed => self.story.fit != Fit::Exact,
+            Fit::Other => false,
+        }
+    }
+
+    /// Puts a variant on screen. Changed live numbers stay if the words still hold with them.
+    pub(super) fn change_variant(&mut self, variant: usize) {
+        if self.can_stay_for(variant) {
+            return;
+        }
+        if self.story.fit == Fit::Retimed {
+            let written = own_edits(&self.lesson, self.slide().variant);
+            let added =
+                own_edits(&self.lesson, variant).into_iter().filter(|e| !written.contains(e));
+            let mut tried = self.clone();
+            tried.edit(
+                variant,
+                self.edits.iter().cloned().chain(added).collect(),
+                None,
+                String::new(),
+            );
+            if tried.fit(variant) != Fit::Other {
+                *self = tried;
+                return;
+            }
+        }
+        self.load_variant(variant);
+    }
+
+    /// Goes on if the learner has done a deed by another way than the main button, and answers an
+    /// attempt at a goal. Returns whether the change of the run was either.
+    pub(super) fn judge_deed(&mut self, before: &State) -> bool {
+        let variant = self.slide().variant;
+        let ahead = self.story.slide..self.story.script.end;
+        let done = ahead.take_while(|i| self.slide_at(*i).variant == variant).find(|index| {
+            self.slide_at(*index).content.deed(&self.lesson).is_some_and(|deed| {
+                self.story.fit == Fit::Other
+                    && self.fit(variant_index(&self.lesson, &deed.variant)) != Fit::Other
+            })
+        });
+        if let Some(deed) = done {
+            // The words stay while the run plays, as after a press on the main button.
+            self.story.fit = before.story.fit;
+            self.story.stride =
+                if self.workbench { Stride::Slide } else { self.stride_to_outcome() };
+            self.play_deed(deed, &before.show.run);
+            return true;
+        }
+        let has_goal = self.deed().is_some_and(|deed| deed.goal.is_some());
+        if has_goal {
+            self.jump(self.show.end());
+            self.done(self.missing_for_goal().or_else(|| self.short_verdict()).unwrap_or_default());
+        }
+        has_goal
+    }
+
+    fn movable_pause(&self) -> Option<(usize, &Edit)> {
+        let mut edits = self.show.run.compiled.edits.iter().enumerate();
+        edits.find(|(_, edit)| edit.is_stop() && matches!(edit.when, When::Before(..)))
+    }
+
+    /// The places for the run's pause, in program order. Empty if no instruction triggers a pause.
+    pub fn pause_places(&self) -> Vec<PausePlace> {
+        let Some((_, pause)) = self.movable_pause() else { return Vec::new() };
+        let client = self.show.run.compiled.scenario.clients.get(pause.target.node());
+        let lines = client.iter().flat_map(|client| &client.program);
+        let mut places: Vec<PausePlace> = Vec::new();
+        for word in lines.filter_map(|line| line.split_whitespace().next()) {
+            let is_jump = word.ends_with(':') || ["if", "goto"].contains(&word);
+            if !is_jump && places.iter().all(|place| place.instruction != word) {
+                let chosen = matches!(&pause.when, When::Before(now, _) if now == word);
+                places.push(PausePlace { instruction: word.into(), chosen });
+            }
+        }
+        places
+    }
+
+    pub(super) fn move_pause(&mut self, instruction: String) {
+        let Some((index, pause)) = self.movable_pause() else { return };
+        let mut edits = self.edits.clone();
+        edits[index] = Edit { when: When::Before(instruction, 1), ..pause.clone() }.to_string();
+        let before = self.clone();
+        self.hold_story();
+        self.edit(self.variant, edits, None, String::new());
+        self.fit_words_to_run(&before);
+    }
+
+    /// Whether the words offer the search for the shortest pause. They do in a lesson that opens by
+    /// adding a harmful pause, once the learner has changed the run or has answered a question.
+    pub fn offers_shortest_pause(&self) -> bool {
+        let mut so_far = self.story.script.slides[..=self.story.slide].iter();
+        let answered = so_far.any(|slide| matches!(slide.content, Content::Feedback(_)));
+        let has_room =
+            !self.workbench && !self.presenter.present && self.slide().content != Content::End;
+        let pauses = [0, 1].map(|index| {
+            let variant = self.story.script.slides.get(index)?.variant;
+            let run = self.written[variant].as_ref()?;
+            first_harm(run).and(live::value(run, "pause"))
+        });
+        has_room && matches!(pauses, [None, Some(_)]) && (answered || self.story.fit != Fit::Exact)
+    }
+
+    /// The one switch of the story view, with its index. It appears once there is harm to prevent.
+    pub fn offered_defence(&self) -> Option<(usize, &Defence)> {
+        let mut defences = self.defences().into_iter();
+        let first = defences.clone().next();
+        let on = defences.find(|(_, defence)| self.edits.contains(&defence.edit.text));
+        let harm_seen =
+            first_harm(&self.show.run).is_some_and(|e| self.show.time(e) <= self.playback.seen);
+        let in_story = self.story.slide > 0
+            && !matches!(self.slide().content, Content::Question(_) | Content::Card(_));
+        match self.story.fit {
+            // A goal has its own means.
+            Fit::Other => {
+                on.or(first.filter(|_| self.deed().is_none_or(|deed| deed.goal.is_none())))
+            }
+            Fit::Exact | Fit::Retimed if in_story => {
+                let working = || self.working_defence().filter(|(_, fix)| !self.teaches_later(fix));
+                on.or_else(|| harm_seen.then(working).flatten())
+            }
+            Fit::Exact | Fit::Retimed => None,
+        }
+    }
+
+    /// Whether a deed in a later run applies this fix. The story has not explained it yet.
+    fn teaches_later(&self, fix: &Defence) -> bool {
+        let applies = |slide: &&Slide| {
+            let deed = slide.content.deed(&self.lesson);
+            let target = deed.and_then(|deed| self.lesson.variant(&deed.variant));
+            target.is_some_and(|target| target.edits.iter().any(|edit| edit.text == fix.edit.text))
+        };
+        let mut ahead = self.story.script.slides[self.story.slide..].iter();
+        ahead.find(applies).is_some_and(|slide| slide.variant != self.slide().variant)
+    }
+
+    /// The first fix that prevents the harm of the slide's run.
+    fn working_defence(&self) -> Option<(usize, &Defence)> {
+        let (lesson, variant) = (&self.lesson, self.slide().variant);
+        let works = |defence: &Defence| {
+            let edit = std::slice::from_ref(&defence.edit.text);
+            let fixed = lesson.compile(&lesson.variants[variant].name, edit);
+            fixed.is_ok_and(|fixed| first_harm(&Run::of(fixed)).is_none())
+        };
+        let known = &self.story.script.working_defences[variant];
+        let index = (*known.get_or_init(|| lesson.defences.iter().position(works)))?;
+        Some((index, &lesson.defences[index]))
+    }
+}

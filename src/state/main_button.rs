@@ -1,0 +1,118 @@
+//! The main button: what it says and what it does next.
+
+use super::action::{PlaybackAction, StoryAction};
+use super::model::{Pace, Stride};
+use super::script::Content;
+use super::{Action, State};
+use crate::strings;
+
+/// The main button.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct MainButton {
+    /// The words on the button.
+    pub label: String,
+    /// What a press does.
+    pub effect: MainEffect,
+}
+
+/// What a press on the main button does.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum MainEffect {
+    /// Dispatches an action.
+    Do(Action),
+    /// Leaves the lesson for this URL fragment.
+    Visit(String),
+}
+
+impl State {
+    /// A deed or an answer plays on to its outcome, unless the parts are turned by hand.
+    pub(super) fn stride_to_outcome(&self) -> Stride {
+        let by_hand = self.presenter.present || self.story.always_waits;
+        if by_hand { Stride::Slide } else { Stride::ToNextStop }
+    }
+
+    /// Only *Play* and a deed turn parts by themselves. After *Go on*, the learner sets the pace.
+    fn story_action(&self) -> StoryAction {
+        let starts_a_run = self.slide().content == Content::Opening || self.deed().is_some();
+        match self.stride_to_outcome() {
+            Stride::ToNextStop if starts_a_run && !self.is_moving() => StoryAction::Play,
+            Stride::ToNextStop | Stride::GuardedSlide => StoryAction::GoOn,
+            Stride::Slide => StoryAction::Next,
+        }
+    }
+
+    /// The main button as it is now.
+    pub fn main_button(&self) -> MainButton {
+        let (label, action) = if self.playback.playing && !self.is_travelling() {
+            (strings::STOP_PLAYING.into(), Action::Playback(PlaybackAction::Pause))
+        } else if self.lesson.beats.is_empty() {
+            // A scenario file has a run, but no story.
+            (strings::PLAY_THIS_RUN.into(), Action::Playback(PlaybackAction::Play))
+        } else if !self.shows_slide() && !self.is_travelling() {
+            if let Some(race) = self.race_address().filter(|_| self.is_decided()) {
+                return MainButton {
+                    label: strings::RACE_ALL.into(),
+                    effect: MainEffect::Visit(race),
+                };
+            }
+            self.button_beside_story()
+        } else if self.slide().content == Content::End {
+            return self.button_to_next_lesson();
+        } else {
+            (self.story_label(), Action::Story(self.story_action()))
+        };
+        MainButton { label, effect: MainEffect::Do(action) }
+    }
+
+    fn story_label(&self) -> String {
+        let next = self.slide_at(self.slide_after(self.story.slide));
+        if matches!(self.story.pace, Pace::Travel(_) | Pace::Read) {
+            return strings::GO_ON.into();
+        }
+        if let Some(deed) = self.deed().filter(|_| !self.deed_is_done()) {
+            return deed.button.clone();
+        }
+        match (self.slide().content, next.content) {
+            (Content::Opening, _) => strings::PLAY_STORY.into(),
+            (Content::Question(_), _) => strings::LET_THE_RUN_DECIDE.into(),
+            _ if self.story.slide > self.story.script.end => strings::BACK_TO_SUMMARY.into(),
+            // The title of a later moment would tell its outcome before the picture does.
+            (_, Content::Part(_))
+                if next.content.deed(&self.lesson).is_none()
+                    && next.variant == self.slide().variant
+                    && self.event_of_slide(next) > self.head.event =>
+            {
+                strings::GO_ON.into()
+            }
+            (_, content) => strings::next_slide(&self.slide_title(content)),
+        }
+    }
+
+    fn is_decided(&self) -> bool {
+        self.head.event >= Some(self.show.decided)
+    }
+
+    /// The learner's own run plays to its outcome. Then the button leads back. In a task it always
+    /// plays, because a press after each attempt must not leave the task.
+    fn button_beside_story(&self) -> (String, Action) {
+        if !self.is_decided() || self.tasks.level.is_some() {
+            return (strings::PLAY_THIS_RUN.into(), Action::Playback(PlaybackAction::Play));
+        }
+        let label = match self.changed_numbers(self.slide().variant).as_slice() {
+            [(_, value)] => strings::back_to_value(&value.to_string()),
+            _ => strings::RESUME_STORY.into(),
+        };
+        (label, Action::Story(StoryAction::Resume))
+    }
+
+    fn button_to_next_lesson(&self) -> MainButton {
+        let class = if self.presenter.present { "?present=1" } else { "" };
+        let (label, address) = match &self.lesson.next {
+            Some(next) => {
+                (strings::next_lesson(&next.title), format!("#/lesson/{}{class}", next.id))
+            }
+            None => (strings::ALL_LESSONS.into(), "#/".into()),
+        };
+        MainButton { label, effect: MainEffect::Visit(address) }
+    }
+}

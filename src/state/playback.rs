@@ -1,0 +1,133 @@
+//! Playback state: playing, stepping and jumping.
+
+use lockscope_core::run::event;
+
+use super::State;
+use super::action::PlaybackAction;
+use super::announcer::Announcement;
+use super::model::Pace;
+use super::playhead::{Playhead, StepSize};
+use super::script::first_harm;
+use crate::strings;
+
+impl State {
+    pub(super) fn reduce_playback(&mut self, action: PlaybackAction) {
+        match action {
+            PlaybackAction::Play => self.play(),
+            PlaybackAction::Pause => self.playback.playing = false,
+            PlaybackAction::Reached(event) => self.reach(event),
+            PlaybackAction::Arrived(event) => self.arrive(event),
+            PlaybackAction::Seek(at) => {
+                self.jump(self.show.head_at(at));
+                self.say(Announcement::Moving);
+            }
+            PlaybackAction::GoTo(event) => self.go_to(event),
+            PlaybackAction::Step(size, forward) => self.step(size, forward),
+            PlaybackAction::Start => self.jump_and_say(Playhead::default()),
+            PlaybackAction::End => self.jump_and_say(self.show.end()),
+            PlaybackAction::Size(size) => self.playback.size = size,
+            PlaybackAction::Speed(speed) => {
+                self.playback.speed = speed;
+                self.done(strings::at_speed(speed));
+            }
+        }
+    }
+
+    pub(crate) fn play(&mut self) {
+        if self.head.event == self.show.last() {
+            self.jump(Playhead::default());
+        }
+        self.playback.playing = true;
+    }
+
+    pub(crate) fn reach(&mut self, event: u32) {
+        let passed = self.head.event.map_or(0, |e| e + 1)..=event;
+        self.head = self.show.head(Some(event));
+        if self.is_travelling() {
+            // The slides tell these events.
+            return;
+        }
+        // Many events can happen between two frames. Announce only the last decision.
+        if let Some(event) = passed.rev().find(|e| self.decides(*e)) {
+            let kind = self.show.run.record.events.get(event as usize).map_or("", event::kind);
+            let words = self.event_told(event).unwrap_or_default();
+            self.say(Announcement::Passed { kind, words });
+        }
+        if Some(event) == self.show.last() {
+            self.head = self.show.end();
+            self.playback.playing = false;
+            self.playback.jumps += 1;
+            let verdict = &self.show.headline;
+            let words = match self.selection.perspective {
+                // A node never learns the verdict.
+                Some(_) => strings::NOTHING_MORE_SEEN.into(),
+                None => format!("{} {}", verdict.word, verdict.rest),
+            };
+            self.say(Announcement::Passed { kind: "end", words });
+        }
+    }
+
+    fn arrive(&mut self, event: u32) {
+        if let Pace::Travel(target) = self.story.pace {
+            self.arrive_at(target);
+        } else if self.playback.playing {
+            self.jump_and_say(self.show.head(Some(event)));
+        }
+    }
+
+    /// The event at which playing stops: the story's next slide, or else the first harm.
+    pub fn halts(&self) -> Vec<u32> {
+        let halt = match self.story.pace {
+            Pace::Travel(target) => self.event_of_slide(self.slide_at(target)),
+            Pace::Still | Pace::Read | Pace::Guard => first_harm(&self.show.run),
+        };
+        halt.into_iter().collect()
+    }
+
+    fn decides(&self, event: u32) -> bool {
+        self.show.decisions.binary_search(&event).is_ok() && self.sees(event)
+    }
+
+    pub(crate) fn jump(&mut self, head: Playhead) {
+        self.head = head;
+        self.selection.chosen = None;
+        self.playback.playing = false;
+        self.playback.jumps += 1;
+    }
+
+    /// Goes to an event and selects it.
+    pub(crate) fn go_to(&mut self, event: Option<u32>) {
+        self.jump_and_say(self.show.head(event));
+        self.selection.chosen = event;
+    }
+
+    /// Steps to the adjacent stop, or to the adjacent observation in a node's perspective.
+    pub(crate) fn step(&mut self, size: StepSize, forward: bool) {
+        let head = self.stepped_in_perspective(forward);
+        let head = head.unwrap_or_else(|| self.show.stepped(self.head, size, forward));
+        self.jump_and_say(head);
+    }
+
+    pub(crate) fn jump_and_say(&mut self, head: Playhead) {
+        self.jump(head);
+        self.say(match head.event {
+            Some(event) => Announcement::Step {
+                words: self.event_told(event).unwrap_or_default(),
+                decision: self.decides(event),
+            },
+            None => Announcement::Step { words: strings::AT_START.into(), decision: true },
+        });
+    }
+
+    pub(crate) fn say(&mut self, announcement: Announcement) {
+        self.notices.spoken = (self.notices.spoken.0 + 1, announcement);
+    }
+
+    /// Announces a completed action.
+    pub(crate) fn done(&mut self, words: String) {
+        self.say(Announcement::Done(words));
+    }
+}
+
+/// The playback speeds, in quarters of normal speed.
+pub const SPEEDS: [u32; 5] = [1, 2, 4, 8, 16];

@@ -1,0 +1,99 @@
+//! The sandbox in the page: puts a learner's setup on screen, and keeps the setups of saved runs at hand.
+
+use std::rc::Rc;
+
+use lockscope_core::run::{self, Branch};
+use lockscope_core::sim::{EventId, Micros};
+use lockscope_core::systems::Registry;
+use lockscope_lesson::Lesson;
+use lockscope_lesson::sandbox::{self, SANDBOX, Setup};
+
+use super::State;
+use crate::strings;
+
+/// Gives the sandbox's lesson the variant with this name, if the name is a setup. Returns the variant's index.
+pub(super) fn add_variant(sandbox: &mut Lesson, name: &str) -> Option<usize> {
+    let known = sandbox.variants.iter().position(|variant| variant.name == name);
+    known.or_else(|| {
+        let variant =
+            Setup::parse(name)?.variant(sandbox).filter(|variant| variant.name == name)?;
+        sandbox.variants.push(variant);
+        Some(sandbox.variants.len() - 1)
+    })
+}
+
+impl State {
+    /// Whether the page shows the sandbox.
+    pub fn is_sandbox(&self) -> bool {
+        self.lesson.id == SANDBOX && self.own_file.is_none()
+    }
+
+    /// The setup on screen.
+    pub fn setup(&self) -> Setup {
+        let name = &self.lesson.variants[self.variant].name;
+        Setup::parse(name).unwrap_or_else(|| Setup::empty(&self.lesson))
+    }
+
+    /// The runs that the learner has named, the newest first.
+    pub fn named_runs(&self) -> Vec<&Branch> {
+        self.work.kept.branches.list().into_iter().rev().filter(|run| run.name.is_some()).collect()
+    }
+
+    /// The name under which the learner has saved the run on screen.
+    pub fn run_name(&self) -> Option<&String> {
+        self.work.kept.branches.get(self.work.branch)?.name.as_ref()
+    }
+
+    /// The run on screen as a lesson file.
+    pub fn lesson_file(&self) -> String {
+        let variant = &self.lesson.variants[self.variant];
+        let (title, scenario) =
+            (self.run_name().unwrap_or(&variant.title), self.lesson.scenario_of(variant));
+        sandbox::lesson_file(
+            title,
+            &scenario,
+            &self.edits,
+            &self.show.run,
+            EventId(self.show.decided),
+        )
+    }
+
+    /// Saved runs arrive from storage, from other tabs and from files. Each needs its variant before it can open.
+    pub(super) fn add_saved_setups(&mut self) {
+        if self.is_sandbox() {
+            let kept = self.work.kept.clone();
+            for branch in kept.branches.list() {
+                self.variant_named(&branch.run_key.variant);
+            }
+        }
+    }
+
+    fn variant_named(&mut self, name: &str) -> Option<usize> {
+        // Most calls find the variant, and need no copy of the lesson.
+        let known = self.lesson.variants.iter().position(|variant| variant.name == name);
+        let index = known.or_else(|| add_variant(Rc::make_mut(&mut self.lesson), name))?;
+        if self.written.len() <= index {
+            Rc::make_mut(&mut self.written).resize(index + 1, None);
+        }
+        Some(index)
+    }
+
+    /// Shows the outcome of a setup, with those of `edits` that fit it.
+    pub(super) fn build(&mut self, setup: &str, edits: &[String]) {
+        let Some(variant) = self.variant_named(setup) else { return };
+        let scenario = self.lesson.scenario_of(&self.lesson.variants[variant]);
+        let (wanted, mut fitting) = (edits.len(), Vec::new());
+        for edit in edits {
+            fitting.push(edit.clone());
+            if run::compile(&scenario, &fitting, &Registry::standard()).is_err() {
+                fitting.pop();
+            }
+        }
+        let dropped = wanted - fitting.len();
+        self.edit(variant, fitting, Some(Micros::ZERO), String::new());
+        if self.editing.wrong.is_none() {
+            self.jump(self.show.head(Some(self.show.finished)));
+            self.report(strings::setup_changed(dropped, &self.show.headline.word));
+        }
+    }
+}

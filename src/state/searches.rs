@@ -1,0 +1,42 @@
+//! Starts and closes the threshold search and the comparison.
+
+use std::rc::Rc;
+
+use super::State;
+use super::action::SearchAction;
+use super::model::{Comparison, ThresholdResult};
+use crate::strings;
+
+/// The event limit for a threshold search, which blocks the page while it simulates hundreds of
+/// runs.
+const MOST_SOUGHT: usize = 4_000;
+
+impl State {
+    pub(super) fn reduce_search(&mut self, action: SearchAction) {
+        match action {
+            SearchAction::Threshold(None) => self.found = None,
+            SearchAction::Threshold(Some(edit)) => {
+                self.find(&|state| ThresholdResult::of(state, edit))
+            }
+            SearchAction::ShortestPause => self.find(&ThresholdResult::shortest_pause),
+            SearchAction::Compare(against) => {
+                self.playback.playing = false;
+                self.comparison =
+                    against.and_then(|other| Comparison::of(self, &other)).map(Rc::new);
+                self.tell_compared();
+            }
+            SearchAction::Side(side) => self.open_side(side),
+        }
+    }
+
+    /// Runs the threshold search, if the run is short enough to simulate hundreds of times.
+    fn find(&mut self, search: &dyn Fn(&State) -> Option<ThresholdResult>) {
+        self.playback.playing = false;
+        if self.show.run.record.events.len() > MOST_SOUGHT {
+            self.notices.notice = Some(strings::TOO_LONG_TO_SEARCH);
+            self.done(strings::TOO_LONG_TO_SEARCH.into());
+            return;
+        }
+        self.found = search(self).map(Rc::new);
+    }
+}

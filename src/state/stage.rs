@@ -1,0 +1,159 @@
+//! The stage: which picture of the run it shows, and which part of that picture must be in sight.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use lockscope_core::sim::EventId;
+use lockscope_diagram::{self as diagram, Area, DurationSlot, Primitive, StoryLayout};
+
+use super::State;
+use super::model::Stage;
+use super::shown_run::PictureLayout;
+
+/// Harm counts as news until the playhead is this many pixels below it.
+const RECENT: i32 = 64;
+/// The room under the playhead for the marks that are about to appear, in the picture's pixels.
+pub const AHEAD: i32 = 28;
+/// The room that a ring takes around a sign, in pixels.
+const RING: i32 = 5;
+/// The most durations that are fields at once. More would crowd the picture and the tab order.
+const MOST_FIELDS: usize = 2;
+
+impl Stage {
+    /// Takes a new size. On a phone the stage's height changes with the words above it, so the
+    /// picture keeps its rows unless the change is large.
+    pub(super) fn resize(&mut self, width: i32, height: i32) {
+        if width != self.width || (height - self.layout_height).abs() > self.layout_height / 3 {
+            self.layout_height = height;
+        }
+        (self.width, self.height) = (width, height);
+    }
+}
+
+impl State {
+    /// Brings the stage up to date after an action.
+    pub(super) fn update_stage(&mut self, before: &State, is_step: bool) {
+        let same_run = Rc::ptr_eq(&self.show.run, &before.show.run);
+        self.stage.stepped = is_step || self.stage.stepped && same_run && self.head == before.head;
+        let seen = self.stage.furthest_event.max(before.head.event).filter(|_| same_run);
+        self.stage.furthest_event = seen.max(self.head.event);
+        self.lay_out();
+    }
+
+    /// Lays the picture out if the run or one of the layout's inputs has changed.
+    pub(super) fn lay_out(&mut self) {
+        // A drag keeps the time axis that it began with.
+        if self.editing.drag.is_some() {
+            return;
+        }
+        let Stage { width, layout_height: height, .. } = self.stage;
+        let wanted = if self.shows_full_picture() {
+            PictureLayout::Full { width }
+        } else {
+            let (tokens, told) = (self.shows_tokens(), self.told_events());
+            PictureLayout::Story(StoryLayout { width, height, tokens, told })
+        };
+        if self.show.layout.as_ref() == Some(&wanted) {
+            return;
+        }
+        let picture = match (&wanted, self.logic) {
+            (PictureLayout::Story(options), _) => diagram::layout_story(&self.show.run, options),
+            (PictureLayout::Full { width }, Some(logic)) => (logic.picture)(&self.show.run, *width),
+            (PictureLayout::Full { .. }, None) => return,
+        };
+        let show = Rc::make_mut(&mut self.show);
+        (show.picture, show.layout) = (Rc::new(picture), Some(wanted));
+    }
+
+    /// Whether the stage shows the workbench's picture and tools instead of the story's picture.
+    pub fn shows_full_picture(&self) -> bool {
+        self.workbench && !self.presenter.present
+    }
+
+    /// The events at the playhead's time that have not happened yet. Their marks stay hidden,
+    /// because one of them may answer a question.
+    pub fn pending_events(&self) -> Range<u32> {
+        let next = self.head.event.map_or(0, |event| event + 1);
+        let end = self.show.run.record.events.partition_point(|e| e.at <= self.head.at) as u32;
+        // All empty ranges are equal, so that playing does not render the header at every event.
+        if next < end { next..end } else { 0..0 }
+    }
+
+    /// The question mark, once the playhead has reached an open question.
+    pub fn question_mark(&self) -> Vec<Primitive> {
+        let reached = self.open_question().filter(|(asked, _)| Some(*asked) <= self.head.event);
+        reached.map_or_else(Vec::new, |(asked, shown)| {
+            let (run, picture) = (&self.show.run, &self.show.picture);
+            diagram::question_mark(run, picture, EventId(asked), EventId(shown))
+        })
+    }
+
+    /// The ring around the event that answered a question, once that event has happened.
+    pub fn ring(&self) -> Vec<Primitive> {
+        let event = self.ringed().filter(|event| Some(*event) <= self.head.event);
+        let ring = |event| diagram::ring(&self.show.run, &self.show.picture, EventId(event));
+        event.map_or_else(Vec::new, ring)
+    }
+
+    /// The least scroll offset at which a stage of this height shows the news and the playhead.
+    pub fn least_offset(&self, news: Area, height: i32) -> i32 {
+        news.bottom.max(self.show.picture.y_of(self.head.at) + AHEAD) - height
+    }
+
+    /// The first offset from `least` on at which the header cuts no words.
+    pub fn resting_offset(&self, least: i32) -> i32 {
+        let picture = &self.show.picture;
+        picture.edge_between_words(least + picture.header_height) - picture.header_height
+    }
+
+    /// How far down the stage scrolls. A story at rest ends with what has happened, because the rest is blank.
+    pub fn picture_bottom(&self, news: Option<Area>) -> i32 {
+        let (picture, height) = (&self.show.picture, self.stage.height);
+        let mut bottom = picture.height;
+        if !self.shows_full_picture() && !self.playback.playing {
+            let offset =
+                news.map_or(0, |news| self.resting_offset(self.least_offset(news, height)));
+            let (foot, pending) = (offset.max(0) + height, self.pending_events());
+            let lower = picture.marks_between(foot, bottom).filter(|mark| {
+                !mark.grows() && mark.from <= self.head.at && !pending.contains(&mark.event.0)
+            });
+            bottom = lower.map(|mark| mark.bounds.bottom).fold(foot, i32::max).min(bottom);
+        }
+        bottom.max(news.map_or(0, |news| news.bottom))
+    }
+
+    /// The part of the picture that must be in sight: the question mark, recent harm and the newest
+    /// event. If the stage cannot hold them all, they count in this order.
+    pub fn news(&self) -> Option<Area> {
+        let (run, picture) = (&self.show.run, &self.show.picture);
+        let event = EventId(self.head.event?);
+        let question = self.question_mark().into_iter().find_map(|part| match part {
+            Primitive::Circle { at, tenths, .. } => Some(Area::around(at, tenths / 10)),
+            _ => None,
+        });
+        let harms = run.judgement.findings.iter().filter(|f| f.is_harm()).map(|f| f.event());
+        let since = picture.time_of(picture.y_of(self.head.at) - RECENT);
+        let recent = harms.filter(|harm| *harm <= event && self.show.time(harm.0) >= since);
+        let areas = recent.chain([event]).map(|event| picture.news(run, event));
+        let height = self.stage.height - picture.header_height - 2 * RING;
+        let news = question.into_iter().chain(areas).reduce(|news, more| {
+            let both = news.union(&more);
+            let fits =
+                both.right - both.left <= self.stage.width && both.bottom - both.top <= height;
+            if fits { both } else { news }
+        })?;
+        Some(Area {
+            left: news.left.max(0),
+            top: (news.top - RING).max(picture.header_height),
+            right: news.right.min(picture.width),
+            bottom: news.bottom + RING,
+        })
+    }
+
+    /// The durations in the picture that are number fields: the latest ones that have begun.
+    pub fn duration_fields(&self) -> Vec<DurationSlot> {
+        let slots = self.show.picture.durations.iter().copied();
+        let mut begun: Vec<_> = slots.filter(|s| Some(s.event.0) <= self.head.event).collect();
+        begun.split_off(begun.len().saturating_sub(MOST_FIELDS))
+    }
+}

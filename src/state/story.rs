@@ -1,0 +1,326 @@
+//! Moves through the story: plays to the next slide, gives time to read, and stops.
+
+use std::rc::Rc;
+
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{Run, event};
+use lockscope_core::sim::{Event, EventId};
+use lockscope_lesson::{Deed, anchor};
+use lockscope_narrate::Headline;
+
+use super::action::StoryAction;
+use super::model::{Fit, Pace, Story, Stride};
+use super::playhead::Playhead;
+use super::script::{Content, Script, Slide, variant_index};
+use super::{State, own_edits};
+
+impl Story {
+    pub(super) fn at_start(script: Script) -> Story {
+        Story {
+            script: Rc::new(script),
+            slide: 0,
+            fit: Fit::Exact,
+            run_id: 0,
+            pace: Pace::Still,
+            stride: Stride::Slide,
+            always_waits: false,
+        }
+    }
+}
+
+impl State {
+    pub(super) fn reduce_story(&mut self, action: StoryAction) {
+        match action {
+            StoryAction::Play => self.go_on(Stride::ToNextStop),
+            StoryAction::Next => self.go_on(Stride::Slide),
+            StoryAction::GoOn => self.go_on(Stride::GuardedSlide),
+            StoryAction::Back => self.go_back(),
+            StoryAction::Read(slide) => self.finish_reading(slide),
+            StoryAction::Open(content) => self.open_content(content),
+            StoryAction::Resume => self.open_slide(self.story.slide),
+            StoryAction::Follow(variant) => self.follow_link(variant),
+            StoryAction::MovePause(instruction) => self.move_pause(instruction),
+            StoryAction::Wait(waits) => self.story.always_waits = waits,
+        }
+    }
+
+    /// The slide on screen.
+    pub fn slide(&self) -> Slide {
+        self.slide_at(self.story.slide)
+    }
+
+    pub(super) fn slide_at(&self, index: usize) -> Slide {
+        self.story.script.slides[index]
+    }
+
+    /// What the slide on screen asks the learner to do.
+    pub fn deed(&self) -> Option<&Deed> {
+        self.slide().content.deed(&self.lesson)
+    }
+
+    /// Whether the story plays towards its next slide.
+    pub fn is_travelling(&self) -> bool {
+        matches!(self.story.pace, Pace::Travel(_))
+    }
+
+    /// Whether the page will go on without a press.
+    pub fn is_moving(&self) -> bool {
+        self.playback.playing || self.story.pace == Pace::Read
+    }
+
+    /// Whether the playhead has reached the last event.
+    pub fn at_end(&self) -> bool {
+        self.head.event.is_some() && self.head.event == self.show.last()
+    }
+
+    /// The verdict up to the playhead.
+    pub fn verdict(&self) -> Option<Rc<Headline>> {
+        self.show.verdict(self.head)
+    }
+
+    /// Whether a verdict is shown.
+    pub fn decided(&self) -> bool {
+        self.verdict().is_some()
+    }
+
+    /// Whether the shown verdict already matches the verdict on the whole run.
+    pub fn knows_outcome(&self) -> bool {
+        let whole = self.show.headline.word.trim_end_matches('.');
+        self.verdict().is_some_and(|now| now.word.starts_with(whole))
+    }
+
+    /// Whether the picture shows tokens: once the words speak of them, or the storage compares them.
+    pub fn shows_tokens(&self) -> bool {
+        self.story.slide >= self.story.script.tokens_from
+            || self.show.run.setting_at("resource.check", self.show.run.end).starts_with("token")
+    }
+
+    /// Whether the story is on screen with one of its own runs.
+    pub fn shows_story(&self) -> bool {
+        // Some slides, such as the summary, stay beside a run of the learner's own.
+        self.shows_slide() && (self.story.fit != Fit::Other || self.exact_variant().is_some())
+    }
+
+    /// The events of this run that the words speak of.
+    pub fn told_events(&self) -> Vec<EventId> {
+        let variant = match (self.story.pace, self.story.fit) {
+            (Pace::Travel(target), _) => self.slide_at(target).variant,
+            (_, Fit::Exact | Fit::Retimed) => self.slide().variant,
+            (_, Fit::Other) => self.show.variant,
+        };
+        let slides = self.story.script.slides.iter().filter(|slide| slide.variant == variant);
+        slides.filter_map(|slide| self.event_of_slide(*slide)).map(EventId).collect()
+    }
+
+    /// A slide's event in the run on screen.
+    pub(super) fn event_of_slide(&self, slide: Slide) -> Option<u32> {
+        match slide.content {
+            Content::Part(beat) => self.show.beats[beat].as_ref().ok().copied(),
+            Content::Question(index) => self.show.questions[index].map(|(asked, _)| asked),
+            Content::Feedback(index) => self.show.questions[index].map(|(_, shown)| shown),
+            Content::Opening
+            | Content::Intro
+            | Content::Card(_)
+            | Content::Point(_)
+            | Content::End => None,
+        }
+    }
+
+    pub(super) fn head_of_slide(&self, slide: Slide) -> Playhead {
+        match slide.content {
+            Content::End => self.show.end(),
+            // The run of an unsorted card would give its tray away.
+            Content::Card(card) if self.answers.trays[card].is_some() => self.show.end(),
+            Content::Point(_) => self.show.head(Some(self.show.decided)),
+            _ => self.show.head(self.event_of_slide(slide)),
+        }
+    }
+
+    /// The slide after this one. *Go deeper* leads back to the end.
+    pub(super) fn slide_after(&self, index: usize) -> usize {
+        let end = self.story.script.end;
+        (index + 1..end).find(|next| !self.skips(*next)).unwrap_or(end)
+    }
+
+    /// A question states figures of its run, so it is not asked after a live number has changed.
+    pub(super) fn skips(&self, index: usize) -> bool {
+        let slide = self.slide_at(index);
+        slide.content.question().is_some() && self.fit(slide.variant) == Fit::Retimed
+    }
+
+    pub(super) fn go_on(&mut self, stride: Stride) {
+        self.story.stride = stride;
+        match self.story.pace {
+            Pace::Travel(target) => self.arrive_at(target),
+            // The press was meant for the slide before.
+            Pace::Guard => {}
+            Pace::Still | Pace::Read if !self.shows_slide() => self.open_slide(self.story.slide),
+            Pace::Still | Pace::Read => self.leave_slide(),
+        }
+    }
+
+    fn leave_slide(&mut self) {
+        let index = self.story.slide;
+        if let Some(deed) = self.deed().filter(|_| !self.deed_is_done()) {
+            let variant = variant_index(&self.lesson, &deed.variant);
+            let before = self.show.run.clone();
+            self.change_variant(variant);
+            return self.play_deed(index, &before);
+        }
+        let next = self.slide_after(index);
+        let variant = self.slide_at(next).variant;
+        if !self.can_stay_for(variant) {
+            // The words on screen do not describe the next run, so it is not played under them.
+            self.load_variant(variant);
+            return self.arrive_at(next);
+        }
+        self.travel_to(next);
+    }
+
+    /// Plays the run that a deed has made, from just before it differs from the run `before`.
+    pub(super) fn play_deed(&mut self, deed: usize, before: &Run) {
+        self.jump(self.show.head(last_shared_moment(before, &self.show.run)));
+        let next = self.slide_after(deed);
+        if deed < self.story.script.end && self.fit(self.slide_at(next).variant) != Fit::Other {
+            return self.travel_to(next);
+        }
+        // No words describe this run, so it plays under those of the deed.
+        self.set_slide(deed);
+        self.playback.playing = true;
+    }
+
+    fn travel_to(&mut self, target: usize) {
+        if self.event_of_slide(self.slide_at(target)) <= self.head.event {
+            return self.arrive_at(target);
+        }
+        self.story.pace = Pace::Travel(target);
+        self.playback.playing = true;
+    }
+
+    /// Shows a slide of the run on screen, and decides whether the story waits there.
+    pub(super) fn arrive_at(&mut self, index: usize) {
+        let slide = self.slide_at(index);
+        // A skipped question hands its stop to the next slide.
+        let stops = slide.stops || index > 0 && self.skips(index - 1);
+        self.jump(self.head_of_slide(slide));
+        self.story.pace = match slide.content {
+            Content::Question(_) if self.story.stride != Stride::Slide => Pace::Guard,
+            _ if stops || self.story.stride != Stride::ToNextStop => Pace::Still,
+            _ => Pace::Read,
+        };
+        self.set_slide(index);
+        self.debate.run = 0;
+        self.done(self.slide_announcement());
+    }
+
+    pub(super) fn set_slide(&mut self, index: usize) {
+        self.story.slide = index;
+        let has_sweep = matches!(self.slide().content, Content::Part(beat) if self.lesson.beats[beat].sweep.is_some());
+        self.story.fit = match self.fit(self.slide().variant) {
+            // The chart would hide a run with other numbers.
+            Fit::Retimed if has_sweep => Fit::Other,
+            fit => fit,
+        };
+    }
+
+    fn finish_reading(&mut self, slide: usize) {
+        match self.story.pace {
+            Pace::Read if slide == self.story.slide => self.leave_slide(),
+            Pace::Guard if slide == self.story.slide => self.story.pace = Pace::Still,
+            Pace::Read | Pace::Guard | Pace::Still | Pace::Travel(_) => {}
+        }
+    }
+
+    /// Stops the story, because the learner does something else.
+    pub(super) fn hold_story(&mut self) {
+        if let Pace::Travel(target) = self.story.pace {
+            self.playback.playing = false;
+            // After a deed, the words on screen belong to another run.
+            if self.slide_at(target).variant != self.slide().variant {
+                self.arrive_at(target);
+            }
+        }
+        self.story.pace = Pace::Still;
+    }
+
+    /// Whether *Back* leads anywhere.
+    pub fn can_go_back(&self) -> bool {
+        // A scenario has no story to go back to.
+        !self.lesson.beats.is_empty() && (self.story.slide > 0 || !self.shows_slide())
+    }
+
+    fn go_back(&mut self) {
+        let now = self.story.slide;
+        if !self.shows_slide() {
+            return self.open_slide(now);
+        }
+        let earlier = (0..now).rev().find(|index| !self.skips(*index)).unwrap_or(0);
+        self.turn_to_slide(earlier.min(self.story.script.end));
+    }
+
+    pub(super) fn open_content(&mut self, content: Content) {
+        if let Some(index) = self.story.script.position(content) {
+            self.turn_to_slide(index);
+        }
+    }
+
+    /// Shows a slide and waits there. Changed live numbers stay if its words hold with them.
+    fn turn_to_slide(&mut self, index: usize) {
+        if !self.shows_slide() || self.skips(index) || index > self.story.script.end {
+            return self.open_slide(index);
+        }
+        self.change_variant(self.slide_at(index).variant);
+        self.story.stride = Stride::Slide;
+        self.arrive_at(index);
+    }
+
+    /// Shows a slide with the run that it was written for, and waits there.
+    pub(super) fn open_slide(&mut self, index: usize) {
+        self.load_variant(self.slide_at(index).variant);
+        self.set_level(None);
+        self.selection.perspective = None;
+        self.story.stride = Stride::Slide;
+        self.arrive_at(index);
+    }
+
+    /// Puts one of the lesson's own runs on screen.
+    pub(super) fn load_variant(&mut self, variant: usize) {
+        let mut wanted = self.snapshot();
+        wanted.run_key = self.run_key_of(variant, self.own_seed, &own_edits(&self.lesson, variant));
+        wanted.head = Playhead::default();
+        let before = self.snapshot();
+        if wanted.run_key != before.run_key && self.restore(wanted, "") {
+            self.remember(before);
+        }
+    }
+
+    /// Shows a run that the words link to, where its outcome is visible.
+    fn follow_link(&mut self, index: usize) {
+        if index == self.slide().variant {
+            return self.open_slide(self.story.slide);
+        }
+        let lesson = self.lesson.clone();
+        let Some(variant) = lesson.variants.get(index) else { return };
+        self.hold_story();
+        self.load_variant(index);
+        let named = variant.at.as_ref().and_then(|at| anchor(&self.show.run, &at.text).ok());
+        self.jump(self.show.head(Some(named.map_or(self.show.decided, |event| event.0))));
+        self.set_slide(self.story.slide);
+        self.done(format!(
+            "{}. {}",
+            variant.title,
+            variant.shows.as_deref().unwrap_or(&self.show.headline.word)
+        ));
+    }
+}
+
+/// The last event before the moment at which `after` differs from `before`.
+fn last_shared_moment(before: &Run, after: &Run) -> Option<u32> {
+    let events = &after.record.events;
+    // Only what the picture shows counts: a setting also changes the contents of earlier events.
+    let outline = |e: &Event<Testimony>| (event::kind(e), e.at, e.node);
+    let pairs = before.record.events.iter().zip(events);
+    let shared = pairs.take_while(|(one, other)| outline(one) == outline(other)).count();
+    let differs_at = events.get(shared).map_or(after.end, |event| event.at);
+    (events.partition_point(|event| event.at < differs_at) as u32).checked_sub(1)
+}

@@ -1,0 +1,86 @@
+//! Notices about an opened link that is damaged, outdated or only partly usable.
+
+use lockscope_lesson::Level;
+
+use super::tasks::level;
+
+pub const LINK_TITLE: &str = "About this link";
+pub const LINK_DAMAGED: &str = "This link was changed or cut off. The page shows the readable part \
+    of the link. If something is missing, ask for the link again.";
+pub const EDITS_OF_OTHER_VERSION: &str =
+    "The page skipped the link’s edits because they use an unsupported format.";
+pub const LESSON_CHANGED: &str =
+    "The lesson has changed since this link was made, so this run differs from the shared run.";
+pub const BEYOND_THE_END: &str =
+    "The link points beyond the end of this run, so the page shows the last step.";
+
+pub fn newer_link(version: u32, known: u32) -> String {
+    format!(
+        "This link comes from a newer Lockscope release. The link uses format version {version}, \
+         but this page supports version {known}. The page shows the readable part of the link. \
+         Reload the page to check for an update."
+    )
+}
+
+pub fn older_link(version: u32, known: u32) -> String {
+    format!(
+        "This link uses format version {version}, but this page supports version {known}. The page \
+         shows the readable part of the link."
+    )
+}
+
+pub fn other_rules(then: u32, now: u32, same: bool) -> String {
+    let so = if same {
+        "The changes do not affect this run."
+    } else {
+        "This run differs from the shared run."
+    };
+    format!(
+        "The simulation’s rules have changed from version {then} to version {now} since this link \
+         was made. {so}"
+    )
+}
+
+pub fn no_task(level: Level) -> String {
+    format!("This lesson has no task “{}”, so the page shows the story instead.", level_word(level))
+}
+
+fn level_word(task: Level) -> &'static str {
+    level(Some(task))
+}
+
+pub fn no_node(id: &str) -> String {
+    format!("This run has no node “{id}”, so the page shows all nodes.")
+}
+
+pub fn no_run(name: &str, known: &str) -> String {
+    format!("This lesson has no run “{name}”. The available runs are {known}.")
+}
+
+pub fn edit_left_out(edit: &str, why: &str) -> String {
+    format!("The page skipped the invalid edit “{}” ({}).", at_most(edit, 120), at_most(why, 400))
+}
+
+/// Truncates untrusted text, which may have any length.
+fn at_most(text: &str, most: usize) -> String {
+    match text.char_indices().nth(most) {
+        Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),
+        None => text.into(),
+    }
+}
+
+pub fn edit_unread(number: usize, all: usize, why: &str) -> String {
+    format!("The page skipped edit {number} of {all} because that edit is unreadable ({why}).")
+}
+
+pub fn too_many_edits(most: usize) -> String {
+    format!("A run can have at most {most} edits, so the page skipped the remaining edits.")
+}
+
+pub fn parts_unread(parts: &[String]) -> String {
+    let mut named: Vec<String> = parts.iter().take(5).map(|p| at_most(p, 40)).collect();
+    if parts.len() > 5 {
+        named.push("…".into());
+    }
+    format!("This page does not recognise these parts of the link: {}.", named.join(", "))
+}

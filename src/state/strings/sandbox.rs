@@ -1,0 +1,77 @@
+//! Texts for the sandbox. The pieces have their titles in `sandbox/pieces.rs`.
+
+use lockscope_lesson::sandbox::{Job, LONGEST_STEP, Trouble};
+
+pub const SETUP: &str = "Lock service and clients";
+pub const DESIGN: &str = "Design";
+pub const LOCK_SERVICE: &str = "Lock service";
+pub const STARTS_AT: &str = "starts at";
+pub const NO_STEPS: &str = "What does it do?";
+pub const ADD_STEP: &str = "Add a step…";
+pub const ADD_CLIENT: &str = "Add a client";
+pub const MOVE_UP: &str = "Move up";
+pub const REMOVE: &str = "Remove";
+pub const POINT_AT_A_LANE: &str = "To add a fault, press a name in the picture.";
+pub const SAVE: &str = "Save";
+pub const NAME_OF_RUN: &str = "Name of this run";
+pub const RUN_SAVED: &str = "Saved in this browser. The sandbox lists it below the clients.";
+pub const SAVED_RUNS: &str = "Saved in this browser";
+pub const SAVE_LESSON_FILE: &str = "Download as a lesson file";
+pub const MY_INCIDENT: &str = "My incident";
+pub const INCIDENT_OFFER: &str = "Answer five questions, or build a run below.";
+pub const WHICH_SERVICE: &str = "1. Which lock service did you use?";
+pub const WHICH_JOB: &str = "2. What did the lock protect?";
+pub const WHICH_TTL: &str = "3. What was the TTL or session timeout, in seconds?";
+pub const WAS_RENEWED: &str = "Your own code renewed the lock in the background";
+pub const WHICH_WORK: &str = "4. How long did the work take, in seconds?";
+pub const WHICH_TROUBLE: &str = "5. What went wrong?";
+pub const BUILD_INCIDENT: &str = "Show the run";
+
+pub fn client(letter: char) -> String {
+    format!("Client {letter}")
+}
+
+pub fn job_button(job: Job) -> &'static str {
+    match job {
+        Job::Deposit => "Make a deposit",
+        Job::Email => "Send an email",
+    }
+}
+
+pub fn protected(job: Job) -> &'static str {
+    match job {
+        Job::Deposit => "Data that clients read and update",
+        Job::Email => "A job that should run once",
+    }
+}
+
+pub fn trouble(trouble: Trouble) -> &'static str {
+    match trouble {
+        Trouble::Pause => "The holder was paused",
+        Trouble::None => "Nothing failed, but the work was slow",
+        Trouble::Crash => "The holder crashed",
+        Trouble::Cut => "The holder lost its network link",
+        Trouble::LateWrite => "The holder’s write arrived late",
+        Trouble::Restart => "The lock service restarted",
+        Trouble::ClockJump => "The lock service’s clock jumped",
+    }
+}
+
+pub fn longest_time() -> String {
+    format!(
+        "A pause or a cut will outlast the TTL; you can change it afterwards. Times can be up to {} seconds, so divide longer ones by the same number.",
+        LONGEST_STEP.0 / 1_000_000
+    )
+}
+
+pub fn not_built(why: &str) -> String {
+    format!("That does not run: {why}.")
+}
+
+pub fn setup_changed(dropped: usize, verdict: &str) -> String {
+    match dropped {
+        0 => format!("The run has changed. {verdict}"),
+        1 => format!("One fault or setting no longer fits, and was removed. {verdict}"),
+        _ => format!("{dropped} faults or settings no longer fit, and were removed. {verdict}"),
+    }
+}

@@ -1,0 +1,41 @@
+//! Texts for tasks and guidance levels.
+
+use lockscope_lesson::Level;
+
+pub const BACK_TO_STORY: &str = "Back to the story.";
+pub const STEPS_AND_HINTS: &str = "Steps and hints";
+pub const HINT: &str = "A hint";
+pub const SHOW_SOLUTION: &str = "Show a solution";
+pub const SOLUTION_SHOWN: &str =
+    "A solution is on screen and ready to play. Press “Undo” to restore your own run.";
+pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";
+pub const TASKS: &str = "Tasks";
+pub const LEAVE_TASK: &str = "Back to the story";
+pub const GOAL_UNSEEN: &str = "Play the run to see whether it reaches the goal.";
+pub const GOAL_REACHED: &str = "You have reached the goal.";
+pub const SEND_A_TOKEN: &str = "Send a token by hand";
+pub const SEND: &str = "Send";
+pub const STEP_GIVEN: &str = "Done for you:";
+pub const STEP_DONE: &str = "Done:";
+pub const STEP_OPEN: &str = "To do:";
+
+pub fn level(level: Option<Level>) -> &'static str {
+    match level {
+        None => "Story",
+        Some(Level::Help) => "Exercise",
+        Some(Level::Challenge) => "Challenge",
+    }
+}
+
+pub fn sent(token: i64) -> String {
+    format!("You sent token {token}. The picture shows whether the token is accepted.")
+}
+
+pub fn goal_missed(solved_before: bool, missing: &str) -> String {
+    let lead = if solved_before {
+        "You reached the goal earlier, but not in this run."
+    } else {
+        "Not reached yet."
+    };
+    format!("{lead} {missing}")
+}

@@ -1,0 +1,194 @@
+//! State of the learner's tasks: guidance levels, steps, goals and tokens sent by hand.
+
+use lockscope_core::run::{EditForm, NodeKind, Run};
+use lockscope_core::sim::Micros;
+use lockscope_lesson::{Assertion, Lesson, LessonTask, Level, SourceText};
+
+use super::action::TaskAction;
+use super::model::Tab;
+use super::shown_run::simulated;
+use super::{State, own_edits};
+use crate::strings;
+
+/// The spacing between manually sent tokens, so that each has room in the diagram.
+const APART: Micros = Micros::from_secs(1);
+
+/// The earliest time for a manually sent token.
+const EARLIEST: Micros = Micros::from_millis(10);
+
+/// The status of a task step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StepStatus {
+    /// The task's initial run already completes the step.
+    Given,
+    /// The current run completes the step.
+    Done,
+    /// The step is incomplete in the part of the run that the learner has seen.
+    Open,
+}
+
+impl StepStatus {
+    /// The text that stands for the status icon.
+    pub fn label(self) -> &'static str {
+        match self {
+            StepStatus::Given => strings::STEP_GIVEN,
+            StepStatus::Done => strings::STEP_DONE,
+            StepStatus::Open => strings::STEP_OPEN,
+        }
+    }
+}
+
+/// Parses an assertion and returns it if it holds for the run.
+fn holds(run: &Run, line: &SourceText) -> Option<Assertion> {
+    let claim = Assertion::parse(&line.text, run.names()).ok()?;
+    claim.test(run).is_ok().then_some(claim)
+}
+
+/// For each step of a task, whether the task's initial run completes it.
+pub(crate) fn given(lesson: &Lesson, level: Option<Level>) -> Vec<bool> {
+    let Some((_, task)) = level.and_then(|l| lesson.task(l)) else { return Vec::new() };
+    let start = start(lesson, task);
+    let Ok(run) = simulated(lesson, start, &own_edits(lesson, start)) else { return Vec::new() };
+    task.steps.iter().map(|step| holds(&run, &step.done).is_some()).collect()
+}
+
+/// The index of the variant that a task begins with.
+fn start(lesson: &Lesson, task: &LessonTask) -> usize {
+    lesson.variants.iter().position(|v| v.name == task.variant).unwrap_or(0)
+}
+
+/// Tasks.
+impl State {
+    pub(super) fn reduce_task(&mut self, action: TaskAction) {
+        match action {
+            TaskAction::Level(level) => self.turn_to(level),
+            TaskAction::Solve => self.solve(),
+        }
+    }
+
+    /// The task on screen, and its index.
+    pub fn task(&self) -> Option<(usize, &LessonTask)> {
+        self.lesson.task(self.tasks.level?)
+    }
+
+    pub(crate) fn set_level(&mut self, level: Option<Level>) {
+        if level != self.tasks.level {
+            self.tasks.given = given(&self.lesson, level);
+            self.tasks.level = level;
+        }
+    }
+
+    /// Switches to a task or the story, and shows its initial run. Undo restores the previous run.
+    pub(crate) fn turn_to(&mut self, level: Option<Level>) {
+        let lesson = self.lesson.clone();
+        let task = level.and_then(|l| lesson.task(l));
+        if level == self.tasks.level || level.is_some() && task.is_none() {
+            return;
+        }
+        let variant = task.map_or(0, |(_, t)| start(&lesson, t));
+        let words = task.map_or_else(|| strings::BACK_TO_STORY.into(), |(_, t)| t.goal.clone());
+        self.edit(variant, own_edits(&lesson, variant), Some(Micros::ZERO), words);
+        self.set_level(level);
+        if level.is_some() {
+            self.open_tab(Tab::Change);
+        }
+    }
+
+    /// Whether an assertion holds in the part of the run that the learner has seen.
+    fn seen_to_hold(&self, line: &SourceText) -> bool {
+        let show = &self.show;
+        let Some(claim) = holds(&show.run, line) else { return false };
+        match claim.comes_true(&show.run) {
+            Some(event) => show.time(event.0) <= self.playback.seen,
+            // The learner knows the metrics after seeing the deciding event.
+            None if claim.is_figure() => show.time(show.decided) <= self.playback.seen,
+            None => true,
+        }
+    }
+
+    /// The status of a step of the current task.
+    pub fn status(&self, step: usize) -> StepStatus {
+        let step_of =
+            |(_, task): (usize, &LessonTask)| task.steps.get(step).map(|s| s.done.clone());
+        let given = self.tasks.given.get(step).copied().unwrap_or(false);
+        match self.task().and_then(step_of) {
+            // The learner's edits can reopen a step that was complete at the start.
+            Some(line) if given && holds(&self.show.run, &line).is_some() => StepStatus::Given,
+            Some(line) if self.seen_to_hold(&line) => StepStatus::Done,
+            _ => StepStatus::Open,
+        }
+    }
+
+    /// Whether the run on screen has reached the goal, as far as the learner has seen.
+    pub fn at_goal(&self) -> bool {
+        self.task().is_some_and(|(_, task)| task.done.iter().all(|line| self.seen_to_hold(line)))
+    }
+
+    /// Says whether the run reaches the task's goal, or else which condition is missing.
+    pub fn goal_status(&self) -> String {
+        if self.at_goal() {
+            return strings::GOAL_IN_THIS_RUN.into();
+        }
+        let Some((index, task)) = self.task() else { return String::new() };
+        match task.done.iter().find_map(|line| lockscope_lesson::unmet(&self.show.run, line)) {
+            Some(missing) => {
+                strings::goal_missed(self.tasks.solved.get(index) == Some(&true), &missing)
+            }
+            None => strings::GOAL_UNSEEN.into(),
+        }
+    }
+
+    /// Marks the task as solved and announces it, the first time the learner reaches the goal.
+    pub(crate) fn notice_the_goal(&mut self) {
+        let Some(index) = self.task().map(|t| t.0) else { return };
+        if self.tasks.solved.get(index) == Some(&false) && self.at_goal() {
+            self.tasks.solved[index] = true;
+            self.done(strings::GOAL_REACHED.into());
+        }
+    }
+
+    pub(crate) fn solve(&mut self) {
+        let lesson = self.lesson.clone();
+        let Some((_, task)) = self.task() else { return };
+        let (variant, edits) = (start(&lesson, task), &task.solution);
+        let edits = edits.iter().map(|e| e.text.clone()).collect();
+        self.edit(variant, edits, Some(Micros::ZERO), strings::SOLUTION_SHOWN.into());
+        self.tasks.shown_solution = true;
+    }
+
+    /// Whether the run on screen is the solution of the task, and not the learner's own work.
+    pub fn shows_solution(&self) -> bool {
+        if !self.tasks.shown_solution {
+            return false;
+        }
+        self.task().is_some_and(|(_, task)| {
+            task.solution.iter().map(|e| e.text.as_str()).eq(self.edits.iter().map(String::as_str))
+        })
+    }
+}
+
+/// Manually sent tokens.
+impl State {
+    /// The first resource, which receives manually sent tokens.
+    pub fn target(&self) -> Option<String> {
+        let names = self.show.run.names();
+        names.of_kind(NodeKind::Resource).next().map(|node| names.node(node).id.clone())
+    }
+
+    /// Sends a token to the resource at the playhead, spaced apart from other sent tokens.
+    pub(crate) fn send(&mut self, token: i64) {
+        let Some(resource) = self.target() else { return };
+        let sends =
+            self.show.run.compiled.edits.iter().filter(|e| matches!(e.fault.form, EditForm::Token));
+        let mut sent: Vec<Micros> = sends.map(|edit| edit.at().unwrap_or_default()).collect();
+        lockscope_core::sim::sort(&mut sent);
+        // No event is visible at time zero, so send just after it at the earliest.
+        let now = self.moment().max(EARLIEST);
+        let near = |at: Micros, other: Micros| at < other.plus(APART) && other <= at.plus(APART);
+        let later = |at, other: Micros| if near(at, other) { other.plus(APART) } else { at };
+        let at = sent.into_iter().fold(now, later);
+        let mut edits = self.edits.clone();
+        edits.push(format!("at {at} send {resource} {token}"));
+        self.edit(self.variant, edits, Some(at), strings::sent(token));
+    }
+}

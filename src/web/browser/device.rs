@@ -1,0 +1,64 @@
+//! What the device reports: its clock, its kind of keyboard and media queries.
+
+use lockscope_state::settings::Motion;
+use web_sys::MediaQueryList;
+use yew::{hook, use_effect_with, use_state_eq};
+
+use super::dom::{Listener, document, window};
+use super::preferences::settings;
+
+/// The wall clock, in milliseconds: for the pace of announcements only.
+pub fn now() -> u64 {
+    js_sys::Date::now() as u64
+}
+
+/// Whether the device has an Apple keyboard.
+pub fn apple() -> bool {
+    let platform = window().and_then(|w| w.navigator().platform().ok());
+    platform.is_some_and(|p| p.starts_with("Mac") || p.starts_with("iP"))
+}
+
+/// Whether the page stands in a frame of another page.
+pub fn is_framed() -> bool {
+    window().is_some_and(|own| own.parent().ok().flatten().is_some_and(|parent| parent != own))
+}
+
+fn media(query: &str) -> Option<MediaQueryList> {
+    window()?.match_media(query).ok()?
+}
+
+/// Whether the reader asked for less motion, here or in the system.
+pub fn reduced_motion() -> bool {
+    settings().motion == Motion::Reduced
+        || media("(prefers-reduced-motion: reduce)").is_some_and(|m| m.matches())
+}
+
+/// Whether the page shows its dark colours.
+pub fn is_dark() -> bool {
+    match document().and_then(|d| d.document_element()?.get_attribute("data-theme")).as_deref() {
+        Some("dark") => true,
+        Some("light") => false,
+        _ => media("(prefers-color-scheme: dark)").is_some_and(|m| m.matches()),
+    }
+}
+
+/// Whether a media query matches, now and after every change.
+#[hook]
+pub fn use_media(query: &'static str) -> bool {
+    let matches = use_state_eq(|| media(query).is_some_and(|m| m.matches()));
+    let setter = matches.setter();
+    use_effect_with((), move |()| {
+        let list = media(query);
+        let listener = list.map(|list| {
+            let now = list.clone();
+            Listener::new(&list, "change", move |_| setter.set(now.matches()))
+        });
+        move || drop(listener)
+    });
+    *matches
+}
+
+/// Whether the window has no room for both words and workbench. `lesson_page.css` has the same width.
+pub fn is_narrow() -> bool {
+    media("(max-width: 68rem)").is_some_and(|m| m.matches())
+}

@@ -1,0 +1,126 @@
+//! Moves the keyboard focus, and decides which element receives a key.
+
+use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
+
+use super::device::is_framed;
+use super::dom::{document, inside};
+use super::flush::flush_renders;
+
+/// Whether the target element handles this key itself, instead of the playback shortcuts. Fields
+/// take all keys. Buttons and links take activation keys. A range takes movement keys.
+pub fn takes_key(target: Option<web_sys::EventTarget>, key: &str) -> bool {
+    let fields = "input, select, textarea, dialog, pre, [role=tab], [contenteditable], .grip";
+    let presses = matches!(key, " " | "Enter") && inside(target.clone(), "button, a, summary");
+    let moves = ["Arrow", "Page", "Home", "End"].iter().any(|word| key.starts_with(word));
+    if inside(target.clone(), "input[type=range]") {
+        return moves;
+    }
+    presses || inside(target, fields)
+}
+
+/// Focuses the element with this id. Returns whether it exists.
+pub fn focus(id: &str) -> bool {
+    let element = document().and_then(|d| d.get_element_by_id(id));
+    let element = element.and_then(|e| e.dyn_into::<HtmlElement>().ok());
+    element.is_some_and(|e| e.focus().is_ok())
+}
+
+/// Acts in the next task. Yew may spread a slow render over more tasks, so this finishes it first.
+fn after_render(act: impl FnOnce() + 'static) {
+    let later = move || {
+        flush_renders();
+        act();
+    };
+    Timeout::new(0, later).forget();
+}
+
+/// Focuses an element after the pending render.
+pub fn focus_soon(id: &'static str) {
+    after_render(move || {
+        focus(id);
+    });
+}
+
+/// Focuses this element after the pending render, if that removed or hid the focused element.
+pub fn keep_focus(id: &'static str) {
+    after_render(move || {
+        let active = document().and_then(|d| d.active_element());
+        // A hidden element keeps the focus until the next frame.
+        let is_hidden = |element: &Element| element.get_bounding_client_rect().width() == 0.0;
+        if active.is_none_or(|e| e.tag_name() == "BODY" || is_hidden(&e)) {
+            offer_focus(id);
+        }
+    });
+}
+
+/// Focuses the field with this id and selects its text. Returns whether it exists.
+pub fn select(id: &str) -> bool {
+    let element = document().and_then(|d| d.get_element_by_id(id));
+    let Some(field) = element.and_then(|e| e.dyn_into::<web_sys::HtmlInputElement>().ok()) else {
+        return false;
+    };
+    let _ = field.focus();
+    field.select();
+    true
+}
+
+/// Focuses a field and selects its text after the pending render.
+pub fn select_soon(id: String) {
+    after_render(move || {
+        select(&id);
+    });
+}
+
+/// Selects a field's text after the pending render and before the next key. The render may replace
+/// the field by one with the same id. If it removes the field, the stage takes the focus.
+pub fn reselect(id: String) {
+    wasm_bindgen_futures::spawn_local(async move {
+        flush_renders();
+        if !select(&id) {
+            keep_focus("stage");
+        }
+    });
+}
+
+/// The element that should receive a key: normally the event's target. If a dialog has since opened
+/// or the target is gone, returns the focused element.
+pub fn belongs_to(event: &KeyboardEvent) -> Option<web_sys::EventTarget> {
+    let target: Option<Element> = event.target().and_then(|t| t.dyn_into().ok());
+    let active = || document().and_then(|d| d.active_element());
+    let opened = active().filter(|a| a.closest("dialog").ok().flatten().is_some());
+    opened.or(target.filter(|t| t.is_connected())).or_else(active).map(Into::into)
+}
+
+/// Whether an event comes from a dialog.
+pub fn in_dialog(target: Option<web_sys::EventTarget>) -> bool {
+    inside(target, "dialog")
+}
+
+/// Whether an event comes from a field that has an undo of its own.
+pub fn is_text_field(target: Option<web_sys::EventTarget>) -> bool {
+    inside(target, "input[type=text], input[type=number], textarea")
+}
+
+/// Focuses an element unasked. A frame takes the focus only while it is in use. Even then it does
+/// not scroll, because the reader may have scrolled the page around it.
+pub fn offer_focus(id: &str) {
+    if !is_framed() {
+        focus(id);
+    } else if let Some(document) = document().filter(|d| d.has_focus().unwrap_or(false))
+        && let Some(element) = document.get_element_by_id(id)
+    {
+        let options = FocusOptions::new();
+        options.set_prevent_scroll(true);
+        let _ = element.unchecked_into::<HtmlElement>().focus_with_options(&options);
+    }
+}
+
+/// Focuses and presses the button with this id.
+pub fn press(id: &str) {
+    focus(id);
+    if let Some(button) = document().and_then(|d| d.get_element_by_id(id)) {
+        button.unchecked_into::<HtmlElement>().click();
+    }
+}

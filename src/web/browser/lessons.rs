@@ -1,0 +1,45 @@
+//! Fetches an edition of a lesson from the site, and the chunks of its systems.
+
+use lockscope_core::systems::Registry;
+use lockscope_lesson::{self as lesson, Lesson};
+use lockscope_state::strings;
+
+use super::site;
+use super::transfer::text_of;
+
+/// Fetches the wanted edition. Returns the newest if none is wanted, or if the site lacks that one.
+///
+/// # Errors
+/// Tells the learner why the lesson did not arrive.
+pub async fn fetch(id: &str, wanted: Option<u32>) -> Result<Lesson, String> {
+    let Some(wanted) = wanted else { return packed(id, id).await };
+    let earlier = lesson::earlier_stem(id, wanted);
+    if site::is_built(&earlier) {
+        return packed(id, &earlier).await;
+    }
+    let newest = packed(id, id).await?;
+    // The build does not list editions that somebody added to the site by hand.
+    if wanted < newest.edition
+        && let Ok(lesson) = packed(id, &earlier).await
+    {
+        return Ok(Lesson { newest_edition: Some(newest.edition), ..lesson });
+    }
+    Ok(newest)
+}
+
+async fn packed(id: &str, stem: &str) -> Result<Lesson, String> {
+    let text = text_of(site::fetch_lesson(stem)).await;
+    let text = text.map_err(|why| strings::not_loaded(&strings::lesson(id), &why))?;
+    lesson::unpack(&text).map_err(|why| strings::not_readable(&strings::lesson(id), &why))
+}
+
+/// Loads each system that the lesson simulates.
+///
+/// # Errors
+/// Tells the learner that a system did not arrive.
+pub async fn load_systems(lesson: &Lesson) -> Result<(), String> {
+    for system in lesson.systems() {
+        Registry::load(system).await.map_err(|_| strings::SYSTEM_NOT_LOADED)?;
+    }
+    Ok(())
+}

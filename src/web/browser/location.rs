@@ -1,0 +1,120 @@
+//! Reads and writes the page's URL and the tab's title. Writes are throttled.
+
+use std::cell::{Cell, RefCell};
+
+use gloo_timers::callback::Timeout;
+use js_sys::Date;
+use wasm_bindgen::JsValue;
+
+use super::dom::{at_most, document, window};
+use super::site::{self, route};
+
+/// The delay before writing the URL, in milliseconds.
+const WAITS: f64 = 80.0;
+
+/// The average interval between writes, in milliseconds. Safari refuses more than 100 URL changes
+/// in 30 seconds.
+const APART: f64 = 350.0;
+
+/// The burst allowance, so that a reload right after a few quick steps restores the last one.
+const AHEAD: f64 = 10.0 * APART;
+
+/// A throttled write to the browser: immediate, or delayed after a recent write. Writes are
+/// expensive, and only the last of a series matters.
+struct ThrottledWrite {
+    /// The pending text and its timer.
+    next: RefCell<Option<(Timeout, String)>>,
+    /// The time of the last write, in milliseconds.
+    written: Cell<f64>,
+    /// The time of the next write if all writes had kept the average interval.
+    due: Cell<f64>,
+}
+
+impl ThrottledWrite {
+    const fn new() -> ThrottledWrite {
+        ThrottledWrite { next: RefCell::new(None), written: Cell::new(0.0), due: Cell::new(0.0) }
+    }
+
+    /// Calls `write` now or after a delay. `write` must [`take`](Self::take) the text.
+    fn put(&self, new: String, write: fn()) {
+        let now = Date::now();
+        // The system clock may have been set back meanwhile.
+        let early = at_most(self.due.get() - AHEAD - now, APART);
+        self.next.replace(Some((Timeout::new(early.max(WAITS) as u32, write), new)));
+        if early <= 0.0 && now - self.written.get() > 3.0 * WAITS {
+            write();
+        }
+    }
+
+    fn forget(&self) {
+        self.next.replace(None);
+    }
+
+    fn take(&self) -> Option<String> {
+        let (_, text) = self.next.take()?;
+        let now = Date::now();
+        self.written.set(now);
+        self.due.set(self.due.get().max(now) + APART);
+        Some(text)
+    }
+}
+
+thread_local! {
+    /// The route.
+    static ROUTE: ThrottledWrite = const { ThrottledWrite::new() };
+    /// The route that the pending write replaces.
+    static REPLACED: RefCell<String> = const { RefCell::new(String::new()) };
+}
+
+/// Schedules a throttled change of the route.
+pub fn replace_route_soon(new: String) {
+    if new == route() {
+        ROUTE.with(ThrottledWrite::forget);
+    } else {
+        REPLACED.set(route());
+        ROUTE.with(|soon| soon.put(new, write_route));
+    }
+}
+
+fn write_route() {
+    // The reader may have followed a link meanwhile. A late write would lead back.
+    if let Some(new) = ROUTE.with(ThrottledWrite::take)
+        && REPLACED.with_borrow(|replaced| *replaced == route())
+        && !replace_route(&new)
+    {
+        // The browser refused, so retry.
+        ROUTE.with(|soon| soon.put(new, write_route));
+    }
+}
+
+/// Cancels pending URL writes when the lesson closes.
+pub fn forget_address() {
+    ROUTE.with(ThrottledWrite::forget);
+}
+
+/// Opens a route afresh, even if the page is already there.
+pub fn visit(route: &str) {
+    forget_address();
+    site::visit(route);
+}
+
+/// Changes the route without adding a history entry. Browsers may refuse frequent changes.
+fn replace_route(route: &str) -> bool {
+    let (history, url) = (window().and_then(|w| w.history().ok()), site::url_of(route));
+    history.is_some_and(|h| h.replace_state_with_url(&JsValue::NULL, "", Some(&url)).is_ok())
+}
+
+/// The value of a parameter in the URL's query or in the route.
+pub(super) fn asked(name: &str) -> Option<String> {
+    let search = window().and_then(|w| w.location().search().ok()).unwrap_or_default();
+    let whole = search + "&" + &route();
+    let pairs = whole.split(['?', '&']).filter_map(|pair| pair.split_once('='));
+    pairs.rev().find(|p| p.0 == name).map(|p| p.1.to_string())
+}
+
+/// Sets the tab's title.
+pub fn set_title(title: &str) {
+    if let Some(document) = document() {
+        document.set_title(title);
+    }
+}

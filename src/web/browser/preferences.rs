@@ -1,0 +1,75 @@
+//! Loads, applies and stores the learner's settings.
+
+use std::cell::Cell;
+
+use lockscope_state::settings::{NamedValues, PageSettings};
+
+use super::dom::{document, window};
+use super::location::asked;
+
+/// The storage key for the settings.
+const SETTINGS_KEY: &str = "lockscope.settings";
+
+thread_local! {
+    /// The active settings. The stored copy serves only later visits.
+    static SETTINGS: Cell<PageSettings> = Cell::new(PageSettings::default());
+    /// Whether browser storage is unavailable.
+    static FORGETFUL: Cell<bool> = const { Cell::new(false) };
+}
+
+/// The current settings.
+pub fn settings() -> PageSettings {
+    SETTINGS.get()
+}
+
+/// Loads the stored settings. A theme in the URL takes precedence but is not stored.
+pub fn load_settings() {
+    let kept =
+        stored(SETTINGS_KEY).map_or_else(PageSettings::default, |line| PageSettings::parse(&line));
+    SETTINGS.set(kept);
+    let asked = asked("theme").and_then(|word| NamedValues::of(&word));
+    mark("data-theme", asked.unwrap_or(kept.theme).word());
+    mark("data-motion", kept.motion.word());
+}
+
+/// Applies new settings, and stores them if the browser allows it.
+pub fn change_settings(settings: PageSettings) {
+    let before = SETTINGS.replace(settings);
+    if before.theme != settings.theme {
+        mark("data-theme", settings.theme.word());
+    }
+    mark("data-motion", settings.motion.word());
+    store(SETTINGS_KEY, &settings.line());
+}
+
+/// Whether the browser refused to store a value, because storage is blocked or full.
+pub fn forgets() -> bool {
+    FORGETFUL.get()
+}
+
+/// Sets an attribute on the root element for the style sheet.
+fn mark(name: &str, word: &str) {
+    if let Some(root) = document().and_then(|d| d.document_element()) {
+        let _ = root.set_attribute(name, word);
+    }
+}
+
+/// Reads a value from local storage. Returns `None` if storage is blocked.
+fn stored(key: &str) -> Option<String> {
+    let storage = window().and_then(|w| w.local_storage().ok().flatten());
+    FORGETFUL.set(storage.is_none());
+    storage?.get_item(key).ok()?
+}
+
+/// Writes a value to local storage. If storage is blocked or full, the value does not outlive the
+/// page.
+fn store(key: &str, value: &str) {
+    let storage = window().and_then(|w| w.local_storage().ok().flatten());
+    let kept = storage.is_some_and(|storage| storage.set_item(key, value).is_ok());
+    FORGETFUL.set(!kept);
+}
+
+/// Notes for the start page that the learner has reached a lesson's end.
+pub fn mark_done(lesson: &str) {
+    store(&format!("lockscope.done.{lesson}"), "1");
+}

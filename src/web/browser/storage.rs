@@ -1,0 +1,194 @@
+//! Persists a learner's work in local storage. Loads when a lesson opens, saves after changes, and
+//! merges writes from other tabs.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use lockscope_state::action::WorkAction;
+use lockscope_state::other_edition::EditionBranch;
+use lockscope_state::saved_store::{
+    KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
+};
+use lockscope_state::{Action, State, strings};
+use web_sys::Storage;
+use yew::{hook, use_effect_with};
+
+use super::dispatch::{Dispatcher, Shared, StateProps};
+use super::{Listener, window};
+use crate::browser;
+
+/// The delay before saving a change, in milliseconds.
+const WAITS: u32 = 150;
+/// The session storage key for the tab's id.
+const TAB_KEY: &str = "lockscope.tab";
+
+thread_local! {
+    /// The in-memory copy of the learner's work.
+    static STORE: RefCell<SavedStore> = RefCell::default();
+    /// This tab's id, and its id before the last reload.
+    static TABS: Cell<[u64; 2]> = const { Cell::new([0, 0]) };
+    /// The pending write.
+    static NEXT: RefCell<Option<(Timeout, Shared<State>, Dispatcher)>> = const { RefCell::new(None) };
+}
+
+/// Local storage. Blocked storage reads as empty and refuses writes.
+struct LocalStorage(Option<Storage>);
+
+impl TextStorage for LocalStorage {
+    fn names(&self) -> Vec<String> {
+        let Some(storage) = &self.0 else { return Vec::new() };
+        let count = storage.length().unwrap_or(0);
+        (0..count).filter_map(|i| storage.key(i).ok().flatten()).collect()
+    }
+
+    fn get(&self, name: &str) -> Option<String> {
+        self.0.as_ref()?.get_item(name).ok()?
+    }
+
+    fn set(&self, name: &str, text: &str) -> bool {
+        self.0.as_ref().is_some_and(|storage| storage.set_item(name, text).is_ok())
+    }
+
+    fn remove(&self, name: &str) {
+        if let Some(storage) = &self.0 {
+            let _ = storage.remove_item(name);
+        }
+    }
+}
+
+fn with_store<T>(call: impl FnOnce(&mut SavedStore, &LocalStorage) -> T) -> T {
+    let local = LocalStorage(window().and_then(|w| w.local_storage().ok().flatten()));
+    STORE.with_borrow_mut(|store| call(store, &local))
+}
+
+/// The warning about unsaved work, if any. The flag says whether discarding unreadable data would
+/// help.
+pub fn keeping() -> Option<(String, bool)> {
+    with_store(|store, local| match &store.keeping {
+        StorageStatus::All => None,
+        StorageStatus::NoMore if local.0.is_none() => Some((strings::KEEPS_NOTHING.into(), false)),
+        StorageStatus::NoMore => Some((strings::KEEPS_NO_MORE.into(), false)),
+        StorageStatus::Foreign(why) => Some((strings::keeps_foreign(why), true)),
+    })
+}
+
+/// Whether this browser holds saved work, of any lesson or edition.
+pub fn has_work() -> bool {
+    with_store(|_, local| local.names().iter().any(|name| name == OLD_KEY || name.starts_with(KEY)))
+}
+
+fn tabs() -> [u64; 2] {
+    let [now, before] = TABS.get();
+    if now != 0 {
+        return [now, before];
+    }
+    let session = window().and_then(|w| w.session_storage().ok().flatten());
+    let was = session.as_ref().and_then(|s| s.get_item(TAB_KEY).ok().flatten());
+    let was = was.and_then(|text| text.parse().ok()).unwrap_or(0);
+    // Always create a new id, so that a duplicated tab differs from its original.
+    let new = (js_sys::Math::random() * 9_007_199_254_740_991.0) as u64 + 1;
+    if let Some(session) = session {
+        let _ = session.set_item(TAB_KEY, &new.to_string());
+    }
+    TABS.set([new, was]);
+    [new, was]
+}
+
+/// Loads the lesson's saved work into the state.
+pub fn recall(state: State) -> State {
+    let kept = with_store(|store, local| store.recall(local, &state.saved_key()));
+    state.recall(kept, &tabs())
+}
+
+/// Merges the state's work into storage, and passes other tabs' changes to the page.
+fn write(state: &State, to: &Dispatcher) {
+    let (was, kept) = (keeping(), state.to_keep(tabs()[0]));
+    let all = with_store(|store, local| store.keep(local, &state.saved_key(), &kept));
+    // Also dispatch when the storage status changes, so that the page shows the warning.
+    if all != kept || keeping() != was {
+        to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(all))));
+    }
+}
+
+fn flush() {
+    if let Some((timer, state, to)) = NEXT.take() {
+        drop(timer);
+        write(&state, &to);
+    }
+}
+
+/// Saves changes, and merges changes from other tabs.
+#[hook]
+pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
+    let (now, sender) = (state.clone(), to.clone());
+    let due = (!state.playback.playing && state.editing.drag.is_none()).then_some(state.work.keeps);
+    use_effect_with(due, move |due| {
+        if due.is_some_and(|keeps| keeps > 0) {
+            NEXT.set(Some((Timeout::new(WAITS, flush), now, sender)));
+        }
+    });
+    let latest = state.clone();
+    let sender = to.clone();
+    use_effect_with((), move |()| {
+        let id = latest.saved_key();
+        let listeners = window().map(|window| {
+            let hear = move |event: web_sys::Event| {
+                let key =
+                    js_sys::Reflect::get(&event, &"key".into()).ok().and_then(|k| k.as_string());
+                if key.is_some_and(|key| key == OLD_KEY || key.strip_prefix(KEY) == Some(&id)) {
+                    let kept = with_store(|store, local| store.recall(local, &id));
+                    sender.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
+                }
+            };
+            let leave = |_: web_sys::Event| flush();
+            [Listener::new(&window, "storage", hear), Listener::new(&window, "pagehide", leave)]
+        });
+        move || {
+            flush();
+            drop(listeners);
+        }
+    });
+}
+
+/// Offers all saved work as a download. Returns whether that succeeded.
+pub fn save_file(state: &State) -> bool {
+    let kept = state.to_keep(tabs()[0]);
+    let file = with_store(|store, local| {
+        store.keep(local, &state.saved_key(), &kept);
+        store.file(local)
+    });
+    browser::save("lockscope-branches.json", "application/json", &file)
+}
+
+/// Imports a file of saved work, and describes the result. `page` is the open lesson, if any.
+pub fn import(bytes: &[u8], page: Option<&StateProps>) -> String {
+    flush();
+    let key = page.map(|page| page.state.saved_key()).unwrap_or_default();
+    if let Some(page) = page {
+        // The current run counts as saved work, even before its first change.
+        write(&page.state, &page.to);
+    }
+    let came = with_store(|store, local| store.load(local, bytes));
+    if let Some(page) = page {
+        let kept = with_store(|store, local| store.recall(local, &key));
+        page.to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
+    }
+    came.map_or_else(
+        |why| strings::not_imported(&why),
+        |came| import_summary(&came, &key, keeping().is_none()),
+    )
+}
+
+/// The branches in the other editions of the lesson with this key.
+pub fn other_editions(key: &str) -> Vec<EditionBranch> {
+    with_store(|store, local| store.other_editions(local, key))
+}
+
+/// Deletes unreadable stored data, then saves again.
+pub fn discard(state: &State, to: &Dispatcher) {
+    with_store(|store, local| store.discard(local));
+    write(state, to);
+    // Trigger a render to remove the warning.
+    to.dispatch(Action::Work(WorkAction::TakeOver(Rc::default())));
+}

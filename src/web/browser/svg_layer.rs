@@ -1,0 +1,186 @@
+//! SVG layers that write diagram marks directly to the DOM and recycle their nodes.
+//!
+//! A jump in a long run replaces all marks at once. Creating a virtual and a real node for each
+//! took longer than a frame. New marks therefore reuse the nodes of removed marks, and only
+//! attributes change.
+
+use std::mem::{discriminant, take};
+use std::ops::Range;
+use std::rc::Rc;
+
+use lockscope_core::sim::Micros;
+use lockscope_diagram::{Element, Mark, Picture};
+use web_sys::Document;
+use yew::{Html, Properties, component, use_effect_with, use_mut_ref, use_node_ref};
+
+use super::dispatch::Shared;
+use super::html::html;
+use super::svg_nodes::group;
+use crate::browser;
+
+const SVG: &str = "http://www.w3.org/2000/svg";
+
+#[derive(Clone, Properties, PartialEq)]
+pub struct LayerProps {
+    pub picture: Shared<Picture>,
+    /// Whether the layer holds marks that grow over time, rather than marks that appear whole.
+    pub grows: bool,
+    /// The playhead's time, or `None` before the first event. Growing marks are always drawn, and
+    /// clipped.
+    #[prop_or_default]
+    pub at: Option<Micros>,
+    /// The events at that time that have not happened yet.
+    pub pending: Range<u32>,
+    /// The vertical range to draw.
+    pub stretch: (i32, i32),
+    /// The highlighted events.
+    pub lit: Rc<Vec<u32>>,
+}
+
+impl LayerProps {
+    fn holds(&self, mark: &Mark) -> bool {
+        let (top, bottom) = self.stretch;
+        let near = mark.bounds.bottom >= top && mark.bounds.top <= bottom;
+        let from = Some(mark.from);
+        let is_past = from < self.at || from == self.at && !self.pending.contains(&mark.event.0);
+        near && mark.grows() == self.grows && (self.grows || is_past)
+    }
+}
+
+/// A layer of marks. The layer renders when playback reaches an event, not in between.
+#[component]
+pub fn Layer(props: &LayerProps) -> Html {
+    let place = use_node_ref();
+    let drawn = use_mut_ref(Drawn::default);
+    let here = place.clone();
+    use_effect_with(props.clone(), move |props| {
+        if let (Some(place), Some(document)) = (here.cast(), browser::document()) {
+            drawn.borrow_mut().show(props, &place, &document);
+        }
+    });
+    html! { <g ref={place} clip-path={props.grows.then_some("url(#past)")} /> }
+}
+
+/// The current contents of a layer.
+#[derive(Default)]
+struct Drawn {
+    picture: Option<Shared<Picture>>,
+    marks: Vec<DrawnMark>,
+}
+
+/// A mark that is drawn.
+struct DrawnMark {
+    /// The mark's index in the picture.
+    index: usize,
+    lit: bool,
+    node: DrawnNode,
+}
+
+impl Drawn {
+    fn show(&mut self, props: &LayerProps, place: &web_sys::Element, document: &Document) {
+        let picture = &props.picture;
+        let before = self.picture.replace(picture.clone());
+        let was = |index: usize| before.as_ref().and_then(|b| b.marks.get(index));
+        let same = before.as_ref() == Some(picture);
+        let wanted: Vec<_> =
+            picture.marks.iter().enumerate().filter(|(_, mark)| props.holds(mark)).collect();
+        let stays = |shown: &DrawnMark| wanted.binary_search_by_key(&shown.index, |w| w.0).is_ok();
+        let (kept, mut spare): (Vec<_>, Vec<_>) =
+            take(&mut self.marks).into_iter().partition(stays);
+        let (mut kept, mut moved) = (kept.into_iter().peekable(), false);
+        for (index, mark) in wanted {
+            let lit = props.lit.contains(&mark.event.0);
+            let like = |s: &DrawnMark| {
+                was(s.index).is_some_and(|w| discriminant(&w.shape) == discriminant(&mark.shape))
+            };
+            let found = kept.next_if(|s| s.index == index);
+            let as_it_was = |s: &DrawnMark| s.lit == lit && (same || was(index) == Some(mark));
+            if found.as_ref().is_some_and(as_it_was) {
+                self.marks.extend(found);
+                continue;
+            }
+            let element = group(mark, lit);
+            moved |= found.is_none();
+            let found = found.or_else(|| spare.iter().position(like).map(|i| spare.remove(i)));
+            let node = match found {
+                Some(mut shown) => {
+                    shown.node.turn_into(element, document);
+                    Some(shown.node)
+                }
+                None => DrawnNode::new(element, document),
+            };
+            self.marks.extend(node.map(|node| DrawnMark { index, lit, node }));
+        }
+        spare.iter().for_each(|gone| gone.node.real.remove());
+        if moved {
+            self.order(place);
+        }
+    }
+
+    /// Sorts the DOM nodes into mark order. Most are already in place.
+    fn order(&self, place: &web_sys::Element) {
+        let mut next: Option<&web_sys::Node> = None;
+        for shown in self.marks.iter().rev() {
+            let real: &web_sys::Node = &shown.node.real;
+            if real.parent_node().is_none() || real.next_sibling().as_ref() != next {
+                let _ = place.insert_before(real, next);
+            }
+            next = Some(real);
+        }
+    }
+}
+
+/// A picture element and its DOM node.
+struct DrawnNode {
+    element: Element,
+    real: web_sys::Element,
+    children: Vec<DrawnNode>,
+}
+
+impl DrawnNode {
+    fn new(element: Element, document: &Document) -> Option<DrawnNode> {
+        let real = document.create_element_ns(Some(SVG), element.tag).ok()?;
+        let mut node = DrawnNode { element: Element::new(element.tag), real, children: Vec::new() };
+        node.turn_into(element, document);
+        Some(node)
+    }
+
+    /// Patches the node to match another element with the same tag.
+    fn turn_into(&mut self, mut element: Element, document: &Document) {
+        let (old, new) = (&self.element.attributes, &element.attributes);
+        for (name, _) in old.iter().filter(|o| !new.iter().any(|n| n.0 == o.0)) {
+            let _ = self.real.remove_attribute(name);
+        }
+        for (name, value) in new.iter().filter(|n| !old.contains(n)) {
+            let _ = self.real.set_attribute(name, value);
+        }
+        if self.element.text != element.text {
+            self.real.set_text_content(Some(&element.text));
+        }
+        let children = take(&mut element.children);
+        self.element = element;
+        let mut old = take(&mut self.children).into_iter();
+        for child in children {
+            let node = match old.next() {
+                Some(mut node) if node.element.tag == child.tag => {
+                    node.turn_into(child, document);
+                    Some(node)
+                }
+                other => {
+                    let node = DrawnNode::new(child, document);
+                    if let Some(node) = &node {
+                        let _ = self
+                            .real
+                            .insert_before(&node.real, other.as_ref().map(|o| o.real.as_ref()));
+                    }
+                    if let Some(other) = other {
+                        other.real.remove();
+                    }
+                    node
+                }
+            };
+            self.children.extend(node);
+        }
+        old.for_each(|gone| gone.real.remove());
+    }
+}

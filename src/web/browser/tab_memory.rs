@@ -1,0 +1,47 @@
+//! What a tab remembers across reloads: the reader's path, and a class's hands.
+
+use lockscope_lesson::{Lesson, NextLesson};
+use lockscope_state::State;
+use web_sys::Storage;
+
+use super::dom::window;
+
+fn storage() -> Option<Storage> {
+    window()?.session_storage().ok()?
+}
+
+fn stored(key: &str) -> String {
+    storage().and_then(|storage| storage.get_item(key).ok()?).unwrap_or_default()
+}
+
+/// Lets the lesson lead on along the path that the reader chose. `home.js` stores that path.
+pub fn follow_path(lesson: &mut Lesson) {
+    let path = stored("lockscope.path");
+    let mut lessons = path.lines().filter_map(|line| line.split_once(' '));
+    if lessons.any(|(id, _)| id == lesson.id) {
+        lesson.next =
+            lessons.next().map(|(id, title)| NextLesson { id: id.into(), title: title.into() });
+    }
+}
+
+fn hands_key(lesson: &Lesson) -> String {
+    format!("lockscope.hands.{}.{}", lesson.id, lesson.edition)
+}
+
+/// Stores the hands. They end with the tab, so that the next class starts with empty fields.
+pub fn keep_hands(state: &State) {
+    let counts = state.answers.hands.iter().flatten().flatten();
+    let fields: Vec<String> =
+        counts.map(|count| count.map(|n| n.to_string()).unwrap_or_default()).collect();
+    if let Some(storage) = storage() {
+        let _ = storage.set_item(&hands_key(&state.lesson), &fields.join(","));
+    }
+}
+
+/// Restores what [`keep_hands`] has stored.
+pub fn recall_hands(state: &mut State) {
+    let text = stored(&hands_key(&state.lesson));
+    for (count, field) in state.answers.hands.iter_mut().flatten().flatten().zip(text.split(',')) {
+        *count = field.parse().ok();
+    }
+}

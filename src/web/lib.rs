@@ -1,0 +1,10 @@
+//! The lesson page in the browser.
+//!
+//! `view` has the Yew components, and `browser` their access to the DOM, storage and animation.
+//! The page's rules and its wording are in `lockscope_state`, where native tests reach them.
+#![recursion_limit = "512"]
+
+mod browser;
+mod view;
+
+pub use view::{WORKBENCH_CHUNK, WorkbenchChunk, start};

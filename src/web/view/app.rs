@@ -1,0 +1,181 @@
+//! The application root: follows the URL, fetches a lesson and opens it.
+//! The start page is static and needs none of this.
+
+use std::rc::Rc;
+
+use lockscope_lesson::Lesson;
+use lockscope_lesson::sandbox::SANDBOX;
+use lockscope_state::address::Route;
+use lockscope_state::own_file::OwnFile;
+use lockscope_state::race::OpenRace;
+use lockscope_state::{Destination, State, strings};
+use web_sys::MouseEvent;
+use yew::{Callback, Html, Properties, component, use_effect_with, use_state, use_state_eq};
+
+use super::header::header;
+use super::lesson_page::{LessonPage, LessonPageProps};
+use super::story::edition::newest_link;
+use super::workbench_chunk::{self, DOWNLOAD, Download, WorkbenchChunk};
+use crate::browser::component::part;
+use crate::browser::dispatch::Shared;
+use crate::browser::html::html;
+use crate::browser::site::{self, show_panic};
+use crate::browser::{self, Listener, lessons, own_file, storage, tab_memory};
+
+/// Mounts the page. The static part stays on screen until a lesson has opened.
+pub fn start(workbench: Download) {
+    DOWNLOAD.set(Some(workbench));
+    yew::set_custom_panic_hook(Box::new(|info| show_panic(&info.to_string())));
+    browser::load_settings();
+    browser::flush_before_input();
+    let Some(root) = browser::window()
+        .and_then(|window| window.document())
+        .and_then(|document| document.get_element_by_id("app"))
+    else {
+        show_panic("The page has no element with the id \"app\" to draw into.");
+        return;
+    };
+    yew::Renderer::<App>::with_root(root).render();
+}
+
+/// The whole page.
+#[component]
+fn App() -> Html {
+    // The counter turns navigation to the same URL into a new visit.
+    let route = use_state(|| (0_u32, Route::parse(&site::route())));
+    let setter = route.setter();
+    use_effect_with((), move |()| {
+        let mut visit = 0;
+        let listener = browser::window().map(|window| {
+            Listener::new(&window, "route", move |_| {
+                visit += 1;
+                setter.set((visit, Route::parse(&site::route())));
+            })
+        });
+        move || drop(listener)
+    });
+    let (visit, route) = (*route).clone();
+    match route {
+        // The start page is static HTML.
+        Route::Home | Route::Unknown(_) => html! {},
+        Route::Lesson { id, place } => {
+            part::<Loader>(format!("lesson {visit}"), LoaderProps { id, place })
+        }
+    }
+}
+
+/// Why a lesson did not open.
+enum Failure {
+    /// The lesson did not arrive, or it cannot run.
+    Broken(String),
+    /// The site lacks the edition that the link names.
+    NoEdition(String),
+    /// The lesson is in a file that this tab has not opened. The function renders the file input.
+    NeedsFile(fn(&str) -> Html),
+}
+
+/// Explains a failure and offers its remedy.
+fn explain(failure: &Failure, id: &str, again: Callback<MouseEvent>) -> Html {
+    let (words, remedy) = match failure {
+        Failure::Broken(words) => (
+            words.clone(),
+            html! { <button type="button" class="plain" onclick={again}>{ strings::TRY_AGAIN }</button> },
+        ),
+        Failure::NoEdition(words) => (words.clone(), html! { <p>{ newest_link(id) }</p> }),
+        Failure::NeedsFile(ask) => (strings::needs_file(id), ask(id)),
+    };
+    html! {
+        <div role="alert" class="note unopened">
+            <p>{ words }</p>
+            { remedy }
+            <p><a href={site::url_of("#/")}>{ strings::ALL_LESSONS }</a></p>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct LoaderProps {
+    id: String,
+    place: Destination,
+}
+
+/// Fetches and opens a lesson. On failure, shows the error and a link to the lesson list.
+#[component]
+fn Loader(props: &LoaderProps) -> Html {
+    let state = use_state(|| None::<Result<Html, Failure>>);
+    let tries = use_state_eq(|| 0_u32);
+    let setter = state.setter();
+    let (id, place) = (props.id.clone(), props.place.clone());
+    use_effect_with(*tries, move |_| {
+        wasm_bindgen_futures::spawn_local(async move {
+            let opened = open(&id, &place).await;
+            site::show_app();
+            setter.set(Some(opened));
+        });
+    });
+    let again = {
+        let (state, tries) = (state.setter(), tries.clone());
+        Callback::from(move |_: MouseEvent| {
+            state.set(None);
+            tries.set(*tries + 1);
+        })
+    };
+    let body = match &*state {
+        Some(Ok(page)) => return page.clone(),
+        None => html! { <p class="quiet">{ strings::LOADING }</p> },
+        Some(Err(failure)) => explain(failure, &props.id, again),
+    };
+    html! {
+        <div class="page">
+            { header(html! {}) }
+            <main class="home" id="words" tabindex="-1"><h1>{ strings::NAME }</h1>{ body }</main>
+        </div>
+    }
+}
+
+/// The page that a link leads to.
+async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
+    let (mut lesson, file) = load(id, place).await?;
+    lessons::load_systems(&lesson).await.map_err(Failure::Broken)?;
+    tab_memory::follow_path(&mut lesson);
+    if OpenRace::is_meant(&lesson, place) {
+        return Ok((chunk().await?.race_page)(&lesson, place));
+    }
+    let title = lesson.title.clone();
+    // A link to a moment of the story opens the view that its sender had.
+    // A course page's frame opens as its author saw it.
+    let is_given = place.part.is_some() && place.event.is_some() || browser::is_framed();
+    let remembered = browser::settings().workbench && !is_given;
+    let place = Destination { workbench: place.workbench || remembered, ..place.clone() };
+    let needs_workbench = place.needs_workbench() || id == SANDBOX;
+    let open = if needs_workbench { chunk().await?.open } else { State::open_without_workbench };
+    let mut state =
+        open(lesson, &place).map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
+    state.own_file = file.map(Rc::new);
+    tab_memory::recall_hands(&mut state);
+    let state = Shared(Rc::new(storage::recall(state)));
+    Ok(part::<LessonPage>("page", LessonPageProps { state }))
+}
+
+async fn chunk() -> Result<&'static WorkbenchChunk, Failure> {
+    let chunk = workbench_chunk::load().await;
+    chunk.ok_or_else(|| Failure::Broken(strings::WORKBENCH_NOT_LOADED.into()))
+}
+
+/// The lesson that a link names, from this tab's files or from the site.
+async fn load(id: &str, place: &Destination) -> Result<(Lesson, Option<OwnFile>), Failure> {
+    if place.own_file {
+        let read = own_file::recall(id).and_then(|reply| OwnFile::from_reply(&reply));
+        let Some((file, Some(lesson))) = read else {
+            return Err(Failure::NeedsFile(chunk().await?.ask_for_file));
+        };
+        return Ok((lesson, Some(file)));
+    }
+    let lesson = lessons::fetch(id, place.edition).await.map_err(Failure::Broken)?;
+    match place.edition.filter(|wanted| *wanted != lesson.edition) {
+        Some(wanted) => {
+            Err(Failure::NoEdition(strings::no_edition(&lesson.title, wanted, lesson.edition)))
+        }
+        None => Ok((lesson, None)),
+    }
+}

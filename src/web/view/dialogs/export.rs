@@ -1,0 +1,126 @@
+//! The share dialog: copies, downloads and prints the current run.
+
+use lockscope_diagram as diagram;
+use lockscope_narrate as narrate;
+use lockscope_state::address::Route;
+use lockscope_state::{State, strings};
+use web_sys::MouseEvent;
+use yew::{Callback, Html, Properties, component, use_state_eq};
+
+use super::frame::dialog;
+use crate::browser;
+use crate::browser::dispatch::Shared;
+use crate::browser::html::html;
+use crate::browser::site;
+use crate::view::course_frame::course_frame;
+
+#[derive(Properties, PartialEq)]
+pub struct ExportProps {
+    pub state: Shared<State>,
+    pub on_close: Callback<()>,
+}
+
+/// The share dialog: offers the run as a link, a picture, data and a report.
+#[component]
+pub fn ExportDialog(props: &ExportProps) -> Html {
+    let state = &props.state;
+    let told = use_state_eq(String::new);
+    // Text that the clipboard refused, shown for manual copying.
+    let left = use_state_eq(|| None::<String>);
+    let copy = |text: fn(&State) -> (String, &'static str)| {
+        let (state, told, left) = (state.clone(), told.setter(), left.setter());
+        Callback::from(move |_: MouseEvent| {
+            let ((text, copied), told, left) = (text(&state), told.clone(), left.clone());
+            wasm_bindgen_futures::spawn_local(async move {
+                if browser::copy(text.clone()).await {
+                    told.set(copied.into());
+                    left.set(None);
+                } else {
+                    told.set(strings::NOT_COPIED.into());
+                    left.set(Some(text));
+                }
+            });
+        })
+    };
+    let save = |word: &'static str,
+                ending: &'static str,
+                kind: &'static str,
+                text: fn(&State) -> String| {
+        let (state, told) = (state.clone(), told.setter());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let name = format!("lockscope-{}.{ending}", state.lesson.id);
+            if browser::save(&name, kind, &text(&state)) {
+                told.set(strings::saved_as(&name));
+            }
+        });
+        html! { <button type="button" class="plain" {onclick}>{ word }</button> }
+    };
+    let print = Callback::from(|_: MouseEvent| browser::print());
+    let stem = state.lesson.stem();
+    let body = html! {
+        <>
+            <div class="acts column">
+                <button type="button" class="plain suggested" autofocus=true onclick={copy(link)}>{ strings::COPY_MOMENT }</button>
+                if state.own_file.is_none() {
+                    <button type="button" class="plain" onclick={copy(frame)}>{ strings::COPY_FRAME }</button>
+                }
+            </div>
+            <p role="status" class="quiet share-status">{ &*told }</p>
+            <>if let Some(text) = &*left {
+                <textarea readonly=true rows="4" aria-label={strings::EXPORT} value={text.clone()} />
+            }</>
+            <h3>{ strings::WHOLE_RUN }</h3>
+            <div class="acts column">
+                { save(strings::SAVE_SVG, "svg", "image/svg+xml", picture) }
+                { save(strings::SAVE_MARKDOWN, "md", "text/markdown", |s| narrate::markdown(&s.show.run)) }
+                { save(strings::SAVE_JSON, "json", "application/json", |s| narrate::json(&s.show.run).to_string()) }
+                <button type="button" class="plain" onclick={copy(mermaid)}>{ strings::COPY_MERMAID }</button>
+            </div>
+            <h3>{ strings::FOR_A_CLASS }</h3>
+            <div class="row">
+                <button type="button" class="plain" onclick={print}>{ strings::PRINT }</button>
+            </div>
+            if state.own_file.is_none() && site::is_built(&stem) && !state.is_sandbox() {
+                <div class="row">
+                    <a href={site::file_url(&format!("lessons/{stem}.html#read"))}>{ strings::READ_AS_TEXT }</a>
+                    if state.lesson.report.is_none() {
+                        <a href={site::file_url(&format!("lessons/{stem}-teacher.html"))}>{ strings::TEACHER }</a>
+                    }
+                </div>
+            }
+        </>
+    };
+    dialog(strings::EXPORT.into(), "", props.on_close.clone(), body)
+}
+
+/// The link, and the confirmation after copying it.
+fn link(state: &State) -> (String, &'static str) {
+    (site::url_of(&Route::of(state)), strings::COPIED)
+}
+
+/// The frame for a course page, and the confirmation. The story starts at its beginning.
+fn frame(state: &State) -> (String, &'static str) {
+    let (route, copied) = if state.shows_story() {
+        (Route::story_of(&state.lesson), strings::FRAME_COPIED)
+    } else {
+        (Route::of(state), strings::FRAME_OF_RUN_COPIED)
+    };
+    course_frame(&state.lesson.title, &route, copied)
+}
+
+/// The Mermaid text, and the confirmation after copying it.
+fn mermaid(state: &State) -> (String, &'static str) {
+    let text = narrate::mermaid(&state.show.run);
+    let fits = narrate::fits_mermaid(&text);
+    (text, if fits { strings::COPIED } else { narrate::TOO_LONG_FOR_MERMAID })
+}
+
+/// The full picture in the page's colours. The story's picture leaves messages out.
+fn picture(state: &State) -> String {
+    let run = &state.show.run;
+    diagram::svg_in_theme(
+        run,
+        &diagram::layout(run, &diagram::Layout::default()),
+        browser::is_dark(),
+    )
+}

@@ -1,0 +1,502 @@
+//! The fault menu: injects process, clock, network and message faults. The fault table
+//! supplies the buttons.
+
+use lockscope_core::run::{
+    EditForm, FAULTS, FaultSpec, MenuButton, MenuSlot, NodeKind, fault_offers,
+};
+use lockscope_core::sim::{Micros, ProcId, Ratio};
+use lockscope_narrate as narrate;
+use lockscope_state::action::EditAction;
+use lockscope_state::faults::{Injection, MenuChoice, OCCASIONS};
+use lockscope_state::model::Act;
+use lockscope_state::number_field::{in_seconds, seconds};
+use lockscope_state::{Action, State, strings};
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
+use yew::{Callback, Html, Properties, component, props, use_memo, use_state_eq};
+
+use super::frame::{dialog, select_on_focus};
+use crate::browser::component::part;
+use crate::browser::dispatch::{Dispatcher, Shared};
+use crate::browser::html::html;
+use crate::view::widgets::{Choice, ChoiceProps};
+
+/// The longest fault that the field takes.
+const LONGEST: Micros = Micros::from_secs(600);
+
+#[derive(Properties, PartialEq)]
+pub struct FaultMenuProps {
+    pub state: Shared<State>,
+    pub to: Dispatcher,
+    pub node: ProcId,
+    /// The fault that Enter injects.
+    pub act: Option<Act>,
+    pub on_close: Callback<()>,
+}
+
+/// The dialog that offers the lesson's faults for a process.
+#[component]
+pub fn FaultMenu(props: &FaultMenuProps) -> Html {
+    let state = &props.state;
+    let node = use_state_eq(|| props.node);
+    let typed_length = use_state_eq(|| None::<String>);
+    let typed_moment = use_state_eq(|| None::<String>);
+    let word = use_state_eq(|| OCCASIONS[0].to_string());
+    let wrong = use_state_eq(|| false);
+    let peer = use_state_eq(|| ProcId(u16::MAX));
+    let task = use_state_eq(|| 0);
+    let rate = use_state_eq(|| 0);
+    let side = use_state_eq(Vec::<ProcId>::new);
+    // The menu starts with the lesson's faults. One button reveals the rest.
+    let more = use_state_eq(|| false);
+    let suggested =
+        use_memo((), |()| props.act.is_none().then(|| state.suggested_fault()).flatten());
+    let nodes = state.nodes();
+    let me = *node;
+    let earlier = use_memo(me, |me| state.earlier_moment(*me));
+    let latest = LONGEST.max(state.show.run.end);
+    let at =
+        typed_moment.as_deref().map_or(*earlier, |text| seconds(text).filter(|at| *at <= latest));
+    let bad_moment = typed_moment.is_some() && at.is_none();
+    let moment =
+        (*typed_moment).clone().unwrap_or_else(|| in_seconds(at.unwrap_or(state.moment())));
+    let length = typed_length.as_deref().unwrap_or("12");
+    let then = state.before_fault(at.or(*earlier));
+    let menu = Menu { props, then, me, at, bad_moment, length, wrong: wrong.setter(), more: *more };
+    let suggested = (*suggested).clone().map(|fault| {
+        let span = typed_length.as_deref().and_then(span);
+        span.and_then(|span| state.suggestion_lasting(&fault.0, span)).unwrap_or(fault)
+    });
+    let oninput = typed(typed_length.setter());
+    let onsubmit = Callback::from(|event: SubmitEvent| event.prevent_default());
+    let body = html! {
+        <>
+            <>{ for suggested.iter().map(|(edit, words)| suggestion(props, edit, words)) }</>
+            <form novalidate=true {onsubmit}>
+            { moment_field(moment, bad_moment.then_some(latest), typed(typed_moment.setter())) }
+            <div class="row">
+                { choose(strings::WHICH, props.act.is_none() && suggested.is_none(), &nodes, me, node.setter()) }
+                <label class="stack">
+                    { strings::LENGTH }
+                    <input type="number" autofocus={matches!(props.act, Some(Act::Pause | Act::Cut | Act::Clock))} {oninput}
+                        onfocus={select_on_focus()} value={length.to_string()} min="0.001" max="600" step="any" inputmode="decimal" />
+                </label>
+            </div>
+            <div role="alert">if *wrong && span(length).is_none() { <p class="wrong">{ strings::BAD_LENGTH }</p> }</div>
+            { break_process(&menu, &word, &task) }
+            { break_clock(&menu, &rate) }
+            { break_ways(&menu, &nodes, &peer, &side) }
+            </form>
+            { offered(state, &more) }
+            <p class="quiet">{ strings::PAST_STAYS }</p>
+        </>
+    };
+    dialog(strings::ADD_FAULT.into(), "break-dialog", props.on_close.clone(), body)
+}
+
+/// The field for the start time. `limit` is the latest time, given only while the text is invalid.
+fn moment_field(value: String, limit: Option<Micros>, oninput: Callback<InputEvent>) -> Html {
+    html! {
+        <div>
+            <label class="fault-moment">
+                { strings::OWN_FAULT_AT }
+                <input type="text" inputmode="decimal" autocomplete="off" {value} {oninput}
+                    onfocus={select_on_focus()} aria-invalid={limit.map(|_| "true")} />
+                { "s" }
+            </label>
+            <div aria-live="polite">
+                if let Some(limit) = limit { <p class="wrong">{ strings::bad_moment(&in_seconds(limit)) }</p> }
+            </div>
+        </div>
+    }
+}
+
+/// A button that adds a whole fault with one press.
+fn suggestion(props: &FaultMenuProps, edit: &str, words: &str) -> Html {
+    let (to, edit) = (props.to.clone(), edit.to_string());
+    let onclick = props
+        .on_close
+        .reform(move |_: MouseEvent| to.dispatch(Action::Edit(EditAction::Add(edit.clone()))));
+    html! { <button type="button" class="plain suggested" autofocus=true {onclick}>{ words }</button> }
+}
+
+/// Lists the lesson's faults, with a button that reveals the rest.
+fn offered(state: &State, more: &yew::UseStateHandle<bool>) -> Html {
+    let all = fault_offers(|fault| !fault.buttons.is_empty());
+    let names: Vec<&str> = all.iter().filter(|o| state.offers(o.0)).map(|o| o.1).collect();
+    if names.len() == all.len() {
+        return html! {};
+    }
+    let (setter, next) = (more.setter(), !**more);
+    let onclick = Callback::from(move |_: MouseEvent| setter.set(next));
+    html! {
+        <p class="offered">
+            <span class="quiet">{ strings::offered(&names.join(", ")) }</span>{ " " }
+            <button type="button" class="link" aria-expanded={more.to_string()} {onclick}>
+                { if **more { strings::FEWER_FAULTS } else { strings::MORE_FAULTS } }
+            </button>
+        </p>
+    }
+}
+
+/// The reason why a fault is unavailable, or `None` if it is available.
+type WhyNot = Option<String>;
+
+/// What all buttons of the menu share.
+struct Menu<'a> {
+    props: &'a FaultMenuProps,
+    /// The state when the fault starts.
+    then: State,
+    me: ProcId,
+    /// The start time, unless the fault starts at the playhead.
+    at: Option<Micros>,
+    /// Whether the typed start time is invalid.
+    bad_moment: bool,
+    /// The typed duration.
+    length: &'a str,
+    /// Shows the error for an invalid duration.
+    wrong: yew::UseStateSetter<bool>,
+    /// Whether the menu also shows the faults that the lesson does not offer.
+    more: bool,
+}
+
+impl Menu<'_> {
+    /// The offered buttons of a slot, in the order of the fault table.
+    fn buttons(
+        &self,
+        slot: MenuSlot,
+        choice: &MenuChoice,
+        why_not: &dyn Fn(&FaultSpec) -> WhyNot,
+    ) -> Vec<Html> {
+        let mut shortcut = shortcut(slot);
+        let mut buttons = Vec::new();
+        for fault in FAULTS {
+            for button in fault.buttons.iter().filter(|button| button.slot == slot) {
+                let asked_for = shortcut.take().is_some_and(|act| Some(act) == self.props.act);
+                if self.more || fault.offered_as.is_none_or(|o| self.props.state.offers(o.0)) {
+                    let why_not = why_not(fault);
+                    let ready = asked_for && why_not.is_none();
+                    buttons.push(act_button(self, fault, button, choice.clone(), why_not, ready));
+                }
+            }
+        }
+        buttons
+    }
+
+    /// Like `buttons`, for a slot whose buttons are never disabled.
+    fn enabled(&self, slot: MenuSlot, choice: &MenuChoice) -> Vec<Html> {
+        self.buttons(slot, choice, &|_| None)
+    }
+}
+
+/// The keyboard shortcut that selects the first button of a slot.
+fn shortcut(slot: MenuSlot) -> Option<Act> {
+    match slot {
+        MenuSlot::Stop => Some(Act::Pause),
+        MenuSlot::Crash | MenuSlot::Down => Some(Act::Crash),
+        MenuSlot::ClockForward => Some(Act::Clock),
+        MenuSlot::Link | MenuSlot::CutLink => Some(Act::Cut),
+        _ => None,
+    }
+}
+
+/// A button that injects a fault of the typed duration. Enter presses the `ready` button. A
+/// disabled button shows the reason.
+fn act_button(
+    menu: &Menu<'_>,
+    fault: &'static FaultSpec,
+    button: &'static MenuButton,
+    choice: MenuChoice,
+    why_not: WhyNot,
+    ready: bool,
+) -> Html {
+    let (props, node, wrong) = (menu.props, menu.me, menu.wrong.clone());
+    let (to, length, on_close) =
+        (props.to.clone(), menu.length.to_string(), props.on_close.clone());
+    let (able, at) = (why_not.is_none() && !menu.bad_moment, menu.at);
+    let onclick = Callback::from(move |event: MouseEvent| {
+        event.prevent_default();
+        match span(&length) {
+            _ if !able => {}
+            Some(span) => {
+                let choice = choice.clone();
+                to.dispatch(Action::Edit(EditAction::Inject(Injection {
+                    fault,
+                    button,
+                    node,
+                    choice,
+                    span,
+                    at,
+                })));
+                on_close.emit(());
+            }
+            None => wrong.set(true),
+        }
+    });
+    let kind = if ready { "submit" } else { "button" };
+    let class = if ready { "plain ready" } else { "plain" };
+    // A crash has no length to type first.
+    let autofocus = ready && props.act == Some(Act::Crash);
+    html! {
+        <span class="act">
+            <button type={kind} {class} aria-disabled={(!able).then_some("true")} {autofocus} {onclick}>
+                { button.label }
+                <>if let Some(why) = why_not { <span class="why-not">{ why }</span> }</>
+            </button>
+        </span>
+    }
+}
+
+/// A labelled group of fault buttons.
+fn group(word: &'static str, acts: Vec<Html>) -> Html {
+    if acts.is_empty() {
+        return html! {};
+    }
+    html! {
+        <div role="group" aria-label={word}>
+            <p class="kind" aria-hidden="true">{ word }</p>
+            <div class="acts">{ for acts }</div>
+        </div>
+    }
+}
+
+/// A dropdown beside the buttons that apply its value.
+fn row(
+    label: &'static str,
+    options: Vec<(String, String)>,
+    value: String,
+    on_choice: Callback<String>,
+    buttons: Vec<Html>,
+) -> Html {
+    if buttons.is_empty() {
+        return html! {};
+    }
+    let class = "stack";
+    let choice =
+        part::<Choice>(label, props!(ChoiceProps { class, label, options, value, on_choice }));
+    html! { <div class="row">{ choice }<>{ for buttons }</></div> }
+}
+
+/// The controls that stop, kill or otherwise disturb a process.
+fn break_process(
+    menu: &Menu<'_>,
+    word: &yew::UseStateHandle<String>,
+    task: &yew::UseStateHandle<usize>,
+) -> Html {
+    let (state, me) = (&menu.then, menu.me);
+    let world = state.show.world(state.head);
+    let down = world.is_down(me);
+    // A crashed or finished process cannot be stopped.
+    let gone = match (down, world.has_ended(me)) {
+        (true, _) => Some(strings::DOWN.to_string()),
+        (_, true) => Some(strings::PROGRAM_OVER.to_string()),
+        _ => None,
+    };
+    let why_not = |fault: &FaultSpec| match (fault.form, world.halt(me)) {
+        // A stop during an equal or stronger stop would change nothing.
+        (EditForm::Stop(how), Some((active, until))) if gone.is_none() && active >= how => {
+            Some(strings::stopped_until(&narrate::moment(until)))
+        }
+        _ => gone.clone(),
+    };
+    let buttons = |slot| menu.buttons(slot, &MenuChoice::None, &why_not);
+    let crashes = if down {
+        menu.enabled(MenuSlot::Down, &MenuChoice::None)
+    } else {
+        buttons(MenuSlot::Crash)
+    };
+    html! {
+        <>
+            { group(strings::STOP_IT, buttons(MenuSlot::Stop)) }
+            <>{ for before_instruction(menu, word).filter(|_| gone.is_none()) }</>
+            <>{ for one_task(menu, task).filter(|_| gone.is_none()) }</>
+            { group(strings::LET_IT_DIE, crashes) }
+            { group(strings::OTHER_FAULTS, buttons(MenuSlot::Process)) }
+        </>
+    }
+}
+
+/// The controls that pause a client before one of its coming instructions.
+fn before_instruction(menu: &Menu<'_>, word: &yew::UseStateHandle<String>) -> Option<Html> {
+    let comes = |w: &&str| menu.then.next_time(menu.me, w).is_some();
+    let coming: Vec<&'static str> = OCCASIONS.iter().copied().filter(comes).collect();
+    let chosen = coming.iter().copied().find(|w| *w == **word).or(coming.first().copied())?;
+    let setter = word.setter();
+    let on_choice = Callback::from(move |value: String| setter.set(value));
+    let options = coming.iter().map(|w| (w.to_string(), w.to_string())).collect();
+    let buttons = menu.enabled(MenuSlot::Instruction, &MenuChoice::Instruction(chosen));
+    Some(row(strings::ITS_NEXT, options, chosen.to_string(), on_choice, buttons))
+}
+
+/// The controls that pause one of several tasks.
+fn one_task(menu: &Menu<'_>, task: &yew::UseStateHandle<usize>) -> Option<Html> {
+    let names = menu.then.show.run.names();
+    let tasks = names.tasks.get(usize::from(menu.me.0)).filter(|t| t.len() > 1)?;
+    let chosen = if **task < tasks.len() { **task } else { 0 };
+    let options = tasks.iter().enumerate().map(|(i, name)| (i.to_string(), name.clone())).collect();
+    let buttons = menu.enabled(MenuSlot::Task, &MenuChoice::Task(tasks[chosen].clone()));
+    Some(row(strings::ONE_TASK, options, chosen.to_string(), store_index(task), buttons))
+}
+
+/// The controls that set a clock or change its rate.
+fn break_clock(menu: &Menu<'_>, rate: &yew::UseStateHandle<usize>) -> Html {
+    let mut steps = menu.enabled(MenuSlot::ClockForward, &MenuChoice::None);
+    steps.append(&mut menu.enabled(MenuSlot::ClockBack, &MenuChoice::None));
+    let name = |r: &Ratio| if r.den == 1 { format!("×{}", r.num) } else { format!("×{r}") };
+    let options = RATES.iter().enumerate().map(|(i, r)| (i.to_string(), name(r))).collect();
+    let chosen = RATES.get(**rate).copied().unwrap_or(Ratio::ONE);
+    let buttons = menu.enabled(MenuSlot::ClockRate, &MenuChoice::Rate(chosen));
+    html! {
+        <>
+            { group(strings::ITS_CLOCKS, steps) }
+            { row(strings::SPEED_OF_CLOCKS, options, rate.to_string(), store_index(rate), buttons) }
+        </>
+    }
+}
+
+/// Stores the choice of a dropdown whose values are indices.
+fn store_index(index: &yew::UseStateHandle<usize>) -> Callback<String> {
+    let setter = index.setter();
+    Callback::from(move |value: String| setter.set(value.parse().unwrap_or(0)))
+}
+
+/// The clock rates in the menu. The learner can type other rates as an edit.
+const RATES: [Ratio; 6] = [
+    Ratio { num: 4, den: 5 },
+    Ratio { num: 1, den: 2 },
+    Ratio { num: 99, den: 100 },
+    Ratio { num: 5, den: 4 },
+    Ratio { num: 2, den: 1 },
+    Ratio::ONE,
+];
+
+/// The controls that cut links and drop, delay or duplicate messages.
+fn break_ways(
+    menu: &Menu<'_>,
+    nodes: &[(ProcId, String, NodeKind)],
+    peer: &yew::UseStateHandle<ProcId>,
+    side: &yew::UseStateHandle<Vec<ProcId>>,
+) -> Html {
+    let (state, me) = (&menu.then, menu.me);
+    let mut peers: Vec<_> = nodes.iter().filter(|n| n.0 != me).cloned().collect();
+    let Some(other) = other(&peers, **peer) else { return html! {} };
+    let choice = MenuChoice::Peer(other);
+    let severed = state.show.world(state.head).is_cut(me, other);
+    let mut buttons = menu.enabled(link_slot(severed), &choice);
+    let offers_links = !buttons.is_empty();
+    if !severed {
+        buttons.append(&mut menu.enabled(MenuSlot::OneWay, &choice));
+    }
+    let silent = state.next_message(me, other).is_none().then(|| strings::NO_MESSAGE.to_string());
+    buttons.append(&mut menu.buttons(MenuSlot::Message, &choice, &|_| silent.clone()));
+    if buttons.is_empty() {
+        return html! {};
+    }
+    let (shown, acts) = if offers_links && **peer == EVERYBODY {
+        (EVERYBODY, sides(menu, &peers, side))
+    } else {
+        (other, html! { <div class="acts">{ for buttons }</div> })
+    };
+    if offers_links && peers.len() > 1 {
+        peers.push((EVERYBODY, strings::TWO_SIDES.into(), NodeKind::Client));
+    }
+    html! {
+        <>
+            { choose(strings::WAY_TO, false, &peers, shown, peer.setter()) }
+            { acts }
+        </>
+    }
+}
+
+fn link_slot(severed: bool) -> MenuSlot {
+    if severed { MenuSlot::CutLink } else { MenuSlot::Link }
+}
+
+/// The controls for a partition: this node and the ticked nodes against all others.
+fn sides(
+    menu: &Menu<'_>,
+    others: &[(ProcId, String, NodeKind)],
+    side: &yew::UseStateHandle<Vec<ProcId>>,
+) -> Html {
+    let (state, me) = (&menu.then, menu.me);
+    let with = |node: &ProcId| side.contains(node);
+    let boxes = others.iter().map(|(node, label, _)| {
+        let (setter, node, now) = (side.setter(), *node, side.to_vec());
+        let onchange = Callback::from(move |_: yew::Event| {
+            let mut next = now.clone();
+            match next.iter().position(|n| *n == node) {
+                Some(place) => drop(next.remove(place)),
+                None => next.push(node),
+            }
+            setter.set(next);
+        });
+        html! {
+            <label key={node.0} class="choice">
+                <input type="checkbox" checked={with(&node)} {onchange} /><span>{ label }</span>
+            </label>
+        }
+    });
+    let near: Vec<ProcId> = others.iter().map(|o| o.0).filter(with).chain([me]).collect();
+    let far: Vec<ProcId> = others.iter().map(|o| o.0).filter(|n| !with(n)).collect();
+    let nobody = far.is_empty().then(|| strings::NOBODY_LEFT.to_string());
+    let world = state.show.world(state.head);
+    let severed = nobody.is_none() && near.iter().all(|a| far.iter().all(|b| world.is_cut(*a, *b)));
+    let label = &state.show.run.names().node(me).label;
+    let buttons =
+        menu.buttons(link_slot(severed), &MenuChoice::Sides(near, far), &|_| nobody.clone());
+    html! {
+        <>
+            <fieldset class="sides">
+                <legend>{ strings::together_with(label) }</legend>
+                <div>{ for boxes }</div>
+            </fieldset>
+            <div class="acts">{ for buttons }</div>
+        </>
+    }
+}
+
+/// The entry in the peer list that selects a partition into two sides.
+const EVERYBODY: ProcId = ProcId(u16::MAX - 1);
+
+/// Stores the typed text, because a change to another field renders this field again.
+fn typed(setter: yew::UseStateSetter<Option<String>>) -> Callback<InputEvent> {
+    Callback::from(move |event: InputEvent| {
+        let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
+        if let Some(field) = field {
+            setter.set(Some(field.value()));
+        }
+    })
+}
+
+/// The other end of a link: the chosen peer, by default a lock service.
+fn other(peers: &[(ProcId, String, NodeKind)], chosen: ProcId) -> Option<ProcId> {
+    let service = || peers.iter().find(|p| p.2 == NodeKind::Service);
+    let found = peers.iter().find(|p| p.0 == chosen).or_else(service).or_else(|| peers.first());
+    found.map(|p| p.0)
+}
+
+fn choose(
+    label: &'static str,
+    autofocus: bool,
+    nodes: &[(ProcId, String, NodeKind)],
+    chosen: ProcId,
+    setter: yew::UseStateSetter<ProcId>,
+) -> Html {
+    let on_choice = Callback::from(move |value: String| {
+        if let Ok(number) = value.parse() {
+            setter.set(ProcId(number));
+        }
+    });
+    let options: Vec<_> = nodes.iter().map(|n| (n.0.0.to_string(), n.1.clone())).collect();
+    let value = chosen.0.to_string();
+    part::<Choice>(
+        label,
+        props!(ChoiceProps { class: "stack", autofocus, label, options, value, on_choice }),
+    )
+}
+
+/// Parses a typed duration. The default unit is seconds.
+fn span(text: &str) -> Option<Micros> {
+    let span = seconds(text)?;
+    (Micros::ZERO < span && span <= LONGEST).then_some(span)
+}

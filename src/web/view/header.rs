@@ -1,0 +1,46 @@
+//! The page header.
+
+use lockscope_state::action::{PageAction, PresentAction};
+use lockscope_state::model::DialogKind;
+use lockscope_state::{Action, strings};
+use yew::Html;
+
+use super::widgets::{logo, toggle};
+use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::html::html;
+use crate::browser::is_framed;
+use crate::browser::site::url_of;
+
+/// The link to the start page, followed by `rest`.
+pub fn header(rest: Html) -> Html {
+    // The list of lessons would take the lesson's place in a course page.
+    let target = is_framed().then_some("_blank");
+    html! {
+        <header class="top">
+            <a class="brand" href={url_of("#/")} {target}>{ logo() }<span>{ strings::NAME }</span></a>
+            { rest }
+        </header>
+    }
+}
+
+/// The header of a lesson.
+pub fn lesson_header(StateProps { state, to }: &StateProps) -> Html {
+    let share = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Share))));
+    let present = on_click(to, Action::Present(PresentAction::Enter));
+    let workbench = on_click(to, Action::Page(PageAction::Workbench(!state.workbench)));
+    header(html! {
+        <>
+            // The first slide has the title as its heading.
+            <span class="lesson-title">
+                if let Some(href) = state.race_address().map(|route| url_of(&route)) {
+                    <a {href}>{ strings::RACE_ALL }</a>
+                } else if state.can_go_back() {
+                    { &state.lesson.title }
+                }
+            </span>
+            <button type="button" class="quietly" aria-haspopup="dialog" onclick={share}>{ strings::OPEN_SHARE }</button>
+            <button type="button" class="quietly" onclick={present}>{ strings::PRESENT }</button>
+            { toggle(strings::WORKBENCH_SWITCH, state.workbench, workbench) }
+        </>
+    })
+}

@@ -1,0 +1,112 @@
+//! The lesson page: owns the state and arranges the regions. `lesson_page.css` has their sizes.
+
+use lockscope_state::action::{EditAction, PageAction, PresentAction};
+use lockscope_state::{Action, State, strings};
+use yew::{Html, Properties, component, use_effect, use_memo, use_reducer, use_state};
+
+use super::header::lesson_header;
+use super::page_effects::{
+    use_address, use_focus, use_handout, use_live_region, use_preferences, use_reading_time,
+};
+use super::shortcuts::use_shortcuts;
+use super::stage::diagram::stage;
+use super::stage::timeline::timeline;
+use super::stage::verdict::verdict;
+use super::story::controls::story_controls;
+use super::story::words::words;
+use super::widgets::toggle;
+use super::workbench_chunk::{self, use_workbench_chunk};
+use crate::browser::animation::{Nodes, Player};
+use crate::browser::dispatch::{PageStore, Shared, StateProps, on_click};
+use crate::browser::html::html;
+use crate::browser::storage::{has_work, keeping, use_store};
+
+#[derive(Properties, PartialEq)]
+pub struct LessonPageProps {
+    pub state: Shared<State>,
+}
+
+#[component]
+pub fn LessonPage(opened: &LessonPageProps) -> Html {
+    let store = use_reducer(|| PageStore { state: opened.state.0.clone(), waiting: Vec::new() });
+    let props = &StateProps { state: Shared(store.state.clone()), to: store.dispatcher() };
+    let StateProps { state, to } = props;
+    let nodes = use_memo((), |()| Nodes::default());
+    let player = use_state(|| Player::new((*nodes).clone(), to.clone(), state.clone()));
+    let player = Shared((*player).clone());
+    let (synced, latest) = (player.clone(), state.clone());
+    use_effect(move || synced.sync(&latest));
+    use_store(state, to);
+    let is_returning = *use_memo((), |()| has_work());
+    let has_begun = use_address(state) || is_returning;
+    let is_unkept = keeping().is_some();
+    use_workbench_chunk(
+        has_begun || is_unkept || state.shown_sweep().is_some(),
+        store.waiting.len(),
+        to,
+    );
+    let (chunk, waits) = (workbench_chunk::loaded(), !store.waiting.is_empty());
+    use_focus(state);
+    use_preferences(props);
+    use_reading_time(props);
+    use_shortcuts(props);
+    let (said, handout) = (use_live_region(props), use_handout(state));
+    let class = match (state.presenter.present, state.workbench) {
+        (true, _) => "lesson present",
+        (false, true) => "lesson with-workbench",
+        (false, false) => "lesson",
+    };
+    html! {
+        <div {class}>
+            { handout }
+            if !state.presenter.present { { lesson_header(props) } }
+            { link_notes(props) }
+            if let Some(chunk) = chunk.filter(|_| is_unkept) { { (chunk.storage_warning)(props) } }
+            <main id="lesson" tabindex="-1" data-slide={state.slide().content.id(&state.lesson)}
+                data-playing={state.playback.playing.then_some("")}>
+                { words(props) }
+                { story_controls(props) }
+                { stage(props, &nodes, player.clone()) }
+                { news(props, &nodes) }
+                { chunk.map(|chunk| (chunk.workbench)(props, player)).unwrap_or_default() }
+            </main>
+            <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" ref={said}></p>
+            if let Some(words) = state.notices.notice { <p class="notice" aria-hidden="true">{ words }</p> }
+            <>if waits { <p class="notice waiting" role="status">{ strings::LOADING }</p> }</>
+            if state.presenter.blank {
+                <button type="button" class="blank" aria-label={strings::END_BLANK}
+                    onclick={on_click(to, Action::Present(PresentAction::Blank(false)))} />
+            }
+            { chunk.map(|chunk| (chunk.dialogs)(props)).unwrap_or_default() }
+        </div>
+    }
+}
+
+/// The strip under the picture. It has the switch, so that a fix and its result share the screen.
+fn news(props: &StateProps, nodes: &Nodes) -> Html {
+    let state = &props.state;
+    let switch = state.offered_defence().filter(|_| !state.workbench).map(|(index, defence)| {
+        let onclick = on_click(&props.to, Action::Edit(EditAction::Defend(index)));
+        toggle(&defence.title, state.edits.contains(&defence.edit.text), onclick)
+    });
+    html! {
+        <section class="news" aria-label={strings::RESULT}>
+            <div class="news-line">{ verdict(props) }{ for switch }</div>
+            { timeline(props, nodes) }
+        </section>
+    }
+}
+
+/// Lists the problems with the opened link until the learner dismisses them.
+fn link_notes(StateProps { state, to }: &StateProps) -> Html {
+    let onclick = on_click(to, Action::Page(PageAction::HideLinkNotes));
+    html! {
+        if !state.notices.notes.is_empty() {
+            <section class="note about-link" role="alert" aria-labelledby="about-link">
+                <h2 id="about-link">{ strings::LINK_TITLE }</h2>
+                <ul>{ for state.notices.notes.iter().map(|words| html! { <li>{ words }</li> }) }</ul>
+                <button type="button" class="plain" {onclick}>{ strings::CLOSE }</button>
+            </section>
+        }
+    }
+}

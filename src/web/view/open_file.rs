@@ -1,0 +1,123 @@
+//! The page's one file input. It takes saved work, a lesson, a scenario or an exported run.
+
+use std::rc::Rc;
+
+use lockscope_lesson::Lesson;
+use lockscope_state::own_file::{OwnFile, is_saved_work};
+use lockscope_state::strings;
+use web_sys::{File, HtmlInputElement};
+use yew::{
+    Callback, Html, Properties, TargetCast, UseStateSetter, component, use_effect_with,
+    use_mut_ref, use_state_eq,
+};
+
+use crate::browser::dispatch::StateProps;
+use crate::browser::html::html;
+use crate::browser::worker::Worker;
+use crate::browser::{self, own_file, storage};
+
+#[derive(Clone, Default, Properties, PartialEq)]
+pub struct OpenFileProps {
+    /// The open lesson, if any.
+    pub page: Option<StateProps>,
+    /// The id of the lesson whose file the address needs.
+    pub needed: Option<String>,
+    /// Called after saved work was imported.
+    pub on_import: Callback<()>,
+}
+
+/// What became of the last file.
+#[derive(Default, PartialEq)]
+struct Status {
+    words: String,
+    problems: Vec<String>,
+}
+
+impl From<String> for Status {
+    fn from(words: String) -> Status {
+        Status { words, problems: Vec::new() }
+    }
+}
+
+/// Renders the file input and its status.
+#[component]
+pub fn OpenFile(props: &OpenFileProps) -> Html {
+    let status = use_state_eq(Status::default);
+    // Another file, or leaving the lesson, drops the reader and so cancels it.
+    let reader = use_mut_ref(|| None::<Worker>);
+    let (props, setter, reader) = (props.clone(), status.setter(), Rc::downgrade(&reader));
+    let onchange = Callback::from(move |event: yew::Event| {
+        let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
+        let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
+        // The author chooses the same file again after each change.
+        field.set_value("");
+        let (props, setter, reader) = (props.clone(), setter.clone(), reader.clone());
+        wasm_bindgen_futures::spawn_local(async move {
+            let started = open(&file, props, setter.clone()).await.unwrap_or_else(|why| {
+                setter.set(strings::file_not_opened(&file.name(), &why).into());
+                None
+            });
+            if let Some(reader) = reader.upgrade() {
+                reader.replace(started);
+            }
+        });
+    });
+    use_effect_with(status.words.clone(), |words| {
+        if !words.is_empty() {
+            browser::scroll_to_nearest("work-told");
+        }
+    });
+    html! {
+        <>
+            <label class="plain file">{ strings::OPEN_FILE }<input type="file" class="aloud" {onchange} /></label>
+            <div role="status" id="work-told">
+                if !status.words.is_empty() { <p>{ &status.words }</p> }
+                if !status.problems.is_empty() { { problem_list(&status.problems) } }
+            </div>
+        </>
+    }
+}
+
+/// Lists the problems of a file.
+pub fn problem_list(problems: &[String]) -> Html {
+    html! { <ul class="file-problems">{ for problems.iter().map(|line| html! { <li>{ line }</li> }) }</ul> }
+}
+
+/// Imports saved work at once. For any other file, returns the reader that works on it.
+async fn open(
+    file: &File,
+    props: OpenFileProps,
+    status: UseStateSetter<Status>,
+) -> Result<Option<Worker>, String> {
+    let (name, bytes) = (file.name(), own_file::bytes(file).await?);
+    if is_saved_work(&bytes) {
+        let words = storage::import(&bytes, props.page.as_ref());
+        props.on_import.emit(());
+        status.set(words.into());
+        return Ok(None);
+    }
+    status.set(strings::reading(&name).into());
+    let done = move |reply: Option<String>| {
+        let reply = reply.unwrap_or_default();
+        match OwnFile::from_reply(&reply) {
+            None => status.set(strings::file_not_opened(&name, strings::NO_READER).into()),
+            Some((OwnFile { problems, .. }, None)) => {
+                status.set(Status { words: strings::file_has_errors(&name), problems })
+            }
+            Some((_, Some(lesson))) => {
+                own_file::keep(&lesson.id, &reply);
+                browser::visit(&address(&lesson, props.needed.as_ref()));
+            }
+        }
+    };
+    Ok(Some(own_file::read(&file.name(), &bytes, done).ok_or(strings::NO_READER)?))
+}
+
+/// Where a lesson from a file opens. A link that waited for this file keeps its run and position.
+fn address(lesson: &Lesson, needed: Option<&String>) -> String {
+    if needed == Some(&lesson.id) {
+        return browser::site::route();
+    }
+    // The user comes from the workbench, and needs it to open the file again.
+    format!("#/lesson/{}?file=1&workbench=1", lesson.id)
+}

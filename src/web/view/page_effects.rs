@@ -1,0 +1,130 @@
+//! Keeps the browser in step with the state: address, focus, preferences, timer, live region and
+//! printing.
+
+use gloo_timers::callback::Timeout;
+use lockscope_state::action::StoryAction;
+use lockscope_state::address::Route;
+use lockscope_state::script::Content;
+use lockscope_state::settings::PageSettings;
+use lockscope_state::{Action, State, strings};
+use yew::{
+    Html, NodeRef, hook, use_effect, use_effect_with, use_mut_ref, use_node_ref, use_state,
+    use_state_eq,
+};
+
+use super::story::vote;
+use super::workbench_chunk;
+use crate::browser;
+use crate::browser::dispatch::StateProps;
+use crate::browser::live_region::LiveRegion;
+use crate::browser::{Listener, site, use_media};
+
+/// The URL tracks the state, so that a reload or a copied link restores it. A lesson's plain address
+/// stays until the learner moves on from the opening. Returns whether the state is past that opening.
+#[hook]
+pub fn use_address(state: &State) -> bool {
+    let moving = state.playback.playing || state.editing.drag.is_some() || state.editing.tuning;
+    let route = (!moving).then(|| Route::of(state));
+    let opening = use_mut_ref(|| route.clone().filter(|_| !site::route().contains('?')));
+    let mut opening = opening.borrow_mut();
+    opening.take_if(|opening| Some(&*opening) != route.as_ref());
+    use_effect_with(route.filter(|_| opening.is_none()), |route| {
+        if let Some(route) = route {
+            browser::replace_route_soon(route.clone());
+        }
+    });
+    use_effect_with(strings::page_title(&state.lesson.title), |title| {
+        browser::set_title(title);
+        browser::forget_address
+    });
+    opening.is_none()
+}
+
+/// Puts the focus where the next key belongs: on a question, or else on the main button.
+#[hook]
+pub fn use_focus(state: &State) {
+    let own_tools = state.workbench || state.dialog.is_some();
+    use_effect_with((state.asked(), state.presenter.present), move |(asked, in_class)| {
+        if asked.is_some() && !own_tools {
+            browser::offer_focus(&if *in_class { vote::field_id(0) } else { "question".into() });
+        }
+    });
+    // Each of these can remove the focused control.
+    let story = &state.story;
+    let shown = (story.slide, story.pace, story.run_id, state.shows_slide());
+    let around = (state.presenter.present, state.notices.notes.len(), state.answers.trays.clone());
+    use_effect_with((shown, around), |_| browser::keep_focus("main"));
+}
+
+/// Applies the setting for waiting. Remembers the workbench switch, hands and a finished lesson.
+#[hook]
+pub fn use_preferences(props: &StateProps) {
+    let (state, to) = (&props.state, props.to.clone());
+    use_effect_with((browser::settings().wait, state.story.always_waits), move |(wanted, now)| {
+        if wanted != now {
+            to.dispatch(Action::Story(StoryAction::Wait(*wanted)));
+        }
+    });
+    // A link or a task that opens the workbench does not change the learner's choice.
+    let for_task = state.tasks.level.is_some();
+    let last = use_mut_ref(|| state.workbench);
+    use_effect_with(state.workbench, move |open| {
+        if last.replace(*open) != *open && !for_task {
+            browser::change_settings(PageSettings { workbench: *open, ..browser::settings() });
+        }
+    });
+    let voted = state.clone();
+    use_effect_with(state.answers.hands.clone(), move |_| browser::tab_memory::keep_hands(&voted));
+    let finished = (state.slide().content == Content::End && state.own_file.is_none())
+        .then(|| state.lesson.id.clone());
+    use_effect_with(finished, |finished| finished.iter().for_each(|id| browser::mark_done(id)));
+}
+
+/// Tells the story when the time to read a slide is over.
+#[hook]
+pub fn use_reading_time(props: &StateProps) {
+    let to = props.to.clone();
+    use_effect_with((props.state.story.slide, props.state.reading_ms()), move |&(slide, ms)| {
+        let read = move || to.dispatch(Action::Story(StoryAction::Read(slide)));
+        let timer = ms.map(|ms| Timeout::new(ms, read));
+        move || drop(timer)
+    });
+}
+
+/// Connects the announcer to the live region, and returns the region's node reference.
+#[hook]
+pub fn use_live_region(props: &StateProps) -> NodeRef {
+    let said = use_node_ref();
+    let speaker = use_state(|| LiveRegion::new(said.clone()));
+    let props = props.clone();
+    use_effect(move || speaker.hear(&props.state, &props.to));
+    said
+}
+
+/// Renders the hand-out during printing. The hand-out must come first in the DOM, so that its
+/// diagrams use its own SVG patterns. Patterns in hidden elements do not render.
+///
+/// Some browsers signal printing through the media query, others through the event.
+#[hook]
+pub fn use_handout(state: &State) -> Html {
+    let media = use_media("print");
+    let asked = use_state_eq(|| false);
+    let setter = asked.setter();
+    use_effect_with((), move |()| {
+        let listeners = browser::window().map(|window| {
+            [("beforeprint", true), ("afterprint", false)].map(|(name, now)| {
+                let setter = setter.clone();
+                Listener::new(&window, name, move |_| {
+                    setter.set(now);
+                    // The browser prints the DOM as it is when this handler returns.
+                    browser::flush_renders();
+                })
+            })
+        });
+        move || drop(listeners)
+    });
+    let (prints, chunk) = (media || *asked, workbench_chunk::loaded());
+    // Printing cannot wait for a download.
+    use_effect_with(prints && chunk.is_none(), |on| site::print_static(*on));
+    chunk.filter(|_| prints).map(|chunk| (chunk.handout)(state)).unwrap_or_default()
+}

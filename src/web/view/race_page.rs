@@ -1,0 +1,197 @@
+//! The race page: a choice of faults, the scoreboard, and the designs side by side.
+
+use gloo_timers::callback::Interval;
+use lockscope_core::search::HarmCounts;
+use lockscope_documents::{patterns, race_legend, scoreboard};
+use lockscope_lesson::{RaceSearch, Standings};
+use lockscope_state::race::{OpenRace, typed_faults};
+use lockscope_state::strings;
+use web_sys::{HtmlTextAreaElement, MouseEvent, SubmitEvent};
+use yew::{
+    Callback, Html, NodeRef, Properties, component, hook, use_effect_with, use_memo, use_node_ref,
+    use_state,
+};
+
+use super::course_frame::course_frame;
+use super::header::header;
+use crate::browser;
+use crate::browser::dispatch::Shared;
+use crate::browser::html::html;
+use crate::browser::site::url_of;
+use crate::browser::svg_nodes::node;
+
+/// How long the search may keep the page from answering.
+const SLICE_MS: u64 = 10;
+
+#[derive(Properties, PartialEq)]
+pub struct RacePageProps {
+    pub open: Shared<OpenRace>,
+}
+
+#[component]
+pub fn RacePage(props: &RacePageProps) -> Html {
+    let (open, sheet) = (&props.open, props.open.sheet());
+    let (faults, notice, field) = (use_state(|| open.faults()), use_state(|| ""), use_node_ref());
+    let raced = use_memo((*faults).clone(), |faults| {
+        let standings = Standings::of(&open.lesson, &open.race, faults);
+        (node(&sheet.pictures(&standings)), standings)
+    });
+    let ((pictures, standings), counts) = (&*raced, use_counts(open));
+    use_page(open, &faults, &field);
+    let (chosen, told, opened) = (faults.setter(), notice.setter(), open.clone());
+    let choose = Callback::from(move |faults: Vec<String>| {
+        browser::replace_route_soon(opened.sheet().address(&faults));
+        if !opened.place.own_file {
+            browser::mark_done(&opened.lesson.id);
+        }
+        told.set("");
+        chosen.set(faults);
+    });
+    let told = notice.setter();
+    let tell = Callback::from(move |words| told.set(words));
+    html! {
+        <div class="race-page">
+            { node(&patterns()) }
+            { header(sharing(open, &sheet.address(&faults), tell)) }
+            <main id="race" tabindex="-1">
+                <p role="status" class="race-notice screen">{ *notice }</p>
+                <h1>{ &open.lesson.title }</h1>
+                <p>
+                    { &open.lesson.hook }{ " " }
+                    if let Some(href) = sheet.story_address() { <a class="screen" {href}>{ strings::RACE_STORY }</a> }
+                </p>
+                { scripts(open, &faults, &choose) }
+                { own_faults(&field, choose) }
+                { problems(open, standings) }
+                <p role="status" class="race-words">
+                    <strong>{ scoreboard::summary(&open.race, standings) }</strong>
+                    { " " }{ open.words(&faults, standings) }
+                </p>
+                { node(&sheet.scoreboard(strings::SCOREBOARD, standings, &counts)) }
+                <details class="screen"><summary>{ strings::RACE_LEGEND }</summary>{ node(&race_legend()) }</details>
+                { pictures.clone() }
+                <div class="paper">{ node(&race_legend()) }</div>
+                { next_lesson(open) }
+            </main>
+        </div>
+    }
+}
+
+/// Sets the title and the focus, and keeps the chosen faults in the field.
+#[hook]
+fn use_page(open: &OpenRace, faults: &[String], field: &NodeRef) {
+    use_effect_with(strings::page_title(&open.lesson.title), |title| {
+        browser::set_title(title);
+        browser::offer_focus("race");
+        browser::forget_address
+    });
+    let field = field.clone();
+    use_effect_with(faults.join("\n"), move |text| {
+        if let Some(field) = field.cast::<HtmlTextAreaElement>() {
+            field.set_value(text);
+        }
+    });
+}
+
+/// Searches in time slices, and renders again after each design.
+#[hook]
+fn use_counts(open: &Shared<OpenRace>) -> Vec<HarmCounts> {
+    let counts = use_state(Vec::new);
+    let (open, setter) = (open.clone(), counts.setter());
+    use_effect_with(counts.len() < open.race.designs.len(), move |searching| {
+        let mut search = RaceSearch::default();
+        let slice = move || {
+            let (begun, known) = (browser::now(), search.counts.len());
+            while search.step(&open.lesson, &open.race) && browser::now().abs_diff(begun) < SLICE_MS
+            {
+            }
+            if search.counts.len() > known {
+                setter.set(search.counts.clone());
+            }
+        };
+        let timer = searching.then(|| Interval::new(0, slice));
+        move || drop(timer)
+    });
+    (*counts).clone()
+}
+
+fn copying(
+    text: String,
+    copied: &'static str,
+    tell: Callback<&'static str>,
+) -> Callback<MouseEvent> {
+    Callback::from(move |_: MouseEvent| {
+        let (text, tell) = (text.clone(), tell.clone());
+        wasm_bindgen_futures::spawn_local(async move {
+            tell.emit(if browser::copy(text).await { copied } else { strings::RACE_NOT_COPIED });
+        });
+    })
+}
+
+fn sharing(open: &OpenRace, route: &str, tell: Callback<&'static str>) -> Html {
+    let copy = copying(url_of(route), strings::LINK_COPIED, tell.clone());
+    let (frame, copied) = course_frame(&open.lesson.title, route, strings::FRAME_COPIED);
+    let frame = copying(frame, copied, tell);
+    let print = Callback::from(|_: MouseEvent| browser::print());
+    html! {
+        <>
+            <button type="button" class="quietly" onclick={copy}>{ strings::COPY_LINK }</button>
+            if !open.place.own_file {
+                <button type="button" class="quietly frame-copy" onclick={frame}>{ strings::COPY_FRAME }</button>
+            }
+            <button type="button" class="quietly" onclick={print}>{ strings::RACE_PRINT }</button>
+        </>
+    }
+}
+
+fn scripts(open: &OpenRace, faults: &[String], choose: &Callback<Vec<String>>) -> Html {
+    let buttons = open.race.scripts.iter().map(|script| {
+        let (pressed, edits) = (script.edits == faults, script.edits.clone());
+        let onclick = choose.reform(move |_: MouseEvent| edits.clone());
+        html! { <button type="button" class="plain" aria-pressed={pressed.to_string()} {onclick}>{ &script.title }</button> }
+    });
+    html! { <div class="acts screen" role="group" aria-label={strings::RACE_SCRIPTS}>{ for buttons }</div> }
+}
+
+fn own_faults(field: &NodeRef, choose: Callback<Vec<String>>) -> Html {
+    let typed = field.clone();
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        if let Some(field) = typed.cast::<HtmlTextAreaElement>() {
+            choose.emit(typed_faults(&field.value()));
+        }
+    });
+    html! {
+        <details class="screen">
+            <summary>{ strings::RACE_OWN_FAULTS }</summary>
+            <form {onsubmit}>
+                <label for="faults">{ strings::RACE_FIELD }</label>
+                <textarea id="faults" ref={field.clone()} rows="3" autocapitalize="off" spellcheck="false"
+                    placeholder={strings::EDIT_EXAMPLE} aria-describedby="race-problems" />
+                <button type="submit" class="plain">{ strings::RACE_AGAIN }</button>
+                <span class="quiet">{ strings::RACE_MENU_HINT }</span>
+            </form>
+        </details>
+    }
+}
+
+/// The faults and the parts of the link that the race has left out.
+fn problems(open: &OpenRace, standings: &Standings) -> Html {
+    let unread = &open.place.unread;
+    html! {
+        <div role="alert" id="race-problems">
+            if !unread.is_empty() { <p class="wrong">{ strings::parts_unread(unread) }</p> }
+            { for standings.invalid.iter().map(|fault| html! { <p class="wrong">{ scoreboard::invalid(fault) }</p> }) }
+        </div>
+    }
+}
+
+fn next_lesson(open: &OpenRace) -> Html {
+    html! {
+        <p class="race-ways screen">
+            if let Some(next) = &open.lesson.next {
+                <a href={url_of(&format!("#/lesson/{}", next.id))}>{ strings::next_lesson(&next.title) }</a>
+            }
+        </p>
+    }
+}

@@ -1,0 +1,85 @@
+//! The dialog that builds a run from five answers about an incident.
+
+use std::rc::Rc;
+
+use lockscope_core::sim::Micros;
+use lockscope_lesson::sandbox::{Incident, Job, Trouble};
+use lockscope_state::action::EditAction;
+use lockscope_state::{Action, strings};
+use web_sys::SubmitEvent;
+use yew::{Callback, Html, UseStateHandle, component, use_state_eq};
+
+use super::panel::system_choice;
+use super::seconds_field::seconds_field;
+use crate::browser::component::part;
+use crate::browser::dispatch::StateProps;
+use crate::browser::html::html;
+use crate::view::dialogs::frame::{close, dialog};
+use crate::view::widgets::{Choice, ChoiceProps, toggle};
+
+#[component]
+pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
+    let answers = use_state_eq(|| Incident {
+        system: state.setup().system,
+        job: Job::Deposit,
+        ttl: Micros::from_secs(10),
+        renews: false,
+        work: Micros::from_secs(3),
+        trouble: Trouble::Pause,
+    });
+    let wrong = use_state_eq(|| None::<String>);
+    let (incident, lesson, sender, refuse) =
+        ((*answers).clone(), state.lesson.clone(), to.clone(), wrong.setter());
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        match incident.build(&lesson) {
+            Ok((setup, edits)) => {
+                sender.dispatch(Action::Edit(EditAction::Build(setup.to_string(), Rc::new(edits))));
+                close(&sender).emit(());
+            }
+            Err(why) => refuse.set(Some(why)),
+        }
+    });
+    let body = html! {
+        <form class="incident" {onsubmit}>
+            <>{ system_choice(&state.lesson, strings::WHICH_SERVICE, answers.system.clone(), setting(&answers, |a, system| a.system = system)) }</>
+            <>{ choice(strings::WHICH_JOB, &Job::ALL, strings::protected, answers.job, setting(&answers, |a, job| a.job = job)) }</>
+            <label class="stack">{ strings::WHICH_TTL }{ seconds_field(None, "1", answers.ttl, setting(&answers, |a, ttl| a.ttl = ttl)) }</label>
+            { toggle(strings::WAS_RENEWED, answers.renews, setting(&answers, |a, _| a.renews = !a.renews)) }
+            <label class="stack">{ strings::WHICH_WORK }{ seconds_field(None, "0.2", answers.work, setting(&answers, |a, work| a.work = work)) }</label>
+            <>{ choice(strings::WHICH_TROUBLE, &Trouble::ALL, strings::trouble, answers.trouble, setting(&answers, |a, trouble| a.trouble = trouble)) }</>
+            <div role="alert">{ for wrong.iter().map(|why| html! { <p class="wrong">{ strings::not_built(why) }</p> }) }</div>
+            <button type="submit" class="plain suggested">{ strings::BUILD_INCIDENT }</button>
+            <p class="quiet">{ strings::longest_time() }</p>
+        </form>
+    };
+    dialog(strings::MY_INCIDENT.into(), "", close(to), body)
+}
+
+/// A callback that changes one answer.
+fn setting<T: 'static>(
+    answers: &UseStateHandle<Incident>,
+    change: fn(&mut Incident, T),
+) -> Callback<T> {
+    let answers = answers.clone();
+    Callback::from(move |value| {
+        let mut changed = (*answers).clone();
+        change(&mut changed, value);
+        answers.set(changed);
+    })
+}
+
+/// A dropdown whose values are the options' words.
+fn choice<T: Copy>(
+    label: &'static str,
+    all: &'static [T],
+    words: fn(T) -> &'static str,
+    now: T,
+    on_choice: Callback<T>,
+) -> Html {
+    let options = all.iter().map(|option| (words(*option).into(), words(*option).into())).collect();
+    let on_choice = on_choice.reform(move |chosen: String| {
+        all.iter().copied().find(|option| words(*option) == chosen).unwrap_or(now)
+    });
+    part::<Choice>(label, ChoiceProps::new(label, "stack", options, words(now).into(), on_choice))
+}

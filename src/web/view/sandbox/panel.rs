@@ -1,0 +1,66 @@
+//! Arranges the sandbox's controls.
+
+use lockscope_lesson::Lesson;
+use lockscope_lesson::sandbox::{MOST_CLIENTS, systems};
+use lockscope_state::model::DialogKind;
+use lockscope_state::strings;
+use web_sys::MouseEvent;
+use yew::{Callback, Html};
+
+use super::clients::{changing, client};
+use super::saving::Saving;
+use crate::browser::component::part;
+use crate::browser::dispatch::StateProps;
+use crate::browser::html::html;
+use crate::view::dialogs::frame::opener;
+use crate::view::widgets::{Choice, ChoiceProps};
+
+/// The controls in place of the words.
+pub fn sandbox(props: &StateProps) -> Html {
+    html! { <><h1>{ props.state.run_name().unwrap_or(&props.state.lesson.title) }</h1>{ controls(props) }</> }
+}
+
+/// The same controls at the top of the workbench, for screens on which the workbench replaces the words.
+pub fn sandbox_in_workbench(props: &StateProps) -> Html {
+    html! {
+        if props.state.is_sandbox() {
+            <details class="panel task-brief" open=true><summary>{ strings::SETUP }</summary>{ controls(props) }</details>
+        }
+    }
+}
+
+fn controls(props: &StateProps) -> Html {
+    let (state, setup) = (&props.state, props.state.setup());
+    let choose = changing(props, |setup, system| setup.system = system);
+    let add = changing(props, |setup, _: MouseEvent| setup.add_client());
+    // An error without an edit belongs to the setup.
+    let wrong = state.editing.wrong.as_ref().filter(|(edit, _)| edit.is_empty());
+    html! {
+        <div class="setup">
+            <p class="incident-offer">
+                { opener(&props.to, DialogKind::Incident, strings::MY_INCIDENT) }
+                <span class="quiet">{ strings::INCIDENT_OFFER }</span>
+            </p>
+            { system_choice(&state.lesson, strings::LOCK_SERVICE, setup.system.clone(), choose) }
+            <div role="alert">{ for wrong.map(|(_, why)| html! { <p class="wrong">{ strings::not_built(why) }</p> }) }</div>
+            <>{ for (0..setup.clients.len()).map(|index| client(props, &setup, index)) }</>
+            <>if setup.clients.len() < MOST_CLIENTS {
+                <p><button type="button" class="plain" onclick={add}>{ strings::ADD_CLIENT }</button></p>
+            }</>
+            <>if state.variant > 0 { <p class="quiet">{ strings::POINT_AT_A_LANE }</p> }</>
+            { part::<Saving>("saving", props.clone()) }
+        </div>
+    }
+}
+
+/// The dropdown of the sandbox's systems.
+pub fn system_choice(
+    sandbox: &Lesson,
+    label: &'static str,
+    value: String,
+    on_choice: Callback<String>,
+) -> Html {
+    let options =
+        systems(sandbox).map(|system| (system.name.clone(), system.title.clone())).collect();
+    part::<Choice>("system", ChoiceProps::new(label, "stack", options, value, on_choice))
+}

@@ -1,0 +1,79 @@
+//! Listens for keys and carries out their commands. `state/keyboard.rs` has the table of keys.
+
+use lockscope_state::action::{EditAction, PageAction, PresentAction};
+use lockscope_state::address::Route;
+use lockscope_state::keyboard::{KeyCommand, Press, command_for};
+use lockscope_state::{Action, strings};
+use wasm_bindgen::JsCast;
+use web_sys::KeyboardEvent;
+use yew::{hook, use_effect_with};
+
+use super::story::controls::press_main;
+use crate::browser::dispatch::StateProps;
+use crate::browser::{self, Listener};
+
+/// Listens on the window, because keys must work with any focus or none.
+#[hook]
+pub fn use_shortcuts(props: &StateProps) {
+    use_effect_with(props.clone(), move |props| {
+        let props = props.clone();
+        let listener = browser::window().map(|window| {
+            Listener::new(&window, "keydown", move |event| {
+                if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+                    press(event, &props);
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+fn press(event: &KeyboardEvent, props: &StateProps) {
+    let (key, target) = (event.key(), browser::belongs_to(event));
+    if props.state.presenter.blank {
+        event.prevent_default();
+        return props.to.dispatch(Action::Present(PresentAction::Blank(false)));
+    }
+    if browser::in_dialog(target.clone()) || event.default_prevented() {
+        return;
+    }
+    let (shift, ctrl, meta) = (event.shift_key(), event.ctrl_key(), event.meta_key());
+    if (ctrl || meta) && key.eq_ignore_ascii_case("z") && !browser::is_text_field(target.clone()) {
+        event.prevent_default();
+        return props.to.dispatch(Action::Edit(if shift {
+            EditAction::Redo
+        } else {
+            EditAction::Undo
+        }));
+    }
+    let press =
+        Press { key: &key, shift, ctrl, alt: event.alt_key(), meta, apple: browser::apple() };
+    let Some(command) = command_for(press, &props.state, browser::settings().letters) else {
+        return;
+    };
+    // A presenter's remote control must also work while a field of the vote has the focus.
+    let remote = props.state.presenter.present && matches!(&*key, "PageDown" | "PageUp" | "Escape");
+    if remote || !browser::takes_key(target, &key) {
+        event.prevent_default();
+        carry_out(command, props);
+    }
+}
+
+fn carry_out(command: KeyCommand, props: &StateProps) {
+    match command {
+        KeyCommand::Do(action) => {
+            props.to.dispatch(action);
+            // The focused element may disappear with a closed panel.
+            browser::keep_focus("main");
+        }
+        KeyCommand::Main => press_main(props),
+        KeyCommand::Link => {
+            let (to, link) = (props.to.clone(), browser::site::url_of(&Route::of(&props.state)));
+            wasm_bindgen_futures::spawn_local(async move {
+                let copied = browser::copy(link).await;
+                let words = if copied { strings::LINK_COPIED } else { strings::LINK_NOT_COPIED };
+                to.dispatch(Action::Page(PageAction::Notice(words)));
+            });
+        }
+    }
+}

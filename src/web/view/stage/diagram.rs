@@ -1,0 +1,311 @@
+//! The stage and its space-time diagram.
+//!
+//! The diagram has three layers. A clip rectangle uncovers the growing marks of the first. Signs
+//! appear one by one in the second. Only the animation loop writes to the moving layer.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use lockscope_core::run::EditNumber;
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_diagram::{Area, LaneStatus, Picture, defs, header};
+use lockscope_narrate as narrate;
+use lockscope_state::action::{PageAction, SelectAction};
+use lockscope_state::model::{DialogKind, Drag, Explanation, Field, Number, View};
+use lockscope_state::{Action, State, strings};
+use web_sys::{HtmlElement, MouseEvent};
+use yew::{
+    Callback, Html, NodeRef, Properties, TargetCast, component, hook, use_callback, use_effect,
+    use_force_update, use_mut_ref, use_node_ref, use_state_eq,
+};
+
+use crate::browser::animation::{Nodes, Player};
+use crate::browser::component::part;
+use crate::browser::diagram_scroll::in_sight;
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
+use crate::browser::html::html;
+use crate::browser::svg_layer::{Layer, LayerProps};
+use crate::browser::svg_nodes::{node, nodes, placed};
+use crate::browser::use_box;
+use crate::view::live_number::number_field;
+use crate::view::workbench_chunk::{self, WorkbenchChunk};
+
+/// The stage: the story's picture, a part's sweep, or the picture that is chosen in the workbench.
+pub fn stage(props: &StateProps, nodes: &Nodes, player: Shared<Player>) -> Html {
+    let StateProps { state, to } = props.clone();
+    if let Some(chunk) = workbench_chunk::loaded().filter(|_| state.shown_sweep().is_some()) {
+        return (chunk.sweep)(props);
+    }
+    let is_diagram = state.selection.perspective.is_none() && state.selection.view == View::Diagram;
+    match tools(&state).filter(|_| !is_diagram) {
+        Some(chunk) => (chunk.other_picture)(props),
+        None => part::<Diagram>("stage", DiagramProps { state, to, nodes: nodes.clone(), player }),
+    }
+}
+
+/// The workbench's code, while the stage shows the workbench's picture.
+fn tools(state: &State) -> Option<&'static WorkbenchChunk> {
+    workbench_chunk::loaded().filter(|_| state.shows_full_picture())
+}
+
+/// Selects a node and opens the fault menu for it.
+pub fn open_fault_menu(node: ProcId, to: &Dispatcher) {
+    to.dispatch(Action::Select(SelectAction::Program(node)));
+    to.dispatch(Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
+}
+
+#[derive(Properties, PartialEq)]
+struct DiagramProps {
+    state: Shared<State>,
+    to: Dispatcher,
+    nodes: Nodes,
+    player: Shared<Player>,
+}
+
+#[component]
+fn Diagram(props: &DiagramProps) -> Html {
+    let (state, to) = (&props.state, &props.to);
+    let (picture, news, is_full) = (&state.show.picture, state.news(), state.shows_full_picture());
+    let ruler = use_measured_stage(&props.nodes, to);
+    let (stretch, onscroll) = use_news_in_sight(state, &props.nodes, news);
+    let page = StateProps { state: state.clone(), to: to.clone() };
+    let open = use_state_eq(|| None::<Number>);
+    let on_lane = use_callback(to.clone(), open_fault_menu);
+    let headers = HeadersProps {
+        picture: Shared(picture.clone()),
+        // Use the time of the last header change, so that the props stay equal between changes.
+        at: state.head.event.map(|_| picture.last_header_change(state.head.at)),
+        pending: state.pending_events(),
+        selected: is_full.then_some(state.program),
+        on_lane,
+    };
+    let fields = duration_fields(state, to);
+    // The box would come before its fields in the tab order.
+    let tabindex = if fields.is_empty() { "0" } else { "-1" };
+    let style = format!("--scale:{};--width:{}", props.nodes.viewport.scale.get(), picture.width);
+    html! {
+        <div class="stage" {style} data-run-hash={format!("{:016x}", state.show.hash())}
+            data-step={state.show.step(state.head).to_string()} data-event={state.head.event.map(|e| e.to_string())}>
+            <div class="stage-ruler" ref={ruler} />
+            <section class="stage-scroll scaled" id="stage" ref={props.nodes.scroll.clone()} {tabindex}
+                aria-label={strings::NO_DIAGRAM_NAME} {onscroll}>
+                <div class="stage-head">{ part::<Headers>("headers", headers) }</div>
+                <div class="durations">{ for fields }</div>
+                if let Some(chunk) = tools(state) { { (chunk.drag_handles)(&page, &props.player, &open) } }
+                { layers(props, stretch, news) }
+            </section>
+            if let Some(chunk) = tools(state) { { (chunk.selection)(&page) } }
+        </div>
+    }
+}
+
+/// The picture under the header.
+fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html {
+    let (state, is_full) = (&props.state, props.state.shows_full_picture());
+    let picture = Shared(state.show.picture.clone());
+    let (width, top) = (picture.width, picture.header_height);
+    let held = state.editing.drag.as_ref().map_or(0, Drag::height);
+    let height = state.picture_bottom(news).max(held) - top;
+    let lit = Rc::new(tools(state).map_or_else(Vec::new, |chunk| (chunk.lit)(state)));
+    let pending = state.pending_events();
+    let signs = LayerProps {
+        picture: picture.clone(),
+        grows: false,
+        at: state.head.event.map(|_| state.head.at),
+        pending,
+        stretch,
+        lit,
+    };
+    let growing = LayerProps { grows: true, at: None, pending: 0..0, ..signs.clone() };
+    let dims = is_full && matches!(state.selection.asked, Some(Explanation::Event(_)));
+    let (onclick, name) = if let Some(chunk) = tools(state) {
+        let name = strings::diagram_name(state.show.step(state.head), state.show.stops.len());
+        ((chunk.on_diagram)(state, &props.to, props.nodes.viewport.scale.get()), name)
+    } else {
+        let newest =
+            state.head.event.map(|e| state.event_told(e).unwrap_or_else(|| state.situation()));
+        (Callback::noop(), strings::story_picture_name(newest.as_deref()))
+    };
+    let moving = MovingProps { picture, nodes: props.nodes.clone(), has_playhead: is_full };
+    html! {
+        <svg class={if dims { "picture dims" } else { "picture" }} role="img" aria-label={name} {onclick}
+            viewBox={format!("0 {top} {width} {height}")}>
+            { node(&defs()) }
+            <clipPath id="past">
+                <rect ref={props.nodes.clip.clone()} y={top.to_string()} width={width.to_string()} height="0" />
+            </clipPath>
+            { part::<Layer>("growing", growing) }
+            { part::<Layer>("signs", signs) }
+            <g class="question-mark">{ nodes(&state.question_mark()) }</g>
+            <g class="ring">{ nodes(&state.ring()) }</g>
+            { part::<MovingLayer>("moving", moving) }
+            { news.map(news_area) }
+        </svg>
+    }
+}
+
+/// An invisible box around the news, which tests measure.
+fn news_area(area: Area) -> Html {
+    html! {
+        <rect class="news-area" fill="none" x={area.left.to_string()} y={area.top.to_string()}
+            width={(area.right - area.left).to_string()} height={(area.bottom - area.top).to_string()} />
+    }
+}
+
+/// The number fields that cover the durations in the story's picture.
+fn duration_fields(state: &State, to: &Dispatcher) -> Vec<Html> {
+    let fields = state.duration_fields().into_iter().map(|slot| {
+        let field = Field::Edit(Number { edit: slot.edit, span: EditNumber::Length });
+        html! {
+            <div key={slot.edit} class="duration" style={placed(slot.area, state.show.picture.header_height)}>
+                { number_field(state, to, field, format!("duration-{}", slot.edit)) }
+            </div>
+        }
+    });
+    fields.collect()
+}
+
+/// Reports the stage's size to the reducer. Returns the reference for the ruler: an element that is
+/// 100 px wide at the normal font size, so that its width is the picture's scale in per cent.
+#[hook]
+fn use_measured_stage(nodes: &Nodes, to: &Dispatcher) -> NodeRef {
+    let ruler = use_node_ref();
+    let (parts, rule, to) = (nodes.clone(), ruler.clone(), to.clone());
+    let measure = Callback::from(move |_| {
+        let (Some(scroll), Some(rule)) =
+            (parts.scroll.cast::<HtmlElement>(), rule.cast::<HtmlElement>())
+        else {
+            return;
+        };
+        let (viewport, size) = (&parts.viewport, [scroll.client_width(), scroll.client_height()]);
+        // A hidden stage keeps its picture.
+        if !size.contains(&0) {
+            viewport.scale.set(rule.client_width().max(1));
+            viewport.measure(&scroll);
+            let [width, height] = size.map(|length| viewport.to_picture(length));
+            to.dispatch(Action::Page(PageAction::Resize { width, height }));
+        }
+    });
+    use_box(&nodes.scroll, measure.clone());
+    use_box(&ruler, measure);
+    ruler
+}
+
+/// Scrolls to the news after every move, resize and new picture. Returns the vertical range to
+/// draw, and the scroll handler.
+#[hook]
+fn use_news_in_sight(
+    state: &State,
+    nodes: &Nodes,
+    news: Option<Area>,
+) -> ((i32, i32), Callback<yew::Event>) {
+    let (picture, height) = (Shared(state.show.picture.clone()), state.stage.height);
+    let (jumps, playing) = (state.playback.jumps, state.playback.playing);
+    let inputs = Some((picture, news, height, jumps, playing));
+    let followed = use_mut_ref(|| None);
+    let wanted =
+        (*followed.borrow() != inputs).then(|| nodes.viewport.offset_for_news(state, news));
+    let parts = nodes.clone();
+    use_effect(move || {
+        let is_new = followed.replace(inputs).is_none();
+        if let (Some(offset), Some(scroll)) = (wanted, parts.scroll.cast()) {
+            if is_new {
+                parts.viewport.measure(&scroll);
+            }
+            parts.viewport.scroll_to(&scroll, offset);
+        }
+    });
+    // The box scrolls only after the render, so draw the destination's range now.
+    let stretch = in_sight(wanted.unwrap_or(nodes.viewport.offset.get()).y, height);
+    let (viewport, again) = (nodes.viewport.clone(), use_force_update());
+    let onscroll = Callback::from(move |event: yew::Event| {
+        viewport.measure(&event.target_unchecked_into());
+        if stretch != in_sight(viewport.offset.get().y, height) {
+            again.force_update();
+        }
+    });
+    (stretch, onscroll)
+}
+
+#[derive(Properties, PartialEq)]
+struct HeadersProps {
+    picture: Shared<Picture>,
+    /// The current time, or `None` before the first event.
+    at: Option<Micros>,
+    /// The events at the current time that have not happened yet.
+    pending: Range<u32>,
+    /// The selected lane. The story has none, and no buttons.
+    selected: Option<ProcId>,
+    on_lane: Callback<ProcId>,
+}
+
+/// The lane headers. In the workbench a button overlays each one and opens the fault menu.
+#[component]
+fn Headers(props: &HeadersProps) -> Html {
+    let picture = header_without(&props.picture, &props.pending);
+    let buttons = picture.lanes.iter().filter(|_| props.selected.is_some()).map(|lane| {
+        let node = lane.node;
+        let onclick = props.on_lane.reform(move |_: MouseEvent| node);
+        let name = strings::break_node(&lane.label);
+        let label = match props.at {
+            Some(at) => format!("{name}, {}", lane.status(at)),
+            None => name,
+        };
+        let selected = Some(node) == props.selected;
+        let label = if selected { format!("{label}, {}", strings::SELECTED) } else { label };
+        let class = if selected { "lane selected" } else { "lane" };
+        html! {
+            <button type="button" key={node.0} {class} style={placed(lane.header, 0)} {onclick}
+                aria-haspopup="dialog" aria-label={label} />
+        }
+    });
+    html! {
+        <>
+            <svg aria-hidden="true" viewBox={format!("0 0 {} {}", picture.width, picture.header_height)}>
+                { nodes(&header(&picture, props.at)) }
+            </svg>
+            <>{ for buttons }</>
+        </>
+    }
+}
+
+/// A picture's header alone, without the statuses that these events set.
+fn header_without(picture: &Picture, events: &Range<u32>) -> Picture {
+    let (mut lanes, mut groups) = (picture.lanes.clone(), picture.groups.clone());
+    let stays = |status: &LaneStatus| !events.contains(&status.event.0);
+    lanes.iter_mut().for_each(|lane| lane.statuses.retain(stays));
+    groups.iter_mut().for_each(|group| group.statuses.retain(stays));
+    let (marks, shared, knots, durations) = Default::default();
+    Picture { lanes, groups, marks, shared, knots, durations, ..*picture }
+}
+
+#[derive(Properties, PartialEq)]
+struct MovingProps {
+    picture: Shared<Picture>,
+    nodes: Nodes,
+    has_playhead: bool,
+}
+
+/// The playhead and the messages in flight. Only the player changes this layer's attributes.
+#[component]
+fn MovingLayer(props: &MovingProps) -> Html {
+    let width = props.picture.width;
+    let last = props.picture.knots.last().map_or(Micros::ZERO, |k| k.at);
+    // Reserve space for the longest time label.
+    let plate = 13 + 7 * narrate::moment(last).len().max(7) as i32;
+    let dots = props.nodes.dots.iter().enumerate().map(|(i, dot)| {
+        html! { <g key={i} ref={dot.clone()} class="dot" visibility="hidden"><circle r="5" /></g> }
+    });
+    html! {
+        <g aria-hidden="true">
+            if props.has_playhead {
+                <g ref={props.nodes.head.clone()} class="now">
+                    <path d={format!("M{plate} 0H{width}")} />
+                    <rect x="0" y="-10" width={plate.to_string()} height="20" rx="4" />
+                    <text x={(plate / 2).to_string()} y="4" text-anchor="middle" ref={props.nodes.label.clone()}></text>
+                </g>
+            }
+            <g>{ for dots }</g>
+        </g>
+    }
+}

@@ -1,0 +1,226 @@
+//! The drag handles on the edges of a pause in the diagram.
+
+use lockscope_core::run::EditNumber;
+use lockscope_diagram::{Area, Mark, Shape};
+use lockscope_state::action::DragAction;
+use lockscope_state::drag::DragHandle;
+use lockscope_state::model::{Field, Number};
+use lockscope_state::{Action, State, strings};
+use web_sys::{HtmlElement, KeyboardEvent, MouseEvent, PointerEvent};
+use yew::{Callback, Html, TargetCast, UseStateHandle};
+
+use crate::browser;
+use crate::browser::animation::{DragTarget, Player};
+use crate::browser::dispatch::{Dispatcher, Shared};
+use crate::browser::html::html;
+use crate::browser::svg_nodes::placed_at;
+use crate::view::live_number::step;
+use crate::view::workbench::edits::{field, number_id};
+
+/// The id of the field that opens beside a drag handle.
+const HANDLE_FIELD: &str = "grip-field";
+
+/// The size of the hint, in pixels.
+const HINT: (i32, i32) = (88, 16);
+
+/// The drag handles that overlay the diagram: pause edges and the playhead.
+///
+/// The handles are HTML elements outside the SVG, because an image cannot contain controls.
+pub fn drag_handles(
+    state: &Shared<State>,
+    to: &Dispatcher,
+    player: &Shared<Player>,
+    open: &UseStateHandle<Option<Number>>,
+) -> Html {
+    let header = state.show.picture.header_height;
+    let all = state.drag_handles();
+    let handles = all.iter().map(|handle| drag_handle(state, to, player, handle, open));
+    let field = all.iter().find(|g| Some(g.number) == **open).map(|handle| {
+        let style = placed_at(handle.point.x + 18, handle.point.y - header + 8);
+        let (shut, own) = (open.setter(), handle_id(handle.number));
+        // Invalid input keeps the field open, with its error message.
+        let typed = state.editing.typed.as_ref().filter(|t| t.0 == Field::Edit(handle.number));
+        let good = typed.is_none_or(|t| state.read_field(&t.0, &t.1).is_ok());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            let key = event.key();
+            if key == "Escape" || key == "Enter" && good {
+                shut.set(None);
+                focus_later(own.clone());
+            }
+        });
+        let (shut, own) = (open.setter(), handle_id(handle.number));
+        let onclick = Callback::from(move |_: MouseEvent| {
+            shut.set(None);
+            focus_later(own.clone());
+        });
+        html! {
+            <div key="field" class="grip-field" role="group" aria-label={state.label(handle.number)} {style} {onkeydown}>
+                { field_here(state, to, handle.number) }
+                <button type="button" class="link" {onclick}>{ strings::CLOSE }</button>
+            </div>
+        }
+    });
+    let now = {
+        let (down, over, up) = (player.clone(), player.clone(), player.clone());
+        let onpointerdown = Callback::from(move |event: PointerEvent| {
+            if capture(&event) {
+                down.take_hold(DragTarget::Now, 0, event.client_y());
+            }
+        });
+        let onpointermove = Callback::from(move |event: PointerEvent| {
+            over.pull(event.client_y(), false);
+        });
+        let onlostpointercapture = Callback::from(move |_: PointerEvent| {
+            up.release();
+        });
+        // Keyboard and screen reader users have the time line instead.
+        html! {
+            <div key="now" class="now-grip" aria-hidden="true" ref={player.plate()}
+                {onpointerdown} {onpointermove} {onlostpointercapture} />
+        }
+    };
+    html! {
+        <div class="grips">
+            { now }
+            { for handles }
+            { for field }
+        </div>
+    }
+}
+
+/// Focuses an element after the pending render.
+fn focus_later(id: String) {
+    gloo_timers::callback::Timeout::new(0, move || {
+        browser::focus(&id);
+    })
+    .forget();
+}
+
+fn handle_id(number: Number) -> String {
+    format!("grip-{}", number_id(number))
+}
+
+fn field_here(state: &State, to: &Dispatcher, number: Number) -> Html {
+    field(state, to, number, strings::number_word(number.span), HANDLE_FIELD.into())
+}
+
+/// Opens a handle's field on a click without a drag.
+fn opens_field(
+    number: Number,
+    player: &Shared<Player>,
+    open: &UseStateHandle<Option<Number>>,
+) -> Callback<MouseEvent> {
+    let (pressed, setter) = (player.clone(), open.setter());
+    Callback::from(move |_: MouseEvent| {
+        // Ignore the click that ends a drag.
+        if !pressed.has_moved() {
+            setter.set(Some(number));
+            browser::select_soon(HANDLE_FIELD.into());
+        }
+    })
+}
+
+/// The drag handle on one pause edge.
+fn drag_handle(
+    state: &Shared<State>,
+    to: &Dispatcher,
+    player: &Shared<Player>,
+    handle: &DragHandle,
+    open: &UseStateHandle<Option<Number>>,
+) -> Html {
+    let DragHandle { number, point, length, .. } = *handle;
+    let header = state.show.picture.header_height;
+    let held = state.editing.drag.as_ref().is_some_and(|h| h.number == number);
+    let ends = number.span == EditNumber::Length;
+    let (down, over, up) = (player.clone(), player.clone(), player.clone());
+    let onpointerdown = Callback::from(move |event: PointerEvent| {
+        if capture(&event) {
+            down.take_hold(DragTarget::Edge(number), point.y, event.client_y());
+        }
+    });
+    let onpointermove = Callback::from(move |event: PointerEvent| {
+        over.pull(event.client_y(), event.shift_key());
+    });
+    let onlostpointercapture = Callback::from(move |_: PointerEvent| {
+        up.release();
+    });
+    let onpointercancel = {
+        // The system cancelled the pointer, so abort the drag instead of committing it.
+        let (to, player) = (to.clone(), player.clone());
+        Callback::from(move |_: PointerEvent| {
+            player.forget();
+            to.dispatch(Action::Drag(DragAction::Cancel));
+        })
+    };
+    let onclick = opens_field(number, player, open);
+    let onkeydown = {
+        let (to, player) = (to.clone(), player.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            let action = match (event.key().as_str(), step(&event)) {
+                ("ArrowDown" | "ArrowRight", step) => {
+                    Action::Drag(DragAction::Nudge(Field::Edit(number), step))
+                }
+                ("ArrowUp" | "ArrowLeft", step) => {
+                    Action::Drag(DragAction::Nudge(Field::Edit(number), -step))
+                }
+                ("Escape", _) => {
+                    player.forget();
+                    Action::Drag(DragAction::Cancel)
+                }
+                _ => return,
+            };
+            event.prevent_default();
+            to.dispatch(action);
+        })
+    };
+    let value = state.show.number(number).unwrap_or_default();
+    let class = match (ends, held) {
+        (true, true) => "grip grip-end held",
+        (true, false) => "grip grip-end",
+        (false, true) => "grip held",
+        (false, false) => "grip",
+    };
+    let style = placed_at(point.x, point.y - header);
+    let says = if ends { strings::paused_for(length) } else { strings::starts_at(value) };
+    html! {
+        <>
+            <button type="button" key={number_id(number)} id={handle_id(number)} {class} {style}
+                aria-label={strings::drag_handle(&state.label(number), value)}
+                {onpointerdown} {onpointermove} {onpointercancel} {onlostpointercapture} {onclick} {onkeydown} />
+            if held {
+                <span key="says" class="grip-says" style={placed_at(point.x + 18, point.y - header - 12)}>{ says }</span>
+            } else if ends {
+                { hint(state, handle) }
+            }
+        </>
+    }
+}
+
+/// Renders the drag hint in the first free spot near a handle.
+fn hint(state: &State, handle: &DragHandle) -> Html {
+    let picture = &state.show.picture;
+    let places = [-24, -32, -42, 8, 20, 32].map(|off| {
+        let (left, top) = (handle.point.x + 14, handle.point.y + off);
+        Area { left, top, right: left + HINT.0, bottom: top + HINT.1 }
+    });
+    let past = || picture.marks.iter().filter(|m| m.from <= state.head.at);
+    let meets = |mark: &Mark, area: &Area| match &mark.shape {
+        Shape::Message { .. } => (area.top..area.bottom).any(|y| {
+            let at = mark.shape.on_track(y);
+            at.is_some_and(|p| area.left < p.x && p.x < area.right)
+        }),
+        Shape::Band { .. } | Shape::Tick { .. } => false,
+        _ => mark.bounds.meets(area),
+    };
+    let free = places.iter().find(|a| a.right < picture.width && !past().any(|m| meets(m, a)));
+    free.map_or_else(Html::default, |area| {
+        let style = placed_at(area.left, area.top - picture.header_height);
+        html! { <span key={strings::DRAG} class="grip-hint" aria-hidden="true" {style}>{ strings::DRAG }</span> }
+    })
+}
+
+/// Focuses the pressed handle and captures the pointer for it.
+fn capture(event: &PointerEvent) -> bool {
+    let _ = event.target_unchecked_into::<HtmlElement>().focus();
+    browser::capture_pointer(event)
+}

@@ -1,0 +1,117 @@
+//! Selects an event or a view: clicks on marks, the selection bar and the corner button.
+
+use lockscope_core::sim::EventId;
+use lockscope_diagram::{Mark, Point, hit};
+use lockscope_narrate as narrate;
+use lockscope_state::action::{PlaybackAction, SelectAction};
+use lockscope_state::model::{Explanation, View};
+use lockscope_state::{Action, State, strings};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, MouseEvent};
+use yew::{Callback, Html};
+
+use crate::browser;
+use crate::browser::dispatch::{Dispatcher, Shared};
+use crate::browser::html::html;
+use crate::view::evidence::badges;
+use crate::view::widgets::icon;
+
+/// The hit tolerance around a mark, in pixels.
+const REACH: i32 = 14;
+
+/// A click handler that dispatches a selection action.
+pub fn on_select(to: &Dispatcher, see: SelectAction) -> Callback<MouseEvent> {
+    let to = to.clone();
+    Callback::from(move |_| {
+        to.dispatch(Action::Select(see.clone()));
+        browser::keep_focus("stage");
+    })
+}
+
+/// Converts a click to picture coordinates. `scale` is in per cent.
+pub fn place(event: &MouseEvent, scale: i32, top: i32) -> Option<Point> {
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    let picture = target.closest("svg.picture").ok()??;
+    let area = picture.get_bounding_client_rect();
+    let (x, y) = (event.client_x() - area.left() as i32, event.client_y() - area.top() as i32);
+    let scale = scale.max(1);
+    Some(Point { x: x * 100 / scale, y: y * 100 / scale + top })
+}
+
+/// Selects the visible mark under a click.
+pub fn selects<'m>(
+    to: &Dispatcher,
+    marks: impl Iterator<Item = &'m Mark>,
+    at: Point,
+    name: impl Fn(EventId) -> Option<u32>,
+) {
+    if let Some(event) = hit(marks, at, REACH).and_then(|mark| name(mark.event)) {
+        to.dispatch(Action::Select(SelectAction::Event(event)));
+    }
+}
+
+/// The diagram's click handler. Only past events are selectable.
+pub fn on_diagram(state: &Shared<State>, to: &Dispatcher, scale: i32) -> Callback<MouseEvent> {
+    let (state, to) = (state.clone(), to.clone());
+    Callback::from(move |event: MouseEvent| {
+        let picture = &state.show.picture;
+        let Some(at) = place(&event, scale, picture.header_height) else { return };
+        let (now, past) = (state.head.at, picture.y_of(state.head.at));
+        let shown = picture.marks.iter().filter(|m| m.from <= now && m.bounds.top <= past);
+        selects(&to, shown, at, |event| Some(event.0));
+    })
+}
+
+const PLANE: &str = "M4 5h4v4H4zM12 3h4v4h-4zM12 13h4v4h-4zM8 7l4-2M8 8l4 7";
+const EYE: &str = "M2 10q8-8 16 0q-8 8-16 0M10 7.5a2.5 2.5 0 1 0 0 5a2.5 2.5 0 1 0 0-5M4 17 16 3";
+
+/// The corner button above the time axis. The button switches the view or leaves a node's
+/// perspective.
+pub fn corner(state: &State, to: &Dispatcher) -> Html {
+    let plane = state.selection.view == View::Topology;
+    let (name, path, see) = match (state.selection.perspective.is_some(), plane) {
+        (true, _) => (strings::LIFT_FOG, EYE, SelectAction::Perspective(None)),
+        (false, true) => (strings::TOPOLOGY, PLANE, SelectAction::View(View::Diagram)),
+        (false, false) => (strings::TOPOLOGY, PLANE, SelectAction::View(View::Topology)),
+    };
+    html! {
+        <button type="button" class="corner" aria-label={name} title={name} aria-pressed={plane.to_string()}
+            onclick={on_select(to, see)}>{ icon(path) }</button>
+    }
+}
+
+/// The selection bar below the diagram.
+pub fn chosen(state: &State, to: &Dispatcher) -> Html {
+    let Some(event) = state.selection.chosen else { return html! {} };
+    let words = state.event_told(event).unwrap_or_default();
+    let at = state.show.time(event);
+    let in_perspective = state.selection.perspective.is_some();
+    let asked =
+        matches!(&state.selection.asked, Some(Explanation::Event(why)) if why.event.0 == event);
+    let go = {
+        let to = to.clone();
+        Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(event))))
+        })
+    };
+    html! {
+        <section class="chosen" aria-label={strings::SELECTED_EVENT}>
+            <p>
+                if !in_perspective { <span class="time">{ narrate::moment(at) }</span>{ " " } }
+                { words }
+                if !in_perspective { { " " }{ badges(&state.show.run, EventId(event)) } }
+            </p>
+            <div class="acts">
+                if !in_perspective {
+                    <button type="button" class="plain" aria-pressed={asked.to_string()} onclick={on_select(to, SelectAction::Why(Some(event)))}>
+                        { strings::ASK_WHY }
+                    </button>
+                    if state.head.event != Some(event) {
+                        <button type="button" class="plain" onclick={go}>{ strings::GO_THERE }</button>
+                    }
+                }
+                <button type="button" class="plain" onclick={on_select(to, SelectAction::Clear)}>{ strings::CLEAR }</button>
+            </div>
+        </section>
+    }
+}

@@ -1,0 +1,153 @@
+//! The time line under the picture: a slider over the run's seconds, and two step buttons.
+
+use lockscope_core::sim::Micros;
+use lockscope_diagram::{TimelineSign, timeline_pauses, timeline_signs};
+use lockscope_narrate as narrate;
+use lockscope_state::action::PlaybackAction;
+use lockscope_state::number_field::in_seconds;
+use lockscope_state::playhead::StepSize;
+use lockscope_state::time_scale::{TimeScale, percent};
+use lockscope_state::{Action, strings};
+use web_sys::{Element, KeyboardEvent, PointerEvent};
+use yew::{Callback, Html, NodeRef, Properties, TargetCast, component, use_memo, use_node_ref};
+
+use crate::browser::animation::Nodes;
+use crate::browser::component::part;
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
+use crate::browser::html::html;
+use crate::browser::svg_nodes::nodes;
+use crate::browser::{self, use_width};
+use crate::view::widgets::icon;
+
+const EVENT_BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
+const EVENT_FORWARD: &str = "M7.5 4.5 13 10l-5.5 5.5";
+
+/// The time line with its buttons.
+pub fn timeline(props: &StateProps, nodes: &Nodes) -> Html {
+    let state = &props.state;
+    let button = |name: &'static str, path: &'static str, forward: bool| {
+        let limit = if forward { state.show.last() } else { None };
+        let step = Action::Playback(PlaybackAction::Step(StepSize::Event, forward));
+        html! {
+            <button type="button" aria-label={name} title={name} onclick={on_click(&props.to, step)}
+                aria-disabled={(state.head.event == limit).then_some("true")}>{ icon(path) }</button>
+        }
+    };
+    html! {
+        <div class="timeline">
+            { button(strings::ONE_EVENT_BACK, EVENT_BACK, false) }
+            { part::<Slider>("slider", SliderProps { page: props.clone(), nodes: nodes.clone() }) }
+            { button(strings::ONE_EVENT_FORWARD, EVENT_FORWARD, true) }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SliderProps {
+    page: StateProps,
+    nodes: Nodes,
+}
+
+#[component]
+fn Slider(props: &SliderProps) -> Html {
+    let (state, to) = (&props.page.state, &props.page.to);
+    let (slider, preview) = (use_node_ref(), use_node_ref());
+    let end = state.show.timeline_end;
+    let scale = TimeScale { end, width: props.nodes.viewport.to_picture(use_width(&slider)) };
+    let marks = use_memo(Shared(state.show.run.clone()), |run| {
+        (timeline_pauses(run), timeline_signs(run, end))
+    });
+    // A mark that the learner has not seen yet would give the outcome away.
+    let (seen, furthest) = (state.playback.seen, state.stage.furthest_event.max(state.head.event));
+    let signs = || marks.1.iter().filter(|sign| Some(sign.event.0) <= furthest);
+    let drawn = use_memo((Shared(marks.clone()), signs().count(), scale), |_| {
+        html! { <>{ labels(scale) }{ for signs().map(|one| sign(one, end)) }</> }
+    });
+    let pauses = marks.0.iter().filter(|(from, _)| *from < seen).map(|(from, to)| {
+        let width = percent(seen.min(*to).min(end).since(end.min(*from)), end);
+        html! { <span class="timeline-pause" style={format!("left:{};width:{width}", percent(*from, end))} /> }
+    });
+    let onpointermove = on_pointer(to, scale, signs().map(|sign| sign.at).collect(), &preview);
+    let onpointerdown = onpointermove.reform(|event: PointerEvent| {
+        browser::capture_pointer(&event);
+        event
+    });
+    let (step, all) = (state.show.step(state.head), state.show.stops.len());
+    let moment = state.shown_moment(state.head.at);
+    // A node knows only its own clock and its own events.
+    let is_global = state.selection.perspective.is_none();
+    html! {
+        <div class="timeline-slider" id="timeline" ref={slider} role="slider" tabindex="0" aria-label={strings::POSITION}
+            aria-valuemin="0" aria-valuemax={in_seconds(end)} aria-valuenow={in_seconds(state.head.at.min(end))}
+            aria-valuetext={strings::position(&moment, step, all)} {onpointerdown} {onpointermove} onkeydown={on_key(to)}>
+            if is_global {
+                <>{ for pauses }</>
+                { (*drawn).clone() }
+                <span class="timeline-preview" ref={preview} />
+            }
+            <span class="timeline-head" ref={props.nodes.thumb.clone()}>
+                if is_global { <b key="global" ref={props.nodes.clock.clone()} /> } else { <b key="own">{ moment }</b> }
+            </span>
+        </div>
+    }
+}
+
+fn labels(scale: TimeScale) -> Html {
+    let label = |at: Micros| {
+        let unit = if at == Micros::ZERO || scale.has_room_for_units() { "\u{202f}s" } else { "" };
+        let style = format!("left:{}", percent(at, scale.end));
+        html! { <span class="timeline-label" {style}>{ in_seconds(at) + unit }</span> }
+    };
+    scale.ticks().map(label).collect()
+}
+
+fn sign(sign: &TimelineSign, end: Micros) -> Html {
+    let class = if sign.is_outcome { "timeline-sign on-top" } else { "timeline-sign" };
+    html! {
+        <svg {class} viewBox="-16 -16 32 32" aria-hidden="true" style={format!("left:{}", percent(sign.at, end))}>
+            { nodes(&sign.icon) }
+        </svg>
+    }
+}
+
+/// Shows the time under the pointer, and seeks to it while the pointer is down.
+fn on_pointer(
+    to: &Dispatcher,
+    scale: TimeScale,
+    signs: Vec<Micros>,
+    preview: &NodeRef,
+) -> Callback<PointerEvent> {
+    let (to, preview) = (to.clone(), preview.clone());
+    Callback::from(move |event: PointerEvent| {
+        let area = event.target_unchecked_into::<Element>().get_bounding_client_rect();
+        let share = (f64::from(event.client_x()) - area.left()) / area.width();
+        let x = (share * f64::from(scale.width)).round() as i32;
+        let at = scale.time_at(x, event.pointer_type() == "touch", &signs);
+        if let Some(preview) = preview.cast::<Element>() {
+            preview.set_text_content(Some(&narrate::moment(at)));
+            let _ = preview.set_attribute("style", &format!("left:{}", percent(at, scale.end)));
+        }
+        if browser::has_pointer(&event) {
+            to.dispatch(Action::Playback(PlaybackAction::Seek(at)));
+        }
+    })
+}
+
+fn on_key(to: &Dispatcher) -> Callback<KeyboardEvent> {
+    let to = to.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let size = if event.shift_key() { StepSize::Decision } else { StepSize::Event };
+        let action = match event.key().as_str() {
+            _ if event.ctrl_key() || event.alt_key() || event.meta_key() => return,
+            "ArrowRight" | "ArrowUp" => PlaybackAction::Step(size, true),
+            "ArrowLeft" | "ArrowDown" => PlaybackAction::Step(size, false),
+            "Home" => PlaybackAction::Start,
+            "End" => PlaybackAction::End,
+            _ => return,
+        };
+        event.prevent_default();
+        // The page has shortcuts on the same keys.
+        event.stop_propagation();
+        to.dispatch(Action::Playback(action));
+    })
+}

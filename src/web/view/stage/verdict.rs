@@ -1,0 +1,72 @@
+//! The line under the picture: the verdict in a few words, or else who holds the lock.
+
+use lockscope_core::sim::EventId;
+use lockscope_narrate::{self as narrate, Headline, Tone};
+use lockscope_state::{State, strings};
+use yew::Html;
+
+use crate::browser::dispatch::StateProps;
+use crate::browser::html::html;
+use crate::view::widgets::{close_popover, tone};
+
+/// The verdict so far. A click on it shows the full sentence.
+pub fn verdict(props: &StateProps) -> Html {
+    let state = &props.state;
+    let content = state.head.event.map(|event| content(state, event));
+    html! { <div class="verdict" id="verdict">{ content }</div> }
+}
+
+fn content(state: &State, event: u32) -> Html {
+    let sentence =
+        |words: String| html! { <p class="sentence" title={words.clone()}>{ words }</p> };
+    if state.selection.perspective.is_some() {
+        return sentence(state.perspective_summary());
+    }
+    // The story's picture leaves some events out. Their sentences show that a step was made.
+    let step = state.stage.stepped.then(|| state.event_told(event)).flatten();
+    let is_asking = state.open_question().is_some_and(|(asked, _)| asked <= event);
+    match (state.verdict().filter(|_| !is_asking), step) {
+        (Some(headline), step) => result(state, &headline, event, step),
+        (None, Some(step)) => sentence(step),
+        (None, None) if is_asking => html! {},
+        (None, None) => {
+            html! { <p>{ narrate::holders(&state.show.run, EventId(event), state.head.at) }</p> }
+        }
+    }
+}
+
+fn result(state: &State, headline: &Headline, event: u32, step: Option<String>) -> Html {
+    let (run, is_final) = (&state.show.run, event >= state.show.finished);
+    let words = state.short_verdict().unwrap_or_default();
+    // The figures count the whole run, so they would tell what is still to come.
+    let counts = narrate::counts(run).into_iter().filter(|c| is_final && c.value > Some(0));
+    let figures = counts.filter_map(|count| {
+        let (_, name) = strings::VERDICT_FIGURES.iter().find(|(key, _)| *key == count.key)?;
+        Some(html! { <li>{ *name }{ " " }<b>{ count.text() }</b></li> })
+    });
+    html! {
+        <>
+            <button type="button" popovertarget="verdict-details" title={strings::VERDICT_DETAILS}>
+                { tone(Some(headline.tone)) }
+                <span class={step.is_some().then_some("sentence")}>
+                    <strong class={tone_class(headline.tone)}>{ words }</strong>
+                    if let Some(step) = step { { " " }{ step } }
+                </span>
+            </button>
+            <section popover="auto" id="verdict-details" tabindex="0" aria-label={strings::VERDICT_DETAILS}>
+                <p><b>{ &headline.word }</b>{ " " }{ &headline.rest }</p>
+                if is_final { <ul>{ for figures }</ul> }
+                { close_popover("verdict-details".into()) }
+            </section>
+        </>
+    }
+}
+
+fn tone_class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Calm => "word-calm",
+        Tone::Near => "word-near",
+        Tone::Harm => "word-harm",
+        Tone::Fenced => "word-fenced",
+    }
+}

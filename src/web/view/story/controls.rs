@@ -1,0 +1,85 @@
+//! The main button, with *Back* and *Stop* beside it.
+
+use lockscope_state::action::{PageAction, PlaybackAction, PresentAction, StoryAction};
+use lockscope_state::main_button::MainEffect;
+use lockscope_state::model::Pace;
+use lockscope_state::{Action, strings};
+use web_sys::MouseEvent;
+use yew::{Callback, Html};
+
+use crate::browser;
+use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::html::html;
+use crate::view::widgets::icon;
+
+const BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
+const STOP: &str = "M7 5v10M13 5v10";
+const PLAY: &str = "M6.5 4.5v11l9-5.5z";
+const LEAVE: &str = "m5 5 10 10M15 5 5 15";
+
+/// Does what the main button says.
+pub fn press_main(props: &StateProps) {
+    match props.state.main_button().effect {
+        MainEffect::Do(action) => {
+            // In a narrow window the workbench covers the words that the press leads to.
+            if matches!(action, Action::Story(_)) && props.state.workbench && browser::is_narrow() {
+                props.to.dispatch(Action::Page(PageAction::Workbench(false)));
+            }
+            props.to.dispatch(action);
+        }
+        MainEffect::Visit(fragment) => browser::visit(&fragment),
+    }
+}
+
+/// The controls. The main button stays the same element, so it never loses the focus.
+pub fn story_controls(props: &StateProps) -> Html {
+    let state = &props.state;
+    let small = |class: &'static str, path, words: &'static str, action| {
+        html! { <button type="button" {class} title={words} onclick={on_click(&props.to, action)}>{ icon(path) }<span>{ words }</span></button> }
+    };
+    let can_play = state.presenter.present
+        && state.shows_slide()
+        && state.asked().is_none()
+        && state.story.slide < state.story.script.end;
+    let play = if state.is_travelling() || state.story.pace == Pace::Read {
+        small("play", STOP, strings::STOP_PLAYING, Action::Playback(PlaybackAction::Pause))
+    } else if can_play {
+        small("play", PLAY, strings::PLAY_STORY, Action::Story(StoryAction::Play))
+    } else {
+        html! {}
+    };
+    html! {
+        <div class="story-controls">
+            if state.presenter.present { { small("leave", LEAVE, strings::LEAVE, Action::Present(PresentAction::Leave)) } }
+            if state.can_go_back() { { small("back", BACK, strings::PART_BACK, Action::Story(StoryAction::Back)) } }
+            { play }
+            { main_button(props) }
+            <kbd aria-hidden="true">{ strings::MAIN_KEY }</kbd>
+        </div>
+    }
+}
+
+fn main_button(props: &StateProps) -> Html {
+    let state = &props.state;
+    let pressed = props.clone();
+    let decides = state.slide().stops && !state.is_moving();
+    let onclick = Callback::from(move |event: MouseEvent| {
+        // The second click of a double click must not pass a stop that the first has reached.
+        if !(decides && event.detail() == 2) {
+            press_main(&pressed);
+        }
+    });
+    // Here the button is only the way out: the learner is meant to answer or to try.
+    let is_way_out = state.asked().is_some() && !state.presenter.present
+        || state.deed().is_some_and(|deed| deed.goal.is_some()) && !state.deed_is_done();
+    let reading = state.reading_ms().filter(|_| state.story.pace == Pace::Read);
+    html! {
+        <button type="button" id="main" class={is_way_out.then_some("way-out")} {onclick}
+            aria-disabled={(state.story.pace == Pace::Guard).then_some("true")}>
+            { state.main_button().label }
+            if let Some(ms) = reading {
+                <span key={state.story.slide} class="reading" style={format!("animation-duration:{ms}ms")} />
+            }
+        </button>
+    }
+}

@@ -1,0 +1,112 @@
+//! The debate view: a point with its runs, and the table of claims.
+
+use lockscope_documents::{self as documents, RunLinks};
+use lockscope_lesson::{DebatePoint, RunOutcome};
+use lockscope_state::action::{DebateAction, EditAction};
+use lockscope_state::{Action, State, own_edits, strings};
+use web_sys::MouseEvent;
+use yew::{Callback, Html};
+
+use super::prose::{mark, source};
+use crate::browser;
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
+use crate::browser::html::html;
+use crate::browser::svg_nodes::node;
+use crate::view::dialogs::frame::dialog;
+
+/// The slide of a point.
+pub fn point(index: usize, props: &StateProps) -> Html {
+    let point = &props.state.lesson.debate[index];
+    let onclick = on_click(&props.to, Action::Debate(DebateAction::AllClaims(true)));
+    html! {
+        <>
+            <h1>{ strings::point_of(&point.id, &point.title) }</h1>
+            { open_point(props, index, point, props.state.debate.run) }
+            <p><button type="button" class="link" aria-haspopup="dialog" {onclick}>{ strings::ALL_CLAIMS }</button></p>
+        </>
+    }
+}
+
+/// Renders the open point: its claim, runs, concession and related points.
+fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usize) -> Html {
+    let state = &props.state;
+    let runs = point.runs.iter().enumerate().map(|(i, run)| {
+        let name = &run.variant.text;
+        let variant = state.lesson.variants.iter().position(|v| v.name == *name);
+        let title = variant.and_then(|v| state.lesson.variants.get(v)).map_or("", |v| v.title.as_str());
+        let now = i == shown && variant.is_some_and(|v| own_edits(&state.lesson, v) == state.edits);
+        let to = props.to.clone();
+        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Debate(DebateAction::Point(index, i))));
+        // The metrics come from the current run, not from the lesson file.
+        let given = || documents::figures(&RunOutcome::of(&state.show.run.judgement.verdict));
+        let changed = if now { "" } else { strings::WITH_CHANGES };
+        let figures = (i == shown).then(|| format!("{changed}{}", given()));
+        html! {
+            <li key={i}>
+                <button type="button" class="link" aria-pressed={now.to_string()} {onclick}>{ title }</button>
+                <span class="says">{ &run.shows }</span>
+                <>if let Some(figures) = figures { <span class="figures-of">{ figures }</span> }</>
+            </li>
+        }
+    });
+    let answers: Vec<(usize, &DebatePoint)> =
+        point.answers.iter().filter_map(|id| state.lesson.point(id)).collect();
+    html! {
+        <>
+            <p><strong>{ strings::claims(&point.by) }</strong>{ " " }{ &point.claim }{ " " }{ mark(&point.evidence, props) }</p>
+            { source(&point.evidence, state) }
+            <p class="quiet">{ strings::SHOWN_BY }</p>
+            <ul class="shown">{ for runs }</ul>
+            <>if let Some(words) = &point.gave_up { <p><strong>{ strings::GAVE_UP }</strong>{ words }</p> }</>
+            { linked(props, strings::ANSWERS, &answers) }
+            { linked(props, strings::ANSWERED_BY, &state.lesson.replies(&point.id)) }
+        </>
+    }
+}
+
+/// Links to the opponent's related points.
+fn linked(props: &StateProps, words: &'static str, points: &[(usize, &DebatePoint)]) -> Html {
+    if points.is_empty() {
+        return html! {};
+    }
+    let each = points.iter().map(|(index, point)| {
+        let onclick = on_click(&props.to, Action::Debate(DebateAction::Point(*index, 0)));
+html! { <button type="button" class="link" {onclick}>{ strings::point_name(&point.id, &point.title) }</button> }
+    });
+    html! { <p class="linked">{ words }{ for each }</p> }
+}
+
+/// The dialog with the table of claims, while open. Data attributes on its buttons name the run to
+/// open.
+pub fn claims_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
+    if !state.debate.table {
+        return None;
+    }
+    let table = documents::debate(&state.lesson, RunLinks::Page)?;
+    let lesson = state.lesson.clone();
+    let sender = to.clone();
+    let onclick = Callback::from(move |event: MouseEvent| {
+        let Some(run) = browser::marked(&event, "data-run") else { return };
+        let point = browser::marked(&event, "data-point").and_then(|p| p.parse::<usize>().ok());
+        let shown = point.and_then(|p| {
+            let runs = lesson.debate.get(p)?.runs.iter();
+            Some((p, runs.clone().position(|r| r.variant.text == run)?))
+        });
+        match (shown, lesson.variants.iter().position(|v| v.name == run)) {
+            (Some((point, shown)), _) => {
+                sender.dispatch(Action::Debate(DebateAction::Point(point, shown)))
+            }
+            (None, Some(variant)) => {
+                sender.dispatch(Action::Debate(DebateAction::AllClaims(false)));
+                sender.dispatch(Action::Edit(EditAction::Variant(variant)));
+            }
+            (None, None) => {}
+        }
+        browser::focus_soon("main");
+    });
+    let shut = to.clone();
+    let on_close =
+        Callback::from(move |()| shut.dispatch(Action::Debate(DebateAction::AllClaims(false))));
+    let body = html! { <div {onclick}>{ node(&table) }</div> };
+    Some(dialog(strings::ALL_CLAIMS_TITLE.into(), "edge-dialog claims-dialog", on_close, body))
+}

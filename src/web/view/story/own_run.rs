@@ -1,0 +1,69 @@
+//! The words for a run that the story does not describe: what the learner changed, and the outcome.
+
+use lockscope_core::run::{Edit, Run};
+use lockscope_lesson::live;
+use lockscope_narrate as narrate;
+use lockscope_state::action::EditAction;
+use lockscope_state::{Action, State, strings};
+use yew::Html;
+
+use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::html::html;
+use crate::view::live_number::live_number;
+
+/// The workbench lists all edits. Here the latest are enough.
+const LISTED: usize = 3;
+
+/// The slide that replaces the story's.
+pub fn own_run(props: &StateProps) -> Html {
+    let state = &props.state;
+    let variant = state.exact_variant();
+    // A learner who comes from the race needs to see which design this is.
+    let design = state.lesson.race.as_ref().and(state.lesson.variants.get(state.variant));
+    let note = if design.is_some() { strings::RACE_SINGLE_RUN } else { strings::NOT_IN_THE_STORY };
+    let outcome = state.short_verdict().map(|verdict| strings::titled(&verdict, note));
+    let words = variant.and_then(|variant| variant.shows.clone()).or(outcome);
+    let retimed = !state.changed_numbers(state.slide().variant).is_empty();
+    html! {
+        <>
+            <h1>{ variant.or(design).map_or(strings::YOUR_OWN_RUN, |variant| &variant.title) }</h1>
+            if retimed { { numbers(props) } } else if variant.is_none() { { changes(props) } }
+            <p class="prose">{ words.as_deref().unwrap_or(note) }</p>
+        </>
+    }
+}
+
+fn numbers(props: &StateProps) -> Html {
+    let names = props.state.lesson.live_names().into_iter();
+    let fields =
+        names.filter(|name| live::value(&props.state.show.run, name).is_some()).map(|name| {
+            html! { <li>{ strings::setting_label(name) }{ " " }{ live_number(name, props) }</li> }
+        });
+    html! { <ul class="own-numbers">{ for fields }</ul> }
+}
+
+fn changes(StateProps { state, to }: &StateProps) -> Html {
+    let run = &*state.show.run;
+    let written = state.written[state.slide().variant].as_deref();
+    let before = written.map_or(&[][..], |written| &written.compiled.edits);
+    let line = |added, run, edit| html! { <li>{ strings::change_of_run(added, &in_words(state, run, edit)) }</li> };
+    let removed = before.iter().filter(|edit| !run.compiled.edits.contains(edit));
+    let added = run.compiled.edits.iter().filter(|edit| !before.contains(edit));
+    html! {
+        <ul class="own-changes">
+            { for added.rev().take(LISTED).map(|edit| line(true, run, edit)) }
+            { for removed.take(LISTED).map(|edit| line(false, written.unwrap_or(run), edit)) }
+            if !state.editing.past.is_empty() {
+                <li><button type="button" class="link" onclick={on_click(to, Action::Edit(EditAction::Undo))}>{ strings::UNDO_CHANGE }</button></li>
+            }
+        </ul>
+    }
+}
+
+fn in_words(state: &State, run: &Run, edit: &Edit) -> String {
+    let text = edit.to_string();
+    match state.lesson.defences.iter().find(|defence| defence.edit.text == text) {
+        Some(defence) => defence.title.clone(),
+        None => narrate::edit_sentence(run.names(), edit),
+    }
+}

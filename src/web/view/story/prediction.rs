@@ -1,0 +1,70 @@
+//! A question in the place of the words, and the same question with the run's answer.
+
+use lockscope_state::action::AnswerAction;
+use lockscope_state::{Action, strings};
+use yew::Html;
+
+use super::vote;
+use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::html::html;
+
+/// The slide of a question. `decided` shows the run's answer.
+pub fn prediction(question: usize, decided: bool, props: &StateProps) -> Html {
+    let state = &props.state;
+    let text = &state.lesson.predictions[question].question;
+    // The last sentence asks. Those before it give the situation.
+    let (given, asked) = text.split_at(text.rfind(". ").map_or(0, |stop| stop + 2));
+    let right = decided.then(|| state.right_answer(question)).flatten();
+    let order = state.lesson.answer_order(question).into_iter().enumerate();
+    let answers = order.map(|(place, index)| {
+        answer(&Row { question, index, place, decided, happened: right == Some(index) }, props)
+    });
+    html! {
+        <div id="predict" class={if decided { "prediction decided" } else { "prediction" }}>
+            <p class="given">{ given }</p>
+            <h1 id="question" tabindex="-1">{ asked }</h1>
+            if state.presenter.present { { vote::legend(question, decided, props) } }
+            <ol class="answers">{ for answers }</ol>
+            if decided { <p class="feedback">{ state.feedback(question) }</p> }
+        </div>
+    }
+}
+
+struct Row {
+    question: usize,
+    /// The answer's place in the lesson file.
+    index: usize,
+    /// Its place on the screen.
+    place: usize,
+    decided: bool,
+    happened: bool,
+}
+
+fn answer(row: &Row, props: &StateProps) -> Html {
+    let (state, in_class) = (&props.state, props.state.presenter.present);
+    let guessed = !in_class && state.guess_for(row.question) == Some(row.index);
+    let class = match (row.happened, guessed) {
+        (true, _) => "answer happened",
+        (false, true) => "answer guessed",
+        (false, false) => "answer",
+    };
+    let words = html! {
+        <>
+            <span class="answer-key">{ (row.place + 1).to_string() }</span>
+            <span>
+                { &state.lesson.predictions[row.question].answers[row.index].text }
+                if let Some(tag) = strings::answer_tag(guessed, row.happened) { { " " }<small>{ tag }</small> }
+            </span>
+        </>
+    };
+    let hands = match (in_class, row.decided) {
+        (true, true) => vote::bars(&state.answers.hands[row.question], row.index),
+        (true, false) => vote::fields(row.question, row.index, row.place, props),
+        (false, true) => html! {},
+        (false, false) => {
+            let onclick = on_click(&props.to, Action::Answer(AnswerAction::Guess(row.index)));
+            return html! { <li><button type="button" {class} {onclick}>{ words }</button></li> };
+        }
+    };
+    html! { <li {class}>{ words }{ hands }</li> }
+}

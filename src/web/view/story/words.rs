@@ -1,0 +1,144 @@
+//! The words beside the picture: one slide of the story, or what takes its place.
+
+use lockscope_documents::reported;
+use lockscope_lesson::{Beat, Block, LinkTarget};
+use lockscope_state::action::{PageAction, StoryAction};
+use lockscope_state::model::DialogKind;
+use lockscope_state::script::Content;
+use lockscope_state::{Action, strings};
+use yew::Html;
+
+use super::cards::card;
+use super::contents::contents;
+use super::debate::point;
+use super::edition::edition_note;
+use super::end::story_end;
+use super::own_run::own_run;
+use super::prediction::prediction;
+use super::prose::{blocks, evidence};
+use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::html::html;
+use crate::browser::svg_nodes::node;
+use crate::view::dialogs::threshold::shortest_pause_button;
+use crate::view::workbench_chunk;
+
+/// The region of the words.
+pub fn words(props: &StateProps) -> Html {
+    let state = &props.state;
+    let is_replaced =
+        state.selection.perspective.is_some() || state.tasks.level.is_some() || state.is_sandbox();
+    let body = if let Some(chunk) = workbench_chunk::loaded().filter(|_| is_replaced) {
+        (chunk.words)(props)
+    } else if state.shows_slide() {
+        slide(props)
+    } else {
+        own_run(props)
+    };
+    let class = if state.editing.tuning { "slide tuning" } else { "slide" };
+    html! {
+        <div class="words">
+            { contents(props) }
+            // The key gives each slide a new element, which starts scrolled to its top.
+            <><section key={state.story.slide} {class} id="words" tabindex="0" aria-label={strings::STORY}>
+                { body }
+                if state.offers_shortest_pause() { { shortest_pause_button(props) } }
+            </section></>
+            { edition_note(state) }
+        </div>
+    }
+}
+
+fn slide(props: &StateProps) -> Html {
+    let lesson = &props.state.lesson;
+    match props.state.slide().content {
+        Content::Opening => html! {
+            <>
+                <h1>{ &lesson.title }</h1>
+                <p class="hook">{ &lesson.hook }</p>
+                if props.state.story.script.position(Content::Intro).is_none() { { prose(&lesson.intro, props) } }
+            </>
+        },
+        Content::Intro => html! {
+            <>
+                <h1>{ &lesson.title }</h1>
+                { for lesson.report.as_ref().map(|report| node(&reported(report))) }
+                { prose(&lesson.intro, props) }
+            </>
+        },
+        Content::Part(beat) => story_part(&lesson.beats[beat], props),
+        Content::Question(index) => prediction(index, false, props),
+        Content::Feedback(index) => prediction(index, true, props),
+        Content::Card(index) => card(index, props),
+        Content::Point(index) => point(index, props),
+        Content::End => story_end(props),
+    }
+}
+
+fn prose(list: &[Block], props: &StateProps) -> Html {
+    html! { <div class="prose">{ blocks(list, props) }{ evidence(list, &props.state) }</div> }
+}
+
+fn story_part(beat: &Beat, props: &StateProps) -> Html {
+    let (state, lesson) = (&props.state, &props.state.lesson);
+    let linked = state.linked_run();
+    let opens = state.story.slide == 0 && linked.is_none();
+    let title = linked.map_or(if opens { &lesson.title } else { &beat.title }, |run| &run.title);
+    // Beside a linked run only the rows of links stay. Each keeps its place, and so its focus.
+    let text = beat.blocks.iter().map(|block| {
+        let stays = linked.is_none() || block.is_row();
+        blocks(if stays { std::slice::from_ref(block) } else { &[] }, props)
+    });
+    let has_goal = linked.is_none() && beat.deed.as_ref().is_some_and(|deed| deed.goal.is_some());
+    html! {
+        <>
+            <h1>{ title }</h1>
+            <>if opens { { prose(&lesson.intro, props) } }</>
+            <>if let Some(variant) = linked {
+                <p class="prose">{ variant.shows.clone().or_else(|| state.short_verdict()).unwrap_or_default() }</p>
+            }</>
+            <div class="prose">{ for text }{ evidence(&beat.blocks, state) }</div>
+            <>if let Some(question) = state.skipped_question() {
+                <p class="feedback">
+                    { strings::QUESTION_SKIPPED }{ " " }
+                    <button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Open(question)))}>
+                        { strings::ASK_UNCHANGED }
+                    </button>
+                </p>
+            }</>
+            <>if has_goal { { goal(beat, props) } }</>
+            <>if linked.is_some() {
+                <p><button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Resume))}>
+                    { strings::RESUME_STORY }
+                </button></p>
+            }</>
+        </>
+    }
+}
+
+/// The means to reach a part's goal, and how the last attempt went.
+fn goal(beat: &Beat, StateProps { state, to }: &StateProps) -> Html {
+    let places = state.pause_places();
+    let buttons = places.iter().map(|place| {
+        let onclick = on_click(to, Action::Story(StoryAction::MovePause(place.instruction.clone())));
+        html! { <button type="button" class="link" aria-pressed={place.chosen.to_string()} {onclick}>{ &place.instruction }</button> }
+    });
+    let add_fault = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
+    // A live number in the words is already the means.
+    let mut links = beat.blocks.iter().flat_map(Block::links);
+    let needs_means = !links.any(|(target, _)| matches!(target, LinkTarget::Live(_)));
+    let met = state.deed_is_done().then(|| strings::GOAL_MET.to_string());
+    html! {
+        <>
+            if needs_means && places.is_empty() {
+                <p><button type="button" class="plain" aria-haspopup="dialog" onclick={add_fault}>{ strings::CHANGE_THE_RUN }</button></p>
+            }
+            if needs_means && !places.is_empty() {
+                <fieldset class="pause-places">
+                    <legend>{ strings::PAUSE_BEFORE }</legend>
+                    <div class="run-row">{ for buttons }</div>
+                </fieldset>
+            }
+            if let Some(words) = met.or_else(|| state.missing_for_goal()) { <p class="feedback">{ words }</p> }
+        </>
+    }
+}

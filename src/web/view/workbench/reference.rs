@@ -1,0 +1,84 @@
+//! What a lesson rests on: commands for real servers, and the rules with their evidence.
+
+use lockscope_core::run::{RuleRef, Run};
+use lockscope_core::systems::{RESOURCE_RULES, Rules};
+use lockscope_documents::shell_lines;
+use lockscope_lesson::{Lesson, RealServer};
+use lockscope_state::action::PageAction;
+use lockscope_state::{Action, strings};
+use web_sys::MouseEvent;
+use yew::{Callback, Html, Properties, component};
+
+use crate::browser;
+use crate::browser::component::part;
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
+use crate::browser::html::html;
+use crate::browser::site::file_url;
+use crate::browser::svg_nodes::node;
+use crate::view::evidence::rule;
+
+pub fn reference(StateProps { state, to }: &StateProps) -> Html {
+    let (lesson, run) = (Shared(state.lesson.clone()), Shared(state.show.run.clone()));
+    part::<Evidence>("reference", EvidenceProps { lesson, run, to: to.clone() })
+}
+
+#[derive(Properties, PartialEq)]
+struct EvidenceProps {
+    lesson: Shared<Lesson>,
+    run: Shared<Run>,
+    to: Dispatcher,
+}
+
+/// The lesson's evidence: instructions for real servers, and rules with sources. Stepping does not
+/// change this component.
+#[component]
+fn Evidence(props: &EvidenceProps) -> Html {
+    html! { <>{ machines(&props.lesson, &props.to) }{ rules(&props.run) }</> }
+}
+
+/// Commands to try on the learner's own machine, with copy buttons.
+fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
+    if lesson.machines.is_empty() {
+        return html! {};
+    }
+    let each = |machine: &RealServer| {
+        let (to, text) = (to.clone(), machine.script());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let (to, text) = (to.clone(), text.clone());
+            wasm_bindgen_futures::spawn_local(async move {
+                let copied = browser::copy(text).await;
+                let words = if copied { strings::COMMANDS_COPIED } else { strings::COPY_REFUSED };
+                to.dispatch(Action::Page(PageAction::Notice(words)));
+            });
+        });
+        html! {
+            <>
+                <h3>{ &machine.title }</h3>
+                <p>{ &machine.needs }</p>
+                { node(&shell_lines(machine)) }
+                <button type="button" class="plain" {onclick}>{ strings::COPY_COMMANDS }</button>
+            </>
+        }
+    };
+    html! {
+        <details class="panel rules">
+            <summary><h2>{ strings::REAL_SERVER }</h2></summary>
+            { for lesson.machines.iter().map(each) }
+        </details>
+    }
+}
+
+/// The rules of the lock service and the resource, each with a badge that links to its evidence.
+fn rules(run: &Run) -> Html {
+    let list = |rules: &'static Rules| {
+        html! { <><h3>{ rules.title }</h3><ul>{ for RuleRef::each(rules).map(|g| rule(&g)) }</ul></> }
+    };
+    let of_system = run.names().rules.iter();
+    html! {
+        <details class="panel rules">
+            <summary><h2>{ strings::RULES_AND_EVIDENCE }</h2></summary>
+            <p class="quiet"><a href={file_url("evidence/index.html")} target="_blank" rel="noopener">{ strings::ALL_RECORDINGS }</a></p>
+            { for of_system.chain([&RESOURCE_RULES]).map(list) }
+        </details>
+    }
+}

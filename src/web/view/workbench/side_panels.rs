@@ -1,0 +1,41 @@
+//! The workbench's tab Inspect: inspector, program and event log.
+//!
+//! These panels take as long to render as the diagram. During playback they render in their own
+//! frames, right after an event's frame. Otherwise the diagram would drop frames.
+
+use lockscope_state::State;
+use yew::{Html, Properties, component, use_effect_with, use_force_update};
+
+use super::inspector;
+use super::log::Log;
+use super::program::Program;
+use crate::browser::animation::Player;
+use crate::browser::component::part;
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
+use crate::browser::html::html;
+
+#[derive(Properties, PartialEq)]
+pub struct SidePanelsProps {
+    /// The state to render while paused. During playback, the player supplies the state.
+    pub at_rest: Option<Shared<State>>,
+    pub player: Shared<Player>,
+    pub to: Dispatcher,
+}
+
+#[component]
+pub fn SidePanels(props: &SidePanelsProps) -> Html {
+    let (again, player) = (use_force_update(), props.player.clone());
+    use_effect_with((), move |()| {
+        player.side.again.replace(Some(again));
+    });
+    let state = props.at_rest.clone().unwrap_or_else(|| props.player.side.latest.borrow().clone());
+    let class = if state.selection.asked.is_some() { "side asking" } else { "side" };
+    let beside = StateProps { state, to: props.to.clone() };
+    html! {
+        <div {class}>
+            { inspector::knowledge(&beside) }
+            { part::<Log>("log", beside.clone()) }
+            { part::<Program>("program", beside) }
+        </div>
+    }
+}

@@ -1,0 +1,180 @@
+//! The workbench: arranges all tools in four tabs.
+
+use lockscope_state::action::{EditAction, PageAction};
+use lockscope_state::model::{DialogKind, Panel, Tab};
+use lockscope_state::{Action, State, strings};
+use web_sys::{Element, KeyboardEvent};
+use yew::{Callback, Html, Properties, component, use_effect_with, use_node_ref};
+
+use super::branches::Branches;
+use super::debate_label::{label, use_trial};
+use super::edits::{faults, first_length};
+use super::fixes::fixes;
+use super::lesson_runs::lesson_runs;
+use super::playback_tools::playback_tools;
+use super::reference::reference;
+use super::side_panels::{SidePanels, SidePanelsProps};
+use super::tasks::{by_hand, task_in_brief, task_links};
+use super::typed_edits::TypedEdits;
+use crate::browser;
+use crate::browser::animation::Player;
+use crate::browser::component::part;
+use crate::browser::dispatch::{Shared, StateProps, on_click};
+use crate::browser::html::html;
+use crate::view::dialogs::exhaustive::{self, SearchDriver, use_search_driver};
+use crate::view::dialogs::frame::opener;
+use crate::view::sandbox::panel::sandbox_in_workbench;
+use crate::view::sweep;
+
+/// Each tab with its element id and its name.
+const TABS: [(Tab, &str, &str); 4] = [
+    (Tab::Change, "tab-change", strings::TAB_CHANGE),
+    (Tab::Inspect, "tab-inspect", strings::TAB_INSPECT),
+    (Tab::Runs, "tab-runs", strings::TAB_RUNS),
+    (Tab::More, "tab-more", strings::TAB_MORE),
+];
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    page: StateProps,
+    player: Shared<Player>,
+}
+
+/// The workbench. It stays mounted while closed, so that a search or a file import goes on.
+pub fn workbench(props: &StateProps, player: Shared<Player>) -> Html {
+    part::<Workbench>("workbench", Props { page: props.clone(), player })
+}
+
+#[component]
+fn Workbench(props: &Props) -> Html {
+    let (page, state) = (&props.page, &props.page.state);
+    let driver = use_search_driver();
+    use_trial(state, &page.to);
+    let scroller = use_node_ref();
+    let scrolled = scroller.clone();
+    use_effect_with((state.tools.tab, state.tasks.level), move |_| {
+        if let Some(scroller) = scrolled.cast::<Element>() {
+            scroller.set_scroll_top(0);
+        }
+    });
+    let asking = state.clone();
+    use_effect_with(state.tools.focus, move |(_, panel)| {
+        if let Some(panel) = panel {
+            focus(&asking, *panel);
+        }
+    });
+    let (open, tab) = (state.workbench, state.tools.tab);
+    let place = TABS.iter().position(|t| t.0 == tab).unwrap_or(0);
+    html! {
+        <aside class="workbench" id="workbench" aria-label={strings::TOOLS} hidden={!open}>
+            <>if open { { tabs(page, place) } }</>
+            <div class="tool-scroll" ref={scroller}>
+                <div class="tool-panel" id="tool-panel" role="tabpanel" aria-labelledby={open.then_some(TABS[place].1)}>
+                    <>if open { { contents(props, &driver) } }</>
+                    <div hidden={tab != Tab::Runs}>{ part::<Branches>("branches", page.clone()) }</div>
+                </div>
+                <div class="tool-foot">
+                    <>if open && matches!(tab, Tab::Change | Tab::Runs) { { history(page) } }</>
+                    <>if open { { playback_tools(page) } }</>
+                </div>
+            </div>
+        </aside>
+    }
+}
+
+fn focus(state: &State, panel: Panel) {
+    match panel {
+        Panel::Log => browser::focus("log"),
+        Panel::Diagram => browser::focus("stage"),
+        Panel::Program => browser::focus("program"),
+        Panel::Knows => browser::focus("knows"),
+        Panel::Length => {
+            first_length(state).is_some_and(|id| browser::select(&id))
+                || browser::focus("edits-title")
+        }
+    };
+}
+
+fn tabs(props: &StateProps, now: usize) -> Html {
+    let to = props.to.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let next = match event.key().as_str() {
+            "ArrowRight" => now + 1,
+            "ArrowLeft" => now + TABS.len() - 1,
+            "Home" => 0,
+            "End" => TABS.len() - 1,
+            _ => return,
+        };
+        let (tab, id, _) = TABS[next % TABS.len()];
+        event.prevent_default();
+        to.dispatch(Action::Page(PageAction::Tab(tab)));
+        browser::focus(id);
+    });
+    let tabs = TABS.into_iter().enumerate().map(|(i, (tab, id, name))| {
+        let onclick = on_click(&props.to, Action::Page(PageAction::Tab(tab)));
+        html! {
+            <button type="button" role="tab" {id} aria-selected={(i == now).to_string()} aria-controls="tool-panel"
+                tabindex={if i == now { "0" } else { "-1" }} {onclick}>{ name }</button>
+        }
+    });
+    html! { <div class="tool-tabs" role="tablist" aria-label={strings::TOOLS} {onkeydown}>{ for tabs }</div> }
+}
+
+/// The last change in words, with undo and redo.
+fn history(StateProps { state, to }: &StateProps) -> Html {
+    let report = state.tools.report.as_ref().filter(|(run, _)| *run == state.work.branch);
+    let (past, future) = (&state.editing.past, &state.editing.future);
+    if past.is_empty() && future.is_empty() {
+        return html! {};
+    }
+    // A disabled button would lose the focus, so these use `aria-disabled`.
+    let button = |word: &'static str, action, off: bool| {
+        let onclick = on_click(to, Action::Edit(action));
+        html! { <button type="button" class="link" aria-disabled={off.then_some("true")} {onclick}>{ word }</button> }
+    };
+    html! {
+        <p class="history">
+            <span>if let Some((_, words)) = report { { words } }</span>
+            { button(strings::UNDO, EditAction::Undo, past.is_empty()) }
+            { button(strings::REDO, EditAction::Redo, future.is_empty()) }
+        </p>
+    }
+}
+
+/// The tools of the tab in front.
+fn contents(Props { page, player }: &Props, driver: &Shared<SearchDriver>) -> Html {
+    let StateProps { state, to } = page;
+    match state.tools.tab {
+        Tab::Change => html! {
+            <div key="change">
+                { task_in_brief(page) }
+                { sandbox_in_workbench(page) }
+                { faults(page) }
+                { exhaustive::section(page, driver) }
+                { fixes(page) }
+                { sweep::dialog::section(page) }
+                { by_hand(page) }
+                { label(page) }
+                { part::<TypedEdits>("typed", page.clone()) }
+                if !state.lesson.tasks.is_empty() {
+                    <div class="panel panel-head"><h2>{ strings::TASKS }</h2>{ task_links(page) }</div>
+                }
+            </div>
+        },
+        Tab::Inspect => {
+            let at_rest = (!state.playback.playing).then(|| state.clone());
+            let (player, to) = (player.clone(), to.clone());
+            part::<SidePanels>("inspect", SidePanelsProps { at_rest, player, to })
+        }
+        Tab::Runs => lesson_runs(page),
+        Tab::More => html! {
+            <div key="more">
+                <p class="panel acts">
+                    { opener(to, DialogKind::Settings, strings::SETTINGS) }
+                    { opener(to, DialogKind::Help, strings::HELP) }
+                </p>
+                { reference(page) }
+            </div>
+        },
+    }
+}

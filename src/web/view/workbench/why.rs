@@ -1,0 +1,95 @@
+//! The answer to “why?”: the steps that led to an event, or what a node waits for.
+
+use lockscope_core::sim::EventId;
+use lockscope_narrate::{self as narrate, Missing};
+use lockscope_state::action::SelectAction;
+use lockscope_state::model::Explanation;
+use lockscope_state::{Action, State, strings};
+use web_sys::MouseEvent;
+use yew::{Callback, Html};
+
+use crate::browser;
+use crate::browser::dispatch::Dispatcher;
+use crate::browser::html::html;
+
+/// The answer to “why?”, shown in place of the log.
+pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
+    let run = &state.show.run;
+    let body = match asked {
+        Explanation::Event(why) => {
+            let steps = why.steps.iter().enumerate().map(|(index, id)| {
+                let (to, event) = (to.clone(), id.0);
+                let onclick = Callback::from(move |_: MouseEvent| {
+                    to.dispatch(Action::Select(SelectAction::Event(event)));
+                });
+                let current = (state.selection.chosen == Some(event)).then_some("true");
+                html! {
+                    <>
+                        if index == 3 && why.left_out > 0 {
+                            <li class="quiet">{ strings::left_out(why.left_out) }</li>
+                        }
+                        <li>
+                            <button type="button" aria-current={current} {onclick}>
+                                <span class="time">{ narrate::moment(run.record.event(*id).at) }</span>{ " " }
+                                <span>{ narrate::sentence_then(run, *id) }</span>
+                            </button>
+                        </li>
+                    </>
+                }
+            });
+            html! {
+                <>
+                    <ol>{ for steps }</ol>
+                    { for why.missing.iter().map(|m| missing(m, to)) }
+                </>
+            }
+        }
+        Explanation::Node(client) => {
+            let answers = state.obstacles(*client);
+            html! {
+                <>
+                    <p><strong>{ strings::why_node(&run.names().node(*client).label) }</strong></p>
+                    if answers.is_empty() { <p>{ strings::GOES_ON }</p> }
+                    { for answers.iter().map(|m| missing(m, to)) }
+                </>
+            }
+        }
+    };
+    let close = {
+        let to = to.clone();
+        Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Select(SelectAction::Clear));
+            browser::focus("log");
+        })
+    };
+    html! {
+        <div class="entries why" id="why">
+            <div class="panel-head">
+                <h3>{ strings::WHY_TITLE }</h3>
+                <button type="button" class="link" onclick={close}>{ strings::CLOSE }</button>
+            </div>
+            { body }
+        </div>
+    }
+}
+
+/// Describes one obstacle, with buttons that select the events behind it.
+fn missing(missing: &Missing, to: &Dispatcher) -> Html {
+    let way = |event: Option<EventId>, word: &'static str| {
+        let event = event?.0;
+        let to = to.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Select(SelectAction::Event(event)));
+        });
+        Some(html! { <button type="button" class="plain" {onclick}>{ word }</button> })
+    };
+    html! {
+        <div class="missing">
+            <p>{ &missing.words }</p>
+            <div class="acts">
+                { for way(missing.because, strings::BECAUSE) }
+                { for way(missing.decides, strings::DECIDES_IT) }
+            </div>
+        </div>
+    }
+}

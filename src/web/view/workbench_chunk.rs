@@ -1,0 +1,82 @@
+//! The story's only way to the code that loads later: workbench, dialogs, hand-out and race.
+//!
+//! The build moves all code that only [`WorkbenchChunk`] reaches into a file of its own. A direct
+//! call from the story's code moves it back, and `cargo xtask test` then reports the larger download.
+
+use std::cell::Cell;
+use std::pin::Pin;
+
+use lockscope_lesson::Lesson;
+use lockscope_state::action::PageAction;
+use lockscope_state::model::Number;
+use lockscope_state::{Action, Destination, State};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::MouseEvent;
+use yew::{Callback, Html, UseStateHandle, hook, use_effect_with};
+
+use crate::browser::animation::Player;
+use crate::browser::dispatch::{Dispatcher, FULL_REDUCER, Reducer, Shared, StateProps};
+use crate::browser::site;
+
+/// The time value whose field is open beside its drag handle.
+pub type OpenNumber = UseStateHandle<Option<Number>>;
+
+/// The entry points of the chunk. `workbench_entries.rs` fills them in.
+pub struct WorkbenchChunk {
+    pub(super) open: fn(Lesson, &Destination) -> Result<State, String>,
+    pub(super) after: Reducer,
+    pub(super) race_page: fn(&Lesson, &Destination) -> Html,
+    pub(super) ask_for_file: fn(&str) -> Html,
+    pub(super) workbench: fn(&StateProps, Shared<Player>) -> Html,
+    pub(super) dialogs: fn(&StateProps) -> Html,
+    pub(super) storage_warning: fn(&StateProps) -> Html,
+    pub(super) handout: fn(&State) -> Html,
+    /// A task, the sandbox or a node's perspective, in place of the story's words.
+    pub(super) words: fn(&StateProps) -> Html,
+    /// The topology or a node's perspective, in place of the diagram.
+    pub(super) other_picture: fn(&StateProps) -> Html,
+    /// A part's sweep, in place of the diagram.
+    pub(super) sweep: fn(&StateProps) -> Html,
+    pub(super) drag_handles: fn(&StateProps, &Shared<Player>, &OpenNumber) -> Html,
+    /// The controls over the diagram.
+    pub(super) selection: fn(&StateProps) -> Html,
+    pub(super) on_diagram: fn(&Shared<State>, &Dispatcher, i32) -> Callback<MouseEvent>,
+    pub(super) lit: fn(&State) -> Vec<u32>,
+}
+
+/// Downloads the chunk. The result is `None` if the download fails.
+pub type Download = fn() -> Pin<Box<dyn Future<Output = Option<&'static WorkbenchChunk>>>>;
+
+thread_local! {
+    pub static DOWNLOAD: Cell<Option<Download>> = const { Cell::new(None) };
+    static LOADED: Cell<Option<&'static WorkbenchChunk>> = const { Cell::new(None) };
+}
+
+/// The chunk, if it has loaded.
+pub fn loaded() -> Option<&'static WorkbenchChunk> {
+    LOADED.get()
+}
+
+/// Loads the chunk. After a failure, the next call tries again.
+pub async fn load() -> Option<&'static WorkbenchChunk> {
+    let style = JsFuture::from(site::load_workbench_style());
+    let chunk = DOWNLOAD.get()?().await?;
+    style.await.ok()?;
+    LOADED.set(Some(chunk));
+    FULL_REDUCER.set(Some(chunk.after));
+    Some(chunk)
+}
+
+/// Loads the chunk once it is `wanted`, and again whenever more actions wait for it.
+#[hook]
+pub fn use_workbench_chunk(wanted: bool, waiting: usize, to: &Dispatcher) {
+    let to = to.clone();
+    use_effect_with((wanted, waiting), move |&(wanted, waiting)| {
+        if (wanted || waiting > 0) && loaded().is_none() {
+            wasm_bindgen_futures::spawn_local(async move {
+                load().await;
+                to.dispatch(Action::Page(PageAction::WorkbenchLoadEnded));
+            });
+        }
+    });
+}
