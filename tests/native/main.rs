@@ -68,6 +68,7 @@ mod lesson {
     mod course;
     mod files;
     mod manual;
+    mod manual_links;
     mod race;
     mod story;
     mod tasks;

@@ -1,4 +1,4 @@
-//! Writes the tables of `docs/lesson-format.md` from the schema, and runs the manual's examples.
+//! Writes the tables of the lesson format's pages from the schema, and runs their examples.
 //!
 //! `UPDATE_EXPECT=1 cargo test manual` rewrites the tables.
 
@@ -6,26 +6,42 @@ use expect_test::expect_file;
 use lockscope::lesson;
 use serde_json::Value;
 
-const MANUAL: &str = include_str!("../../../docs/lesson-format.md");
+/// The pages of the lesson format: each file in `docs/`, and its text.
+const PAGES: [(&str, &str); 6] = [
+    ("lesson-format.md", include_str!("../../../docs/lesson-format.md")),
+    ("settings.md", include_str!("../../../docs/settings.md")),
+    ("programs.md", include_str!("../../../docs/programs.md")),
+    ("assertions.md", include_str!("../../../docs/assertions.md")),
+    ("teaching-material.md", include_str!("../../../docs/teaching-material.md")),
+    ("examples.md", include_str!("../../../docs/examples.md")),
+];
 const BEGIN: &str = "<!-- generated: ";
 const END: &str = "<!-- end -->";
 
-/// The whole lessons that the manual shows.
+/// The whole lessons that the manual shows, in the order of its pages.
 pub fn examples() -> Vec<&'static str> {
-    MANUAL.split("````markdown\n").skip(1).filter_map(|rest| rest.split("````").next()).collect()
+    let starts = PAGES.into_iter().flat_map(|(_, text)| text.split("````markdown\n").skip(1));
+    starts.filter_map(|rest| rest.split("````").next()).collect()
 }
 
 #[test]
 fn the_tables_of_the_manual_match_the_schema() {
     let schema: Value = serde_json::from_str(&lesson::schema()).expect("the schema is JSON");
-    let mut text = MANUAL.to_string();
+    let mut pages = PAGES.map(|(file, text)| (file, text.to_string()));
     for (name, table) in tables(&schema) {
         let begin = format!("{BEGIN}{name} -->");
-        let (before, rest) = text.split_once(&begin).expect(&begin);
-        let (_, after) = rest.split_once(END).expect(END);
-        text = format!("{before}{begin}\n\n{table}\n{END}{after}");
+        let mut places = 0;
+        for (_, text) in &mut pages {
+            let Some((before, rest)) = text.split_once(&begin) else { continue };
+            let (_, after) = rest.split_once(END).expect(END);
+            *text = format!("{before}{begin}\n\n{table}\n{END}{after}");
+            places += 1;
+        }
+        assert_eq!(places, 1, "exactly one page has {begin}");
     }
-    expect_file!["../../../docs/lesson-format.md"].assert_eq(&text);
+    for (file, text) in pages {
+        expect_file![format!("../../../docs/{file}")].assert_eq(&text);
+    }
 }
 
 #[test]

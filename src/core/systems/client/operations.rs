@@ -9,7 +9,7 @@ use crate::systems::{OwnOp, OwnWord, Vocabulary};
 
 /// An instruction of a client program, other than control flow.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the words are documented in docs/lesson-format.md")]
+#[allow(missing_docs, reason = "the words are documented in docs/programs.md")]
 pub enum Op {
     Acquire {
         lock: LockId,
