@@ -75,6 +75,7 @@ lockscope link FILE     Print the address that shows a run.
 lockscope pack FILE     Print a lesson as the page fetches it.
 lockscope schema        Print the grammar of lessons and edits as JSON.
 lockscope help [PAGE]   Print this text, or a page of the manual: own-lessons, writing, format,
+                        settings, programs, assertions, teaching-material, examples,
                         command-line, hosting, sweeps, model, verdict or upgrading.
 
 `lockscope run --help` says more about one command.
@@ -97,7 +98,7 @@ fn dispatch(arguments: &[OsString]) -> Report {
         return Report::usage("An argument is not valid UTF-8.");
     };
     let Some((first, rest)) = texts.split_first() else {
-        return Report::refused(vec![HELP.trim_end().into()]);
+        return Report::refused(HELP.lines().map(String::from).collect());
     };
     let wants_help = rest.iter().any(|a| *a == "--help" || *a == "-h");
     match *first {

@@ -224,6 +224,33 @@ fn help_names_what_is_built_and_nothing_else() {
 }
 
 #[test]
+fn help_prints_each_page_of_the_lesson_format() {
+    let help = lockscope(&["help"], b"").out;
+    let (_, listed) = help.split_once("manual:").expect("it names the pages");
+    for (name, title) in [
+        ("format", "The lesson format"),
+        ("settings", "Settings and systems"),
+        ("programs", "Programs and edits"),
+        ("assertions", "Assertions"),
+        ("teaching-material", "Teaching material"),
+        ("examples", "Example lessons"),
+    ] {
+        assert!(listed.contains(&format!(" {name},")), "{name}");
+        // A command with the same name would hide the page.
+        let page = lockscope(&["help", name], b"");
+        assert_eq!((page.code, page.err.as_str()), (Some(0), ""), "{name}");
+        assert!(page.out.starts_with(&format!("# {title}")), "{name}");
+    }
+}
+
+#[test]
+fn no_arguments_are_bad_usage_and_print_the_help_line_by_line() {
+    let bare = lockscope(&[], b"");
+    assert_eq!((bare.code, bare.out.as_str()), (Some(2), ""));
+    assert_eq!(bare.err, lockscope(&["help"], b"").out);
+}
+
+#[test]
 fn a_listed_name_stands_for_its_file() {
     let list = lockscope(&["list"], b"").out;
     let names: Vec<_> =
