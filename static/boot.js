@@ -115,7 +115,7 @@ function rememberLesson() {
   }
 }
 
-// The program's way to this script and its modules. `src/ui/browser/site.rs` declares the same functions.
+// The program's way to this script and its modules. `src/web/browser/site.rs` declares the same functions.
 globalThis.lockscope = {
   route: programRoute,
   fetchLesson: (stem) => fetchFile(lessonFile(stem)),

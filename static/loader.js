@@ -13,6 +13,7 @@ const WORDS = {
   noWebAssembly:
     "This browser has no WebAssembly, or it is switched off (some “lockdown” modes do that). "
     + "The simulation needs WebAssembly. Use a current Firefox, Chrome, Edge or Safari, or allow it for this page.",
+  notCompiled: "The simulation is not compiled yet. The command “cargo xtask serve” compiles it, and this page then reloads. Meanwhile you can read.",
   notFetched: (what) =>
     `The simulation could not be loaded (${what}). `
     + "Check the connection and try again. If the problem persists, files are missing on the server.",
@@ -26,6 +27,8 @@ class Explained extends Error {}
 
 const byId = (id) => document.getElementById(id);
 const hasWebAssembly = typeof WebAssembly === "object";
+/** A clone serves its lessons before the program has compiled. */
+const canStart = hasWebAssembly && Boolean(built.wasm);
 
 // ---- Files ---------------------------------------------------------------------------------------------------------
 
@@ -92,7 +95,7 @@ export function loadWorkbenchStyle() {
 
 /** Fills the browser's cache with what a first lesson needs. */
 export async function loadAhead() {
-  if (!hasWebAssembly) return;
+  if (!canStart) return;
   const load = async (file) => (await request(fileUrl(file), "low")).blob();
   await Promise.allSettled([built.wasm, ...built.modules.split(" ")].map(load));
 }
@@ -146,7 +149,7 @@ function showProblem(words) {
   }
   trouble.hidden = false;
   byId("loading-problem").textContent = words;
-  byId("loading-retry").hidden = !hasWebAssembly;
+  byId("loading-retry").hidden = !canStart;
   byId("loading-retry").onclick = () => location.reload();
 }
 
@@ -164,6 +167,7 @@ async function start(files) {
   const display = progressDisplay(Number(built.bytes));
   try {
     if (!hasWebAssembly) throw new Explained(WORDS.noWebAssembly);
+    if (!built.wasm) throw new Explained(WORDS.notCompiled);
     const modules = built.modules.split(" ").map((file) => import(fileUrl(file)));
     const program = fetchModule(built.wasm).then((response) => {
       // Compiling the original response reports an aborted download.
@@ -176,7 +180,7 @@ async function start(files) {
   } catch (error) {
     // A panic during the start has already been shown, with its own message.
     if (panicked) return;
-    if (hasWebAssembly) console.error(error);
+    if (canStart) console.error(error);
     showProblem(explanationOf(error));
     byId("loading")?.setAttribute("hidden", "");
     if (window === window.top) byId("loading-retry")?.focus();

@@ -3,12 +3,14 @@
 use std::fs;
 use std::path::{Component, Path};
 
+use lockscope_site::Outline;
 use lockscope_site::files::{Files, write_files};
 
 use super::args::Args;
 use super::output::Report;
 use super::shell::quoted;
-use super::site_source::SiteSource;
+use super::site_source::{SiteSource, add_unsaid};
+use super::{built_in, check};
 
 /// The text for `--help`.
 pub const HELP: &str = "\
@@ -34,12 +36,19 @@ pub fn command(arguments: &[&str]) -> Report {
         Ok((source, out)) => (source, Path::new(out)),
         Err(message) => return Report::usage(message),
     };
-    let built = match source.build(true) {
+    let (base, compiled) = match built_in::for_publishing() {
         Ok(built) => built,
         Err(message) => return Report::refused(vec![message]),
     };
-    let Some(site) = built.site.filter(|_| built.problems.is_empty()) else {
-        let mut errors = built.problems;
+    let outline = source.outline(base);
+    let mut errors =
+        source.to_check(outline.as_ref().ok()).map(check::problems).unwrap_or_default();
+    let site = outline.and_then(Outline::write).and_then(|mut site| {
+        site.files.extend(compiled.files);
+        site.finish(&compiled.program, true).map(|()| site)
+    });
+    add_unsaid(site.as_ref().err().map(String::as_str), &mut errors);
+    let Some(site) = site.ok().filter(|_| errors.is_empty()) else {
         errors.push("The site was not written. Fix the lessons, then build again.".into());
         return Report { errors, code: 1, ..Report::default() };
     };

@@ -1,17 +1,24 @@
 //! What the program carries: the base of every site, the lessons and the manual.
 
+use std::borrow::Cow;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
 use lockscope_lesson::id_of_stem;
-use lockscope_site::files::Files;
-use lockscope_site::{Folder, Program, bundle};
+use lockscope_site::{Base, Compiled, Folder, TRANSCRIPTS, bundle};
 
 /// The program's bundle. It is empty in a program that was built in a clone.
 pub static BUNDLE: OnceLock<&[u8]> = OnceLock::new();
 
-const CLONE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+/// Where `cargo xtask serve` leaves the unoptimised page.
+const DEV_BUNDLE: &str = "target/dev.bundle";
+
+/// The clone in which the program was built. This package lies two folders below it.
+fn clone() -> &'static Path {
+    let package = Path::new(env!("CARGO_MANIFEST_DIR"));
+    package.ancestors().nth(2).unwrap_or(package)
+}
 
 fn carried() -> Option<&'static [u8]> {
     BUNDLE.get().copied().filter(|bundle| !bundle.is_empty())
@@ -20,7 +27,7 @@ fn carried() -> Option<&'static [u8]> {
 fn folder(name: &str) -> Folder {
     match carried() {
         Some(carried) => Folder::Bundled(bundle::folder(carried, name)),
-        None => Folder::Disk(Path::new(CLONE).join(name)),
+        None => Folder::Disk(clone().join(name)),
     }
 }
 
@@ -42,16 +49,34 @@ pub fn docs() -> Folder {
     folder(bundle::DOCS)
 }
 
-/// The base of a site, and the program in it.
-pub fn base() -> Result<(Files, Program), String> {
-    let mut base = match carried() {
-        Some(carried) => bundle::folder(carried, bundle::BASE),
-        None => {
-            let built = fs::read(Path::new(CLONE).join(bundle::IN_A_CLONE)).unwrap_or_default();
-            bundle::folder(&built, bundle::BASE)
-        }
+/// The base and the page of a site that others will visit.
+pub fn for_publishing() -> Result<(Base, Compiled), String> {
+    let read = || fs::read(clone().join(bundle::IN_A_CLONE)).unwrap_or_default().into();
+    let bundle = carried().map_or_else(read, Cow::Borrowed);
+    let compiled = Compiled::of_bundle(&bundle).ok_or_else(|| {
+        format!("The page is not built yet. Run `cargo xtask build` in {}.", clone().display())
+    })?;
+    Ok((Base::of_bundle(&bundle)?, compiled))
+}
+
+/// The base for `serve`. In a clone, it has the scripts and styles as they are now.
+pub fn live_base() -> Result<Base, String> {
+    carried().map_or_else(|| Base::of_clone(clone()), Base::of_bundle)
+}
+
+/// The page for `serve`. In a clone, it is that of the last build, if there was one.
+pub fn newest_page() -> Compiled {
+    let last_build = || {
+        let files = [DEV_BUNDLE, bundle::IN_A_CLONE].map(|name| clone().join(name));
+        let written = |file: &PathBuf| fs::metadata(file).and_then(|facts| facts.modified()).ok();
+        Compiled::of_bundle(&fs::read(files.into_iter().max_by_key(written)?).ok()?)
     };
-    let missing = || format!("The page is not built yet. Run `cargo xtask build` in {CLONE}.");
-    let program = Program::take(&mut base).ok_or_else(missing)?;
-    Ok((base, program))
+    carried().map_or_else(last_build, Compiled::of_bundle).unwrap_or_default()
+}
+
+/// The files and folders that `serve` reads in a clone. What a program carries never changes.
+pub fn changing_places() -> Vec<PathBuf> {
+    let names =
+        ["index.html", "static", bundle::LESSONS, TRANSCRIPTS, DEV_BUNDLE, bundle::IN_A_CLONE];
+    if carried().is_some() { Vec::new() } else { names.map(|name| clone().join(name)).into() }
 }

@@ -1,18 +1,23 @@
-//! `lockscope serve`: shows the page on this machine, and reloads it when a lesson is saved.
+//! `lockscope serve`: shows the page on this machine, and reloads it when one of its files changes.
 
+mod changes;
+mod live_site;
+
+use std::net::TcpListener;
 use std::path::Path;
-use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, SystemTime};
-use std::{fs, thread};
+use std::sync::mpsc::{self, Receiver};
+use std::time::Duration;
+use std::{env, io, process, thread};
 
-use lockscope_site::files::{Files, content_hash, read_folder};
-use lockscope_site::{Folder, http};
-use serde_json::json;
+use changes::Stamps;
+use live_site::LiveSite;
+use lockscope_site::files::{Files, read_folder};
+use lockscope_site::{Preview, http};
 
 use super::args::Args;
-use super::built_in;
 use super::output::{Report, complain};
-use super::site_source::SiteSource;
+use super::site_source::{SiteSource, add_unsaid};
+use super::{built_in, check};
 
 /// The text for `--help`.
 pub const HELP: &str = "\
@@ -26,14 +31,11 @@ A FOLDER with a finished site is served as it is.
 ";
 
 /// How often the command looks for changed files.
-const LOOK_EVERY: Duration = Duration::from_millis(300);
-/// The script that reloads a page, and the address at which it asks for news.
-const RELOAD: (&str, &str) = ("reload.js", "reload.json");
+const LOOK_EVERY: Duration = Duration::from_millis(200);
 /// Only a finished site has this file.
 const WORKER: &str = "service-worker.js";
-const RELOAD_SCRIPT: &str = include_str!("reload.js");
-const NO_SITE_YET: &str = "<!DOCTYPE html><html lang=\"en\"><head><meta charset=\"utf-8\">\
-    <title>Lockscope</title></head><body></body></html>";
+/// `cargo xtask serve` sets this variable, so that its server does not outlive it.
+const END_WITH_INPUT: &str = "LOCKSCOPE_END_WITH_INPUT";
 
 /// Runs the command. It returns only on an error.
 pub fn command(arguments: &[&str]) -> Report {
@@ -50,101 +52,97 @@ pub fn command(arguments: &[&str]) -> Report {
 
 /// Returns why the server stopped, or why it could not start.
 fn serve(source: &SiteSource<'_>, port: Option<u16>) -> Result<String, String> {
-    let listener = http::listen(port)?;
-    let address = listener.local_addr().map_err(|error| format!("The server failed: {error}."))?;
-    let is_site = |folder: &&str| Path::new(folder).join(WORKER).exists();
-    let mut preview = Preview::default();
-    let watched = source.folder.filter(|folder| !is_site(folder));
-    let mut seen = watched.map(changes);
-    match source.folder.filter(is_site) {
-        Some(site) => {
-            read_folder(Path::new(site), "", &mut preview.files)?;
-            // The site's own worker would answer for whatever is served on this port next.
-            // That of the base saves nothing.
-            preview.files.extend(built_in::base()?.0.remove_entry(WORKER));
-        }
-        None => preview.rebuild(source)?,
+    if env::var_os(END_WITH_INPUT).is_some() {
+        thread::spawn(|| {
+            let _ = io::copy(&mut io::stdin(), &mut io::sink());
+            process::exit(0)
+        });
     }
+    let listener = http::listen(port)?;
+    let why = match source.folder.filter(|folder| Path::new(folder).join(WORKER).exists()) {
+        Some(site) => serve_finished(site.as_ref(), &listener)?,
+        None => serve_lessons(source, &listener)?,
+    };
+    Ok(format!("The server stopped: {why}."))
+}
+
+fn announce(listener: &TcpListener) -> Result<(), String> {
+    let address = listener.local_addr().map_err(|error| format!("The server failed: {error}."))?;
     println!("Open http://{address}/ in your browser. Ctrl+C stops the server.");
-    let preview = &Mutex::new(preview);
-    let lookup = |path: &str| locked(preview).file(path, watched.is_some());
-    thread::scope(|scope| {
-        let server = scope.spawn(|| http::serve(&listener, &lookup));
-        while watched.is_some() && !server.is_finished() {
+    Ok(())
+}
+
+fn serve_finished(site: &Path, listener: &TcpListener) -> Result<String, String> {
+    let mut files = Files::new();
+    read_folder(site, "", &mut files)?;
+    // The site's own worker would answer for whatever is served on this port next.
+    // That of the base saves nothing.
+    files.extend(built_in::live_base()?.file(WORKER).map(|worker| (WORKER.into(), worker.into())));
+    announce(listener)?;
+    Ok(http::serve(listener, &|path| files.get(path).cloned()).to_string())
+}
+
+fn serve_lessons(source: &SiteSource<'_>, listener: &TcpListener) -> Result<String, String> {
+    let mut places = built_in::changing_places();
+    places.extend(source.folder.map(Into::into));
+    let site = &LiveSite::new(!places.is_empty());
+    let first = Stamps::of(&places);
+    let (to_check, checks) = mpsc::channel();
+    let _ = to_check.send(rebuild(source, site, &|_| false));
+    announce(listener)?;
+    thread::scope(move |scope| {
+        let server = scope.spawn(|| http::serve(listener, &|path| site.file(path)));
+        scope.spawn(move || check_each(&checks, site, source.folder));
+        let mut seen = first.clone();
+        while !server.is_finished() {
             thread::sleep(LOOK_EVERY);
-            let now = watched.map(changes);
-            if std::mem::replace(&mut seen, now) != seen
-                && let Err(message) = locked(preview).rebuild(source)
-            {
-                complain(&message);
+            let now = Stamps::of(&places);
+            if now != seen {
+                let _ = to_check.send(rebuild(source, site, &|file| now.has_changed(file, &first)));
+                seen = now;
             }
         }
-        let why = server.join().map(|error| error.to_string()).unwrap_or_default();
-        Ok(format!("The server stopped: {why}."))
+        Ok(server.join().map(|error| error.to_string()).unwrap_or_default())
     })
 }
 
-fn locked(preview: &Mutex<Preview>) -> MutexGuard<'_, Preview> {
-    preview.lock().unwrap_or_else(PoisonError::into_inner)
+/// What remains to be done after a change. Assertions can take seconds, so the page does not wait for them.
+struct Check {
+    /// The files and folders to check.
+    paths: Vec<String>,
+    /// Why the site could not be built.
+    error: Option<String>,
 }
 
-/// Each file of a folder with its length and the time of its last change.
-fn changes(folder: &str) -> Vec<(String, Option<(u64, SystemTime)>)> {
-    let listing = Folder::Disk(folder.into()).list().unwrap_or_default();
-    let course = ["course.toml", "course.toml.txt"].map(String::from);
-    let stamp = |name: &str| {
-        let facts = fs::metadata(Path::new(folder).join(name)).ok()?;
-        Some((facts.len(), facts.modified().ok()?))
-    };
-    let tools = listing.others.into_iter().filter(|name| name.contains(".toml"));
-    let names = listing.lessons.into_iter().chain(tools).chain(course);
-    names.map(|name| (name.clone(), stamp(&name))).collect()
+/// Shows the site of the present files. If they have errors, the last site stays.
+fn rebuild(source: &SiteSource<'_>, site: &LiveSite, is_edited: &dyn Fn(&Path) -> bool) -> Check {
+    let outline = built_in::live_base().and_then(|base| source.outline(base));
+    let mut paths = Vec::from_iter(source.to_check(outline.as_ref().ok()).map(String::from));
+    // The built-in lessons pass as they come, and checking all of them would take minutes.
+    let built_in = built_in::lessons();
+    let files = built_in.list().unwrap_or_default().lessons;
+    paths.extend(files.iter().map(|name| built_in.shown(name)).filter(|f| is_edited(f.as_ref())));
+    let shown = outline.map(|outline| {
+        outline.warnings.iter().for_each(|warning| complain(warning));
+        site.show(Preview::new(outline, built_in::newest_page()));
+    });
+    Check { paths, error: shown.err() }
 }
 
-/// The last site that could be built, and the problems of the newest files.
-#[derive(Default)]
-struct Preview {
-    files: Files,
-    /// Changes with the files.
-    version: String,
-    problems: Vec<String>,
-}
-
-impl Preview {
-    fn rebuild(&mut self, source: &SiteSource<'_>) -> Result<(), String> {
-        // A saved copy in the browser would hide the next change, or another folder on this port.
-        let built = source.build(false)?;
-        self.problems = built.problems;
-        self.problems.iter().for_each(|problem| complain(problem));
-        let Some(site) = built.site else { return Ok(()) };
-        site.warnings.iter().for_each(|warning| complain(warning));
-        if let (Some(folder), []) = (source.folder, &self.problems[..]) {
+/// Reports the problems of each change, until the sender ends. It skips a change that a newer one has replaced.
+fn check_each(checks: &Receiver<Check>, site: &LiveSite, folder: Option<&str>) {
+    let mut next = None;
+    while let Some(check) = next.take().or_else(|| checks.recv().ok()) {
+        let mut problems = Vec::from_iter(check.paths.iter().flat_map(|p| check::problems(p)));
+        add_unsaid(check.error.as_deref(), &mut problems);
+        next = checks.try_iter().last();
+        if next.is_some() {
+            continue;
+        }
+        problems.iter().for_each(|problem| complain(problem));
+        if let (Some(folder), []) = (folder, &problems[..]) {
             println!("{folder} is in order. The page reloads when you save a file.");
         }
-        // The start page carries the hash of the whole site.
-        self.version = content_hash(site.files.get("index.html").map(Vec::as_slice));
-        self.files = site.files;
-        Ok(())
-    }
-
-    fn file(&self, path: &str, reloads: bool) -> Option<Vec<u8>> {
-        let found = self.files.get(path);
-        match path {
-            _ if !reloads => found.cloned(),
-            _ if path == RELOAD.0 => Some(RELOAD_SCRIPT.into()),
-            _ if path == RELOAD.1 => Some(
-                json!({ "version": self.version, "problems": self.problems }).to_string().into(),
-            ),
-            _ if path.ends_with(".html") => {
-                let empty = self.files.is_empty().then(|| NO_SITE_YET.into());
-                let page = found.map(|page| String::from_utf8_lossy(page)).or(empty)?;
-                let tag = format!(
-                    "<script type=\"module\" src=\"/{}?version={}\"></script></head>",
-                    RELOAD.0, self.version
-                );
-                Some(page.replacen("</head>", &tag, 1).into())
-            }
-            _ => found.cloned(),
-        }
+        site.show_problems(problems);
     }
 }

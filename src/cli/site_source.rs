@@ -1,24 +1,16 @@
-//! What `serve` and `build` share: they check a folder of lessons, and make a site of it.
+//! What `serve` and `build` share: the folder of lessons that they make a site of.
 
 use std::path::Path;
 
-use lockscope_site::{Folder, Site};
+use lockscope_site::{Base, Folder, Outline};
 
 use super::args::Args;
-use super::{built_in, check};
+use super::built_in;
 
 /// The folder that a site is made of.
 pub struct SiteSource<'a> {
     /// The user's folder, or `None` for the built-in lessons.
     pub folder: Option<&'a str>,
-}
-
-/// The outcome of a build.
-pub struct Built {
-    /// The site, unless a file has errors. Failed assertions do not prevent it.
-    pub site: Option<Site>,
-    /// The errors and the failed assertions.
-    pub problems: Vec<String>,
 }
 
 impl<'a> SiteSource<'a> {
@@ -37,26 +29,30 @@ impl<'a> SiteSource<'a> {
         }
     }
 
-    /// Builds the site. With `offline`, browsers save it.
+    /// Reads the lessons.
     ///
     /// # Errors
-    /// The program has no page.
-    pub fn build(&self, offline: bool) -> Result<Built, String> {
-        let (base, program) = built_in::base()?;
+    /// The mistakes of the first wrong file, one to a line.
+    pub fn outline(&self, base: Base) -> Result<Outline, String> {
         let built_in = built_in::lessons();
         let own = self.folder.map(|folder| Folder::Disk(folder.into()));
-        let site = Site::new(base, own.as_ref().unwrap_or(&built_in), &built_in)
-            .and_then(|mut site| site.finish(&program, offline).map(|()| site));
-        // A course may consist of built-in lessons alone.
-        let is_empty = own.is_some_and(|own| own.list().is_ok_and(|all| all.lessons.is_empty()));
-        let has_lessons = site.as_ref().is_ok_and(|site| !site.lessons.is_empty());
-        let checked = self.folder.filter(|_| !(is_empty && has_lessons));
-        let mut problems = checked.map(check::problems).unwrap_or_default();
-        // The build stops at the first wrong file, and the check has reported that one already.
-        let unsaid = site.as_ref().err().into_iter().flat_map(|message| message.lines());
-        let unsaid: Vec<_> =
-            unsaid.map(String::from).filter(|line| !problems.contains(line)).collect();
-        problems.extend(unsaid);
-        Ok(Built { site: site.ok(), problems })
+        Outline::new(base, own.as_ref().unwrap_or(&built_in), &built_in)
+    }
+
+    /// The folder whose lessons need a check. A course may consist of built-in lessons alone.
+    pub fn to_check(&self, outline: Option<&Outline>) -> Option<&'a str> {
+        let has_lessons = outline.is_some_and(|outline| !outline.lessons.is_empty());
+        let is_empty =
+            |folder: &str| Folder::Disk(folder.into()).list().is_ok_and(|l| l.lessons.is_empty());
+        self.folder.filter(|folder| !(has_lessons && is_empty(folder)))
+    }
+}
+
+/// Adds the error of a build to the problems that a check has found. Both report the first wrong file.
+pub fn add_unsaid(error: Option<&str>, problems: &mut Vec<String>) {
+    for line in error.unwrap_or_default().lines().map(String::from) {
+        if !problems.contains(&line) {
+            problems.push(line);
+        }
     }
 }

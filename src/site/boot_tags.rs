@@ -32,42 +32,47 @@ pub fn preview_file(lesson: &Lesson) -> String {
     format!("previews/{}.png", lesson.id)
 }
 
-/// Completes every page in `files`, and returns the release's id.
-pub fn write(release: &Release<'_>, files: &mut Files) -> Result<String, String> {
-    let id = content_hash(files.iter().flat_map(|(name, bytes)| [name.as_bytes(), bytes]));
-    let mut running = vec![("index.html".to_owned(), tags(release, None, files)?)];
-    for lesson in release.lessons {
-        running.push((format!("lessons/{}.html", lesson.id), tags(release, Some(lesson), files)?));
-    }
-    running.extend(tool_tags(release, files)?);
-    let stamp = html(&meta("name", "lockscope-build", &id));
-    for (name, page) in files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
-        let more = running.iter().find(|(page, _)| page == name).map_or("", |(_, tags)| tags);
-        *page =
-            String::from_utf8_lossy(page).replacen(BUILD_TAGS, &(stamp.clone() + more), 1).into();
-    }
-    Ok(id)
+/// The id of the release that has these files.
+pub fn id(files: &Files) -> String {
+    content_hash(files.iter().flat_map(|(name, bytes)| [name.as_bytes(), bytes]))
 }
 
-/// Each tool's page with its tags. The advisor and the interview room have scripts of their own in place of the boot script.
-fn tool_tags(release: &Release<'_>, files: &Files) -> Result<Vec<(String, String)>, String> {
-    let style = versioned(tools::STYLE, files)?;
-    let style = |up: &str| {
-        html(&Element::new("link").with("rel", "stylesheet").with("href", format!("{up}{style}")))
+/// The page at `path` with its tags.
+pub fn complete(
+    path: &str,
+    page: &str,
+    id: &str,
+    release: &Release<'_>,
+    files: &Files,
+) -> Result<String, String> {
+    let stamp = html(&meta("name", "lockscope-build", id));
+    Ok(page.replacen(BUILD_TAGS, &(stamp + &tags_of(path, release, files)?), 1))
+}
+
+/// The tags that start a page's scripts. A page that is only read has none.
+fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, String> {
+    let tool_style = |up: &str| {
+        let address = versioned(tools::STYLE, files)?;
+        let link = Element::new("link").with("rel", "stylesheet");
+        Ok::<_, String>(html(&link.with("href", format!("{up}{address}"))))
     };
-    let mut pages = vec![(CHEAT_SHEET.to_owned(), style(""))];
-    for (tool, script) in [(Tool::Advisor, "advisor.js"), (Tool::Interview, "interview.js")] {
-        let script = boot_script(release, None, files)?.with("src", versioned(script, files)?);
-        pages
-            .push((tool.page().into(), style("") + &html(&script) + &html(&from_file("", files)?)));
+    // The advisor and the interview room have scripts of their own in place of the boot script.
+    let own_script = |name| {
+        let script = boot_script(release, None, files)?.with("src", versioned(name, files)?);
+        Ok(tool_style("")? + &html(&script) + &html(&from_file("", files)?))
+    };
+    let id = path.strip_prefix("lessons/").and_then(|file| file.strip_suffix(".html"));
+    let lesson = release.lessons.iter().find(|lesson| Some(lesson.id.as_str()) == id);
+    let sandbox = release.tools.sandbox.as_ref().filter(|_| path == Tool::Sandbox.page());
+    match path {
+        "index.html" => tags(release, None, files),
+        CHEAT_SHEET => tool_style(""),
+        _ if path == Tool::Advisor.page() => own_script("advisor.js"),
+        _ if path == Tool::Interview.page() => own_script("interview.js"),
+        _ if sandbox.is_some() => Ok(tool_style("../")? + &tags(release, sandbox, files)?),
+        _ if lesson.is_some() => tags(release, lesson, files),
+        _ => Ok(String::new()),
     }
-    if let Some(sandbox) = &release.tools.sandbox {
-        pages.push((
-            Tool::Sandbox.page().into(),
-            style("../") + &tags(release, Some(sandbox), files)?,
-        ));
-    }
-    Ok(pages)
 }
 
 fn meta(kind: &'static str, name: &str, content: &str) -> Element {
@@ -83,6 +88,7 @@ fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result
         Element::new("link").with("rel", rel).with("href", format!("{up}{to}"))
     };
     let ahead: Vec<Element> = match lesson {
+        Some(_) if release.program.wasm.is_empty() => Vec::new(),
         // The main module takes longest, so its download begins before any script has arrived.
         Some(_) => {
             let module = link("preload", &release.program.wasm).with("as", "fetch");

@@ -1,10 +1,10 @@
-//! The bundle: one file with all that an installed program carries. It never leaves its program.
+//! The bundle: one file with all that an installed program carries. `xtask/src/bundle.rs` writes it.
 //!
 //! Each entry is a line `LENGTH NAME`, followed by that many bytes.
 
 use super::files::Files;
 
-/// The folder of the base. The other entries have their paths in the repository.
+/// The folder of the scripts, the styles and the start page's template.
 pub const BASE: &str = "base/";
 /// The folder of the built-in lessons.
 pub const LESSONS: &str = "lessons/";

@@ -1,12 +1,14 @@
-//! Packs the lesson files as JSON and writes their static pages.
+//! Packs the lesson files as JSON and adds their static pages.
+
+use std::sync::Arc;
 
 use lockscope_lesson::{self as lesson, Lesson, Located, NextLesson};
 
-use super::files::{Files, content_hash, versioned};
+use super::files::{Files, content_hash};
 use super::folder::Folder;
+use crate::pages;
 use crate::pages::first_slide::first_slide;
-use crate::pages::{self, Shell};
-use crate::parallel;
+use crate::unwritten::Unwritten;
 
 /// Puts each edition of each lesson into `files`, as the JSON that the page fetches.
 /// A lesson of an earlier folder hides those with its id in later ones.
@@ -78,22 +80,21 @@ pub fn version(files: &Files) -> String {
 }
 
 /// Adds each lesson's static page `lessons/ID.html` and its teacher's sheet `lessons/ID-teacher.html`.
-/// `files` must already hold the style sheet and the icon.
-pub fn pages(lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
-    let (style, icon) = (versioned("style.css", files)?, versioned("favicon.svg", files)?);
-    let shell =
-        Shell { style: &format!("../{style}"), icon: &format!("../{icon}"), home: "../index.html" };
-    let pages = parallel::map(lessons, |lesson| {
-        let first = lesson.newest_edition.is_none().then(|| first_slide(lesson)).flatten();
+pub fn add_pages(lessons: Vec<Lesson>, unwritten: &mut Unwritten) {
+    for lesson in lessons.into_iter().map(Arc::new) {
+        let stem = lesson.stem();
         // A case is for self-study, so it has no teacher's sheet.
-        let sheet = lesson.report.is_none().then(|| pages::teacher_page(lesson, &shell));
-        (pages::lesson_page(lesson, first.as_ref(), &shell), sheet)
-    });
-    for (stem, (page, sheet)) in lessons.iter().map(Lesson::stem).zip(pages) {
-        files.insert(format!("lessons/{stem}.html"), page.into());
-        files.extend(sheet.map(|sheet| (format!("lessons/{stem}-teacher.html"), sheet.into())));
+        if lesson.report.is_none() {
+            let lesson = lesson.clone();
+            unwritten.add(format!("lessons/{stem}-teacher.html"), move |shell| {
+                Ok(pages::teacher_page(&lesson, shell))
+            });
+        }
+        unwritten.add(format!("lessons/{stem}.html"), move |shell| {
+            let first = lesson.newest_edition.is_none().then(|| first_slide(&lesson)).flatten();
+            Ok(pages::lesson_page(&lesson, first.as_ref(), shell))
+        });
     }
-    Ok(())
 }
 
 /// The errors of a lesson file, one to a line.

@@ -1,27 +1,36 @@
-//! Builds a static site from a folder of lessons, and serves it on this machine.
+//! Makes a static site of a folder of lessons, and serves it on this machine.
 //!
-//! Every site has the same *base*: the program, its scripts and styles, and the evidence pages.
-//! `cargo xtask build` makes the base, and an installed `lockscope` carries it in its [`bundle`].
-//! [`Site`] adds the pages of the lessons. Start reading there.
+//! Every site has the same [`Base`]: the compiled page, its scripts and styles, and the evidence.
+//! An [`Outline`] adds a folder of lessons. Start reading there. A [`Site`] is an outline with all
+//! its pages written, and a [`Preview`] writes each page when a browser asks for it.
 
 mod assemble;
+mod base;
 mod boot_tags;
 pub mod bundle;
+mod evidence;
 pub mod files;
 mod folder;
 pub mod http;
 mod index_page;
 mod lessons;
 mod offline;
+mod outline;
 pub mod pages;
 pub mod parallel;
+mod preview;
 mod program;
 mod scripts;
+mod style_sheet;
 mod tools;
+mod unwritten;
 
 pub use assemble::Site;
+pub use base::{Base, Compiled, TRANSCRIPTS};
 pub use boot_tags::preview_file;
 pub use folder::{Folder, Listing};
 pub use offline::stays_online;
+pub use outline::Outline;
+pub use preview::Preview;
 pub use program::{ChunkFiles, Program};
 pub use scripts::IMPORTED;

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::files::Files;
 
-/// The file of a base that holds the [`Program`]. No site publishes it.
+/// The file of a bundle that holds the [`Program`]. No site publishes it.
 const MANIFEST: &str = "program.json";
 
 /// The files that each chunk needs, by its name. Chunks share the files with their common code.

@@ -1,13 +1,16 @@
 //! Adds the advisor, the interview room and the sandbox, each if the folder of lessons has its file.
 
+use std::sync::Arc;
+
 use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_lesson::{self as lesson, Lesson};
 
-use super::files::{Files, versioned};
+use super::files::Files;
 use super::folder::Folder;
 use super::lessons::complaint;
+use crate::pages::Tool;
 use crate::pages::tools::{self, Advisor, Interview};
-use crate::pages::{Shell, Tool};
+use crate::unwritten::Unwritten;
 
 /// The style sheet that only these pages load.
 pub const STYLE: &str = "tools.css";
@@ -21,43 +24,37 @@ pub struct Tools {
     pub sandbox: Option<Lesson>,
 }
 
-/// Adds the pages. `files` must already hold the style sheet and the icon.
-pub fn add(folders: &[&Folder], lessons: &[Lesson], files: &mut Files) -> Result<Tools, String> {
-    let (style, icon) = (versioned("style.css", files)?, versioned("favicon.svg", files)?);
-    let shell = Shell { style: &style, icon: &icon, home: "index.html" };
+/// Adds the pages.
+pub fn add(
+    folders: &[&Folder],
+    lessons: &Arc<[Lesson]>,
+    files: &mut Files,
+    unwritten: &mut Unwritten,
+) -> Result<Tools, String> {
     let mut all = Vec::new();
-    let advisor = read(folders, "advisor.toml", |text| {
-        let advisor = Advisor::parse(text, lessons)?;
-        files.insert(
-            Tool::Advisor.page().into(),
-            tools::advisor_page(&advisor, lessons, &shell)?.into(),
-        );
+    let advisor = ToolFile::read(folders, "advisor.toml", lessons, Advisor::parse)?;
+    if let Some(file) = advisor.clone() {
         all.push(Tool::Advisor);
-        Ok(advisor)
-    })?;
-    read(folders, "interview.toml", |text| {
-        let interview = Interview::parse(text, lessons)?;
-        files.insert(
-            Tool::Interview.page().into(),
-            tools::interview_page(&interview, lessons, &shell)?.into(),
-        );
-        files.insert(
-            CHEAT_SHEET.into(),
-            tools::cheat_sheet(&interview, advisor.as_ref(), lessons, &shell)?.into(),
-        );
+        unwritten.add(Tool::Advisor.page(), move |shell| {
+            file.blamed(tools::advisor_page(&file.content, &file.lessons, shell))
+        });
+    }
+    if let Some(file) = ToolFile::read(folders, "interview.toml", lessons, Interview::parse)? {
         all.push(Tool::Interview);
-        Ok(())
-    })?;
+        let room = file.clone();
+        unwritten.add(Tool::Interview.page(), move |shell| {
+            room.blamed(tools::interview_page(&room.content, &room.lessons, shell))
+        });
+        unwritten.add(CHEAT_SHEET, move |shell| {
+            let advisor = advisor.as_ref().map(|advisor| &advisor.content);
+            file.blamed(tools::cheat_sheet(&file.content, advisor, &file.lessons, shell))
+        });
+    }
     let sandbox = sandbox(folders)?;
-    if let Some(sandbox) = &sandbox {
-        let shell = Shell {
-            style: &format!("../{style}"),
-            icon: &format!("../{icon}"),
-            home: "../index.html",
-        };
-        files.insert(Tool::Sandbox.page().into(), tools::sandbox_page(sandbox, &shell).into());
-        files.insert(format!("lessons/{SANDBOX}.json"), lesson::pack(sandbox).into());
+    if let Some(sandbox) = sandbox.clone() {
         all.push(Tool::Sandbox);
+        files.insert(format!("lessons/{SANDBOX}.json"), lesson::pack(&sandbox).into());
+        unwritten.add(Tool::Sandbox.page(), move |shell| Ok(tools::sandbox_page(&sandbox, shell)));
     }
     Ok(Tools { all, sandbox })
 }
@@ -72,14 +69,31 @@ fn find<'f>(folders: &[&'f Folder], name: &str) -> Result<Option<(&'f Folder, St
     folders.iter().find_map(text).transpose()
 }
 
-/// What `take` makes of a file's text, or `None` without the file.
-fn read<T>(
-    folders: &[&Folder],
-    name: &str,
-    take: impl FnOnce(&str) -> Result<T, String>,
-) -> Result<Option<T>, String> {
-    let Some((folder, text)) = find(folders, name)? else { return Ok(None) };
-    take(&text).map(Some).map_err(|why| format!("{}: {why}", folder.shown(name)))
+/// A tool's parsed file, with the lessons that it refers to.
+struct ToolFile<T> {
+    place: String,
+    content: T,
+    lessons: Arc<[Lesson]>,
+}
+
+impl<T> ToolFile<T> {
+    /// `None` if no folder has the file.
+    fn read(
+        folders: &[&Folder],
+        name: &str,
+        lessons: &Arc<[Lesson]>,
+        parse: fn(&str, &[Lesson]) -> Result<T, String>,
+    ) -> Result<Option<Arc<ToolFile<T>>>, String> {
+        let Some((folder, text)) = find(folders, name)? else { return Ok(None) };
+        let place = folder.shown(name);
+        let content = parse(&text, lessons).map_err(|why| format!("{place}: {why}"))?;
+        Ok(Some(Arc::new(ToolFile { place, content, lessons: lessons.clone() })))
+    }
+
+    /// Puts the file's name before an error.
+    fn blamed(&self, page: Result<String, String>) -> Result<String, String> {
+        page.map_err(|why| format!("{}: {why}", self.place))
+    }
 }
 
 /// The sandbox is a scenario without a story, so it only has to run.

@@ -10,7 +10,7 @@ let built = process.env.LOCKSCOPE_BIN;
 
 /** Asks cargo once: a `cargo run` for each of hundreds of runs would cost more than the runs. */
 function build() {
-  const args = ["build", "--quiet", "--workspace", "--bin", "lockscope", "--message-format=json"];
+  const args = ["build", "--quiet", "--profile=test", "--bin", "lockscope", "--message-format=json"];
   const output = execFileSync("cargo", args, OPTIONS);
   return output.trim().split("\n").map((line) => JSON.parse(line).executable).find(Boolean);
 }

@@ -1,29 +1,21 @@
 //! The project's own tool: builds, serves and tests Lockscope with nothing but cargo.
 //!
-//! Each subcommand has a file: [`build`], [`serve`], [`package`], [`mod@test`]. [`wasm`] compiles the
-//! program. [`chunks`] splits it, and [`shrink`] makes it smaller. [`style_sheet`] and [`evidence`]
-//! complete the base of a site, to which `lockscope::site` adds the lessons. [`previews`] draws their
-//! pictures, and [`sizes`] measures the result. [`prerequisites`] and [`browsers`] install missing tools.
+//! Each subcommand has a file: [`serve`], [`build`], [`package`], [`mod@test`]. [`wasm`] compiles the
+//! page, and [`bundle`] joins it with the files that a site is made of. The product itself then
+//! writes or serves the site. [`prerequisites`] and [`browsers`] install missing tools.
 
 mod browsers;
 mod build;
-mod chunks;
-mod evidence;
+mod bundle;
+mod cargo_build;
 mod failure;
-mod function_order;
-mod import_names;
+mod files;
 mod package;
 mod prerequisites;
-mod previews;
 mod profile;
-mod rewrite;
 mod serve;
 mod shrink;
-mod sizes;
-mod small_copies;
-mod style_sheet;
 mod test;
-mod unused_types;
 mod wasm;
 mod workspace;
 
@@ -37,7 +29,7 @@ cargo xtask COMMAND
   build [--dev]           Write the page to dist/, ready for any static host at any sub-path.
                           --dev writes an unoptimised page to target/dev-page/ instead.
   serve [--port N] [--dev|--release]
-                          Build the page and serve it at http://127.0.0.1:8080.
+                          Serve the clone at http://127.0.0.1:8080, and reload after each change.
                           --dev (the default) compiles quickly, without optimisation;
                           --release is the fast, small page that visitors get.
   package [--site]        Write the files of a release to target/packages/: the site as a zip and
@@ -69,7 +61,7 @@ fn dispatch(arguments: &[String]) -> Result<(), Failure> {
     };
     match command.as_str() {
         "build" => build::command(rest),
-        "bundle" => build::bundle_command(rest),
+        "bundle" => bundle::command(rest),
         "package" => package::command(rest),
         "serve" => serve::command(rest),
         "test" => test::command(rest),

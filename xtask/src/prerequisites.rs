@@ -4,9 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::sync::OnceLock;
 
-use lockscope::site::files::about;
-
 use crate::browsers;
+use crate::files::about;
 use crate::workspace::{ask, npm, program, root, run};
 
 /// The page's compilation target.

@@ -1,35 +1,137 @@
-//! `cargo xtask serve`: builds the page and serves it on this machine.
+//! `cargo xtask serve`: serves the clone, and compiles it again whenever its Rust code changes.
+//!
+//! The server is `lockscope serve`. It watches lessons, styles, scripts and the bundle, and reloads the page.
 
-use std::time::Instant;
+use std::env::consts::EXE_SUFFIX;
+use std::io::{self, BufRead as _, BufReader};
+use std::net::{Ipv4Addr, TcpListener};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Stdio};
+use std::time::{Duration, Instant, SystemTime};
+use std::{fs, thread};
 
-use lockscope::site::files::{Files, read_folder};
-use lockscope::site::http;
-
-use crate::build;
 use crate::failure::Failure;
+use crate::files::{self, about, modified};
 use crate::profile::Profile;
-use crate::workspace::{dev_page, dist, seconds};
+use crate::workspace::{program, root, seconds};
+use crate::{bundle, cargo_build};
 
 const DEFAULT_PORT: u16 = 8080;
+/// How often the command looks for changed code.
+const LOOK_EVERY: Duration = Duration::from_millis(300);
+const STOPPED: &str = "the server has stopped; see above.";
 
 /// Runs the subcommand; returns only on an error.
 pub fn command(arguments: &[String]) -> Result<(), Failure> {
     let start = Instant::now();
-    let options = Options::parse(arguments)?;
-    // Bind first, so that a busy port fails before the long build.
-    let listener = http::listen(Some(options.port))?;
-    let folder = if options.profile == Profile::Dev { dev_page() } else { dist() };
-    build::build(options.profile, &[("lessons", &folder)])?;
-    let address = listener.local_addr().map_err(|error| format!("the server: {error}."))?;
-    println!("Ready after {}. Open http://{address}/", seconds(start.elapsed()));
-    if options.profile == Profile::Dev {
+    let Options { port, profile } = Options::parse(arguments)?;
+    let port = free_port(port)?;
+    let mut code = code_stamps();
+    // The server comes first, because a lesson can be read without the simulation.
+    let mut server = Server::start(&compile_server()?, port)?;
+    let time = seconds(start.elapsed());
+    println!("\nThe lessons can be read after {time}. Open http://127.0.0.1:{port}/");
+    println!("The simulation compiles now, and an open page reloads when it is ready.\n");
+    match bundle::write(profile) {
+        Ok(()) => announce_ready(profile, port, start),
+        Err(problem) => announce_failure(&problem),
+    }
+    loop {
+        thread::sleep(LOOK_EVERY);
+        server.check()?;
+        let now = code_stamps();
+        if std::mem::replace(&mut code, now) == code {
+            continue;
+        }
+        let start = Instant::now();
+        println!("\nThe code has changed.");
+        let compiled = bundle::write(profile).and_then(|()| {
+            println!("The simulation is new after {}.", seconds(start.elapsed()));
+            compile_server()
+        });
+        match compiled {
+            Ok(binary) => {
+                server.update(&binary)?;
+                println!("The static pages are new after {}.", seconds(start.elapsed()));
+            }
+            Err(problem) => announce_failure(&problem),
+        }
+    }
+}
+
+fn announce_ready(profile: Profile, port: u16, start: Instant) {
+    println!("\nReady after {}. Open http://127.0.0.1:{port}/", seconds(start.elapsed()));
+    println!("The page reloads when you save a lesson, a style, a script or Rust code.");
+    if profile == Profile::Dev {
         println!("This build is not optimised. For fast searches and long runs, add --release.");
     }
-    println!("Ctrl-C stops it. To see changed code, stop it and run it again.");
-    let mut files = Files::new();
-    read_folder(&folder, "", &mut files)?;
-    let error = http::serve(&listener, &|path| files.get(path).cloned());
-    Err(Failure::Work(format!("the server stopped: {error}.")))
+    println!("Ctrl+C stops the server.");
+}
+
+fn announce_failure(problem: &str) {
+    eprintln!("error: {problem}\nThe server goes on, and the next change starts another build.");
+}
+
+/// A busy port fails before the long build. Port 0 becomes a real one, which restarts keep.
+fn free_port(port: u16) -> Result<u16, String> {
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+    listener.and_then(|listener| listener.local_addr()).map(|address| address.port()).map_err(
+        |error| format!("port {port} cannot be used: {error}. Choose another with `--port`."),
+    )
+}
+
+/// Each file that the compiler reads, with the time of its last change.
+fn code_stamps() -> Vec<(PathBuf, Option<SystemTime>)> {
+    let is_code = |path: &PathBuf| {
+        path.extension().is_some_and(|end| ["rs", "toml", "js", "md"].iter().any(|e| end == *e))
+    };
+    let sources = files::list(&root().join("src")).unwrap_or_default().into_values();
+    let all = sources.filter(is_code).chain([root().join("Cargo.toml")]);
+    all.map(|path| (path.clone(), modified(&path))).collect()
+}
+
+fn compile_server() -> Result<PathBuf, String> {
+    cargo_build::binary("lockscope", &[])
+}
+
+/// A running `lockscope serve`. It ends when this process does.
+struct Server {
+    process: Child,
+    port: u16,
+    compiled: Option<SystemTime>,
+}
+
+impl Server {
+    /// Returns once the server answers.
+    fn start(binary: &Path, port: u16) -> Result<Server, String> {
+        // Windows cannot replace a running program, so a copy runs.
+        let copy = binary.with_file_name(format!("lockscope-on-{port}{EXE_SUFFIX}"));
+        fs::copy(binary, &copy).map_err(about(&copy))?;
+        let mut command = program(&copy);
+        command.args(["serve", "--port", &port.to_string()]).env("LOCKSCOPE_END_WITH_INPUT", "1");
+        let mut process =
+            command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().map_err(about(&copy))?;
+        // Its first line is its address, which this command announces itself.
+        let mut output = BufReader::new(process.stdout.take().ok_or(STOPPED)?);
+        if output.read_line(&mut String::new()).unwrap_or(0) == 0 {
+            return Err(STOPPED.into());
+        }
+        thread::spawn(move || io::copy(&mut output, &mut io::stdout()));
+        Ok(Server { process, port, compiled: modified(binary) })
+    }
+
+    /// Starts again if the program is new.
+    fn update(&mut self, binary: &Path) -> Result<(), String> {
+        if modified(binary) != self.compiled {
+            let _ = self.process.kill().and_then(|()| self.process.wait());
+            *self = Server::start(binary, self.port)?;
+        }
+        Ok(())
+    }
+
+    fn check(&mut self) -> Result<(), String> {
+        if matches!(self.process.try_wait(), Ok(None)) { Ok(()) } else { Err(STOPPED.into()) }
+    }
 }
 
 #[derive(Debug, PartialEq)]

@@ -1,39 +1,21 @@
-//! Makes the files of a release smaller. The steps that need Node.js are left out without it.
+//! Makes the files of a release smaller, with tools that need Node.js. Without it, they stay as they are.
 
 use std::path::Path;
-use std::time::Instant;
 
-use lockscope::site::files::{Files, about, content_hash, read_folder, write_folder};
-
+use crate::files::{self, Files, about, read_folder, write_folder};
+use crate::prerequisites;
 use crate::profile::Profile;
-use crate::workspace::{program, root, run, seconds};
-use crate::{function_order, import_names, prerequisites, small_copies, unused_types};
+use crate::workspace::{program, root, run};
 
 /// Inlining would undo what the compiler's flags in `wasm.rs` gain.
 const WASM_OPT: [&str; 2] = ["-Oz", "--skip-pass=inlining-optimizing"];
 
-/// Shrinks the program: its main module, its chunks and their scripts.
-pub fn program_files(
-    profile: Profile,
-    main: &str,
-    bindings: &str,
-    files: &mut Files,
-) -> Result<(), String> {
-    let start = Instant::now();
-    // Only the main module repays the time of wasm-opt: it gains two per cent.
-    through_tool(profile, files, &|name| name == main, &|folder| {
-        let (tool, module) = ("xtask/node_modules/binaryen/bin/wasm-opt", folder.join(main));
+/// Optimises the module with this name.
+pub fn module(profile: Profile, module: &str, files: &mut Files) -> Result<(), String> {
+    through_tool(profile, files, &|name| name == module, &|folder| {
+        let (tool, module) = ("xtask/node_modules/binaryen/bin/wasm-opt", folder.join(module));
         run(program("node").arg(tool).args(WASM_OPT).arg(&module).arg("-o").arg(&module))
-    })?;
-    let shortened = import_names::shortened(&files[main], &files[bindings])?;
-    files.extend([main.to_owned(), bindings.to_owned()].into_iter().zip(shortened));
-    for (_, wasm) in files.iter_mut().filter(|(name, _)| has_ending(name, "wasm")) {
-        *wasm = function_order::sorted(&small_copies::as_calls(wasm)?)?;
-        *wasm = unused_types::removed(wasm)?;
-    }
-    minify(profile, files)?;
-    println!("Shrank the program in {}.", seconds(start.elapsed()));
-    Ok(())
+    })
 }
 
 /// Minifies scripts and styles. The service worker's source stays, because the build writes into it.
@@ -63,13 +45,13 @@ fn through_tool(
     }
     let mut chosen = files.clone();
     chosen.retain(|name, _| is_chosen(name));
-    let folder =
-        root().join("target/shrunk").join(content_hash(chosen.values().map(Vec::as_slice)));
+    let folder = root().join("target/shrunk").join(files::hash(&chosen));
     if !folder.exists() {
         let unfinished = folder.with_extension("unfinished");
         write_folder(&unfinished, &chosen)?;
         tool(&unfinished)?;
         std::fs::rename(&unfinished, &folder).map_err(about(&folder))?;
     }
-    read_folder(&folder, "", files)
+    files.append(&mut read_folder(&folder)?);
+    Ok(())
 }

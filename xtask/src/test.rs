@@ -6,14 +6,12 @@ use std::path::PathBuf;
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 
-use lockscope::site::files::about;
-
+use crate::cargo_build::{self, AS_TESTED};
 use crate::failure::Failure;
-use crate::workspace::{
-    cargo, compile_binaries, compile_with_bundle, program, root, run, run_lines, seconds, shown,
-    xtask_path,
-};
-use crate::{build, prerequisites, wasm};
+use crate::files::about;
+use crate::profile::Profile;
+use crate::workspace::{cargo, program, root, run, run_lines, seconds, shown, xtask_path};
+use crate::{build, bundle, prerequisites, wasm};
 
 /// How many checks a stage made, and how they went.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -52,19 +50,19 @@ const STAGES: [Stage; 9] = [
     Stage {
         name: "clippy",
         about: "no lint complains, natively",
-        check: || one(run(linted("build").arg("--all-targets"))),
+        check: || one(clippy()),
         needs: prerequisites::lint_tools,
     },
     Stage {
         name: "unit",
         about: "the tests inside the source files",
-        check: || counted(linted("test").args(["--lib", "--bins"]), cargo_count),
+        check: unit,
         needs: prerequisites::lint_tools,
     },
     Stage {
         name: "native",
         about: "tests of the simulator and the tools",
-        check: || counted(cargo().args(["test", "--workspace", "--test", "*"]), cargo_count),
+        check: || counted(cargo().args(["test", "--test", "*"]), cargo_count),
         needs: || Ok(()),
     },
     Stage {
@@ -76,7 +74,7 @@ const STAGES: [Stage; 9] = [
     Stage {
         name: "build",
         about: "the page builds",
-        check: || one(await_ahead().unwrap_or_else(build::release)),
+        check: || one(build_page()),
         needs: prerequisites::wasm_target,
     },
     Stage {
@@ -105,7 +103,7 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     let is_whole = chosen.len() == STAGES.len();
     // The page takes longest, so it builds while the other tools are installed.
     if is_whole && prerequisites::lint_tools().and_then(|()| prerequisites::wasm_target()).is_ok() {
-        start_ahead(program(xtask_path()?).arg("build"));
+        start_ahead(program(xtask_path()?).arg("bundle"));
     }
     if let Err(problem) = prepare(&chosen) {
         stop_ahead();
@@ -204,12 +202,27 @@ fn one(result: Result<(), String>) -> Finding {
     }
 }
 
-/// A cargo command that lints while it compiles. Unlike `cargo clippy`, it reuses xtask's
-/// dependencies, and the unit tests reuse what it has built.
+/// Each tool is selected alone, as a build selects it. Its libraries then keep their features, and compile once.
+const TOOLS: [&str; 2] = ["--package=xtask-bind", "--package=xtask-release"];
+
+fn clippy() -> Result<(), String> {
+    run(linted("build").arg("--all-targets"))?;
+    TOOLS.iter().try_for_each(|tool| run(linted("build").args([tool, "--all-targets"])))
+}
+
+fn unit() -> Finding {
+    let mut all = counted(linted("test").args(["--lib", "--bins"]), cargo_count);
+    let tool = counted(linted("test").arg("--package=xtask-release"), cargo_count);
+    all.count.passed += tool.count.passed;
+    all.count.failed += tool.count.failed;
+    Finding { count: all.count, problem: all.problem.or(tool.problem) }
+}
+
+/// A cargo command that lints while it compiles. Unlike after `cargo clippy`, the unit tests can
+/// reuse what it has built.
 fn linted(subcommand: &str) -> Command {
     let mut command = cargo();
-    command.args([subcommand, "--workspace"]);
-    command.args(["--config", "profile.dev.package.lockscope-core.opt-level=0"]);
+    command.args([subcommand, "--profile=dev"]);
     command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver").env("CLIPPY_ARGS", "-Dwarnings");
     command
 }
@@ -219,7 +232,8 @@ fn clippy_wasm() -> Command {
     let mut command = cargo();
     command
         .args(["clippy", "--profile=page"])
-        .args(wasm::WASM_PACKAGES)
+        .args(wasm::selection())
+        .arg(wasm::CHUNKS)
         .args(["--", "-D", "warnings"]);
     command
 }
@@ -266,14 +280,14 @@ fn await_ahead() -> Option<Result<(), String>> {
     }))
 }
 
-/// Builds the command line. `--workspace` selects the native stage's features, so cargo reuses that build.
-fn command_line() -> Result<PathBuf, String> {
-    compile_binaries(["lockscope"], &["--workspace"]).map(|[path]| path)
+fn build_page() -> Result<(), String> {
+    await_ahead().unwrap_or_else(|| bundle::write(Profile::Release))?;
+    build::write_sites(Profile::Release, &AS_TESTED).map(drop)
 }
 
 /// Runs `lockscope check lessons`.
 fn lessons() -> Finding {
-    match command_line() {
+    match cargo_build::binary("lockscope", &AS_TESTED) {
         Ok(binary) => counted(program(binary).args(["check", "lessons"]), lesson_count),
         Err(problem) => one(Err(problem)),
     }
@@ -282,7 +296,7 @@ fn lessons() -> Finding {
 fn browser() -> Finding {
     let mut command = program("node");
     command.arg("tests/browser/all.mjs");
-    match compile_with_bundle(&["--workspace"]) {
+    match cargo_build::with_bundle(&AS_TESTED) {
         Ok(binary) => command.env("LOCKSCOPE_BIN", binary),
         Err(problem) => return one(Err(problem)),
     };

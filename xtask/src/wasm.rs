@@ -1,40 +1,36 @@
-//! Compiles the program and its two workers to WebAssembly, and makes their bindings.
+//! Compiles the page and its two workers to WebAssembly, and makes their bindings.
 
-use std::fs;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::time::Instant;
 
-use lockscope::site::files::{Files, about, content_hash, read_folder};
-use lockscope::site::{ChunkFiles, Program};
-use wasm_bindgen_cli_support::Bindgen;
-
-use crate::chunks::{self, Split};
+use crate::files::{self, Files, below, modified, read_folder, write_folder};
+use crate::prerequisites::WASM_TARGET;
 use crate::profile::Profile;
-use crate::workspace::{compile_binaries, concurrently, root, seconds};
-use crate::{prerequisites, shrink};
+use crate::workspace::{ask, concurrently, program, root, run};
+use crate::{cargo_build, shrink};
 
-/// The names that wasm-bindgen gives a module and its script.
+/// The names that `xtask-bind` gives a module and its script.
 const MODULE: &str = "lockscope_bg.wasm";
 const BINDINGS: &str = "lockscope.js";
+/// The names that `xtask-release` gives the script that loads chunks, and their list.
+const CHUNK_LOADER: &str = "chunks.js";
+const CHUNK_LIST: &str = "chunks.txt";
 
-/// Every cargo call for the browser names all three. They then agree on features, and share macros.
-pub const WASM_PACKAGES: [&str; 5] = [
-    "--package=lockscope-web",
-    "--package=lockscope-reader",
-    "--package=lockscope-sweeper",
-    "--target",
-    prerequisites::WASM_TARGET,
-];
+const PAGE: &str = "lockscope-page";
+const READER: &str = "lockscope-reader";
+const SWEEPER: &str = "lockscope-sweeper";
 
-/// The splitter follows the relocations.
-const RELOCATIONS: &str = "-Clink-arg=--emit-relocs";
+/// The packages that are compiled for the browser.
+const PACKAGES: [&str; 3] = ["lockscope-web", READER, SWEEPER];
+/// Makes the workbench and each system a chunk.
+pub const CHUNKS: &str = "--features=chunks";
 
-/// The compiler's flags for the smallest download. BENCHMARKS.md has the effect of each.
+/// The compiler's flags for the page of a release. BENCHMARKS.md has the effect of each.
 const SMALL: [&str; 3] = [
+    // The splitter follows the relocations.
+    "-Clink-arg=--emit-relocs",
     // Small functions repeat each other's bytes. A function with others inlined does not.
     "-Cllvm-args=-inline-max-stacksize=0",
-    // One instruction moves a struct. `small_copies.rs` makes that fast again.
-    "-Cllvm-args=-max-store-memcpy=1",
     // Strength reduction rewrites each loop in a way of its own.
     "-Cllvm-args=-disable-lsr",
 ];
@@ -47,96 +43,127 @@ const FAST: [&str; 3] = [
     "-Cllvm-args=-max-store-memmove=24",
 ];
 
-/// Compiles the program and puts its files into `files`.
-pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
-    let start = Instant::now();
-    let [page, reader] = compile(profile)?;
-    println!("Compiled in {}.", seconds(start.elapsed()));
-    let (page, workers) = concurrently(
-        || page_files(profile, &page),
-        || {
-            Ok::<_, String>([
-                bindings(profile, &reader)?,
-                bindings(profile, &compile_sweeper(profile)?)?,
-            ])
-        },
-    );
-    let ((page, mut chunks), [reader, sweeper]) = (page?, workers?);
-    let mut add_worker = |name: &str, mut made: Files, script: &[u8]| {
-        made.insert("worker.js".into(), script.into());
-        format!("{}/worker.js", add_folder(name, made, files))
-    };
-    let reader = add_worker("reader", reader, include_bytes!("../../src/reader/worker.js"));
-    let sweeper = add_worker("sweeper", sweeper, include_bytes!("../../src/sweeper/worker.js"));
-    let folder = add_folder("program", page, files);
-    let path = |name: &str| format!("{folder}/{name}");
-    chunks.values_mut().flatten().for_each(|name| *name = path(name));
-    Ok(Program {
-        modules: [BINDINGS, chunks::LOADER].map(path),
-        wasm: path(MODULE),
-        chunks,
-        reader,
-        sweeper,
-    })
+/// Every cargo call for the browser names all three packages. They then agree on features, and share macros.
+pub fn selection() -> Vec<&'static str> {
+    PACKAGES
+        .into_iter()
+        .flat_map(|name| ["--package", name])
+        .chain(["--target", WASM_TARGET])
+        .collect()
 }
 
-/// The main module, its bindings and its chunks.
-fn page_files(profile: Profile, compiled: &Path) -> Result<(Files, ChunkFiles), String> {
-    let Split { main, mut files, mut chunks } = chunks::split(compiled)?;
-    files.append(&mut bindings(profile, &main)?);
-    if profile != Profile::Dev {
-        shrink::program_files(profile, MODULE, BINDINGS, &mut files)?;
+/// Returns the compiled files by their paths in a site, and `program.json`, which says which is which.
+pub fn compile(profile: Profile) -> Result<Files, String> {
+    let [mut page, reader, sweeper] =
+        if profile == Profile::Dev { for_development()? } else { for_release(profile)? };
+    let mut files = Files::new();
+    let reader = add_worker("reader", reader, &mut files)?;
+    let sweeper = add_worker("sweeper", sweeper, &mut files)?;
+    let list = String::from_utf8_lossy(&page.remove(CHUNK_LIST).unwrap_or_default()).into_owned();
+    let folder = add_folder("program", page, &mut files);
+    let path = |name| format!("{folder}/{name}");
+    let chunks = chunks_of(&list).map(|(name, files)| (name, Vec::from_iter(files.map(path))));
+    let chunks = BTreeMap::from_iter(chunks);
+    let (modules, wasm) = ([BINDINGS, CHUNK_LOADER].map(path), path(MODULE));
+    // `src/site/program.rs` reads this. The paths are plain ASCII, so Rust's quotes are JSON's.
+    let json = format!(
+        r#"{{"modules":{modules:?},"wasm":{wasm:?},"chunks":{chunks:?},"reader":{reader:?},"sweeper":{sweeper:?}}}"#
+    );
+    files.insert("program.json".into(), json.into());
+    Ok(files)
+}
+
+/// Each chunk of the splitter's list, with its files.
+fn chunks_of(list: &str) -> impl Iterator<Item = (&str, impl Iterator<Item = &str>)> {
+    list.lines().filter_map(|line| line.split_once(' ')).map(|(name, all)| (name, all.split(' ')))
+}
+
+/// The files of page, reader and sweeper. All three share one build of the core.
+fn for_development() -> Result<[Files; 3], String> {
+    let [page, reader, sweeper] = cargo_build::binaries([PAGE, READER, SWEEPER], &selection())?;
+    let binder = Binder::new(Profile::Dev)?;
+    let (page, workers) =
+        concurrently(|| binder.bind(&page), || (binder.bind(&reader), binder.bind(&sweeper)));
+    let mut page = page?;
+    // This page has no chunks to load.
+    page.insert(CHUNK_LOADER.into(), Vec::new());
+    Ok([page, workers.0?, workers.1?])
+}
+
+/// The files of page, reader and sweeper.
+fn for_release(profile: Profile) -> Result<[Files; 3], String> {
+    let (binder, tool) = (Binder::new(profile)?, cargo_build::tool("xtask-release")?);
+    let [page, reader] = optimised([PAGE, READER], &SMALL, &[CHUNKS])?;
+    let workers = || {
+        // Only a sweep downloads this worker. A profile of its own would compile every macro again.
+        let fast = [
+            "--config=profile.page.opt-level=3",
+            "--config=profile.page.package.lockscope-core.opt-level=3",
+        ];
+        let [sweeper] = optimised([SWEEPER], &FAST, &fast)?;
+        Ok::<_, String>((binder.bind(&reader)?, binder.bind(&sweeper)?))
+    };
+    let (page, workers) = concurrently(|| in_chunks(profile, &page, &binder, &tool), workers);
+    let (page, (reader, sweeper)) = (page?, workers?);
+    Ok([page, reader, sweeper])
+}
+
+/// The main module with its bindings, and the chunks.
+fn in_chunks(profile: Profile, page: &Path, binder: &Binder, tool: &Path) -> Result<Files, String> {
+    println!("Splitting the page, and making it smaller.");
+    let (main, folder) = (page.with_file_name("main.wasm"), page.with_extension("chunks"));
+    write_folder(&folder, &Files::new())?;
+    run(program(tool).arg("split").args([page, &main, &folder]))?;
+    let mut files = read_folder(&folder)?;
+    files.append(&mut binder.bind(&main)?);
+    // Only the main module repays the time of wasm-opt: it gains two per cent.
+    shrink::module(profile, MODULE, &mut files)?;
+    shrink::minify(profile, &mut files)?;
+    write_folder(&folder, &files)?;
+    run(program(tool).arg("pack").arg(&folder))?;
+    let files = read_folder(&folder)?;
+    print_sizes(tool, &folder, &String::from_utf8_lossy(&files[CHUNK_LIST]));
+    Ok(files)
+}
+
+/// `tests/browser/download.test.mjs` holds a whole lesson to its budget.
+fn print_sizes(tool: &Path, folder: &Path, list: &str) {
+    println!("Downloads, after gzip:");
+    let chunks = chunks_of(list).map(|(name, files)| (name, files.collect()));
+    let main = ("the main module", vec![MODULE, BINDINGS, CHUNK_LOADER]);
+    for (name, files) in std::iter::once(main).chain(chunks) {
+        let sizes = ask(program(tool).arg("sizes").arg(folder).args(files)).unwrap_or_default();
+        let bytes: usize = sizes.lines().filter_map(|size| size.parse::<usize>().ok()).sum();
+        println!("  {name:<16} {:>5} kB", bytes.div_ceil(1000));
     }
-    chunks::pack_small(&mut files, &mut chunks);
-    Ok((files, chunks))
+}
+
+/// Adds a worker's module with the script of its package, and returns the script's path.
+fn add_worker(name: &str, mut made: Files, files: &mut Files) -> Result<String, String> {
+    let script = files::read(&root().join("src").join(name).join("worker.js"))?;
+    made.insert("worker.js".into(), script);
+    Ok(format!("{}/worker.js", add_folder(name, made, files)))
 }
 
 /// Adds files that refer to each other by name, and returns their folder.
 fn add_folder(name: &str, made: Files, files: &mut Files) -> String {
-    let folder = format!("{name}-{}", content_hash(made.values().map(Vec::as_slice)));
-    files.extend(made.into_iter().map(|(name, bytes)| (format!("{folder}/{name}"), bytes)));
+    let folder = format!("{name}-{}", files::hash(&made));
+    files.extend(below(&format!("{folder}/"), made));
     folder
 }
 
-/// Returns the paths of the compiled program and reader. One cargo call links both side by side.
-fn compile(profile: Profile) -> Result<[PathBuf; 2], String> {
-    println!("Compiling the program for the browser. The first time takes a few minutes.");
-    compile_for(
-        profile,
-        ["lockscope-page", "lockscope-reader"],
-        &[&[RELOCATIONS][..], &SMALL].concat(),
-        &[],
-    )
-}
-
-/// Compiles the sweep's worker. Only a sweep downloads it, so a release compiles it for speed.
-fn compile_sweeper(profile: Profile) -> Result<PathBuf, String> {
-    // A profile of its own would compile every macro again.
-    let fast = ["profile.page.opt-level=3", "profile.page.package.lockscope-core.opt-level=3"];
-    compile_for(profile, ["lockscope-sweeper"], &FAST, &fast).map(|[path]| path)
-}
-
-/// Compiles binaries for the browser. A dev build ignores the compiler's flags and cargo's settings,
-/// so that all its binaries share one build of the core.
-fn compile_for<const N: usize>(
-    profile: Profile,
+/// Compiles binaries with the profile `page`, these flags for the compiler, and these options for cargo.
+fn optimised<const N: usize>(
     names: [&str; N],
     flags: &[&str],
-    settings: &[&str],
+    options: &[&str],
 ) -> Result<[PathBuf; N], String> {
-    let (cargo_profile, flags) = match profile {
-        Profile::Dev => ("dev", vec![RELOCATIONS.into()]),
-        Profile::Release | Profile::Install => {
-            ("page", flags.iter().map(|flag| (*flag).into()).chain(hide_local_paths()).collect())
-        }
-    };
-    let flags = serde_json::Value::from(flags);
-    let rustflags = format!("target.{}.rustflags={flags}", prerequisites::WASM_TARGET);
-    let mut options = WASM_PACKAGES.to_vec();
-    options.extend(names.contains(&"lockscope-page").then_some("--features=chunks"));
-    options.extend(["--profile", cargo_profile, "--config", &rustflags]);
-    options.extend(settings.iter().flat_map(|setting| ["--config", setting]));
-    compile_binaries(names, &options)
+    let flags = flags.iter().map(|flag| (*flag).to_owned()).chain(hide_local_paths());
+    let quoted = |flag: String| format!("\"{}\"", flag.replace('\\', r"\\").replace('"', "\\\""));
+    let flags = Vec::from_iter(flags.map(quoted)).join(",");
+    let rustflags = format!("--config=target.{WASM_TARGET}.rustflags=[{flags}]");
+    let options = [&selection()[..], &["--profile=page", &rustflags], options].concat();
+    cargo_build::binaries(names, &options)
 }
 
 /// The flags that remove local paths from panic messages.
@@ -153,36 +180,29 @@ fn hide_local_paths() -> Vec<String> {
     flags
 }
 
-/// The module with its bindings.
-fn bindings(profile: Profile, compiled: &Path) -> Result<Files, String> {
-    let folder = &compiled.with_extension("bindings");
-    let start = Instant::now();
-    let name = compiled.file_name().unwrap_or_default().display();
-    println!("Making the JavaScript bindings of {name}.");
-    let release = profile != Profile::Dev;
-    if folder.exists() {
-        fs::remove_dir_all(folder).map_err(about(folder))?;
+/// The compiled `xtask-bind`.
+struct Binder {
+    tool: PathBuf,
+    profile: &'static str,
+}
+
+impl Binder {
+    fn new(profile: Profile) -> Result<Binder, String> {
+        let profile = if profile == Profile::Dev { "dev" } else { "release" };
+        Ok(Binder { tool: cargo_build::tool("xtask-bind")?, profile })
     }
-    let mut bindgen = Bindgen::new();
-    bindgen
-        .input_path(compiled)
-        .out_name("lockscope")
-        .typescript(false)
-        // loader.js fetches the module itself, to show the progress.
-        .omit_default_module_path(true)
-        .debug(!release)
-        // The chunks share the main module's table and stack pointer.
-        .keep_lld_exports(true)
-        // No browser reads debug sections without an extension.
-        .keep_debug(false)
-        .remove_name_section(release)
-        .remove_producers_section(release);
-    bindgen
-        .web(true)
-        .and_then(|bindgen| bindgen.generate(folder))
-        .map_err(|error| format!("the bindings could not be made: {error:#}."))?;
-    println!("Made the bindings of {name} in {}.", seconds(start.elapsed()));
-    let mut files = Files::new();
-    read_folder(folder, "", &mut files)?;
-    Ok(files)
+
+    /// A module with its bindings. Those of an unchanged module are still there.
+    fn bind(&self, module: &Path) -> Result<Files, String> {
+        let folder = module.with_extension("bindings");
+        if modified(&folder.join(BINDINGS)) <= modified(module).max(modified(&self.tool)) {
+            println!(
+                "Making the bindings of {}.",
+                module.file_name().unwrap_or_default().display()
+            );
+            write_folder(&folder, &Files::new())?;
+            run(program(&self.tool).arg(self.profile).arg(module).arg(&folder))?;
+        }
+        read_folder(&folder)
+    }
 }

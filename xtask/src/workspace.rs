@@ -91,44 +91,6 @@ pub fn concurrently<A, B: Send>(
     })
 }
 
-/// Runs one `cargo build` for these binaries, and returns the paths of the compiled files.
-pub fn compile_binaries<const N: usize>(
-    names: [&str; N],
-    options: &[&str],
-) -> Result<[PathBuf; N], String> {
-    compile_in(cargo(), names, options)
-}
-
-/// Compiles the command line with the bundle of the last build inside, as an installed one has it.
-pub fn compile_with_bundle(options: &[&str]) -> Result<PathBuf, String> {
-    let mut command = cargo();
-    command.env("LOCKSCOPE_BUNDLE", root().join(lockscope::site::bundle::IN_A_CLONE));
-    compile_in(command, ["lockscope"], options).map(|[path]| path)
-}
-
-fn compile_in<const N: usize>(
-    mut command: Command,
-    names: [&str; N],
-    options: &[&str],
-) -> Result<[PathBuf; N], String> {
-    command.args(["build", "--message-format=json-render-diagnostics"]).args(options);
-    command.args(names.iter().flat_map(|name| ["--bin", name]));
-    let mut messages = Vec::new();
-    if !run_lines(&mut command, |line| messages.push(line.to_owned()))? {
-        return Err("the program does not compile; see above.".into());
-    }
-    let path = |name| messages.iter().find_map(|line| executable_of(line, name));
-    let paths: Vec<PathBuf> = names.into_iter().filter_map(path).collect();
-    paths.try_into().map_err(|_| format!("`{}` did not name each compiled file.", shown(&command)))
-}
-
-/// The path of the executable `name`, if this line of cargo's messages announces it.
-fn executable_of(line: &str, name: &str) -> Option<PathBuf> {
-    let message: serde_json::Value = serde_json::from_str(line).ok()?;
-    let path = message["executable"].as_str()?;
-    (message["target"]["name"] == name).then(|| path.into())
-}
-
 fn cannot_start(command: &Command, error: &std::io::Error) -> String {
     format!("`{}` could not be started: {error}.", shown(command))
 }
@@ -152,19 +114,5 @@ pub fn seconds(span: Duration) -> String {
         format!("{} min {:02} s", whole / 60, whole % 60)
     } else {
         format!("{:.1} s", span.as_secs_f64())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn only_the_announcement_of_our_module_names_a_path() {
-        let executable_of = |line| super::executable_of(line, "lockscope");
-        let ours = r#"{"reason":"compiler-artifact","target":{"name":"lockscope"},"executable":"/t/lockscope.wasm"}"#;
-        let library = r#"{"reason":"compiler-artifact","target":{"name":"lockscope"},"filenames":["/t/liblockscope.rlib"],"executable":null}"#;
-        assert_eq!(executable_of(ours).unwrap().to_str(), Some("/t/lockscope.wasm"));
-        assert_eq!(executable_of(library), None);
-        assert_eq!(executable_of(r#"{"reason":"build-finished","success":true}"#), None);
-        assert_eq!(executable_of("not JSON"), None);
     }
 }

@@ -7,8 +7,9 @@ use super::source::{RustPath, Source};
 /// The files that each file uses.
 pub type Graph<'a> = BTreeMap<&'a str, BTreeSet<&'a str>>;
 
-/// The graph of one crate's files.
-pub fn graph(sources: &[Source]) -> Graph<'_> {
+/// The graph of the files of the crate in `folder`.
+pub fn graph<'a>(folder: &str, sources: &'a [Source]) -> Graph<'a> {
+    let module_of = |source: &Source| module_of(folder, source);
     let modules = Modules(sources.iter().map(|source| (module_of(source), source)).collect());
     let mut graph = Graph::new();
     for source in sources {
@@ -42,10 +43,9 @@ pub fn circle(mut graph: Graph<'_>) -> Option<Vec<&str>> {
     }
 }
 
-/// The library re-exports the rooms of `src/core`, so both packages count as one crate.
-fn module_of(source: &Source) -> RustPath {
-    let (_, path) = source.file.split_once("src/").expect("the file is below src");
-    let names = path.trim_start_matches("core/").trim_end_matches(".rs").split('/');
+fn module_of(folder: &str, source: &Source) -> RustPath {
+    let path = source.file.strip_prefix(folder).expect("the file is in the folder");
+    let names = path.trim_end_matches(".rs").split('/').skip(1);
     names.filter(|name| !["mod", "lib", "main"].contains(name)).map(String::from).collect()
 }
 
@@ -83,7 +83,7 @@ fn a_circle_is_found_through_re_exports_and_macros_but_not_through_comments() {
             Source::parse("src/a/x.rs", text),
             Source::parse("src/b.rs", "use crate::a; pub fn f(_: a::Y) {}"),
         ];
-        circle(graph(&sources)).unwrap_or_default().join(" ")
+        circle(graph("src", &sources)).unwrap_or_default().join(" ")
     };
     assert_eq!(circle_with("use super::super::{b::f};"), "src/a/x.rs src/b.rs");
     assert_eq!(circle_with("fn g() { html! { crate::b::f() } }"), "src/a/x.rs src/b.rs");

@@ -6,46 +6,73 @@ mod source;
 use lockscope::systems::Registry;
 use source::{files, sources};
 
-/// Each folder's parts from the bottom up. A part may use only the parts before it.
-const LAYERS: [(&str, &str); 4] = [
-    (
-        "src",
-        "core sweep json input parallel narrate diagram lesson sandbox conformance documents ui site cli lib main reader",
-    ),
+/// The parts of a package from the bottom up. A part may use only the parts before it.
+const LAYERS: [(&str, &str); 3] = [
     ("src/core", "sim judge systems run search lib"),
     (
         "src/diagram",
-        "palette text_width picture hit_test scene layout story paint chart topology perspective mod",
+        "palette text_width picture hit_test scene layout story paint chart topology perspective lib",
     ),
-    ("src/ui", "strings state browser view mod"),
+    ("src/web", "browser view lib"),
 ];
+
+/// The folder of each package in `src/`, with its manifest.
+fn packages() -> Vec<(String, String)> {
+    let package =
+        |(file, text): (String, _)| Some((file.strip_suffix("/Cargo.toml")?.into(), text));
+    files("src").into_iter().filter_map(package).collect()
+}
 
 #[test]
 fn no_files_import_each_other_in_a_circle() {
-    for folder in ["src", "xtask/src"] {
-        let sources = sources(folder);
-        let circle = imports::circle(imports::graph(&sources));
+    let folders = packages().into_iter().map(|(folder, _)| folder);
+    for folder in folders.chain(["xtask/src", "xtask/release/src"].map(String::from)) {
+        let mut sources = sources(&folder);
+        // A program and its library are two crates.
+        if sources.iter().any(|source| source.file.ends_with("/lib.rs")) {
+            sources.retain(|source| !source.file.ends_with("/main.rs"));
+        }
+        let circle = imports::circle(imports::graph(&folder, &sources));
         assert_eq!(circle, None, "move the shared definitions to a file of their own");
     }
 }
 
 #[test]
-fn rooms_and_their_folders_depend_one_way() {
-    let sources = sources("src");
-    let graph = imports::graph(&sources);
+fn the_folders_of_a_package_depend_one_way() {
     let mut upwards = Vec::new();
     for (folder, parts) in LAYERS {
         let layer = |file: &str| {
-            let part = file.strip_prefix(folder)?.split(['/', '.']).nth(1)?;
+            let part = file[folder.len()..].split(['/', '.']).nth(1).unwrap_or_default();
             let layer = parts.split(' ').position(|known| known == part);
-            Some(layer.unwrap_or_else(|| panic!("give {folder}/{part} a place in LAYERS")))
+            layer.unwrap_or_else(|| panic!("give {folder}/{part} a place in LAYERS"))
         };
-        for (file, uses) in graph.iter().filter(|(file, _)| layer(file).is_some()) {
+        let mut sources = sources(folder);
+        sources.retain(|source| !source.file.ends_with("/main.rs"));
+        for (file, uses) in imports::graph(folder, &sources) {
             let above = uses.iter().filter(|used| layer(used) > layer(file));
             upwards.extend(above.map(|used| format!("{file} uses {used}")));
         }
     }
     assert!(upwards.is_empty(), "{upwards:#?}");
+}
+
+/// The test command runs the unit tests of the default members.
+#[test]
+fn each_package_is_native_by_default_or_for_the_browser() {
+    let workspace = include_str!("../../../Cargo.toml");
+    let (_, defaults) = workspace.split_once("default-members").unwrap();
+    let (defaults, _) = defaults.split_once(']').unwrap();
+    for (folder, manifest) in packages() {
+        let is_default = defaults.contains(&format!("\"{folder}\""));
+        assert_ne!(is_default, manifest.contains("wasm-bindgen"), "{folder}");
+    }
+}
+
+#[test]
+fn no_package_asks_for_which_target_it_is_compiled() {
+    for (file, text) in files("src") {
+        assert!(file == "src/lib.rs" || !text.contains("target_arch"), "{file}");
+    }
 }
 
 #[test]
@@ -54,16 +81,6 @@ fn the_core_has_no_float_no_wall_clock_and_no_hash_order() {
         ["f32", "f64", "HashMap", "HashSet", "SystemTime", "Instant", "thread_rng", "RandomState"];
     for source in sources("src/core") {
         assert_eq!(source.mentions(&banned), None, "{}", source.file);
-    }
-}
-
-#[test]
-fn only_the_browser_layer_and_the_views_touch_the_web() {
-    let web = ["yew", "web_sys", "js_sys", "wasm_bindgen", "gloo_timers"];
-    for source in
-        sources_outside(&["src/ui/browser/", "src/ui/view/", "src/reader/", "src/sweep/main.rs"])
-    {
-        assert_eq!(source.mentions(&web), None, "{}", source.file);
     }
 }
 

@@ -1,6 +1,6 @@
-// `lockscope serve FOLDER` adds this script to each page. It reloads after a change, and shows the lessons' problems.
+// `lockscope serve` adds this script to each page. It reloads after a change, and shows the lessons' problems.
 
-const ASK_EVERY_MS = 500;
+const ASK_EVERY_MS = 300;
 const HEADING = "Your lessons have problems. Each line starts with file, line and column.";
 const version = new URL(import.meta.url).searchParams.get("version");
 
@@ -16,11 +16,11 @@ function show(problems) {
 
 async function ask() {
   try {
-    const news = await (await fetch("/reload.json")).json();
+    const news = await (await fetch(`/reload${location.pathname}`)).json();
     if (news.version !== version) return location.reload();
     show(news.problems);
   } catch {
-    // The server has stopped. The page reloads if it comes back with other lessons.
+    // The server has stopped. The page reloads if it comes back with another page.
   }
   setTimeout(ask, ASK_EVERY_MS);
 }

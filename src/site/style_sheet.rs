@@ -1,8 +1,9 @@
 //! Joins the files of `static/style/` into `style.css`, and fills in its colours.
 //! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench's chunk.
 
-use lockscope::diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
-use lockscope::site::files::Files;
+use lockscope_diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
+
+use crate::files::Files;
 
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
@@ -36,16 +37,22 @@ fn rank(name: &str) -> u8 {
     }
 }
 
-/// Replaces each `/* {{palette::NAME}} */`. An unknown name is an error.
+/// Replaces each declaration `--palette: NAME` with that palette's colours. An unknown name is an error.
 fn coloured(template: &str) -> Result<String, String> {
-    let sheet = template
-        .replace("/* {{palette::LIGHT}} */", &custom_properties(&LIGHT))
-        .replace("/* {{palette::DARK}} */", &custom_properties(&DARK))
-        .replace("/* {{palette::PRINT}} */", &custom_properties(&PRINT));
-    match sheet.lines().find(|line| line.contains("{{")) {
-        Some(line) => Err(format!("nothing is known of \"{}\".", line.trim())),
-        None => Ok(sheet),
+    let mut pieces = template.split("--palette:");
+    let mut sheet = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        // A minified sheet has no semicolon before a brace.
+        let (name, rest) = piece.split_at(piece.find([';', '}']).unwrap_or(piece.len()));
+        sheet += &custom_properties(match name.trim() {
+            "light" => &LIGHT,
+            "dark" => &DARK,
+            "print" => &PRINT,
+            other => return Err(format!("there is no palette \"{other}\".")),
+        });
+        sheet += rest;
     }
+    Ok(sheet)
 }
 
 fn custom_properties(palette: &Palette) -> String {
@@ -54,7 +61,7 @@ fn custom_properties(palette: &Palette) -> String {
         [("ground", ground), ("surface", surface), ("hairline", hairline), ("border", border)];
     let colours = neutral.into_iter().chain(Role::ALL.map(|role| (role.word(), palette.of(role))));
     let colours: String = colours.map(|(name, rgb)| format!("--{name}: #{rgb:06x}; ")).collect();
-    format!("{colours}--wash: 0.{wash:02};")
+    format!("{colours}--wash: 0.{wash:02}")
 }
 
 #[cfg(test)]
@@ -92,7 +99,7 @@ mod tests {
                 );
             }
         }
-        assert!(coloured("/* {{palette::SEPIA}} */").unwrap_err().contains("SEPIA"));
+        assert!(coloured("a{--palette:sepia}").unwrap_err().contains("\"sepia\""));
     }
 
     #[test]

@@ -1,0 +1,68 @@
+//! Writes the project's own sites for `cargo xtask build`.
+//!
+//! Unlike `lockscope build`, it runs no assertions, and it adds pictures for link previews.
+
+use std::path::Path;
+use std::process::ExitCode;
+use std::{env, fs};
+
+use lockscope_site::files::{Files, about, read_folder, write_folder};
+use lockscope_site::pages::first_slide::preview_svg;
+use lockscope_site::{Base, Compiled, Folder, Outline};
+
+const USAGE: &str = "\
+lockscope-pages previews BUNDLE LESSONS OUT
+lockscope-pages site BUNDLE LESSONS OUT offline|online [PREVIEWS]";
+
+fn main() -> ExitCode {
+    let arguments: Vec<String> = env::args().skip(1).collect();
+    let result = match Vec::from_iter(arguments.iter().map(String::as_str))[..] {
+        ["previews", bundle, lessons, out] => previews(bundle, lessons, out.as_ref()),
+        ["site", bundle, lessons, out, kind, ref previews @ ..] => {
+            site(bundle, lessons, kind == "offline", previews.first().copied())
+                .and_then(|files| write_folder(out.as_ref(), &files))
+        }
+        _ => Err(USAGE.into()),
+    };
+    match result {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(message) => {
+            eprintln!("{message}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn outline(bundle: &str, lessons: &str) -> Result<(Outline, Compiled), String> {
+    let bytes = fs::read(bundle).map_err(about(bundle.as_ref()))?;
+    let compiled = Compiled::of_bundle(&bytes).ok_or(format!("{bundle} has no page."))?;
+    let lessons = Folder::Disk(lessons.into());
+    Ok((Outline::new(Base::of_bundle(&bytes)?, &lessons, &lessons)?, compiled))
+}
+
+/// Writes each lesson's picture as `ID.svg`.
+fn previews(bundle: &str, lessons: &str, out: &Path) -> Result<(), String> {
+    let (outline, _) = outline(bundle, lessons)?;
+    let pictures = outline
+        .lessons
+        .iter()
+        .filter_map(|lesson| Some((format!("{}.svg", lesson.id), preview_svg(lesson)?.into())));
+    write_folder(out, &pictures.collect())
+}
+
+fn site(
+    bundle: &str,
+    lessons: &str,
+    offline: bool,
+    previews: Option<&str>,
+) -> Result<Files, String> {
+    let (outline, compiled) = outline(bundle, lessons)?;
+    let mut site = outline.write()?;
+    site.warnings.iter().for_each(|warning| eprintln!("{warning}"));
+    site.files.extend(compiled.files);
+    if let Some(previews) = previews {
+        read_folder(previews.as_ref(), "previews/", &mut site.files)?;
+    }
+    site.finish(&compiled.program, offline)?;
+    Ok(site.files)
+}

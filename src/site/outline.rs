@@ -1,0 +1,74 @@
+//! Reads a folder of lessons, and decides which files and pages its site has.
+
+use std::sync::Arc;
+
+use lockscope_lesson::Lesson;
+
+use crate::base::Base;
+use crate::boot_tags::Release;
+use crate::files::Files;
+use crate::folder::Folder;
+use crate::pages::Course;
+use crate::program::Program;
+use crate::scripts::{self, Imports};
+use crate::tools::{self, Tools};
+use crate::unwritten::Unwritten;
+use crate::{index_page, lessons};
+
+/// A site before any run has been simulated.
+pub struct Outline {
+    pub(crate) files: Files,
+    pub(crate) unwritten: Unwritten,
+    /// The newest edition of each lesson.
+    pub lessons: Arc<[Lesson]>,
+    /// Remarks for the author that do not stop the build.
+    pub warnings: Vec<String>,
+    pub(crate) layout: Layout,
+}
+
+/// What the pages' tags need to know of a site, besides its lessons.
+pub(crate) struct Layout {
+    course: Course,
+    tools: Tools,
+    pub imports: Imports,
+}
+
+impl Outline {
+    /// Adds a folder's lessons to a base. The folder's course can ask for those of `built_in` too.
+    ///
+    /// # Errors
+    /// The mistakes of a file, one to a line.
+    pub fn new(base: Base, folder: &Folder, built_in: &Folder) -> Result<Outline, String> {
+        let Base { mut files, mut unwritten } = base;
+        let mut course = index_page::course(folder)?;
+        let folders = if course.built_in_lessons { vec![folder, built_in] } else { vec![folder] };
+        let editions = lessons::pack_lessons(&folders, &mut files)?;
+        let imports = scripts::version_imports(&mut files);
+        let newest = editions.iter().filter(|lesson| lesson.newest_edition.is_none());
+        let lessons: Arc<[Lesson]> = newest.cloned().collect();
+        lessons::add_pages(editions, &mut unwritten);
+        if course.built_in_lessons {
+            course.borrow_groups(index_page::course(built_in)?, &lessons);
+        }
+        let tools = tools::add(&folders, &lessons, &mut files, &mut unwritten)?;
+        index_page::add(&course, &lessons, &tools.all, &mut files)?;
+        let place = folder.shown(index_page::COURSE);
+        let unknown =
+            |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.");
+        let warnings = course.unknown_lessons(&lessons).into_iter().map(unknown).collect();
+        let layout = Layout { course, tools, imports };
+        Ok(Outline { files, unwritten, lessons, warnings, layout })
+    }
+}
+
+impl Layout {
+    pub fn release<'r>(
+        &'r self,
+        lessons: &'r [Lesson],
+        program: &'r Program,
+        offline: bool,
+    ) -> Release<'r> {
+        let Layout { course, tools, imports } = self;
+        Release { program, imports, lessons, tools, address: course.address.as_deref(), offline }
+    }
+}

@@ -1,0 +1,46 @@
+//! Pages that simulate runs. All of them together take seconds, so each is written only when needed.
+
+use std::collections::BTreeMap;
+
+use crate::files::{Files, versioned};
+use crate::pages::Shell;
+use crate::parallel;
+
+type Writer = Box<dyn Fn(&Shell<'_>) -> Result<String, String> + Send + Sync>;
+
+/// The functions that write pages, by the pages' paths.
+#[derive(Default)]
+pub struct Unwritten(BTreeMap<String, Writer>);
+
+impl Unwritten {
+    /// Adds a page.
+    pub fn add(
+        &mut self,
+        path: impl Into<String>,
+        write: impl Fn(&Shell<'_>) -> Result<String, String> + Send + Sync + 'static,
+    ) {
+        self.0.insert(path.into(), Box::new(write));
+    }
+
+    /// Writes one page, or returns `None` if there is no such page. `files` has the style sheet and the icon.
+    pub fn write(&self, path: &str, files: &Files) -> Option<Result<String, String>> {
+        self.0.get(path).map(|write| in_shell(path, write, files))
+    }
+
+    /// Writes every page into `files`.
+    pub fn write_all(self, files: &mut Files) -> Result<(), String> {
+        let writers = Vec::from_iter(self.0);
+        let pages = parallel::map(&writers, |(path, write)| in_shell(path, write, files));
+        for ((path, _), page) in writers.into_iter().zip(pages) {
+            files.insert(path, page?.into());
+        }
+        Ok(())
+    }
+}
+
+fn in_shell(path: &str, write: &Writer, files: &Files) -> Result<String, String> {
+    let up = "../".repeat(path.matches('/').count());
+    let address = |name| versioned(name, files).map(|address| format!("{up}{address}"));
+    let (style, icon) = (address("style.css")?, address("favicon.svg")?);
+    write(&Shell { style: &style, icon: &icon, home: &format!("{up}index.html") })
+}

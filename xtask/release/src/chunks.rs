@@ -1,0 +1,80 @@
+//! Splits the compiled page into a main module and chunks that load on demand.
+
+use std::error::Error;
+use std::path::Path;
+use std::{fs, io};
+
+use wasm_encoder::{CustomSection, Module};
+
+/// The script through which the main module loads a chunk.
+const LOADER: &str = "chunks.js";
+/// Has a line for each chunk: its name, then its files. Chunks share the files with their common code.
+const LIST: &str = "chunks.txt";
+
+/// How the splitter's script requests a file, and the replacement. The page's own function takes a
+/// request that began earlier, and copes with a host that does not know the file's type.
+const FETCH: (&str, &str) = ("fetch(new URL(", "lockscope.fetchChunk(new URL(");
+
+/// The module whose custom sections hold the small files. `static/loader.js` takes them out.
+const PACK: &str = "small_chunks.wasm";
+/// A request for a smaller file costs more time than its bytes.
+const SMALL_BYTES: usize = 8_000;
+
+/// Splits a module that was linked with `--emit-relocs`. The folder gets the chunks, [`LOADER`] and [`LIST`].
+pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
+    let wasm = fs::read(module)?;
+    let link_name = format!("./{LOADER}");
+    let mut options = wasm_split_cli_support::Options::new(&wasm);
+    (options.output_dir, options.main_out_path) = (folder, main);
+    (options.link_name, options.main_module) = (&link_name, "./lockscope.js");
+    let split = wasm_split_cli_support::transform(options)
+        .map_err(|error| format!("the page could not be split: {error:#}."))?;
+    let loader = fs::read_to_string(folder.join(LOADER))?;
+    if !loader.contains(FETCH.0) {
+        return Err(format!("the splitter's script no longer contains `{}`.", FETCH.0).into());
+    }
+    fs::write(folder.join(LOADER), loader.replace(FETCH.0, FETCH.1))?;
+    let line = |(name, stems): (String, Vec<String>)| {
+        stems.iter().fold(name, |line, stem| format!("{line} {stem}.wasm"))
+    };
+    let mut lines = Vec::from_iter(split.prefetch_map.into_iter().map(line));
+    lines.sort();
+    Ok(fs::write(folder.join(LIST), lines.join("\n"))?)
+}
+
+/// The names of a folder's modules, in order.
+pub fn modules(folder: &Path) -> io::Result<Vec<String>> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        names.push(entry?.file_name().to_string_lossy().into_owned());
+    }
+    names.retain(|name| name.ends_with(".wasm"));
+    names.sort();
+    Ok(names)
+}
+
+/// Puts the small files into one. The splitter writes a file for each set of chunks that share code,
+/// so there are dozens, and most hold a single function.
+pub fn pack_small(folder: &Path) -> Result<(), Box<dyn Error>> {
+    let mut loader = fs::read_to_string(folder.join(LOADER))?;
+    let mut pack = Module::new();
+    for name in modules(folder)? {
+        let bytes = fs::read(folder.join(&name))?;
+        if bytes.len() < SMALL_BYTES {
+            fs::remove_file(folder.join(&name))?;
+            loader = loader.replace(&format!("./{name}"), &format!("./{PACK}#{name}"));
+            pack.section(&CustomSection { name: name.into(), data: bytes.into() });
+        }
+    }
+    let mut lines = Vec::new();
+    for line in fs::read_to_string(folder.join(LIST))?.lines() {
+        let mut words = Vec::from_iter(line.split(' '));
+        if words.extract_if(1.., |file| !folder.join(file).exists()).count() > 0 {
+            words.push(PACK);
+        }
+        lines.push(words.join(" "));
+    }
+    fs::write(folder.join(PACK), pack.finish())?;
+    fs::write(folder.join(LOADER), loader)?;
+    Ok(fs::write(folder.join(LIST), lines.join("\n"))?)
+}
