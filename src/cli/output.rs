@@ -4,6 +4,8 @@ use std::fmt::Display;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
+use serde::Serialize;
+
 /// A command's output and exit code.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Report {
@@ -45,6 +47,12 @@ impl Report {
         printed.errors.iter().for_each(|error| complain(error));
         ExitCode::from(self.code.max(printed.code))
     }
+}
+
+/// The output of `--format json`.
+pub(crate) fn json_text(value: &impl Serialize) -> String {
+    // This cannot fail: an output holds only text and numbers under string keys.
+    serde_json::to_string_pretty(value).unwrap_or_default() + "\n"
 }
 
 /// Prints to standard output. A broken pipe is not an error.

@@ -7,10 +7,11 @@ use lockscope_documents::RaceSheet;
 use lockscope_documents::scoreboard::{self, COLUMNS, SEARCHES};
 use lockscope_lesson::{Race, RaceSearch, SkippedFault, Standing, Standings};
 use lockscope_narrate::Json;
+use serde::Serialize;
 
 use super::args::Args;
 use super::lesson_args::LessonArgs;
-use super::output::{Report, clean};
+use super::output::{Report, clean, json_text};
 
 /// The command's help text.
 pub const HELP: &str = "\
@@ -101,6 +102,32 @@ fn aligned(mut rows: Vec<Vec<String>>) -> Vec<String> {
     rows.iter().map(|row| row.iter().enumerate().map(padded).collect()).collect()
 }
 
+#[derive(Serialize)]
+struct RaceJson<'r> {
+    schema: u32,
+    seed: u64,
+    edits: &'r [String],
+    cell: &'r str,
+    expected: i64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    link: Option<String>,
+    designs: Vec<DesignJson<'r>>,
+}
+
+#[derive(Serialize)]
+struct DesignJson<'r> {
+    variant: &'r str,
+    title: &'r str,
+    finish: &'r str,
+    value: i64,
+    /// A key for each of [`COLUMNS`], in their order.
+    figures: Json,
+    stalled: u64,
+    skipped: &'r [SkippedFault],
+    pauses: HarmCount,
+    crashes: HarmCount,
+}
+
 fn json(
     sheet: &RaceSheet<'_>,
     faults: &[String],
@@ -108,39 +135,27 @@ fn json(
     counts: &[HarmCounts],
 ) -> String {
     let designs = standings.entries.iter().zip(counts).map(|(entry, counts)| design(entry, counts));
-    let json = Json::object([
-        ("schema", Some(1_u64.into())),
-        ("seed", Some(sheet.lesson.scenario.seed.into())),
-        ("edits", Some(faults.iter().cloned().map(Json::Text).collect())),
-        ("cell", Some(sheet.race.cell.as_str().into())),
-        ("expected", Some(sheet.race.expected.into())),
-        ("link", (!sheet.lesson.id.is_empty()).then(|| sheet.address(faults).into())),
-        ("designs", Some(designs.collect())),
-    ]);
-    format!("{json:#}\n")
+    json_text(&RaceJson {
+        schema: 1,
+        seed: sheet.lesson.scenario.seed,
+        edits: faults,
+        cell: &sheet.race.cell,
+        expected: sheet.race.expected,
+        link: (!sheet.lesson.id.is_empty()).then(|| sheet.address(faults)),
+        designs: designs.collect(),
+    })
 }
 
-fn design(entry: &Standing, counts: &HarmCounts) -> Json {
-    let skipped = |SkippedFault { edit, why }: &SkippedFault| {
-        Json::object([("edit", Some(edit.as_str().into())), ("why", Some(why.as_str().into()))])
-    };
-    let count = |count: HarmCount| {
-        Json::object([
-            ("harmful", Some((count.harmful as u64).into())),
-            ("tried", Some((count.tried as u64).into())),
-            ("complete", Some(count.complete.into())),
-        ])
-    };
-    let figures = COLUMNS.iter().map(|c| (c.key, Some((c.value)(&entry.run).into())));
-    Json::object([
-        ("variant", Some(entry.name.as_str().into())),
-        ("title", Some(entry.title.as_str().into())),
-        ("finish", Some(scoreboard::finish_word(entry.finish).into())),
-        ("value", Some(entry.value.into())),
-        ("figures", Some(Json::object(figures))),
-        ("stalled", Some(entry.run.judgement.verdict.stalled.into())),
-        ("skipped", Some(entry.skipped.iter().map(skipped).collect())),
-        ("pauses", Some(count(counts.pauses))),
-        ("crashes", Some(count(counts.crashes))),
-    ])
+fn design<'r>(entry: &'r Standing, counts: &HarmCounts) -> DesignJson<'r> {
+    DesignJson {
+        variant: &entry.name,
+        title: &entry.title,
+        finish: scoreboard::finish_word(entry.finish),
+        value: entry.value,
+        figures: Json::object(COLUMNS.iter().map(|c| (c.key, Some((c.value)(&entry.run).into())))),
+        stalled: entry.run.judgement.verdict.stalled,
+        skipped: &entry.skipped,
+        pauses: counts.pauses,
+        crashes: counts.crashes,
+    }
 }

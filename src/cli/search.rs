@@ -14,8 +14,9 @@ use lockscope_narrate as narrate;
 use lockscope_narrate::Json;
 use lockscope_site::parallel;
 use options::{SearchOptions, parse, replay};
+use serde::Serialize;
 
-use super::output::{Report, clean};
+use super::output::{Report, clean, json_text};
 use super::progress::Progress;
 
 /// The text for `--help`.
@@ -66,11 +67,7 @@ fn carry_out(options: &SearchOptions<'_>) -> Report {
         Ok(search) => {
             let own = search.rows.get(search.own);
             let found = own.is_some_and(|row| row.met > 0 || row.plain.is_some_and(|p| p.met));
-            let out = if options.json {
-                format!("{:#}\n", json(options, &search))
-            } else {
-                text(options, &search)
-            };
+            let out = if options.json { json(options, &search) } else { text(options, &search) };
             Report { out, errors: Vec::new(), code: u8::from(found) }
         }
         Err(errors) => options.lesson_args.refused(&lesson, &errors),
@@ -146,58 +143,92 @@ fn text(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {
     out
 }
 
-fn json(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> Json {
-    let rows = search.rows.iter().enumerate();
-    let rows = rows.map(|(index, row)| check(options, search, index, row)).collect();
-    let some = |value: Json| Some(value);
-    Json::object([
-        ("schema", some(1_u64.into())),
-        ("goal", some(options.goal_word.into())),
-        ("variant", some(options.lesson_args.variant.into())),
-        ("seed", some(search.seed.into())),
-        ("until_us", some(search.until.0.into())),
-        ("bounds", some(narrate::bounds(search).into_iter().map(Json::Text).collect())),
-        ("instructions", some((search.places.len() as u64).into())),
-        ("schedules", some((search.schedules.len() as u64).into())),
-        ("untried_instructions", some((search.untried_places as u64).into())),
-        ("sampled_instructions", some((search.sampled_places as u64).into())),
-        ("untried_schedules", some((search.untried_schedules as u64).into())),
-        ("runs", some(search.runs.into())),
-        ("checks", some(rows)),
-    ])
+#[derive(Serialize)]
+struct SearchJson<'s> {
+    schema: u32,
+    goal: &'s str,
+    variant: &'s str,
+    seed: u64,
+    until_us: u64,
+    bounds: Vec<String>,
+    instructions: usize,
+    schedules: usize,
+    untried_instructions: usize,
+    sampled_instructions: usize,
+    untried_schedules: usize,
+    runs: u64,
+    checks: Vec<CheckJson<'s>>,
 }
 
-fn check(
+#[derive(Serialize)]
+struct CheckJson<'s> {
+    check: &'s str,
+    own: bool,
+    found: usize,
+    harmful: usize,
+    /// A key for each of [`Verdict::HARMS`], in their order.
+    kinds: Json,
+    first: Option<Replay>,
+    without_pause: Option<WithoutPauseJson>,
+}
+
+#[derive(Serialize)]
+struct WithoutPauseJson {
+    found: bool,
+    harm: Vec<&'static str>,
+    #[serde(flatten)]
+    run: Replay,
+}
+
+/// The edits of a run, and the command that replays it.
+#[derive(Serialize)]
+struct Replay {
+    edits: Vec<String>,
+    replay: String,
+}
+
+fn json(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {
+    let rows = search.rows.iter().enumerate();
+    json_text(&SearchJson {
+        schema: 1,
+        goal: options.goal_word,
+        variant: options.lesson_args.variant,
+        seed: search.seed,
+        until_us: search.until.0,
+        bounds: narrate::bounds(search),
+        instructions: search.places.len(),
+        schedules: search.schedules.len(),
+        untried_instructions: search.untried_places,
+        sampled_instructions: search.sampled_places,
+        untried_schedules: search.untried_schedules,
+        runs: search.runs,
+        checks: rows.map(|(index, row)| check(options, search, index, row)).collect(),
+    })
+}
+
+fn check<'s>(
     options: &SearchOptions<'_>,
     search: &ExhaustiveSearch,
     index: usize,
-    row: &CheckResult,
-) -> Json {
-    let number = |n: usize| Json::Number(n as u64);
-    let kinds = Verdict::HARMS.into_iter().zip(row.kinds).map(|(key, n)| (key, Some(number(n))));
-    let replays = |edits: Vec<String>| {
-        let replay = replay(options, &edits);
-        [
-            ("edits", Some(edits.into_iter().map(Json::Text).collect())),
-            ("replay", Some(replay.as_str().into())),
-        ]
-    };
-    let first = row.first_met.map(|first| Json::object(replays(search.edits(first, index))));
-    let plain = row.plain.map(|plain| {
-        let harm = Verdict::HARMS.into_iter().zip(plain.harm).filter(|(_, done)| *done);
-        let said = [
-            ("found", Some(Json::Bool(plain.met))),
-            ("harm", Some(harm.map(|(key, _)| key.into()).collect())),
-        ];
-        Json::object(said.into_iter().chain(replays(search.plain_edits(index))))
+    row: &'s CheckResult,
+) -> CheckJson<'s> {
+    let kinds = Verdict::HARMS.into_iter().zip(row.kinds);
+    let run = |edits: Vec<String>| Replay { replay: replay(options, &edits), edits };
+    let without_pause = row.plain.map(|plain| {
+        let harm = Verdict::HARMS.into_iter().zip(plain.harm);
+        WithoutPauseJson {
+            found: plain.met,
+            harm: harm.filter_map(|(key, done)| done.then_some(key)).collect(),
+            run: run(search.plain_edits(index)),
+        }
     });
-    Json::object([
-        ("check", Some(row.check.as_str().into())),
-        ("own", Some(Json::Bool(index == search.own))),
-        ("found", Some(number(row.met))),
-        ("harmful", Some(number(row.harmful))),
-        ("kinds", Some(Json::object(kinds))),
-        ("first", Some(first.unwrap_or(Json::Null))),
-        ("without_pause", Some(plain.unwrap_or(Json::Null))),
-    ])
+    CheckJson {
+        check: &row.check,
+        own: index == search.own,
+        found: row.met,
+        harmful: row.harmful,
+        kinds: Json::object(kinds.map(|(key, count)| (key, Some(Json::Number(count as u64))))),
+        first: row.first_met.map(|first| run(search.edits(first, index))),
+        without_pause,
+    }
 }

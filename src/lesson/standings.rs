@@ -3,6 +3,7 @@
 use lockscope_core::run::{Run, ScenarioError};
 use lockscope_core::search::{HarmCounter, HarmCounts};
 use lockscope_core::systems::Registry;
+use serde::Serialize;
 
 use super::assertion::cells_at_end;
 use super::model::Lesson;
@@ -49,7 +50,7 @@ pub enum Finish {
 }
 
 /// A fault that had no part in a run.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct SkippedFault {
     /// The fault as the script has it.
     pub edit: String,

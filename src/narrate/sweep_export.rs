@@ -75,6 +75,7 @@ pub fn sweep_csv(results: &Results) -> String {
 
 /// The plan and the rows as JSON.
 pub fn sweep_json(results: &Results) -> String {
+    // `serde_json` has no layout with one row a line, and would print 0.000001 as `1e-6`.
     let field = |(name, cell): (&str, &Cell<'_>)| match cell {
         Cell::Number(number) => format!("\"{name}\": {number}"),
         Cell::Text(text) => format!("\"{name}\": {}", Json::from(*text)),
@@ -91,19 +92,8 @@ pub fn sweep_json(results: &Results) -> String {
 }
 
 /// The plan, in the form that its `Deserialize` reads.
-pub fn plan_json(Results { plan, .. }: &Results) -> Json {
-    let texts = |texts: &[String]| Some(texts.iter().map(|text| text.as_str().into()).collect());
-    let lines = plan.lines.iter().map(|line| {
-        Json::object([
-            ("title", Some(line.title.as_str().into())),
-            ("scenario", Some(super::json::scenario(&line.scenario))),
-            ("edits", texts(&line.edits)),
-            ("figures", texts(&line.figures)),
-        ])
-    });
-    Json::object([
-        ("vary", Some(plan.vary.as_str().into())),
-        ("runs", Some(u64::from(plan.runs).into())),
-        ("lines", Some(lines.collect())),
-    ])
+pub fn plan_json(results: &Results) -> Json {
+    // This cannot fail: a plan holds only text and whole numbers under string keys.
+    let text = serde_json::to_string(&results.plan).unwrap_or_default();
+    Json::parse(&text).unwrap_or(Json::Null)
 }

@@ -1,7 +1,7 @@
 //! What a sweep simulates.
 
 use lockscope_core::run::Scenario;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::axis::Axis;
 use super::figure::Figure;
@@ -12,7 +12,7 @@ use super::trials::Trials;
 pub const MOST_RUNS: u32 = 100_000;
 
 /// A sweep.
-#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Plan {
     /// The text of the [`Axis`].
     pub vary: String,
@@ -23,7 +23,7 @@ pub struct Plan {
 }
 
 /// A scenario that gets every value of the axis.
-#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Line {
     /// The name in charts and tables.
     pub title: String,

@@ -5,33 +5,51 @@ use lockscope_core::run::{Run, ScenarioError};
 use lockscope_core::search::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME};
 use lockscope_core::systems::Registry;
 use lockscope_lesson::{Lesson, cells_at_end};
-use lockscope_narrate::Json;
+use serde::Serialize;
 
 use super::options::{SearchOptions, replay};
-use crate::output::Report;
+use crate::output::{Report, json_text};
+
+#[derive(Serialize)]
+struct CrashesJson<'s> {
+    schema: u32,
+    goal: &'s str,
+    variant: &'s str,
+    seed: u64,
+    found: usize,
+    untried_crashes: usize,
+    without_crash: &'s Row,
+    crashes: &'s [Row],
+}
 
 /// The outcome of one run.
+#[derive(Serialize)]
 struct Row {
     point: String,
+    #[serde(rename = "found")]
     meets_goal: bool,
     harm: Vec<&'static str>,
     /// A program was still running at the end, so harm may be yet to come.
     unfinished: bool,
+    #[serde(skip)]
     cells: Vec<(String, i64)>,
     edits: Vec<String>,
+    replay: String,
 }
 
 impl Row {
     fn of(point: String, run: &Run, options: &SearchOptions<'_>) -> Row {
         let verdict = &run.judgement.verdict;
         let harm = Verdict::HARMS.into_iter().zip(verdict.harm());
+        let edits: Vec<String> = run.compiled.edits.iter().map(ToString::to_string).collect();
         Row {
             point,
             meets_goal: options.goal.is_met_by(verdict),
             harm: harm.filter_map(|(key, done)| done.then_some(key)).collect(),
             unfinished: !run.cut_off.is_empty(),
             cells: run.names().cells.iter().cloned().zip(cells_at_end(run)).collect(),
-            edits: run.compiled.edits.iter().map(ToString::to_string).collect(),
+            replay: replay(options, &edits),
+            edits,
         }
     }
 
@@ -41,17 +59,6 @@ impl Row {
         let outcome: Vec<String> = cells.chain(notes.map(String::from)).collect();
         let mark = if self.meets_goal { '*' } else { ' ' };
         format!("{mark} {:<48} {}\n", self.point, outcome.join(", "))
-    }
-
-    fn json(&self, options: &SearchOptions<'_>) -> Json {
-        Json::object([
-            ("point", Some(self.point.as_str().into())),
-            ("found", Some(Json::Bool(self.meets_goal))),
-            ("harm", Some(self.harm.iter().map(|key| Json::from(*key)).collect())),
-            ("unfinished", Some(Json::Bool(self.unfinished))),
-            ("edits", Some(self.edits.iter().cloned().map(Json::Text).collect())),
-            ("replay", Some(Json::Text(replay(options, &self.edits)))),
-        ])
     }
 }
 
@@ -68,17 +75,16 @@ pub(super) fn search(
     let all = || [&baseline].into_iter().chain(&rows);
     let first = all().find(|row| row.meets_goal);
     let out = if options.json {
-        let json = Json::object([
-            ("schema", Some(1_u64.into())),
-            ("goal", Some(options.goal_word.into())),
-            ("variant", Some(options.lesson_args.variant.into())),
-            ("seed", Some(given.scenario.seed.into())),
-            ("found", Some((found as u64).into())),
-            ("untried_crashes", Some((search.untried() as u64).into())),
-            ("without_crash", Some(baseline.json(options))),
-            ("crashes", Some(rows.iter().map(|row| row.json(options)).collect())),
-        ]);
-        format!("{json:#}\n")
+        json_text(&CrashesJson {
+            schema: 1,
+            goal: options.goal_word,
+            variant: options.lesson_args.variant,
+            seed: given.scenario.seed,
+            found,
+            untried_crashes: search.untried(),
+            without_crash: &baseline,
+            crashes: &rows,
+        })
     } else {
         let mut out = format!("In each run, one client crashes and restarts {DOWNTIME} later.\n\n");
         out.extend(all().map(Row::line));
@@ -93,9 +99,7 @@ pub(super) fn search(
                 search.untried()
             );
         }
-        out.extend(
-            first.map(|row| format!("\n{}:\n  {}\n", row.point, replay(options, &row.edits))),
-        );
+        out.extend(first.map(|row| format!("\n{}:\n  {}\n", row.point, row.replay)));
         out
     };
     Ok(Report { out, errors: Vec::new(), code: u8::from(first.is_some()) })

@@ -1,5 +1,7 @@
 //! Counts how many pauses and how many crashes harm a scenario, in small steps.
 
+use serde::Serialize;
+
 use super::crash_points::CrashSearch;
 use super::exhaustive::ExhaustiveSearch;
 use super::schedules::SearchGoal;
@@ -7,7 +9,7 @@ use crate::run::{Compiled, ScenarioError, compile};
 use crate::systems::Registry;
 
 /// The result of one search.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug, Serialize)]
 pub struct HarmCount {
     /// The runs that did harm.
     pub harmful: usize,

@@ -3,7 +3,6 @@
 use lockscope_core::run::{Run, Scenario, event};
 use lockscope_core::sim::{EventId, Table};
 use lockscope_narrate as narrate;
-use lockscope_narrate::Json;
 
 use crate::{FIGURES, anchor, figures};
 
@@ -93,7 +92,7 @@ fn reference(run: &Run, id: EventId) -> String {
 
 /// TOML reads the strings of JSON.
 fn quoted(text: &str) -> String {
-    Json::from(text).to_string()
+    serde_json::to_string(text).unwrap_or_default()
 }
 
 fn list(items: &[String]) -> String {
