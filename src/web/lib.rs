@@ -2,7 +2,6 @@
 //!
 //! `view` has the Yew components, and `browser` their access to the DOM, storage and animation.
 //! The page's rules and its wording are in `lockscope_state`, where native tests reach them.
-#![recursion_limit = "512"]
 
 mod browser;
 mod view;

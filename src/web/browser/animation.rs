@@ -204,7 +204,7 @@ impl Player {
         if !state.playback.playing {
             return;
         }
-        let passed = inner.last.map_or(0.0, |last| super::dom::at_most(now - last, LONGEST_FRAME));
+        let passed = inner.last.map_or(0.0, |last| (now - last).clamp(0.0, LONGEST_FRAME));
         inner.last = Some(now);
         let action = inner.progress.advance(&state, passed, browser::reduced_motion());
         // Scroll before writing to the DOM, to avoid a second layout in this frame.
@@ -324,14 +324,13 @@ impl Player {
         let y = y_at(picture, inner.progress.at);
         let from_top = y - f64::from(picture.header_height);
         if let Some(clip) = self.nodes.clip.cast::<Element>() {
-            let _ = clip.set_attribute("height", &tenths(from_top.max(0.0)));
+            let _ = clip.set_attribute("height", &format!("{:.1}", from_top.max(0.0)));
         }
         if let Some(head) = self.nodes.head.cast::<Element>() {
-            let _ = head.set_attribute("transform", &format!("translate(0 {})", tenths(y)));
+            let _ = head.set_attribute("transform", &format!("translate(0 {y:.1})"));
         }
         if let Some(plate) = self.nodes.plate.cast::<HtmlElement>() {
-            let _ =
-                plate.set_attribute("style", &format!("top:calc({}*var(--px))", tenths(from_top)));
+            let _ = plate.set_attribute("style", &format!("top:calc({from_top:.1}*var(--px))"));
         }
         // Round during playback, because the last digits would only flicker.
         let grain = if inner.state.playback.playing { 10_000 } else { 1 };
@@ -356,7 +355,7 @@ impl Player {
             let Some(dot) = dot.cast::<Element>() else { continue };
             let x = flying.next();
             if let Some(x) = x {
-                let place = format!("translate({} {})", tenths(x), tenths(y));
+                let place = format!("translate({x:.1} {y:.1})");
                 let _ = dot.set_attribute("transform", &place);
             }
             let seen = if x.is_some() { "visible" } else { "hidden" };
@@ -393,10 +392,4 @@ fn flights(picture: &Picture) -> Vec<MovingMessage> {
         _ => None,
     };
     picture.marks.iter().filter_map(|m| flight(&m.shape)).collect()
-}
-
-/// Formats a length with one decimal. Float formatting would add 20 kB of code.
-fn tenths(length: f64) -> String {
-    let tenths = (length * 10.0) as i64;
-    format!("{}.{}", tenths / 10, tenths % 10)
 }

@@ -6,8 +6,8 @@ use std::rc::Rc;
 
 use lockscope_state::action::PageAction;
 use lockscope_state::{Action, State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Properties, Reducible, UseReducerDispatcher};
+use yew::html::ImplicitClone;
+use yew::prelude::*;
 
 /// [`State::after`].
 pub type Reducer = fn(&State, Action) -> State;
@@ -69,6 +69,8 @@ impl<T> Clone for Shared<T> {
     }
 }
 
+impl<T> ImplicitClone for Shared<T> {}
+
 impl<T> PartialEq for Shared<T> {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
@@ -89,6 +91,8 @@ pub struct StateProps {
     pub state: Shared<State>,
     pub to: Dispatcher,
 }
+
+impl ImplicitClone for StateProps {}
 
 /// A click handler that dispatches an action.
 pub fn on_click(to: &Dispatcher, action: Action) -> Callback<MouseEvent> {

@@ -86,9 +86,3 @@ pub fn has_pointer(event: &PointerEvent) -> bool {
     let element = event.target().and_then(|t| t.dyn_into::<Element>().ok());
     element.is_some_and(|e| e.has_pointer_capture(event.pointer_id()))
 }
-
-/// Limits a span of the browser's clock to the range from zero to `most`. `f64::clamp` would add
-/// 9 kB of float formatting to the download, for its panic message.
-pub(super) fn at_most(milliseconds: f64, most: f64) -> f64 {
-    milliseconds.max(0.0).min(most)
-}

@@ -6,7 +6,7 @@ use gloo_timers::callback::Timeout;
 use js_sys::Date;
 use wasm_bindgen::JsValue;
 
-use super::dom::{at_most, document, window};
+use super::dom::{document, window};
 use super::site::{self, route};
 
 /// The delay before writing the URL, in milliseconds.
@@ -39,7 +39,7 @@ impl ThrottledWrite {
     fn put(&self, new: String, write: fn()) {
         let now = Date::now();
         // The system clock may have been set back meanwhile.
-        let early = at_most(self.due.get() - AHEAD - now, APART);
+        let early = (self.due.get() - AHEAD - now).clamp(0.0, APART);
         self.next.replace(Some((Timeout::new(early.max(WAITS) as u32, write), new)));
         if early <= 0.0 && now - self.written.get() > 3.0 * WAITS {
             write();

@@ -1,14 +1,12 @@
 //! Access to the browser: DOM, URL, storage, animation and the connection to Yew.
 
 pub(super) mod animation;
-pub(super) mod component;
 mod device;
 pub(super) mod diagram_scroll;
 pub(super) mod dispatch;
 mod dom;
 mod flush;
 mod focus;
-pub(super) mod html;
 pub(super) mod lessons;
 pub(super) mod live_region;
 mod location;

@@ -11,10 +11,9 @@ use std::rc::Rc;
 use lockscope_core::sim::Micros;
 use lockscope_diagram::{Element, Mark, Picture};
 use web_sys::Document;
-use yew::{Html, Properties, component, use_effect_with, use_mut_ref, use_node_ref};
+use yew::prelude::*;
 
 use super::dispatch::Shared;
-use super::html::html;
 use super::svg_nodes::group;
 use crate::browser;
 
@@ -24,12 +23,14 @@ const SVG: &str = "http://www.w3.org/2000/svg";
 pub struct LayerProps {
     pub picture: Shared<Picture>,
     /// Whether the layer holds marks that grow over time, rather than marks that appear whole.
+    #[prop_or_default]
     pub grows: bool,
     /// The playhead's time, or `None` before the first event. Growing marks are always drawn, and
     /// clipped.
     #[prop_or_default]
     pub at: Option<Micros>,
     /// The events at that time that have not happened yet.
+    #[prop_or_default]
     pub pending: Range<u32>,
     /// The vertical range to draw.
     pub stretch: (i32, i32),

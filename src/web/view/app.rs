@@ -9,16 +9,13 @@ use lockscope_state::address::Route;
 use lockscope_state::own_file::OwnFile;
 use lockscope_state::race::OpenRace;
 use lockscope_state::{Destination, State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, component, use_effect_with, use_state, use_state_eq};
+use yew::prelude::*;
 
 use super::header::header;
-use super::lesson_page::{LessonPage, LessonPageProps};
+use super::lesson_page::LessonPage;
 use super::story::edition::newest_link;
 use super::workbench_chunk::{self, DOWNLOAD, Download, WorkbenchChunk};
-use crate::browser::component::part;
 use crate::browser::dispatch::Shared;
-use crate::browser::html::html;
 use crate::browser::site::{self, show_panic};
 use crate::browser::{self, Listener, lessons, own_file, storage, tab_memory};
 
@@ -58,9 +55,8 @@ fn App() -> Html {
     match route {
         // The start page is static HTML.
         Route::Home | Route::Unknown(_) => html! {},
-        Route::Lesson { id, place } => {
-            part::<Loader>(format!("lesson {visit}"), LoaderProps { id, place })
-        }
+        // The key opens the lesson again at each visit.
+        Route::Lesson { id, place } => html! { <Loader key={visit} {id} {place} /> },
     }
 }
 
@@ -79,7 +75,9 @@ fn explain(failure: &Failure, id: &str, again: Callback<MouseEvent>) -> Html {
     let (words, remedy) = match failure {
         Failure::Broken(words) => (
             words.clone(),
-            html! { <button type="button" class="plain" onclick={again}>{ strings::TRY_AGAIN }</button> },
+            html! {
+                <button type="button" class="plain" onclick={again}>{ strings::TRY_AGAIN }</button>
+            },
         ),
         Failure::NoEdition(words) => (words.clone(), html! { <p>{ newest_link(id) }</p> }),
         Failure::NeedsFile(ask) => (strings::needs_file(id), ask(id)),
@@ -88,7 +86,9 @@ fn explain(failure: &Failure, id: &str, again: Callback<MouseEvent>) -> Html {
         <div role="alert" class="note unopened">
             <p>{ words }</p>
             { remedy }
-            <p><a href={site::url_of("#/")}>{ strings::ALL_LESSONS }</a></p>
+            <p>
+                <a href={site::url_of("#/")}>{ strings::ALL_LESSONS }</a>
+            </p>
         </div>
     }
 }
@@ -128,7 +128,10 @@ fn Loader(props: &LoaderProps) -> Html {
     html! {
         <div class="page">
             { header(html! {}) }
-            <main class="home" id="words" tabindex="-1"><h1>{ strings::NAME }</h1>{ body }</main>
+            <main class="home" id="words" tabindex="-1">
+                <h1>{ strings::NAME }</h1>
+                { body }
+            </main>
         </div>
     }
 }
@@ -154,7 +157,7 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     state.own_file = file.map(Rc::new);
     tab_memory::recall_hands(&mut state);
     let state = Shared(Rc::new(storage::recall(state)));
-    Ok(part::<LessonPage>("page", LessonPageProps { state }))
+    Ok(html! { <LessonPage {state} /> })
 }
 
 async fn chunk() -> Result<&'static WorkbenchChunk, Failure> {

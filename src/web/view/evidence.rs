@@ -4,14 +4,17 @@ use lockscope_core::run::{RuleRef, Run, rules_behind};
 use lockscope_core::sim::EventId;
 use lockscope_documents::evidence_of;
 use lockscope_state::strings;
-use yew::Html;
+use yew::prelude::*;
 
-use crate::browser::html::html;
 use crate::browser::site::file_url;
 
 /// Lists the rules behind an event, each with a badge that links to its evidence.
 pub fn behind(run: &Run, event: EventId) -> Html {
-    html! { <ul class="grounds" aria-label={strings::EVIDENCE_TITLE}>{ for rules_behind(run, event).iter().map(rule) }</ul> }
+    html! {
+        <ul class="grounds" aria-label={strings::EVIDENCE_TITLE}>
+            { for rules_behind(run, event).iter().map(rule) }
+        </ul>
+    }
 }
 
 /// A rule with its badge.
@@ -24,8 +27,15 @@ pub fn rule(ground: &RuleRef) -> Html {
 fn badge(ground: &RuleRef) -> Html {
     let basis = ground.rule.basis;
     html! {
-        <a class="badge" href={file_url(&evidence_of(ground))} target="_blank" rel="noopener" title={strings::basis(basis)}>
-            { basis.word() }<span class="aloud">{ strings::EVIDENCE_OPENS }</span>
+        <a
+            class="badge"
+            href={file_url(&evidence_of(ground))}
+            target="_blank"
+            rel="noopener"
+            title={strings::basis(basis)}
+        >
+            { basis.word() }
+            <span class="aloud">{ strings::EVIDENCE_OPENS }</span>
         </a>
     }
 }

@@ -4,7 +4,7 @@ use lockscope_core::sim::EventId;
 use lockscope_diagram::{Layout, layout};
 use lockscope_documents::{self as documents, PrintedRun};
 use lockscope_state::{State, strings};
-use yew::Html;
+use yew::prelude::*;
 
 use crate::browser::svg_nodes::node;
 

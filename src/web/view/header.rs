@@ -1,13 +1,13 @@
 //! The page header.
 
+use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, PresentAction};
 use lockscope_state::model::DialogKind;
 use lockscope_state::{Action, strings};
-use yew::Html;
+use yew::prelude::*;
 
 use super::widgets::{logo, toggle};
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 use crate::browser::is_framed;
 use crate::browser::site::url_of;
 
@@ -17,7 +17,10 @@ pub fn header(rest: Html) -> Html {
     let target = is_framed().then_some("_blank");
     html! {
         <header class="top">
-            <a class="brand" href={url_of("#/")} {target}>{ logo() }<span>{ strings::NAME }</span></a>
+            <a class="brand" href={url_of("#/")} {target}>
+                { logo() }
+                <span>{ strings::NAME }</span>
+            </a>
             { rest }
         </header>
     }
@@ -35,10 +38,12 @@ pub fn lesson_header(StateProps { state, to }: &StateProps) -> Html {
                 if let Some(href) = state.race_address().map(|route| url_of(&route)) {
                     <a {href}>{ strings::RACE_ALL }</a>
                 } else if state.can_go_back() {
-                    { &state.lesson.title }
+                    { isolated(&state.lesson.title) }
                 }
             </span>
-            <button type="button" class="quietly" aria-haspopup="dialog" onclick={share}>{ strings::OPEN_SHARE }</button>
+            <button type="button" class="quietly" aria-haspopup="dialog" onclick={share}>
+                { strings::OPEN_SHARE }
+            </button>
             <button type="button" class="quietly" onclick={present}>{ strings::PRESENT }</button>
             { toggle(strings::WORKBENCH_SWITCH, state.workbench, workbench) }
         </>

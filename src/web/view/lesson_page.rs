@@ -1,8 +1,10 @@
 //! The lesson page: owns the state and arranges the regions. `lesson_page.css` has their sizes.
 
+use lockscope_lesson::Defence;
+use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction, PresentAction};
 use lockscope_state::{Action, State, strings};
-use yew::{Html, Properties, component, use_effect, use_memo, use_reducer, use_state};
+use yew::prelude::*;
 
 use super::header::lesson_header;
 use super::page_effects::{
@@ -18,7 +20,6 @@ use super::widgets::toggle;
 use super::workbench_chunk::{self, use_workbench_chunk};
 use crate::browser::animation::{Nodes, Player};
 use crate::browser::dispatch::{PageStore, Shared, StateProps, on_click};
-use crate::browser::html::html;
 use crate::browser::storage::{has_work, keeping, use_store};
 
 #[derive(Properties, PartialEq)]
@@ -51,47 +52,80 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     use_reading_time(props);
     use_shortcuts(props);
     let (said, handout) = (use_live_region(props), use_handout(state));
-    let class = match (state.presenter.present, state.workbench) {
-        (true, _) => "lesson present",
-        (false, true) => "lesson with-workbench",
-        (false, false) => "lesson",
+    let layout = match (state.presenter.present, state.workbench) {
+        (true, _) => Some("present"),
+        (false, true) => Some("with-workbench"),
+        (false, false) => None,
     };
     html! {
-        <div {class}>
+        <div class={classes!("lesson", layout)}>
             { handout }
-            if !state.presenter.present { { lesson_header(props) } }
+            if !state.presenter.present {
+                { lesson_header(props) }
+            }
             { link_notes(props) }
-            if let Some(chunk) = chunk.filter(|_| is_unkept) { { (chunk.storage_warning)(props) } }
-            <main id="lesson" tabindex="-1" data-slide={state.slide().content.id(&state.lesson)}
-                data-playing={state.playback.playing.then_some("")}>
+            if let Some(chunk) = chunk.filter(|_| is_unkept) {
+                { (chunk.storage_warning)(props) }
+            }
+            <main
+                id="lesson"
+                tabindex="-1"
+                data-slide={state.slide().content.id(&state.lesson)}
+                data-playing={state.playback.playing.then_some("")}
+            >
                 { words(props) }
                 { story_controls(props) }
                 { stage(props, &nodes, player.clone()) }
                 { news(props, &nodes) }
-                { chunk.map(|chunk| (chunk.workbench)(props, player)).unwrap_or_default() }
+                if let Some(chunk) = chunk {
+                    { (chunk.workbench)(props, player) }
+                }
             </main>
-            <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" ref={said}></p>
-            if let Some(words) = state.notices.notice { <p class="notice" aria-hidden="true">{ words }</p> }
-            <>if waits { <p class="notice waiting" role="status">{ strings::LOADING }</p> }</>
-            if state.presenter.blank {
-                <button type="button" class="blank" aria-label={strings::END_BLANK}
-                    onclick={on_click(to, Action::Present(PresentAction::Blank(false)))} />
+            <p
+                role="status"
+                aria-live="polite"
+                aria-atomic="true"
+                class="aloud"
+                id="said"
+                ref={said}
+            />
+            if let Some(words) = state.notices.notice {
+                <p class="notice" aria-hidden="true">{ words }</p>
             }
-            { chunk.map(|chunk| (chunk.dialogs)(props)).unwrap_or_default() }
+            if waits {
+                <p class="notice waiting" role="status">{ strings::LOADING }</p>
+            }
+            if state.presenter.blank {
+                <button
+                    type="button"
+                    class="blank"
+                    aria-label={strings::END_BLANK}
+                    onclick={on_click(to, Action::Present(PresentAction::Blank(false)))}
+                />
+            }
+            if let Some(chunk) = chunk {
+                { (chunk.dialogs)(props) }
+            }
         </div>
     }
 }
 
 /// The strip under the picture. It has the switch, so that a fix and its result share the screen.
 fn news(props: &StateProps, nodes: &Nodes) -> Html {
-    let state = &props.state;
-    let switch = state.offered_defence().filter(|_| !state.workbench).map(|(index, defence)| {
-        let onclick = on_click(&props.to, Action::Edit(EditAction::Defend(index)));
+    let StateProps { state, to } = props;
+    let offered = state.offered_defence().filter(|_| !state.workbench);
+    let switch = |index, defence: &Defence| {
+        let onclick = on_click(to, Action::Edit(EditAction::Defend(index)));
         toggle(&defence.title, state.edits.contains(&defence.edit.text), onclick)
-    });
+    };
     html! {
         <section class="news" aria-label={strings::RESULT}>
-            <div class="news-line">{ verdict(props) }{ for switch }</div>
+            <div class="news-line">
+                { verdict(props) }
+                if let Some((index, defence)) = offered {
+                    { switch(index, defence) }
+                }
+            </div>
             { timeline(props, nodes) }
         </section>
     }
@@ -104,7 +138,11 @@ fn link_notes(StateProps { state, to }: &StateProps) -> Html {
         if !state.notices.notes.is_empty() {
             <section class="note about-link" role="alert" aria-labelledby="about-link">
                 <h2 id="about-link">{ strings::LINK_TITLE }</h2>
-                <ul>{ for state.notices.notes.iter().map(|words| html! { <li>{ words }</li> }) }</ul>
+                <ul>
+                    for note in &state.notices.notes {
+                        <li>{ isolated(note) }</li>
+                    }
+                </ul>
                 <button type="button" class="plain" {onclick}>{ strings::CLOSE }</button>
             </section>
         }

@@ -6,15 +6,11 @@ use lockscope_state::model::Field;
 use lockscope_state::number_field::in_seconds;
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::JsCast;
-use web_sys::{
-    Element, FocusEvent, HtmlInputElement, InputEvent, KeyboardEvent, MouseEvent, PointerEvent,
-};
-use yew::{Callback, Html, Properties, TargetCast, component, use_mut_ref};
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
 
 use crate::browser;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, StateProps};
-use crate::browser::html::html;
 
 /// The increments of a duration in microseconds: 0.1 s, 1 s with Shift, and 1 ms with Alt.
 pub(super) const STEP: i64 = 100_000;
@@ -36,8 +32,20 @@ pub(super) fn number_field(state: &State, to: &Dispatcher, field: Field, id: Str
     let Some(value) = state.field_value(&field) else { return html! {} };
     let pending = state.editing.typed.as_ref().filter(|typed| typed.0 == field);
     let (typed, message) = (pending.map(|t| t.1.clone()), pending.and_then(|t| t.2));
-    let (label, to) = (state.field_label(&field), to.clone());
-    part::<NumberField>(id.clone(), FieldProps { id, field, label, value, typed, message, to })
+    let label = state.field_label(&field);
+    // The key keeps the focus from passing to another number in the same place.
+    html! {
+        <NumberField
+            key={id.clone()}
+            id={id.clone()}
+            {field}
+            {label}
+            {value}
+            {typed}
+            {message}
+            {to}
+        />
+    }
 }
 
 /// The increment of a duration for an arrow key and its modifiers.
@@ -166,11 +174,31 @@ fn NumberField(props: &FieldProps) -> Html {
     let message_id = props.message.map(|_| format!("{}-wrong", props.id));
     html! {
         <>
-            <span class="number-field" {onpointerdown} {onpointermove} {onlostpointercapture} {onclick}>
-                <input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" id={props.id.clone()}
-                    value={text} {style} title={strings::FIELD_HINT} aria-label={label} aria-valuenow={number}
-                    aria-invalid={props.message.map(|_| "true")} aria-describedby={message_id.clone()}
-                    {onfocus} {oninput} onblur={props.handler(FieldProps::on_blur)} onkeydown={props.handler(FieldProps::on_key)} />
+            <span
+                class="number-field"
+                {onpointerdown}
+                {onpointermove}
+                {onlostpointercapture}
+                {onclick}
+            >
+                <input
+                    type="text"
+                    role="spinbutton"
+                    inputmode="decimal"
+                    autocomplete="off"
+                    id={props.id.clone()}
+                    value={text}
+                    {style}
+                    title={strings::FIELD_HINT}
+                    aria-label={label}
+                    aria-valuenow={number}
+                    aria-invalid={props.message.map(|_| "true")}
+                    aria-describedby={message_id.clone()}
+                    {onfocus}
+                    {oninput}
+                    onblur={props.handler(FieldProps::on_blur)}
+                    onkeydown={props.handler(FieldProps::on_key)}
+                />
                 <span class="unit" aria-hidden="true">{ unit }</span>
             </span>
             if let Some(message) = props.message {

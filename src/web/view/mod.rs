@@ -1,4 +1,7 @@
 //! The components of the page.
+//!
+//! A text from a lesson or a run goes through `lockscope_narrate::isolated`. Otherwise a
+//! right-to-left name in it reorders its neighbours.
 
 mod app;
 mod course_frame;

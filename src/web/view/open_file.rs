@@ -3,26 +3,26 @@
 use std::rc::Rc;
 
 use lockscope_lesson::Lesson;
+use lockscope_narrate::isolated;
 use lockscope_state::own_file::{OwnFile, is_saved_work};
 use lockscope_state::strings;
 use web_sys::{File, HtmlInputElement};
-use yew::{
-    Callback, Html, Properties, TargetCast, UseStateSetter, component, use_effect_with,
-    use_mut_ref, use_state_eq,
-};
+use yew::prelude::*;
 
 use crate::browser::dispatch::StateProps;
-use crate::browser::html::html;
 use crate::browser::worker::Worker;
 use crate::browser::{self, own_file, storage};
 
-#[derive(Clone, Default, Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct OpenFileProps {
     /// The open lesson, if any.
+    #[prop_or_default]
     pub page: Option<StateProps>,
     /// The id of the lesson whose file the address needs.
+    #[prop_or_default]
     pub needed: Option<String>,
     /// Called after saved work was imported.
+    #[prop_or_default]
     pub on_import: Callback<()>,
 }
 
@@ -46,7 +46,7 @@ pub fn OpenFile(props: &OpenFileProps) -> Html {
     // Another file, or leaving the lesson, drops the reader and so cancels it.
     let reader = use_mut_ref(|| None::<Worker>);
     let (props, setter, reader) = (props.clone(), status.setter(), Rc::downgrade(&reader));
-    let onchange = Callback::from(move |event: yew::Event| {
+    let onchange = Callback::from(move |event: Event| {
         let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
         let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
         // The author chooses the same file again after each change.
@@ -69,10 +69,17 @@ pub fn OpenFile(props: &OpenFileProps) -> Html {
     });
     html! {
         <>
-            <label class="plain file">{ strings::OPEN_FILE }<input type="file" class="aloud" {onchange} /></label>
+            <label class="plain file">
+                { strings::OPEN_FILE }
+                <input type="file" class="aloud" {onchange} />
+            </label>
             <div role="status" id="work-told">
-                if !status.words.is_empty() { <p>{ &status.words }</p> }
-                if !status.problems.is_empty() { { problem_list(&status.problems) } }
+                if !status.words.is_empty() {
+                    <p>{ isolated(&status.words) }</p>
+                }
+                if !status.problems.is_empty() {
+                    { problem_list(&status.problems) }
+                }
             </div>
         </>
     }
@@ -80,7 +87,13 @@ pub fn OpenFile(props: &OpenFileProps) -> Html {
 
 /// Lists the problems of a file.
 pub fn problem_list(problems: &[String]) -> Html {
-    html! { <ul class="file-problems">{ for problems.iter().map(|line| html! { <li>{ line }</li> }) }</ul> }
+    html! {
+        <ul class="file-problems">
+            for line in problems {
+                <li>{ isolated(line) }</li>
+            }
+        </ul>
+    }
 }
 
 /// Imports saved work at once. For any other file, returns the reader that works on it.

@@ -7,10 +7,7 @@ use lockscope_state::address::Route;
 use lockscope_state::script::Content;
 use lockscope_state::settings::PageSettings;
 use lockscope_state::{Action, State, strings};
-use yew::{
-    Html, NodeRef, hook, use_effect, use_effect_with, use_mut_ref, use_node_ref, use_state,
-    use_state_eq,
-};
+use yew::prelude::*;
 
 use super::story::vote;
 use super::workbench_chunk;

@@ -4,19 +4,16 @@ use gloo_timers::callback::Interval;
 use lockscope_core::search::HarmCounts;
 use lockscope_documents::{patterns, race_legend, scoreboard};
 use lockscope_lesson::{RaceSearch, Standings};
+use lockscope_narrate::isolated;
 use lockscope_state::race::{OpenRace, typed_faults};
 use lockscope_state::strings;
-use web_sys::{HtmlTextAreaElement, MouseEvent, SubmitEvent};
-use yew::{
-    Callback, Html, NodeRef, Properties, component, hook, use_effect_with, use_memo, use_node_ref,
-    use_state,
-};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
 
 use super::course_frame::course_frame;
 use super::header::header;
 use crate::browser;
 use crate::browser::dispatch::Shared;
-use crate::browser::html::html;
 use crate::browser::site::url_of;
 use crate::browser::svg_nodes::node;
 
@@ -55,20 +52,27 @@ pub fn RacePage(props: &RacePageProps) -> Html {
             { header(sharing(open, &sheet.address(&faults), tell)) }
             <main id="race" tabindex="-1">
                 <p role="status" class="race-notice screen">{ *notice }</p>
-                <h1>{ &open.lesson.title }</h1>
+                <h1>{ isolated(&open.lesson.title) }</h1>
                 <p>
-                    { &open.lesson.hook }{ " " }
-                    if let Some(href) = sheet.story_address() { <a class="screen" {href}>{ strings::RACE_STORY }</a> }
+                    { isolated(&open.lesson.hook) }
+                    { " " }
+                    if let Some(href) = sheet.story_address() {
+                        <a class="screen" {href}>{ strings::RACE_STORY }</a>
+                    }
                 </p>
                 { scripts(open, &faults, &choose) }
                 { own_faults(&field, choose) }
                 { problems(open, standings) }
                 <p role="status" class="race-words">
-                    <strong>{ scoreboard::summary(&open.race, standings) }</strong>
-                    { " " }{ open.words(&faults, standings) }
+                    <strong>{ isolated(&scoreboard::summary(&open.race, standings)) }</strong>
+                    { " " }
+                    { isolated(&open.words(&faults, standings)) }
                 </p>
                 { node(&sheet.scoreboard(strings::SCOREBOARD, standings, &counts)) }
-                <details class="screen"><summary>{ strings::RACE_LEGEND }</summary>{ node(&race_legend()) }</details>
+                <details class="screen">
+                    <summary>{ strings::RACE_LEGEND }</summary>
+                    { node(&race_legend()) }
+                </details>
                 { pictures.clone() }
                 <div class="paper">{ node(&race_legend()) }</div>
                 { next_lesson(open) }
@@ -137,9 +141,13 @@ fn sharing(open: &OpenRace, route: &str, tell: Callback<&'static str>) -> Html {
         <>
             <button type="button" class="quietly" onclick={copy}>{ strings::COPY_LINK }</button>
             if !open.place.own_file {
-                <button type="button" class="quietly frame-copy" onclick={frame}>{ strings::COPY_FRAME }</button>
+                <button type="button" class="quietly frame-copy" onclick={frame}>
+                    { strings::COPY_FRAME }
+                </button>
             }
-            <button type="button" class="quietly" onclick={print}>{ strings::RACE_PRINT }</button>
+            <button type="button" class="quietly" onclick={print}>
+                { strings::RACE_PRINT }
+            </button>
         </>
     }
 }
@@ -148,9 +156,17 @@ fn scripts(open: &OpenRace, faults: &[String], choose: &Callback<Vec<String>>) -
     let buttons = open.race.scripts.iter().map(|script| {
         let (pressed, edits) = (script.edits == faults, script.edits.clone());
         let onclick = choose.reform(move |_: MouseEvent| edits.clone());
-        html! { <button type="button" class="plain" aria-pressed={pressed.to_string()} {onclick}>{ &script.title }</button> }
+        html! {
+            <button type="button" class="plain" aria-pressed={pressed.to_string()} {onclick}>
+                { isolated(&script.title) }
+            </button>
+        }
     });
-    html! { <div class="acts screen" role="group" aria-label={strings::RACE_SCRIPTS}>{ for buttons }</div> }
+    html! {
+        <div class="acts screen" role="group" aria-label={strings::RACE_SCRIPTS}>
+            { for buttons }
+        </div>
+    }
 }
 
 fn own_faults(field: &NodeRef, choose: Callback<Vec<String>>) -> Html {
@@ -166,8 +182,15 @@ fn own_faults(field: &NodeRef, choose: Callback<Vec<String>>) -> Html {
             <summary>{ strings::RACE_OWN_FAULTS }</summary>
             <form {onsubmit}>
                 <label for="faults">{ strings::RACE_FIELD }</label>
-                <textarea id="faults" ref={field.clone()} rows="3" autocapitalize="off" spellcheck="false"
-                    placeholder={strings::EDIT_EXAMPLE} aria-describedby="race-problems" />
+                <textarea
+                    id="faults"
+                    ref={field}
+                    rows="3"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    placeholder={strings::EDIT_EXAMPLE}
+                    aria-describedby="race-problems"
+                />
                 <button type="submit" class="plain">{ strings::RACE_AGAIN }</button>
                 <span class="quiet">{ strings::RACE_MENU_HINT }</span>
             </form>
@@ -180,8 +203,12 @@ fn problems(open: &OpenRace, standings: &Standings) -> Html {
     let unread = &open.place.unread;
     html! {
         <div role="alert" id="race-problems">
-            if !unread.is_empty() { <p class="wrong">{ strings::parts_unread(unread) }</p> }
-            { for standings.invalid.iter().map(|fault| html! { <p class="wrong">{ scoreboard::invalid(fault) }</p> }) }
+            if !unread.is_empty() {
+                <p class="wrong">{ isolated(&strings::parts_unread(unread)) }</p>
+            }
+            for fault in &standings.invalid {
+                <p class="wrong">{ isolated(&scoreboard::invalid(fault)) }</p>
+            }
         </div>
     }
 }
@@ -190,7 +217,9 @@ fn next_lesson(open: &OpenRace) -> Html {
     html! {
         <p class="race-ways screen">
             if let Some(next) = &open.lesson.next {
-                <a href={url_of(&format!("#/lesson/{}", next.id))}>{ strings::next_lesson(&next.title) }</a>
+                <a href={url_of(&format!("#/lesson/{}", next.id))}>
+                    { strings::next_lesson(&next.title) }
+                </a>
             }
         </p>
     }

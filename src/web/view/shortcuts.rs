@@ -5,8 +5,7 @@ use lockscope_state::address::Route;
 use lockscope_state::keyboard::{KeyCommand, Press, command_for};
 use lockscope_state::{Action, strings};
 use wasm_bindgen::JsCast;
-use web_sys::KeyboardEvent;
-use yew::{hook, use_effect_with};
+use yew::prelude::*;
 
 use super::story::controls::press_main;
 use crate::browser::dispatch::StateProps;

@@ -1,18 +1,16 @@
 //! Shared widgets: icons, buttons and a dropdown.
 
-use lockscope_narrate::Tone;
+use lockscope_narrate::{Tone, isolated};
 use lockscope_state::strings;
 use web_sys::HtmlSelectElement;
-use yew::{AttrValue, Callback, Html, Properties, component, use_effect, use_node_ref};
-
-use crate::browser::html::html;
-
-// The icon paths that several views share.
+use yew::prelude::*;
 
 /// An icon of a button, 20 by 20.
 pub fn icon(path: &'static str) -> Html {
     html! {
-        <svg class="icon" viewBox="0 0 20 20" width="20" height="20" aria-hidden="true"><path d={path} /></svg>
+        <svg class="icon" viewBox="0 0 20 20" width="20" height="20" aria-hidden="true">
+            <path d={path} />
+        </svg>
     }
 }
 
@@ -28,27 +26,42 @@ pub fn logo() -> Html {
 
 /// The icon for a verdict. `None` means that there is no verdict yet.
 pub fn tone(tone: Option<Tone>) -> Html {
-    let (class, path) = match tone {
-        None => ("tone tone-open", "M10 4a6 6 0 1 0 0 12 6 6 0 1 0 0-12z"),
-        Some(Tone::Calm) => ("tone tone-calm", "M10 2a8 8 0 1 0 0 16 8 8 0 1 0 0-16zM6 10l3 3 5-6"),
-        Some(Tone::Near) => ("tone tone-near", "M10 2.5 18.5 17h-17zM10 8v4M10 14v1"),
+    let (kind, path) = match tone {
+        None => ("tone-open", "M10 4a6 6 0 1 0 0 12 6 6 0 1 0 0-12z"),
+        Some(Tone::Calm) => ("tone-calm", "M10 2a8 8 0 1 0 0 16 8 8 0 1 0 0-16zM6 10l3 3 5-6"),
+        Some(Tone::Near) => ("tone-near", "M10 2.5 18.5 17h-17zM10 8v4M10 14v1"),
         Some(Tone::Harm) => (
-            "tone tone-harm",
+            "tone-harm",
             "M10 1l2 4 4-2-.8 4.4L19.5 9l-3.6 2.6L17 16l-4.4-.6L10 19l-2.6-3.6L3 16l1.1-4.4L.5 9l4.3-1.6L4 3l4 2z",
         ),
         Some(Tone::Fenced) => {
-            ("tone tone-fenced", "M6.7 2h6.6L18 6.7v6.6L13.3 18H6.7L2 13.3V6.7zM6 14 14 6")
+            ("tone-fenced", "M6.7 2h6.6L18 6.7v6.6L13.3 18H6.7L2 13.3V6.7zM6 14 14 6")
         }
     };
     html! {
-        <svg {class} viewBox="0 0 20 20" width="20" height="20" aria-hidden="true"><path d={path} /></svg>
+        <svg
+            class={classes!("tone", kind)}
+            viewBox="0 0 20 20"
+            width="20"
+            height="20"
+            aria-hidden="true"
+        >
+            <path d={path} />
+        </svg>
     }
 }
 
 /// The button that closes the popover with this id. A tap outside does not close it on iOS before 18.3.
 pub fn close_popover(id: String) -> Html {
     html! {
-        <button type="button" class="link close-popover" popovertarget={id} popovertargetaction="hide">{ strings::CLOSE }</button>
+        <button
+            type="button"
+            class="link close-popover"
+            popovertarget={id}
+            popovertargetaction="hide"
+        >
+            { strings::CLOSE }
+        </button>
     }
 }
 
@@ -59,7 +72,7 @@ pub struct ChoiceProps {
     #[prop_or_default]
     pub unseen: bool,
     #[prop_or_default]
-    pub class: &'static str,
+    pub class: Classes,
     /// The dropdown takes the focus when its dialog opens.
     #[prop_or_default]
     pub autofocus: bool,
@@ -67,27 +80,6 @@ pub struct ChoiceProps {
     pub options: Vec<(String, String)>,
     pub value: String,
     pub on_choice: Callback<String>,
-}
-
-impl ChoiceProps {
-    /// A dropdown with a visible label.
-    pub fn new(
-        label: impl Into<AttrValue>,
-        class: &'static str,
-        options: Vec<(String, String)>,
-        value: String,
-        on_choice: Callback<String>,
-    ) -> ChoiceProps {
-        ChoiceProps {
-            label: label.into(),
-            unseen: false,
-            class,
-            autofocus: false,
-            options,
-            value,
-            on_choice,
-        }
-    }
 }
 
 /// A dropdown that always shows `value`.
@@ -103,28 +95,29 @@ pub fn Choice(props: &ChoiceProps) -> Html {
         }
     });
     let (on_choice, chosen) = (props.on_choice.clone(), select.clone());
-    let onchange = Callback::from(move |_: yew::Event| {
+    let onchange = Callback::from(move |_: Event| {
         if let Some(select) = chosen.cast::<HtmlSelectElement>() {
             on_choice.emit(select.value());
         }
     });
-    let options = props.options.iter().map(|(value, words)| {
-        html! { <option key={value.clone()} value={value.clone()}>{ words }</option> }
-    });
     html! {
-        <label class={props.class}>
-            <span class={props.unseen.then_some("aloud")}>{ &*props.label }</span>
-            <select ref={select} autofocus={props.autofocus} {onchange}>{ for options }</select>
+        <label class={props.class.clone()}>
+            <span class={props.unseen.then_some("aloud")}>{ isolated(&props.label) }</span>
+            <select ref={select} autofocus={props.autofocus} {onchange}>
+                for (value, words) in &props.options {
+                    <option key={value.clone()} value={value.clone()}>{ isolated(words) }</option>
+                }
+            </select>
         </label>
     }
 }
 
 /// A switch with its label.
-pub fn toggle(label: &str, on: bool, onclick: Callback<web_sys::MouseEvent>) -> Html {
+pub fn toggle(label: &str, on: bool, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" role="switch" class="switch" aria-checked={on.to_string()} {onclick}>
-            <span>{ label }</span>
-            <span class="knob" aria-hidden="true"></span>
+            <span>{ isolated(label) }</span>
+            <span class="knob" aria-hidden="true" />
         </button>
     }
 }

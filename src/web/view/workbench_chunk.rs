@@ -11,8 +11,7 @@ use lockscope_state::action::PageAction;
 use lockscope_state::model::Number;
 use lockscope_state::{Action, Destination, State};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::MouseEvent;
-use yew::{Callback, Html, UseStateHandle, hook, use_effect_with};
+use yew::prelude::*;
 
 use crate::browser::animation::Player;
 use crate::browser::dispatch::{Dispatcher, FULL_REDUCER, Reducer, Shared, StateProps};

@@ -5,39 +5,46 @@ use std::rc::Rc;
 use lockscope_lesson::Lesson;
 use lockscope_state::race::OpenRace;
 use lockscope_state::{Destination, State};
-use yew::Html;
+use yew::prelude::*;
 
 use super::dialogs::current::dialogs;
 use super::handout::handout;
-use super::open_file::{OpenFile, OpenFileProps};
-use super::race_page::{RacePage, RacePageProps};
+use super::open_file::OpenFile;
+use super::race_page::RacePage;
 use super::sandbox::panel::sandbox;
-use super::stage::diagram::open_fault_menu;
 use super::stage::perspective::perspective_card;
-use super::stage::topology::{self, OtherPictureProps};
+use super::stage::topology::OtherPicture;
 use super::stage::{drag, selection};
 use super::sweep::stage::SweepStage;
 use super::workbench::branches::StorageWarning;
-use super::workbench::tabs::workbench;
+use super::workbench::tabs::Workbench;
 use super::workbench::tasks::task;
 use super::workbench_chunk::WorkbenchChunk;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Shared, StateProps};
-use crate::browser::html::html;
 
 /// The chunk.
 pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     open: State::open,
     after: State::after,
     race_page,
-    ask_for_file,
-    workbench,
+    ask_for_file: |id| {
+        html! { <OpenFile needed={id.to_owned()} /> }
+    },
+    workbench: |page, player| {
+        html! { <Workbench {page} {player} /> }
+    },
     dialogs,
-    storage_warning: |props| part::<StorageWarning>("unkept", props.clone()),
+    storage_warning: |props| {
+        html! { <StorageWarning ..props.clone() /> }
+    },
     handout,
     words,
-    other_picture,
-    sweep: |props| part::<SweepStage>("sweep", props.clone()),
+    other_picture: |props| {
+        html! { <OtherPicture ..props.clone() /> }
+    },
+    sweep: |props| {
+        html! { <SweepStage ..props.clone() /> }
+    },
     drag_handles: |props, player, open| drag::drag_handles(&props.state, &props.to, player, open),
     selection: |StateProps { state, to }| {
         html! { <>{ selection::corner(state, to) }{ selection::chosen(state, to) }</> }
@@ -47,12 +54,11 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
 };
 
 fn race_page(lesson: &Lesson, place: &Destination) -> Html {
-    let page = |race| part::<RacePage>("race", RacePageProps { open: Shared(Rc::new(race)) });
-    OpenRace::of(lesson, place).map(page).unwrap_or_default()
-}
-
-fn ask_for_file(id: &str) -> Html {
-    part::<OpenFile>("file", OpenFileProps { needed: Some(id.into()), ..OpenFileProps::default() })
+    html! {
+        if let Some(race) = OpenRace::of(lesson, place) {
+            <RacePage open={Shared(Rc::new(race))} />
+        }
+    }
 }
 
 fn words(props: &StateProps) -> Html {
@@ -61,11 +67,4 @@ fn words(props: &StateProps) -> Html {
         None if props.state.is_sandbox() => sandbox(props),
         None => task(props),
     }
-}
-
-fn other_picture(props: &StateProps) -> Html {
-    let StateProps { state, to } = props.clone();
-    let sender = to.clone();
-    let on_break = (move |node| open_fault_menu(node, &sender)).into();
-    topology::other(OtherPictureProps { state, to, on_break })
 }

@@ -1,32 +1,24 @@
 //! The dialog that compares two runs: their divergence, diagrams, verdicts and differing metrics.
 
+use lockscope_narrate::isolated;
 use lockscope_state::action::SearchAction;
 use lockscope_state::model::Comparison;
-use lockscope_state::{Action, State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, component, use_memo};
+use lockscope_state::{Action, strings};
+use yew::prelude::*;
 
-use super::frame::{dialog, picture_width};
-use crate::browser::component::part;
+use super::frame::{Dialog, picture_width};
 use crate::browser::dispatch::{Dispatcher, Shared};
-use crate::browser::html::html;
 use crate::browser::svg_nodes::node;
 use crate::view::widgets::tone;
 
 #[derive(Properties, PartialEq)]
-struct Props {
-    to: Dispatcher,
-    comparison: Shared<Comparison>,
-}
-
-/// Renders the dialog while a comparison is open.
-pub fn comparison_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
-    let comparison = Shared(state.comparison.clone()?);
-    Some(part::<ComparisonDialog>("beside", Props { to: to.clone(), comparison }))
+pub struct ComparisonProps {
+    pub comparison: Shared<Comparison>,
+    pub to: Dispatcher,
 }
 
 #[component]
-fn ComparisonDialog(props: &Props) -> Html {
+pub fn ComparisonDialog(props: &ComparisonProps) -> Html {
     let comparison = &props.comparison;
     let pictures = use_memo(comparison.clone(), |comparison| comparison.pictures(picture_width()));
     let shut = props.to.clone();
@@ -36,16 +28,21 @@ fn ComparisonDialog(props: &Props) -> Html {
         let picture = pictures.as_ref().as_ref().and_then(|p| p.get(i)).map(node);
         side(props, i, picture)
     });
-    let body = html! {
-        <>
-            <div class="outcomes">{ for (0..2).map(|i| html! { <p>{ outcome(comparison, i) }</p> }) }</div>
+    html! {
+        <Dialog title={comparison.title.clone()} class="edge-dialog versus-dialog" {on_close}>
+            <div class="outcomes">
+                for index in 0..2 {
+                    <p>{ outcome(comparison, index) }</p>
+                }
+            </div>
             <div class="edge versus">{ for sides }</div>
-            <p class="turned" id="parting">{ comparison.words() }</p>
-            if comparison.divergence.is_some() { <p class="quiet">{ strings::ABOVE_EQUAL }</p> }
+            <p class="turned" id="parting">{ isolated(&comparison.words()) }</p>
+            if comparison.divergence.is_some() {
+                <p class="quiet">{ strings::ABOVE_EQUAL }</p>
+            }
             { figures(comparison) }
-        </>
-    };
-    dialog(comparison.title.clone(), "edge-dialog versus-dialog", on_close, body)
+        </Dialog>
+    }
 }
 
 /// A run's name above its short verdict.
@@ -55,15 +52,19 @@ fn outcome(comparison: &Comparison, index: usize) -> Html {
     html! {
         <span class="run-outcome">
             { tone(verdicts.and_then(|both| Some(both.get(index)?.tone))) }
-            <span>{ &side.name }
-                if let Some(words) = comparison.outcome(index) { { ": " }<strong>{ words }</strong> }
+            <span>
+                { isolated(&side.name) }
+                if let Some(words) = comparison.outcome(index) {
+                    { ": " }
+                    <strong>{ isolated(&words) }</strong>
+                }
             </span>
         </span>
     }
 }
 
 /// One of the two runs.
-fn side(props: &Props, index: usize, picture: Option<Html>) -> Html {
+fn side(props: &ComparisonProps, index: usize, picture: Option<Html>) -> Html {
     let Some(side) = props.comparison.sides.get(index) else { return html! {} };
     let verdicts = props.comparison.verdicts();
     let verdict = verdicts.as_ref().and_then(|v| v.get(index));
@@ -74,11 +75,25 @@ fn side(props: &Props, index: usize, picture: Option<Html>) -> Html {
         <section class="edge-side" aria-label={side.name.clone()}>
             <div class="versus-head">
                 <h3>{ outcome(&props.comparison, index) }</h3>
-                <button type="button" class="plain" {onclick}
-                    aria-label={strings::act_on(strings::WATCH_THIS_RUN, &side.name)}>{ strings::WATCH_THIS_RUN }</button>
+                <button
+                    type="button"
+                    class="plain"
+                    {onclick}
+                    aria-label={strings::act_on(strings::WATCH_THIS_RUN, &side.name)}
+                >
+                    { strings::WATCH_THIS_RUN }
+                </button>
             </div>
-            <section class="edge-picture" tabindex="0" aria-label={strings::act_on(strings::PICTURE, &side.name)}>{ for picture }</section>
-            if let Some(verdict) = verdict { <p class="quiet">{ &verdict.rest }</p> }
+            <section
+                class="edge-picture"
+                tabindex="0"
+                aria-label={strings::act_on(strings::PICTURE, &side.name)}
+            >
+                { picture }
+            </section>
+            if let Some(verdict) = verdict {
+                <p class="quiet">{ isolated(&verdict.rest) }</p>
+            }
         </section>
     }
 }
@@ -92,15 +107,27 @@ fn figures(comparison: &Comparison) -> Html {
     if figures.is_empty() {
         return html! { <p class="quiet">{ strings::NO_FIGURE_DIFFERS }</p> };
     }
-    let rows = figures.iter().map(|(one, other)| {
-        html! { <tr><th scope="row">{ one.about }</th><td>{ one.text() }</td><td>{ other.text() }</td></tr> }
-    });
-    let heads = comparison.sides.iter().map(|s| html! { <th scope="col">{ &s.name }</th> });
+
     html! {
         <table class="figures">
             <caption>{ strings::FIGURES_DIFFER }</caption>
-            <thead><tr><th scope="col">{ strings::FIGURE }</th>{ for heads }</tr></thead>
-            <tbody>{ for rows }</tbody>
+            <thead>
+                <tr>
+                    <th scope="col">{ strings::FIGURE }</th>
+                    for side in &comparison.sides {
+                        <th scope="col">{ isolated(&side.name) }</th>
+                    }
+                </tr>
+            </thead>
+            <tbody>
+                for (one, other) in &figures {
+                    <tr>
+                        <th scope="row">{ one.about }</th>
+                        <td>{ one.text() }</td>
+                        <td>{ other.text() }</td>
+                    </tr>
+                }
+            </tbody>
         </table>
     }
 }

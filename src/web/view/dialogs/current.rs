@@ -2,46 +2,51 @@
 
 use lockscope_state::model::DialogKind;
 use lockscope_state::settings::PageSettings;
-use yew::{Callback, Html, component, use_force_update};
+use yew::prelude::*;
 
-use super::comparison::comparison_dialog;
-use super::exhaustive::{EveryPause, EveryPauseProps};
-use super::export::{ExportDialog, ExportProps};
-use super::fault_menu::{FaultMenu, FaultMenuProps};
+use super::comparison::ComparisonDialog;
+use super::exhaustive::EveryPause;
+use super::export::ExportDialog;
+use super::fault_menu::FaultMenu;
 use super::frame::close;
 use super::go_to_step::go;
 use super::help::help;
 use super::settings::settings;
-use super::threshold::threshold_dialog;
+use super::threshold::ThresholdDialog;
 use crate::browser;
-use crate::browser::component::part;
-use crate::browser::dispatch::StateProps;
+use crate::browser::dispatch::{Shared, StateProps};
 use crate::view::sandbox::incident::IncidentDialog;
 use crate::view::story::debate::claims_dialog;
 use crate::view::sweep::dialog::SweepDialog;
 
 /// The open dialog, if any.
 pub fn dialogs(props: &StateProps) -> Html {
-    let StateProps { state, to } = props.clone();
-    let Some(kind) = state.dialog else {
-        return comparison_dialog(&state, &to)
-            .or_else(|| claims_dialog(&state, &to))
-            .unwrap_or_else(|| threshold_dialog(&state, &to));
-    };
-    let on_close = close(&to);
+    let StateProps { state, to } = props;
+    let Some(kind) = state.dialog else { return result_dialog(props) };
+    let on_close = close(to);
     match kind {
         DialogKind::Fault(act) => {
-            let node = state.program;
-            part::<FaultMenu>("fault", FaultMenuProps { state, to, node, act, on_close })
+            html! { <FaultMenu {state} {to} node={state.program} {act} {on_close} /> }
         }
-        DialogKind::Incident => part::<IncidentDialog>("incident", props.clone()),
-        DialogKind::Sweep => part::<SweepDialog>("sweep", props.clone()),
-        DialogKind::GoToStep => go(&state, &to, on_close),
-        DialogKind::Share => part::<ExportDialog>("share", ExportProps { state, on_close }),
-        DialogKind::Help | DialogKind::Settings => part::<WithSettings>("settings", props.clone()),
-        DialogKind::EveryPause(variant) => {
-            part::<EveryPause>("every pause", EveryPauseProps { page: props.clone(), variant })
-        }
+        DialogKind::Incident => html! { <IncidentDialog {state} {to} /> },
+        DialogKind::Sweep => html! { <SweepDialog {state} {to} /> },
+        DialogKind::GoToStep => go(state, to, on_close),
+        DialogKind::Share => html! { <ExportDialog {state} {on_close} /> },
+        DialogKind::Help | DialogKind::Settings => html! { <WithSettings {state} {to} /> },
+        DialogKind::EveryPause(variant) => html! { <EveryPause page={props} {variant} /> },
+    }
+}
+
+/// The dialog for a comparison, the claims of a debate or a threshold, while the state has one.
+fn result_dialog(StateProps { state, to }: &StateProps) -> Html {
+    if let Some(comparison) = state.comparison.clone() {
+        html! { <ComparisonDialog comparison={Shared(comparison)} {to} /> }
+    } else if let Some(claims) = claims_dialog(state, to) {
+        claims
+    } else if let Some(found) = state.found.clone() {
+        html! { <ThresholdDialog {state} {to} found={Shared(found)} /> }
+    } else {
+        html! {}
     }
 }
 

@@ -8,18 +8,15 @@ use gloo_timers::callback::Timeout;
 use lockscope_core::run::{self, Run};
 use lockscope_core::search::{CheckResult, ExhaustiveSearch, SearchGoal};
 use lockscope_core::systems::Registry;
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::action::{EditAction, PageAction};
 use lockscope_state::shown_run::simulated;
 use lockscope_state::{Action, own_edits, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, component, hook, use_effect_with, use_memo, use_state};
+use yew::prelude::*;
 
-use super::frame::{close, dialog};
+use super::frame::{Dialog, close};
 use crate::browser;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
-use crate::browser::html::html;
 
 /// The length of a slice, in milliseconds. A frame must fit one slice and all other work.
 const SLICE: u64 = 6;
@@ -98,7 +95,7 @@ pub fn use_search_driver() -> Shared<SearchDriver> {
 }
 
 #[derive(Properties, PartialEq)]
-struct Props {
+struct PanelProps {
     /// The id of the button that starts and stops the search.
     id: &'static str,
     /// The run that the search starts from, and its variant.
@@ -113,8 +110,8 @@ pub fn section(StateProps { state, to }: &StateProps, driver: &Shared<SearchDriv
     if state.tasks.level.is_some() || !state.offers("pause") {
         return html! {};
     }
-    let (run, to, driver) = (Shared(state.show.run.clone()), to.clone(), driver.clone());
-    part::<ExhaustivePanel>("prove", Props { id: "prove", run, variant: state.variant, to, driver })
+    let run = Shared(state.show.run.clone());
+    html! { <ExhaustivePanel id="prove" {run} variant={state.variant} {to} {driver} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -136,23 +133,20 @@ pub fn EveryPause(props: &EveryPauseProps) -> Html {
     let (Some(run), Some(about)) = ((*run).clone(), lesson.variants.get(variant)) else {
         return html! {};
     };
-    let panel = Props { id: "prove-variant", run, variant, to: to.clone(), driver };
-    let body = part::<ExhaustivePanel>("prove", panel);
-    dialog(strings::every_pause_in(&about.title), "", close(to), body)
+    html! {
+        <Dialog title={strings::every_pause_in(&about.title)} on_close={close(to)}>
+            <ExhaustivePanel id="prove-variant" {run} {variant} {to} {driver} />
+        </Dialog>
+    }
 }
 
 #[component]
-fn ExhaustivePanel(props: &Props) -> Html {
+fn ExhaustivePanel(props: &PanelProps) -> Html {
     let (driver, id) = (&props.driver, props.id);
-    let frame = use_state(|| 0_u32);
-    {
-        // Each render installs a callback with its own counter value.
-        let (setter, number) = (frame.setter(), *frame);
-        let drawn = Callback::from(move |()| setter.set(number.wrapping_add(1)));
-        *driver.drawn.borrow_mut() = Some(drawn);
-        let driver = driver.clone();
-        use_effect_with((), move |()| move || *driver.drawn.borrow_mut() = None);
-    }
+    let again = use_force_update();
+    driver.drawn.replace(Some(Callback::from(move |()| again.force_update())));
+    let leaving = driver.clone();
+    use_effect_with((), move |()| move || drop(leaving.drawn.take()));
     let held = driver.search.borrow();
     let search = held.as_ref().filter(|p| p.counts(&props.run.compiled));
     let going = driver.next.borrow().is_some() && search.is_some();
@@ -185,25 +179,43 @@ fn ExhaustivePanel(props: &Props) -> Html {
         <div class="prove">
             <p class="pair">
                 <button type="button" class="link" {id} onclick={press}>{ word }</button>
-                <>if let Some(on) = on { <button type="button" class="link" onclick={on}>{ strings::PROVE_ON }</button> }</>
+                if let Some(on) = on {
+                    <button type="button" class="link" onclick={on}>{ strings::PROVE_ON }</button>
+                }
             </p>
-            // Separate fragments preserve the identity and focus of the button above.
-            <>{ for search.and_then(|search| count(search, &props.run)) }</>
-            <>{ for search.map(|search| progress(search, going)) }</>
-            <p role="status" class="aloud">{ search.map(|search| told(search, going)) }</p>
-            <>{ for search.and_then(narrate::without_pause).map(|words| html! { <p>{ words }</p> }) }</>
-            <>{ for search.filter(|p| p.tried > 0).map(|search| table(props, search)) }</>
-            <>{ for search.filter(|_| !going).map(bounds) }</>
+            if let Some(search) = search {
+                { count(search, &props.run) }
+                { progress(search, going) }
+            }
+            <p role="status" class="aloud">
+                { search.map(|search| told(search, going)) }
+            </p>
+            if let Some(search) = search {
+                if let Some(words) = narrate::without_pause(search) {
+                    <p>{ isolated(&words) }</p>
+                }
+                if search.tried > 0 {
+                    { table(props, search) }
+                }
+                if !going {
+                    { bounds(search) }
+                }
+            }
         </div>
     }
 }
 
 /// The result of a finished search, for the check that this run uses.
-fn count(search: &ExhaustiveSearch, run: &Run) -> Option<Html> {
+fn count(search: &ExhaustiveSearch, run: &Run) -> Html {
     let check = run.compiled.settings.text("resource.check");
-    let row = search.rows.iter().find(|row| row.check == check)?;
-    let words = strings::harmful_pauses(row.harmful, search.tried);
-    (search.is_done() && search.tried > 0).then(|| html! { <p><strong>{ words }</strong></p> })
+    let row = search.rows.iter().find(|row| row.check == check);
+    html! {
+        if let Some(row) = row.filter(|_| search.is_done() && search.tried > 0) {
+            <p>
+                <strong>{ strings::harmful_pauses(row.harmful, search.tried) }</strong>
+            </p>
+        }
+    }
 }
 
 /// The visible progress indicator.
@@ -226,9 +238,15 @@ fn progress(search: &ExhaustiveSearch, going: bool) -> Html {
     html! {
         <>
             if going {
-                <progress aria-label={strings::PROVE} value={done.to_string()} max={all.max(1).to_string()}></progress>
+                <progress
+                    aria-label={strings::PROVE}
+                    value={done.to_string()}
+                    max={all.max(1).to_string()}
+                />
             }
-            <p class="so-far">{ words }</p>
+            <p class="so-far">
+                { words }
+            </p>
         </>
     }
 }
@@ -260,14 +278,16 @@ fn told(search: &ExhaustiveSearch, going: bool) -> String {
 }
 
 /// The results by check. Each kind of harm links to an example run.
-fn table(props: &Props, search: &ExhaustiveSearch) -> Html {
+fn table(props: &PanelProps, search: &ExhaustiveSearch) -> Html {
     let rows = search.rows.iter().enumerate().map(|(index, row)| {
         let kinds = (0..row.kinds.len()).filter_map(|kind| way(props, search, (index, row), kind));
         html! {
-            <tr key={index} data-check={row.check.clone()}>
+            <tr data-check={row.check.clone()}>
                 <th scope="row">{ strings::check_word(&row.check) }</th>
                 <td>
-                    <p class={(row.harmful > 0).then_some("harm")}>{ strings::of(row.harmful, search.tried) }</p>
+                    <p class={(row.harmful > 0).then_some("harm")}>
+                        { strings::of(row.harmful, search.tried) }
+                    </p>
                     <ul>{ for kinds }</ul>
                 </td>
             </tr>
@@ -276,13 +296,17 @@ fn table(props: &Props, search: &ExhaustiveSearch) -> Html {
     let all = |row: &CheckResult| row.check == "token" && row.harmful > 0;
     html! {
         <>
-            <>if search.rows.iter().any(all) { <p class="surprise">{ strings::TOKEN_IS_NOT_ALL }</p> }</>
+            if search.rows.iter().any(all) {
+                <p class="surprise">{ strings::TOKEN_IS_NOT_ALL }</p>
+            }
             <table>
                 <caption class="aloud">{ strings::PROVE_CAPTION }</caption>
-                <thead><tr>
-                    <th scope="col">{ strings::CHECKED }</th>
-                    <th scope="col">{ strings::DO_HARM }</th>
-                </tr></thead>
+                <thead>
+                    <tr>
+                        <th scope="col">{ strings::CHECKED }</th>
+                        <th scope="col">{ strings::DO_HARM }</th>
+                    </tr>
+                </thead>
                 <tbody>{ for rows }</tbody>
             </table>
         </>
@@ -291,7 +315,7 @@ fn table(props: &Props, search: &ExhaustiveSearch) -> Html {
 
 /// A button that opens the first run with this kind of harm under this check.
 fn way(
-    props: &Props,
+    props: &PanelProps,
     search: &ExhaustiveSearch,
     (index, row): (usize, &CheckResult),
     kind: usize,
@@ -313,7 +337,11 @@ fn way(
     });
     Some(html! {
         <li key={kind}>
-            <button type="button" class="link" aria-label={label.clone()} title={label} {onclick}>{ word }</button>{ ": " }{ count }
+            <button type="button" class="link" aria-label={label.clone()} title={label} {onclick}>
+                { word }
+            </button>
+            { ": " }
+            { count }
         </li>
     })
 }
@@ -330,12 +358,15 @@ fn first_harm(searched: &Run, edits: &[String]) -> u32 {
 
 /// Lists the bounds of the search.
 fn bounds(search: &ExhaustiveSearch) -> Html {
-    let said = narrate::bounds(search).into_iter().map(|words| html! { <li>{ words }</li> });
     html! {
         <details>
             <summary>{ strings::PROVE_BOUNDS }</summary>
             <p class="quiet">{ strings::PROVE_ABOUT }</p>
-            <ul class="bounds">{ for said }</ul>
+            <ul class="bounds">
+                for words in narrate::bounds(search) {
+                    <li>{ words }</li>
+                }
+            </ul>
         </details>
     }
 }

@@ -4,13 +4,11 @@ use lockscope_diagram as diagram;
 use lockscope_narrate as narrate;
 use lockscope_state::address::Route;
 use lockscope_state::{State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, component, use_state_eq};
+use yew::prelude::*;
 
-use super::frame::dialog;
+use super::frame::Dialog;
 use crate::browser;
 use crate::browser::dispatch::Shared;
-use crate::browser::html::html;
 use crate::browser::site;
 use crate::view::course_frame::course_frame;
 
@@ -56,41 +54,64 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
         html! { <button type="button" class="plain" {onclick}>{ word }</button> }
     };
     let print = Callback::from(|_: MouseEvent| browser::print());
-    let stem = state.lesson.stem();
-    let body = html! {
-        <>
+    html! {
+        <Dialog title={strings::EXPORT} on_close={&props.on_close}>
             <div class="acts column">
-                <button type="button" class="plain suggested" autofocus=true onclick={copy(link)}>{ strings::COPY_MOMENT }</button>
+                <button type="button" class="plain suggested" autofocus=true onclick={copy(link)}>
+                    { strings::COPY_MOMENT }
+                </button>
                 if state.own_file.is_none() {
-                    <button type="button" class="plain" onclick={copy(frame)}>{ strings::COPY_FRAME }</button>
+                    <button type="button" class="plain" onclick={copy(frame)}>
+                        { strings::COPY_FRAME }
+                    </button>
                 }
             </div>
             <p role="status" class="quiet share-status">{ &*told }</p>
-            <>if let Some(text) = &*left {
-                <textarea readonly=true rows="4" aria-label={strings::EXPORT} value={text.clone()} />
-            }</>
-            <h3>{ strings::WHOLE_RUN }</h3>
+            if let Some(text) = &*left {
+                <textarea
+                    readonly=true
+                    rows="4"
+                    aria-label={strings::EXPORT}
+                    value={text.clone()}
+                />
+            }
+            <h3>
+                { strings::WHOLE_RUN }
+            </h3>
             <div class="acts column">
                 { save(strings::SAVE_SVG, "svg", "image/svg+xml", picture) }
-                { save(strings::SAVE_MARKDOWN, "md", "text/markdown", |s| narrate::markdown(&s.show.run)) }
-                { save(strings::SAVE_JSON, "json", "application/json", |s| narrate::json(&s.show.run).to_string()) }
-                <button type="button" class="plain" onclick={copy(mermaid)}>{ strings::COPY_MERMAID }</button>
+                { save(strings::SAVE_MARKDOWN, "md", "text/markdown", markdown) }
+                { save(strings::SAVE_JSON, "json", "application/json", json) }
+                <button type="button" class="plain" onclick={copy(mermaid)}>
+                    { strings::COPY_MERMAID }
+                </button>
             </div>
             <h3>{ strings::FOR_A_CLASS }</h3>
             <div class="row">
                 <button type="button" class="plain" onclick={print}>{ strings::PRINT }</button>
             </div>
-            if state.own_file.is_none() && site::is_built(&stem) && !state.is_sandbox() {
-                <div class="row">
-                    <a href={site::file_url(&format!("lessons/{stem}.html#read"))}>{ strings::READ_AS_TEXT }</a>
-                    if state.lesson.report.is_none() {
-                        <a href={site::file_url(&format!("lessons/{stem}-teacher.html"))}>{ strings::TEACHER }</a>
-                    }
-                </div>
-            }
-        </>
-    };
-    dialog(strings::EXPORT.into(), "", props.on_close.clone(), body)
+            { class_links(state) }
+        </Dialog>
+    }
+}
+
+/// Links to the lesson's pages for reading and teaching, if the site has them.
+fn class_links(state: &State) -> Html {
+    let stem = state.lesson.stem();
+    html! {
+        if state.own_file.is_none() && site::is_built(&stem) && !state.is_sandbox() {
+            <div class="row">
+                <a href={site::file_url(&format!("lessons/{stem}.html#read"))}>
+                    { strings::READ_AS_TEXT }
+                </a>
+                if state.lesson.report.is_none() {
+                    <a href={site::file_url(&format!("lessons/{stem}-teacher.html"))}>
+                        { strings::TEACHER }
+                    </a>
+                }
+            </div>
+        }
+    }
 }
 
 /// The link, and the confirmation after copying it.
@@ -113,6 +134,14 @@ fn mermaid(state: &State) -> (String, &'static str) {
     let text = narrate::mermaid(&state.show.run);
     let fits = narrate::fits_mermaid(&text);
     (text, if fits { strings::COPIED } else { narrate::TOO_LONG_FOR_MERMAID })
+}
+
+fn markdown(state: &State) -> String {
+    narrate::markdown(&state.show.run)
+}
+
+fn json(state: &State) -> String {
+    narrate::json(&state.show.run).to_string()
 }
 
 /// The full picture in the page's colours. The story's picture leaves messages out.

@@ -5,21 +5,19 @@ use lockscope_core::run::{
     EditForm, FAULTS, FaultSpec, MenuButton, MenuSlot, NodeKind, fault_offers,
 };
 use lockscope_core::sim::{Micros, ProcId, Ratio};
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::action::EditAction;
 use lockscope_state::faults::{Injection, MenuChoice, OCCASIONS};
 use lockscope_state::model::Act;
 use lockscope_state::number_field::{in_seconds, seconds};
 use lockscope_state::{Action, State, strings};
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
-use yew::{Callback, Html, Properties, component, props, use_memo, use_state_eq};
 
-use super::frame::{dialog, select_on_focus};
-use crate::browser::component::part;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::frame::{Dialog, select_on_focus};
 use crate::browser::dispatch::{Dispatcher, Shared};
-use crate::browser::html::html;
-use crate::view::widgets::{Choice, ChoiceProps};
+use crate::view::widgets::Choice;
 
 /// The longest fault that the field takes.
 const LONGEST: Micros = Micros::from_secs(600);
@@ -67,31 +65,32 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
         let span = typed_length.as_deref().and_then(span);
         span.and_then(|span| state.suggestion_lasting(&fault.0, span)).unwrap_or(fault)
     });
-    let oninput = typed(typed_length.setter());
+    let starts_at_node = props.act.is_none() && suggested.is_none();
     let onsubmit = Callback::from(|event: SubmitEvent| event.prevent_default());
-    let body = html! {
-        <>
-            <>{ for suggested.iter().map(|(edit, words)| suggestion(props, edit, words)) }</>
+    html! {
+        <Dialog title={strings::ADD_FAULT} class="break-dialog" on_close={&props.on_close}>
+            if let Some((edit, words)) = &suggested {
+                { suggestion(props, edit, words) }
+            }
             <form novalidate=true {onsubmit}>
-            { moment_field(moment, bad_moment.then_some(latest), typed(typed_moment.setter())) }
-            <div class="row">
-                { choose(strings::WHICH, props.act.is_none() && suggested.is_none(), &nodes, me, node.setter()) }
-                <label class="stack">
-                    { strings::LENGTH }
-                    <input type="number" autofocus={matches!(props.act, Some(Act::Pause | Act::Cut | Act::Clock))} {oninput}
-                        onfocus={select_on_focus()} value={length.to_string()} min="0.001" max="600" step="any" inputmode="decimal" />
-                </label>
-            </div>
-            <div role="alert">if *wrong && span(length).is_none() { <p class="wrong">{ strings::BAD_LENGTH }</p> }</div>
-            { break_process(&menu, &word, &task) }
-            { break_clock(&menu, &rate) }
-            { break_ways(&menu, &nodes, &peer, &side) }
+                { moment_field(moment, bad_moment.then_some(latest), typed(typed_moment.setter())) }
+                <div class="row">
+                    { choose(strings::WHICH, starts_at_node, &nodes, me, node.setter()) }
+                    { length_field(length, props.act, typed(typed_length.setter())) }
+                </div>
+                <div role="alert">
+                    if *wrong && span(length).is_none() {
+                        <p class="wrong">{ strings::BAD_LENGTH }</p>
+                    }
+                </div>
+                { break_process(&menu, &word, &task) }
+                { break_clock(&menu, &rate) }
+                { break_ways(&menu, &nodes, &peer, &side) }
             </form>
             { offered(state, &more) }
             <p class="quiet">{ strings::PAST_STAYS }</p>
-        </>
-    };
-    dialog(strings::ADD_FAULT.into(), "break-dialog", props.on_close.clone(), body)
+        </Dialog>
+    }
 }
 
 /// The field for the start time. `limit` is the latest time, given only while the text is invalid.
@@ -100,14 +99,44 @@ fn moment_field(value: String, limit: Option<Micros>, oninput: Callback<InputEve
         <div>
             <label class="fault-moment">
                 { strings::OWN_FAULT_AT }
-                <input type="text" inputmode="decimal" autocomplete="off" {value} {oninput}
-                    onfocus={select_on_focus()} aria-invalid={limit.map(|_| "true")} />
+                <input
+                    type="text"
+                    inputmode="decimal"
+                    autocomplete="off"
+                    {value}
+                    {oninput}
+                    onfocus={select_on_focus()}
+                    aria-invalid={limit.map(|_| "true")}
+                />
                 { "s" }
             </label>
             <div aria-live="polite">
-                if let Some(limit) = limit { <p class="wrong">{ strings::bad_moment(&in_seconds(limit)) }</p> }
+                if let Some(limit) = limit {
+                    <p class="wrong">{ strings::bad_moment(&in_seconds(limit)) }</p>
+                }
             </div>
         </div>
+    }
+}
+
+/// The field for the duration. It takes the focus when a shortcut has chosen a fault that lasts.
+fn length_field(value: &str, act: Option<Act>, oninput: Callback<InputEvent>) -> Html {
+    let autofocus = matches!(act, Some(Act::Pause | Act::Cut | Act::Clock));
+    html! {
+        <label class="stack">
+            { strings::LENGTH }
+            <input
+                type="number"
+                {autofocus}
+                {oninput}
+                onfocus={select_on_focus()}
+                value={value.to_owned()}
+                min="0.001"
+                max="600"
+                step="any"
+                inputmode="decimal"
+            />
+        </label>
     }
 }
 
@@ -117,11 +146,15 @@ fn suggestion(props: &FaultMenuProps, edit: &str, words: &str) -> Html {
     let onclick = props
         .on_close
         .reform(move |_: MouseEvent| to.dispatch(Action::Edit(EditAction::Add(edit.clone()))));
-    html! { <button type="button" class="plain suggested" autofocus=true {onclick}>{ words }</button> }
+    html! {
+        <button type="button" class="plain suggested" autofocus=true {onclick}>
+            { isolated(words) }
+        </button>
+    }
 }
 
 /// Lists the lesson's faults, with a button that reveals the rest.
-fn offered(state: &State, more: &yew::UseStateHandle<bool>) -> Html {
+fn offered(state: &State, more: &UseStateHandle<bool>) -> Html {
     let all = fault_offers(|fault| !fault.buttons.is_empty());
     let names: Vec<&str> = all.iter().filter(|o| state.offers(o.0)).map(|o| o.1).collect();
     if names.len() == all.len() {
@@ -131,7 +164,8 @@ fn offered(state: &State, more: &yew::UseStateHandle<bool>) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| setter.set(next));
     html! {
         <p class="offered">
-            <span class="quiet">{ strings::offered(&names.join(", ")) }</span>{ " " }
+            <span class="quiet">{ strings::offered(&names.join(", ")) }</span>
+            { " " }
             <button type="button" class="link" aria-expanded={more.to_string()} {onclick}>
                 { if **more { strings::FEWER_FAULTS } else { strings::MORE_FAULTS } }
             </button>
@@ -155,7 +189,7 @@ struct Menu<'a> {
     /// The typed duration.
     length: &'a str,
     /// Shows the error for an invalid duration.
-    wrong: yew::UseStateSetter<bool>,
+    wrong: UseStateSetter<bool>,
     /// Whether the menu also shows the faults that the lesson does not offer.
     more: bool,
 }
@@ -234,14 +268,22 @@ fn act_button(
         }
     });
     let kind = if ready { "submit" } else { "button" };
-    let class = if ready { "plain ready" } else { "plain" };
+    let class = classes!("plain", ready.then_some("ready"));
     // A crash has no length to type first.
     let autofocus = ready && props.act == Some(Act::Crash);
     html! {
         <span class="act">
-            <button type={kind} {class} aria-disabled={(!able).then_some("true")} {autofocus} {onclick}>
+            <button
+                type={kind}
+                {class}
+                aria-disabled={(!able).then_some("true")}
+                {autofocus}
+                {onclick}
+            >
                 { button.label }
-                <>if let Some(why) = why_not { <span class="why-not">{ why }</span> }</>
+                if let Some(why) = why_not {
+                    <span class="why-not">{ why }</span>
+                }
             </button>
         </span>
     }
@@ -271,17 +313,19 @@ fn row(
     if buttons.is_empty() {
         return html! {};
     }
-    let class = "stack";
-    let choice =
-        part::<Choice>(label, props!(ChoiceProps { class, label, options, value, on_choice }));
-    html! { <div class="row">{ choice }<>{ for buttons }</></div> }
+    html! {
+        <div class="row">
+            <Choice {label} class="stack" {options} {value} {on_choice} />
+            { Html::from_iter(buttons) }
+        </div>
+    }
 }
 
 /// The controls that stop, kill or otherwise disturb a process.
 fn break_process(
     menu: &Menu<'_>,
-    word: &yew::UseStateHandle<String>,
-    task: &yew::UseStateHandle<usize>,
+    word: &UseStateHandle<String>,
+    task: &UseStateHandle<usize>,
 ) -> Html {
     let (state, me) = (&menu.then, menu.me);
     let world = state.show.world(state.head);
@@ -308,8 +352,10 @@ fn break_process(
     html! {
         <>
             { group(strings::STOP_IT, buttons(MenuSlot::Stop)) }
-            <>{ for before_instruction(menu, word).filter(|_| gone.is_none()) }</>
-            <>{ for one_task(menu, task).filter(|_| gone.is_none()) }</>
+            if gone.is_none() {
+                { before_instruction(menu, word) }
+                { one_task(menu, task) }
+            }
             { group(strings::LET_IT_DIE, crashes) }
             { group(strings::OTHER_FAULTS, buttons(MenuSlot::Process)) }
         </>
@@ -317,29 +363,32 @@ fn break_process(
 }
 
 /// The controls that pause a client before one of its coming instructions.
-fn before_instruction(menu: &Menu<'_>, word: &yew::UseStateHandle<String>) -> Option<Html> {
+fn before_instruction(menu: &Menu<'_>, word: &UseStateHandle<String>) -> Html {
     let comes = |w: &&str| menu.then.next_time(menu.me, w).is_some();
     let coming: Vec<&'static str> = OCCASIONS.iter().copied().filter(comes).collect();
-    let chosen = coming.iter().copied().find(|w| *w == **word).or(coming.first().copied())?;
+    let chosen = coming.iter().find(|w| **w == **word).or(coming.first());
+    let Some(&chosen) = chosen else { return html! {} };
     let setter = word.setter();
     let on_choice = Callback::from(move |value: String| setter.set(value));
     let options = coming.iter().map(|w| (w.to_string(), w.to_string())).collect();
     let buttons = menu.enabled(MenuSlot::Instruction, &MenuChoice::Instruction(chosen));
-    Some(row(strings::ITS_NEXT, options, chosen.to_string(), on_choice, buttons))
+    row(strings::ITS_NEXT, options, chosen.to_string(), on_choice, buttons)
 }
 
 /// The controls that pause one of several tasks.
-fn one_task(menu: &Menu<'_>, task: &yew::UseStateHandle<usize>) -> Option<Html> {
+fn one_task(menu: &Menu<'_>, task: &UseStateHandle<usize>) -> Html {
     let names = menu.then.show.run.names();
-    let tasks = names.tasks.get(usize::from(menu.me.0)).filter(|t| t.len() > 1)?;
+    let Some(tasks) = names.tasks.get(usize::from(menu.me.0)).filter(|t| t.len() > 1) else {
+        return html! {};
+    };
     let chosen = if **task < tasks.len() { **task } else { 0 };
     let options = tasks.iter().enumerate().map(|(i, name)| (i.to_string(), name.clone())).collect();
     let buttons = menu.enabled(MenuSlot::Task, &MenuChoice::Task(tasks[chosen].clone()));
-    Some(row(strings::ONE_TASK, options, chosen.to_string(), store_index(task), buttons))
+    row(strings::ONE_TASK, options, chosen.to_string(), store_index(task), buttons)
 }
 
 /// The controls that set a clock or change its rate.
-fn break_clock(menu: &Menu<'_>, rate: &yew::UseStateHandle<usize>) -> Html {
+fn break_clock(menu: &Menu<'_>, rate: &UseStateHandle<usize>) -> Html {
     let mut steps = menu.enabled(MenuSlot::ClockForward, &MenuChoice::None);
     steps.append(&mut menu.enabled(MenuSlot::ClockBack, &MenuChoice::None));
     let name = |r: &Ratio| if r.den == 1 { format!("×{}", r.num) } else { format!("×{r}") };
@@ -355,7 +404,7 @@ fn break_clock(menu: &Menu<'_>, rate: &yew::UseStateHandle<usize>) -> Html {
 }
 
 /// Stores the choice of a dropdown whose values are indices.
-fn store_index(index: &yew::UseStateHandle<usize>) -> Callback<String> {
+fn store_index(index: &UseStateHandle<usize>) -> Callback<String> {
     let setter = index.setter();
     Callback::from(move |value: String| setter.set(value.parse().unwrap_or(0)))
 }
@@ -374,8 +423,8 @@ const RATES: [Ratio; 6] = [
 fn break_ways(
     menu: &Menu<'_>,
     nodes: &[(ProcId, String, NodeKind)],
-    peer: &yew::UseStateHandle<ProcId>,
-    side: &yew::UseStateHandle<Vec<ProcId>>,
+    peer: &UseStateHandle<ProcId>,
+    side: &UseStateHandle<Vec<ProcId>>,
 ) -> Html {
     let (state, me) = (&menu.then, menu.me);
     let mut peers: Vec<_> = nodes.iter().filter(|n| n.0 != me).cloned().collect();
@@ -400,12 +449,7 @@ fn break_ways(
     if offers_links && peers.len() > 1 {
         peers.push((EVERYBODY, strings::TWO_SIDES.into(), NodeKind::Client));
     }
-    html! {
-        <>
-            { choose(strings::WAY_TO, false, &peers, shown, peer.setter()) }
-            { acts }
-        </>
-    }
+    html! { <>{ choose(strings::WAY_TO, false, &peers, shown, peer.setter()) }{ acts }</> }
 }
 
 fn link_slot(severed: bool) -> MenuSlot {
@@ -416,13 +460,13 @@ fn link_slot(severed: bool) -> MenuSlot {
 fn sides(
     menu: &Menu<'_>,
     others: &[(ProcId, String, NodeKind)],
-    side: &yew::UseStateHandle<Vec<ProcId>>,
+    side: &UseStateHandle<Vec<ProcId>>,
 ) -> Html {
     let (state, me) = (&menu.then, menu.me);
     let with = |node: &ProcId| side.contains(node);
     let boxes = others.iter().map(|(node, label, _)| {
         let (setter, node, now) = (side.setter(), *node, side.to_vec());
-        let onchange = Callback::from(move |_: yew::Event| {
+        let onchange = Callback::from(move |_: Event| {
             let mut next = now.clone();
             match next.iter().position(|n| *n == node) {
                 Some(place) => drop(next.remove(place)),
@@ -431,8 +475,9 @@ fn sides(
             setter.set(next);
         });
         html! {
-            <label key={node.0} class="choice">
-                <input type="checkbox" checked={with(&node)} {onchange} /><span>{ label }</span>
+            <label class="choice">
+                <input type="checkbox" checked={with(&node)} {onchange} />
+                <span>{ isolated(label) }</span>
             </label>
         }
     });
@@ -459,10 +504,9 @@ fn sides(
 const EVERYBODY: ProcId = ProcId(u16::MAX - 1);
 
 /// Stores the typed text, because a change to another field renders this field again.
-fn typed(setter: yew::UseStateSetter<Option<String>>) -> Callback<InputEvent> {
+fn typed(setter: UseStateSetter<Option<String>>) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {
-        let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
-        if let Some(field) = field {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
             setter.set(Some(field.value()));
         }
     })
@@ -480,7 +524,7 @@ fn choose(
     autofocus: bool,
     nodes: &[(ProcId, String, NodeKind)],
     chosen: ProcId,
-    setter: yew::UseStateSetter<ProcId>,
+    setter: UseStateSetter<ProcId>,
 ) -> Html {
     let on_choice = Callback::from(move |value: String| {
         if let Ok(number) = value.parse() {
@@ -488,11 +532,16 @@ fn choose(
         }
     });
     let options: Vec<_> = nodes.iter().map(|n| (n.0.0.to_string(), n.1.clone())).collect();
-    let value = chosen.0.to_string();
-    part::<Choice>(
-        label,
-        props!(ChoiceProps { class: "stack", autofocus, label, options, value, on_choice }),
-    )
+    html! {
+        <Choice
+            {label}
+            class="stack"
+            {autofocus}
+            {options}
+            value={chosen.0.to_string()}
+            {on_choice}
+        />
+    }
 }
 
 /// Parses a typed duration. The default unit is seconds.

@@ -6,32 +6,29 @@
 use lockscope_state::action::PageAction;
 use lockscope_state::model::DialogKind;
 use lockscope_state::{Action, strings};
-use wasm_bindgen::JsCast;
-use web_sys::{FocusEvent, HtmlDialogElement, HtmlInputElement, MouseEvent};
-use yew::{Callback, Html, Properties, component, use_effect_with, use_node_ref};
+
+use lockscope_narrate::isolated;
+use web_sys::{HtmlDialogElement, HtmlInputElement};
+use yew::prelude::*;
 
 use crate::browser;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, on_click};
-use crate::browser::html::html;
 
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
-    pub title: String,
+    pub title: AttrValue,
+    #[prop_or_default]
+    pub class: Classes,
     pub on_close: Callback<()>,
-    pub class: &'static str,
-    pub body: Html,
-}
-
-/// A modal dialog around these contents.
-pub fn dialog(title: String, class: &'static str, on_close: Callback<()>, body: Html) -> Html {
-    part::<Dialog>("dialog", DialogProps { title, on_close, class, body })
+    pub children: Html,
 }
 
 /// A button that opens a dialog.
 pub fn opener(to: &Dispatcher, kind: DialogKind, label: &'static str) -> Html {
     let onclick = on_click(to, Action::Page(PageAction::Dialog(Some(kind))));
-    html! { <button type="button" class="plain" aria-haspopup="dialog" {onclick}>{ label }</button> }
+    html! {
+        <button type="button" class="plain" aria-haspopup="dialog" {onclick}>{ label }</button>
+    }
 }
 
 /// Tells the state that its dialog has closed.
@@ -58,34 +55,33 @@ pub fn Dialog(props: &DialogProps) -> Html {
             browser::keep_focus("stage");
         }
     });
-    let onclose = {
-        let on_close = props.on_close.clone();
-        Callback::from(move |_: yew::Event| on_close.emit(()))
-    };
+    let onclose = props.on_close.reform(|_: Event| ());
     let shut = dialog.clone();
     let close = Callback::from(move |_: MouseEvent| {
         if let Some(dialog) = shut.cast::<HtmlDialogElement>() {
             dialog.close();
         }
     });
-    let own = dialog.clone();
-    let shut = dialog.clone();
     // A click on the backdrop targets the dialog element itself.
-    let onclick = Callback::from(move |event: MouseEvent| {
-        let beside = event.target().is_some()
-            && event.target().as_ref() == own.get().as_deref().map(AsRef::as_ref);
-        if let (true, Some(dialog)) = (beside, shut.cast::<HtmlDialogElement>()) {
+    let onclick = Callback::from(|event: MouseEvent| {
+        if let Some(dialog) = event.target_dyn_into::<HtmlDialogElement>() {
             dialog.close();
         }
     });
     html! {
-        <dialog ref={dialog} class={props.class} aria-labelledby="dialog-title" {onclose} {onclick}>
+        <dialog
+            ref={dialog}
+            class={props.class.clone()}
+            aria-labelledby="dialog-title"
+            {onclose}
+            {onclick}
+        >
             <div class="sheet">
                 <div class="panel-head">
-                    <h2 id="dialog-title">{ &props.title }</h2>
+                    <h2 id="dialog-title">{ isolated(&props.title) }</h2>
                     <button type="button" class="link" onclick={close}>{ strings::CLOSE }</button>
                 </div>
-                { props.body.clone() }
+                { props.children.clone() }
             </div>
         </dialog>
     }
@@ -94,7 +90,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
 /// Selects a field's text on focus, so that typing replaces it.
 pub fn select_on_focus() -> Callback<FocusEvent> {
     Callback::from(|event: FocusEvent| {
-        if let Some(field) = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok()) {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
             field.select();
         }
     })

@@ -2,13 +2,11 @@
 
 use lockscope_state::action::PlaybackAction;
 use lockscope_state::{Action, State, strings};
-use web_sys::SubmitEvent;
-use yew::{Callback, Html};
+use yew::prelude::*;
 
-use super::frame::{dialog, select_on_focus};
+use super::frame::{Dialog, select_on_focus};
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared};
-use crate::browser::html::html;
 
 /// The dialog that jumps to a step by its number.
 pub fn go(state: &Shared<State>, to: &Dispatcher, on_close: Callback<()>) -> Html {
@@ -22,15 +20,26 @@ pub fn go(state: &Shared<State>, to: &Dispatcher, on_close: Callback<()>) -> Htm
         to.dispatch(Action::Playback(PlaybackAction::GoTo(stop)));
         done.emit(());
     });
-    let body = html! {
+    html! {
+        <Dialog title={strings::GO} {on_close}>
             <form class="row" {onsubmit}>
                 <label class="stack">
                     { strings::step_up_to(all) }
-                    <input type="number" id="go-step" autofocus=true onfocus={select_on_focus()} required=true min="0" max={all.to_string()} step="1"
-                        value={step.to_string()} inputmode="numeric" />
+                    <input
+                        type="number"
+                        id="go-step"
+                        autofocus=true
+                        onfocus={select_on_focus()}
+                        required=true
+                        min="0"
+                        max={all.to_string()}
+                        step="1"
+                        value={step.to_string()}
+                        inputmode="numeric"
+                    />
                 </label>
                 <button type="submit" class="plain">{ strings::GO_BUTTON }</button>
             </form>
-    };
-    dialog(strings::GO.into(), "", on_close, body)
+        </Dialog>
+    }
 }

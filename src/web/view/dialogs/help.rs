@@ -2,26 +2,28 @@
 
 use lockscope_diagram as diagram;
 use lockscope_state::strings;
-use yew::{Callback, Html};
+use yew::prelude::*;
 
-use super::frame::dialog;
+use super::frame::Dialog;
 use super::settings::{SettingChange, switch};
-use crate::browser::html::html;
 use crate::browser::svg_nodes::node;
 
 /// The help dialog: keyboard shortcuts and the diagram's legend.
 pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Html {
     let list = |pairs: &[(&'static str, &'static str)]| {
-        let items = pairs.iter().map(|(what, words)| {
-            html! { <div key={*what}><dt>{ *what }</dt><dd>{ *words }</dd></div> }
-        });
-        html! { <dl class="pairs">{ for items }</dl> }
+        html! {
+            <dl class="pairs">
+                for (what, words) in pairs {
+                    <div>
+                        <dt>{ *what }</dt>
+                        <dd>{ *words }</dd>
+                    </div>
+                }
+            </dl>
+        }
     };
-    let marks = diagram::help_legend().into_iter().map(|(sample, name, meaning)| {
-        html! { <div><dt>{ name }{ sample.as_ref().map(node) }</dt><dd>{ meaning }</dd></div> }
-    });
-    let body = html! {
-        <>
+    html! {
+        <Dialog title={strings::HELP} class="help" {on_close}>
             { switch(change, strings::LETTERS, "letters", letters) }
             <h3>{ strings::KEYS_TITLE }</h3>
             { list(strings::KEYS) }
@@ -33,8 +35,14 @@ pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Ht
             <h3>{ strings::PRESENT_KEYS_TITLE }</h3>
             { list(strings::PRESENT_KEYS) }
             <h3>{ strings::HOW_TO_READ }</h3>
-            <dl class="pairs">{ for marks }</dl>
-        </>
-    };
-    dialog(strings::HELP.into(), "help", on_close, body)
+            <dl class="pairs">
+                for (sample, name, meaning) in diagram::help_legend() {
+                    <div>
+                        <dt>{ name }{ sample.as_ref().map(node) }</dt>
+                        <dd>{ meaning }</dd>
+                    </div>
+                }
+            </dl>
+        </Dialog>
+    }
 }

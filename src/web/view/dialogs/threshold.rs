@@ -1,29 +1,26 @@
 //! The threshold dialog: shows two runs side by side whose faults differ by one millisecond.
 
 use lockscope_core::run::Run;
-use lockscope_core::search::Goal;
+use lockscope_core::search::{Goal, Threshold};
 use lockscope_core::sim::Micros;
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::action::{EditAction, SearchAction};
 use lockscope_state::address::Route;
 use lockscope_state::model::ThresholdResult;
 use lockscope_state::{Action, State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, component, use_memo, use_state_eq};
+use yew::prelude::*;
 
-use super::frame::{dialog, picture_width};
+use super::frame::{Dialog, picture_width};
 use crate::browser;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
-use crate::browser::html::html;
 use crate::browser::svg_nodes::node;
 use crate::view::widgets::tone;
 
 #[derive(Properties, PartialEq)]
-struct Props {
-    state: Shared<State>,
-    to: Dispatcher,
-    found: Shared<ThresholdResult>,
+pub struct ThresholdProps {
+    pub state: Shared<State>,
+    pub to: Dispatcher,
+    pub found: Shared<ThresholdResult>,
 }
 
 /// The button that starts the search, if the run or the lesson has a pause.
@@ -31,23 +28,16 @@ pub fn shortest_pause_button(props: &StateProps) -> Html {
     let onclick = on_click(&props.to, Action::Search(SearchAction::ShortestPause));
     html! {
         if props.state.run_with_pause().is_some() {
-            <button type="button" class="link shortest-pause" aria-haspopup="dialog" {onclick}>{ strings::FIND_SHORTEST_PAUSE }</button>
+            <button type="button" class="link shortest-pause" aria-haspopup="dialog" {onclick}>
+                { strings::FIND_SHORTEST_PAUSE }
+            </button>
         }
     }
 }
 
-/// Renders the dialog while a search result is open.
-pub fn threshold_dialog(state: &Shared<State>, to: &Dispatcher) -> Html {
-    let Some(found) = state.found.clone() else { return html! {} };
-    part::<ThresholdDialog>(
-        "found",
-        Props { state: state.clone(), to: to.clone(), found: Shared(found) },
-    )
-}
-
 /// Shows both durations with their verdicts and diagrams, and buttons to open or share each run.
 #[component]
-fn ThresholdDialog(props: &Props) -> Html {
+pub fn ThresholdDialog(props: &ThresholdProps) -> Html {
     let found = &props.found;
     let told = use_state_eq(|| "");
     let pictures = use_memo(found.clone(), |found| found.pictures(picture_width()));
@@ -57,7 +47,7 @@ fn ThresholdDialog(props: &Props) -> Html {
     let why = found.edge.as_ref().and_then(|edge| instead(edge.goal)).map(String::from);
     let why = why.or(found.fixed_up_to.map(strings::fix_holds));
     let borrowed = props.state.lesson.variants.get(found.variant).filter(|_| found.borrowed);
-    let columns = found.edge.as_ref().map(|edge| {
+    let columns = |edge: &Threshold| {
         let both = [(false, edge.safe, &edge.safe_run), (true, edge.harmful, &edge.harmful_run)];
         let sides = both.into_iter().enumerate().rev().map(|(i, (harmful, length, run))| {
             let picture = pictures.as_ref().as_ref().and_then(|p| p.get(i)).map(node);
@@ -65,39 +55,52 @@ fn ThresholdDialog(props: &Props) -> Html {
         });
         html! {
             <>
-                if let Some(words) = narrate::lease_used(edge) { <p>{ words }</p> }
-                <div class="edge">{ for sides }</div>
-                if let Some(words) = found.turned() { <p class="turned">{ words }</p> }
+                if let Some(words) = narrate::lease_used(edge) {
+                    <p>{ words }</p>
+                }
+                <div class="edge">
+                    { for sides }
+                </div>
+                if let Some(words) = found.turned() {
+                    <p class="turned">{ isolated(&words) }</p>
+                }
             </>
         }
-    });
+    };
     let stale = found.stale.as_ref().map(|stale| {
-        let word = narrate::headline(&stale.harmful_run).word;
-        html! { <p>{ strings::stale_from(stale.harmful, &word) }</p> }
+        strings::stale_from(stale.harmful, &narrate::headline(&stale.harmful_run).word)
     });
-    let body = html! {
-        <>
-            if let Some(words) = why { <p>{ words }</p> }
-            { for columns }
-            { for stale }
+    html! {
+        <Dialog title={found.heading()} class="edge-dialog" {on_close}>
+            if let Some(words) = why {
+                <p>{ words }</p>
+            }
+            if let Some(edge) = &found.edge {
+                { columns(edge) }
+            }
+            if let Some(words) = stale {
+                <p>{ isolated(&words) }</p>
+            }
             <p class="quiet">
-                if let Some(variant) = borrowed { { strings::borrowed_run(&variant.title) }{ " " } }
+                if let Some(variant) = borrowed {
+                    { strings::borrowed_run(&variant.title) }
+                    { " " }
+                }
                 { strings::varied(&found.label, found.runs) }
             </p>
             <p role="status" class="quiet">{ *told }</p>
-        </>
-    };
-    dialog(found.heading(), "edge-dialog", on_close, body)
+        </Dialog>
+    }
 }
 
 /// One of the two runs.
 fn side(
-    props: &Props,
+    props: &ThresholdProps,
     harmful: bool,
     length: Micros,
     run: &Run,
     picture: Option<Html>,
-    told: yew::UseStateSetter<&'static str>,
+    told: UseStateSetter<&'static str>,
 ) -> Html {
     let length = narrate::span(length);
     let headline = narrate::headline(run);
@@ -125,12 +128,35 @@ fn side(
     };
     html! {
         <section class="edge-side" data-length={length.clone()}>
-            <h3>{ tone(Some(headline.tone)) }<span>{ &length }{ ": " }{ &headline.word }</span></h3>
+            <h3>
+                { tone(Some(headline.tone)) }
+                <span>{ &length }{ ": " }{ isolated(&headline.word) }</span>
+            </h3>
             <div class="acts">
-                <button type="button" class="plain" onclick={open} aria-label={strings::act_on(strings::WATCH_THIS_RUN, &length)}>{ strings::WATCH_THIS_RUN }</button>
-                <button type="button" class="plain" onclick={copy} aria-label={strings::act_on(strings::COPY_LINK, &length)}>{ strings::COPY_LINK }</button>
+                <button
+                    type="button"
+                    class="plain"
+                    onclick={open}
+                    aria-label={strings::act_on(strings::WATCH_THIS_RUN, &length)}
+                >
+                    { strings::WATCH_THIS_RUN }
+                </button>
+                <button
+                    type="button"
+                    class="plain"
+                    onclick={copy}
+                    aria-label={strings::act_on(strings::COPY_LINK, &length)}
+                >
+                    { strings::COPY_LINK }
+                </button>
             </div>
-            <section class="edge-picture" tabindex="0" aria-label={strings::act_on(strings::PICTURE, &length)}>{ for picture }</section>
+            <section
+                class="edge-picture"
+                tabindex="0"
+                aria-label={strings::act_on(strings::PICTURE, &length)}
+            >
+                { picture }
+            </section>
         </section>
     }
 }

@@ -6,14 +6,12 @@ use lockscope_lesson::sandbox::{Client, Job, MOST_STEPS, PIECES, Setup, Step};
 use lockscope_state::action::EditAction;
 use lockscope_state::{Action, strings};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, MouseEvent};
-use yew::{Callback, Html, TargetCast};
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
 
 use super::seconds_field::seconds_field;
-use crate::browser::component::part;
 use crate::browser::dispatch::StateProps;
-use crate::browser::html::html;
-use crate::view::widgets::{Choice, ChoiceProps};
+use crate::view::widgets::Choice;
 
 const CROSS: &str = "M2 2l8 8M10 2l-8 8";
 const UP: &str = "M6 11V1.5M2 5.5l4-4 4 4";
@@ -38,27 +36,39 @@ pub fn client(props: &StateProps, setup: &Setup, index: usize) -> Html {
     let steps =
         client.steps.iter().enumerate().map(|(place, step)| row(props, index, place, *step));
     let jobs = Job::ALL.map(|job| {
-        let onclick = changing(props, move |setup, _: MouseEvent| setup.clients[index].steps = job.steps());
-        html! { <button type="button" class="plain" {onclick}>{ strings::job_button(job) }</button> }
+        let onclick =
+            changing(props, move |setup, _: MouseEvent| setup.clients[index].steps = job.steps());
+        html! {
+            <button type="button" class="plain" {onclick}>{ strings::job_button(job) }</button>
+        }
     });
     // Faults name clients by their letters, so only the last client can go.
-    let remove = (index > 0 && index + 1 == setup.clients.len()).then(|| {
-        let onclick = changing(props, |setup, _: MouseEvent| drop(setup.clients.pop()));
-        small_button(CROSS, strings::act_on(strings::REMOVE, &name), false, onclick)
-    });
+    let is_removable = index > 0 && index + 1 == setup.clients.len();
+    let remove = changing(props, |setup, _: MouseEvent| drop(setup.clients.pop()));
     html! {
         <div class="client" role="group" aria-label={name.clone()}>
             <div class="client-row">
                 <h2>{ &name }</h2>
-                <label>{ strings::STARTS_AT }{ seconds_field(None, "0", client.start, start) }{ "s" }</label>
-                { for remove }
+                <label>
+                    { strings::STARTS_AT }
+                    { seconds_field(None, "0", client.start, start) }
+                    { "s" }
+                </label>
+                if is_removable {
+                    { small_button(CROSS, strings::act_on(strings::REMOVE, &name), false, remove) }
+                }
             </div>
             if client.steps.is_empty() {
-                <p class="acts"><span>{ strings::NO_STEPS }</span>{ for jobs.into_iter() }</p>
+                <p class="acts">
+                    <span>{ strings::NO_STEPS }</span>
+                    { for jobs }
+                </p>
             } else {
                 <ol>{ for steps }</ol>
             }
-            <>if client.steps.len() < MOST_STEPS { { step_menu(props, index) } }</>
+            if client.steps.len() < MOST_STEPS {
+                { step_menu(props, index) }
+            }
         </div>
     }
 }
@@ -66,8 +76,12 @@ pub fn client(props: &StateProps, setup: &Setup, index: usize) -> Html {
 fn row(props: &StateProps, client: usize, place: usize, step: Step) -> Html {
     let title = &step.piece.title(client);
     let span = step.span.map(|span| {
-        let change = changing(props, move |setup, span| setup.clients[client].steps[place].span = Some(span));
-        html! { <>{ seconds_field(Some(strings::in_seconds(title)), "0.2", span, change) }{ "s" }</> }
+        let change = changing(props, move |setup, span| {
+            setup.clients[client].steps[place].span = Some(span)
+        });
+        html! {
+            <>{ seconds_field(Some(strings::in_seconds(title)), "0.2", span, change) }{ "s" }</>
+        }
     });
     let up = match place {
         0 => Callback::noop(),
@@ -81,7 +95,7 @@ fn row(props: &StateProps, client: usize, place: usize, step: Step) -> Html {
     });
     html! {
         <li class="client-row">
-            <span>{ title }{ for span }</span>
+            <span>{ title }{ span }</span>
             { small_button(UP, strings::act_on(strings::MOVE_UP, title), place == 0, up) }
             { small_button(CROSS, strings::act_on(strings::REMOVE, title), false, remove) }
         </li>
@@ -102,8 +116,17 @@ fn small_button(
     onclick: Callback<MouseEvent>,
 ) -> Html {
     html! {
-        <button type="button" class="remove" aria-label={name.clone()} title={name} aria-disabled={is_off.then_some("true")} {onclick}>
-            <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><path d={path} /></svg>
+        <button
+            type="button"
+            class="remove"
+            aria-label={name.clone()}
+            title={name}
+            aria-disabled={is_off.then_some("true")}
+            {onclick}
+        >
+            <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true">
+                <path d={path} />
+            </svg>
         </button>
     }
 }
@@ -117,10 +140,7 @@ fn step_menu(props: &StateProps, client: usize) -> Html {
             setup.clients[client].add(Step::of(piece));
         }
     });
-    let options = [(String::new(), strings::ADD_STEP.into())].into_iter().chain(pieces).collect();
-    let menu = ChoiceProps {
-        unseen: true,
-        ..ChoiceProps::new(strings::ADD_STEP, "", options, String::new(), on_choice)
-    };
-    part::<Choice>("step", menu)
+    let options: Vec<_> =
+        [(String::new(), strings::ADD_STEP.into())].into_iter().chain(pieces).collect();
+    html! { <Choice label={strings::ADD_STEP} unseen=true {options} value="" {on_choice} /> }
 }

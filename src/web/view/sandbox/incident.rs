@@ -6,16 +6,13 @@ use lockscope_core::sim::Micros;
 use lockscope_lesson::sandbox::{Incident, Job, Trouble};
 use lockscope_state::action::EditAction;
 use lockscope_state::{Action, strings};
-use web_sys::SubmitEvent;
-use yew::{Callback, Html, UseStateHandle, component, use_state_eq};
+use yew::prelude::*;
 
 use super::panel::system_choice;
 use super::seconds_field::seconds_field;
-use crate::browser::component::part;
 use crate::browser::dispatch::StateProps;
-use crate::browser::html::html;
-use crate::view::dialogs::frame::{close, dialog};
-use crate::view::widgets::{Choice, ChoiceProps, toggle};
+use crate::view::dialogs::frame::{Dialog, close};
+use crate::view::widgets::{Choice, toggle};
 
 #[component]
 pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
@@ -40,20 +37,38 @@ pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
             Err(why) => refuse.set(Some(why)),
         }
     });
-    let body = html! {
-        <form class="incident" {onsubmit}>
-            <>{ system_choice(&state.lesson, strings::WHICH_SERVICE, answers.system.clone(), setting(&answers, |a, system| a.system = system)) }</>
-            <>{ choice(strings::WHICH_JOB, &Job::ALL, strings::protected, answers.job, setting(&answers, |a, job| a.job = job)) }</>
-            <label class="stack">{ strings::WHICH_TTL }{ seconds_field(None, "1", answers.ttl, setting(&answers, |a, ttl| a.ttl = ttl)) }</label>
-            { toggle(strings::WAS_RENEWED, answers.renews, setting(&answers, |a, _| a.renews = !a.renews)) }
-            <label class="stack">{ strings::WHICH_WORK }{ seconds_field(None, "0.2", answers.work, setting(&answers, |a, work| a.work = work)) }</label>
-            <>{ choice(strings::WHICH_TROUBLE, &Trouble::ALL, strings::trouble, answers.trouble, setting(&answers, |a, trouble| a.trouble = trouble)) }</>
-            <div role="alert">{ for wrong.iter().map(|why| html! { <p class="wrong">{ strings::not_built(why) }</p> }) }</div>
-            <button type="submit" class="plain suggested">{ strings::BUILD_INCIDENT }</button>
-            <p class="quiet">{ strings::longest_time() }</p>
-        </form>
-    };
-    dialog(strings::MY_INCIDENT.into(), "", close(to), body)
+    let on_system = setting(&answers, |a, system| a.system = system);
+    let on_job = setting(&answers, |a, job| a.job = job);
+    let on_ttl = setting(&answers, |a, ttl| a.ttl = ttl);
+    let on_renews = setting(&answers, |a, _| a.renews = !a.renews);
+    let on_work = setting(&answers, |a, work| a.work = work);
+    let on_trouble = setting(&answers, |a, trouble| a.trouble = trouble);
+    let Incident { system, job, ttl, renews, work, trouble } = (*answers).clone();
+    html! {
+        <Dialog title={strings::MY_INCIDENT} on_close={close(to)}>
+            <form class="incident" {onsubmit}>
+                { system_choice(&state.lesson, strings::WHICH_SERVICE, system, on_system) }
+                { choice(strings::WHICH_JOB, &Job::ALL, strings::protected, job, on_job) }
+                <label class="stack">
+                    { strings::WHICH_TTL }
+                    { seconds_field(None, "1", ttl, on_ttl) }
+                </label>
+                { toggle(strings::WAS_RENEWED, renews, on_renews) }
+                <label class="stack">
+                    { strings::WHICH_WORK }
+                    { seconds_field(None, "0.2", work, on_work) }
+                </label>
+                { choice(strings::WHICH_TROUBLE, &Trouble::ALL, strings::trouble, trouble, on_trouble) }
+                <div role="alert">
+                    if let Some(why) = &*wrong {
+                        <p class="wrong">{ strings::not_built(why) }</p>
+                    }
+                </div>
+                <button type="submit" class="plain suggested">{ strings::BUILD_INCIDENT }</button>
+                <p class="quiet">{ strings::longest_time() }</p>
+            </form>
+        </Dialog>
+    }
 }
 
 /// A callback that changes one answer.
@@ -77,9 +92,10 @@ fn choice<T: Copy>(
     now: T,
     on_choice: Callback<T>,
 ) -> Html {
-    let options = all.iter().map(|option| (words(*option).into(), words(*option).into())).collect();
+    let options: Vec<_> =
+        all.iter().map(|option| (words(*option).into(), words(*option).into())).collect();
     let on_choice = on_choice.reform(move |chosen: String| {
         all.iter().copied().find(|option| words(*option) == chosen).unwrap_or(now)
     });
-    part::<Choice>(label, ChoiceProps::new(label, "stack", options, words(now).into(), on_choice))
+    html! { <Choice {label} class="stack" {options} value={words(now)} {on_choice} /> }
 }

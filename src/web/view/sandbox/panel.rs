@@ -2,29 +2,35 @@
 
 use lockscope_lesson::Lesson;
 use lockscope_lesson::sandbox::{MOST_CLIENTS, systems};
+use lockscope_narrate::isolated;
 use lockscope_state::model::DialogKind;
 use lockscope_state::strings;
-use web_sys::MouseEvent;
-use yew::{Callback, Html};
+use yew::prelude::*;
 
 use super::clients::{changing, client};
 use super::saving::Saving;
-use crate::browser::component::part;
 use crate::browser::dispatch::StateProps;
-use crate::browser::html::html;
 use crate::view::dialogs::frame::opener;
-use crate::view::widgets::{Choice, ChoiceProps};
+use crate::view::widgets::Choice;
 
 /// The controls in place of the words.
 pub fn sandbox(props: &StateProps) -> Html {
-    html! { <><h1>{ props.state.run_name().unwrap_or(&props.state.lesson.title) }</h1>{ controls(props) }</> }
+    html! {
+        <>
+            <h1>{ isolated(props.state.run_name().unwrap_or(&props.state.lesson.title)) }</h1>
+            { controls(props) }
+        </>
+    }
 }
 
 /// The same controls at the top of the workbench, for screens on which the workbench replaces the words.
 pub fn sandbox_in_workbench(props: &StateProps) -> Html {
     html! {
         if props.state.is_sandbox() {
-            <details class="panel task-brief" open=true><summary>{ strings::SETUP }</summary>{ controls(props) }</details>
+            <details class="panel task-brief" open=true>
+                <summary>{ strings::SETUP }</summary>
+                { controls(props) }
+            </details>
         }
     }
 }
@@ -42,13 +48,25 @@ fn controls(props: &StateProps) -> Html {
                 <span class="quiet">{ strings::INCIDENT_OFFER }</span>
             </p>
             { system_choice(&state.lesson, strings::LOCK_SERVICE, setup.system.clone(), choose) }
-            <div role="alert">{ for wrong.map(|(_, why)| html! { <p class="wrong">{ strings::not_built(why) }</p> }) }</div>
-            <>{ for (0..setup.clients.len()).map(|index| client(props, &setup, index)) }</>
-            <>if setup.clients.len() < MOST_CLIENTS {
-                <p><button type="button" class="plain" onclick={add}>{ strings::ADD_CLIENT }</button></p>
-            }</>
-            <>if state.variant > 0 { <p class="quiet">{ strings::POINT_AT_A_LANE }</p> }</>
-            { part::<Saving>("saving", props.clone()) }
+            <div role="alert">
+                if let Some((_, why)) = wrong {
+                    <p class="wrong">{ strings::not_built(why) }</p>
+                }
+            </div>
+            for index in 0..setup.clients.len() {
+                { client(props, &setup, index) }
+            }
+            if setup.clients.len() < MOST_CLIENTS {
+                <p>
+                    <button type="button" class="plain" onclick={add}>
+                        { strings::ADD_CLIENT }
+                    </button>
+                </p>
+            }
+            if state.variant > 0 {
+                <p class="quiet">{ strings::POINT_AT_A_LANE }</p>
+            }
+            <Saving ..props.clone() />
         </div>
     }
 }
@@ -60,7 +78,7 @@ pub fn system_choice(
     value: String,
     on_choice: Callback<String>,
 ) -> Html {
-    let options =
+    let options: Vec<_> =
         systems(sandbox).map(|system| (system.name.clone(), system.title.clone())).collect();
-    part::<Choice>("system", ChoiceProps::new(label, "stack", options, value, on_choice))
+    html! { <Choice {label} class="stack" {options} {value} {on_choice} /> }
 }

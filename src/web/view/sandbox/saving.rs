@@ -2,14 +2,14 @@
 
 use lockscope_core::run::LONGEST_NAME;
 use lockscope_lesson::sandbox::LESSON_FILE_NAME;
+use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, WorkAction};
 use lockscope_state::{Action, strings};
-use web_sys::{HtmlInputElement, MouseEvent, SubmitEvent};
-use yew::{Callback, Html, component, use_node_ref};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 
 #[component]
 pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
@@ -31,22 +31,44 @@ pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
     let saved = state.named_runs();
     let runs = saved.iter().map(|run| {
         let onclick = on_click(to, Action::Work(WorkAction::Branch(run.id)));
-        html! { <li><button type="button" class="link" aria-current={(run.id == id).then_some("true")} {onclick}>{ state.name_of(run) }</button></li> }
+        html! {
+            <li>
+                <button
+                    type="button"
+                    class="link"
+                    aria-current={(run.id == id).then_some("true")}
+                    {onclick}
+                >
+                    { isolated(&state.name_of(run)) }
+                </button>
+            </li>
+        }
     });
     html! {
         <div class="saving">
-            <>if state.variant > 0 {
+            if state.variant > 0 {
                 <form {onsubmit}>
-                    <input type="text" ref={field} required=true autocomplete="off" maxlength={LONGEST_NAME.to_string()}
-                        aria-label={strings::NAME_OF_RUN} placeholder={strings::NAME_OF_RUN} />
+                    <input
+                        type="text"
+                        ref={field}
+                        required=true
+                        autocomplete="off"
+                        maxlength={LONGEST_NAME.to_string()}
+                        aria-label={strings::NAME_OF_RUN}
+                        placeholder={strings::NAME_OF_RUN}
+                    />
                     <button type="submit" class="plain">{ strings::SAVE }</button>
                 </form>
-                <p><button type="button" class="link" onclick={download}>{ strings::SAVE_LESSON_FILE }</button></p>
-            }</>
-            <>if !saved.is_empty() {
+                <p>
+                    <button type="button" class="link" onclick={download}>
+                        { strings::SAVE_LESSON_FILE }
+                    </button>
+                </p>
+            }
+            if !saved.is_empty() {
                 <h2>{ strings::SAVED_RUNS }</h2>
                 <ul>{ for runs }</ul>
-            }</>
+            }
         </div>
     }
 }

@@ -4,9 +4,8 @@ use lockscope_core::sim::Micros;
 use lockscope_lesson::sandbox::LONGEST_STEP;
 use lockscope_state::number_field::{in_seconds, seconds};
 use web_sys::HtmlInputElement;
-use yew::{Callback, Html, TargetCast};
+use yew::prelude::*;
 
-use crate::browser::html::html;
 use crate::view::dialogs::frame::select_on_focus;
 
 /// The field. The browser explains a value out of range. Without `name`, a label must surround the field.
@@ -16,7 +15,7 @@ pub fn seconds_field(
     value: Micros,
     on_change: Callback<Micros>,
 ) -> Html {
-    let onchange = Callback::from(move |event: yew::Event| {
+    let onchange = Callback::from(move |event: Event| {
         let field =
             event.target_dyn_into::<HtmlInputElement>().filter(HtmlInputElement::report_validity);
         if let Some(value) = field.and_then(|field| seconds(&field.value())) {
@@ -24,7 +23,17 @@ pub fn seconds_field(
         }
     });
     html! {
-        <input type="number" required=true min={least} max={in_seconds(LONGEST_STEP)} step="0.001" inputmode="decimal"
-            aria-label={name} value={in_seconds(value)} onfocus={select_on_focus()} {onchange} />
+        <input
+            type="number"
+            required=true
+            min={least}
+            max={in_seconds(LONGEST_STEP)}
+            step="0.001"
+            inputmode="decimal"
+            aria-label={name}
+            value={in_seconds(value)}
+            onfocus={select_on_focus()}
+            {onchange}
+        />
     }
 }

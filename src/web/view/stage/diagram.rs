@@ -13,18 +13,13 @@ use lockscope_narrate as narrate;
 use lockscope_state::action::{PageAction, SelectAction};
 use lockscope_state::model::{DialogKind, Drag, Explanation, Field, Number, View};
 use lockscope_state::{Action, State, strings};
-use web_sys::{HtmlElement, MouseEvent};
-use yew::{
-    Callback, Html, NodeRef, Properties, TargetCast, component, hook, use_callback, use_effect,
-    use_force_update, use_mut_ref, use_node_ref, use_state_eq,
-};
+use web_sys::HtmlElement;
+use yew::prelude::*;
 
 use crate::browser::animation::{Nodes, Player};
-use crate::browser::component::part;
 use crate::browser::diagram_scroll::in_sight;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
-use crate::browser::html::html;
-use crate::browser::svg_layer::{Layer, LayerProps};
+use crate::browser::svg_layer::Layer;
 use crate::browser::svg_nodes::{node, nodes, placed};
 use crate::browser::use_box;
 use crate::view::live_number::number_field;
@@ -32,14 +27,14 @@ use crate::view::workbench_chunk::{self, WorkbenchChunk};
 
 /// The stage: the story's picture, a part's sweep, or the picture that is chosen in the workbench.
 pub fn stage(props: &StateProps, nodes: &Nodes, player: Shared<Player>) -> Html {
-    let StateProps { state, to } = props.clone();
+    let StateProps { state, to } = props;
     if let Some(chunk) = workbench_chunk::loaded().filter(|_| state.shown_sweep().is_some()) {
         return (chunk.sweep)(props);
     }
     let is_diagram = state.selection.perspective.is_none() && state.selection.view == View::Diagram;
-    match tools(&state).filter(|_| !is_diagram) {
+    match tools(state).filter(|_| !is_diagram) {
         Some(chunk) => (chunk.other_picture)(props),
-        None => part::<Diagram>("stage", DiagramProps { state, to, nodes: nodes.clone(), player }),
+        None => html! { <Diagram {state} {to} nodes={nodes.clone()} {player} /> },
     }
 }
 
@@ -71,30 +66,47 @@ fn Diagram(props: &DiagramProps) -> Html {
     let page = StateProps { state: state.clone(), to: to.clone() };
     let open = use_state_eq(|| None::<Number>);
     let on_lane = use_callback(to.clone(), open_fault_menu);
-    let headers = HeadersProps {
-        picture: Shared(picture.clone()),
-        // Use the time of the last header change, so that the props stay equal between changes.
-        at: state.head.event.map(|_| picture.last_header_change(state.head.at)),
-        pending: state.pending_events(),
-        selected: is_full.then_some(state.program),
-        on_lane,
-    };
+    // Use the time of the last header change, so that the props stay equal between changes.
+    let at = state.head.event.map(|_| picture.last_header_change(state.head.at));
     let fields = duration_fields(state, to);
     // The box would come before its fields in the tab order.
     let tabindex = if fields.is_empty() { "0" } else { "-1" };
     let style = format!("--scale:{};--width:{}", props.nodes.viewport.scale.get(), picture.width);
     html! {
-        <div class="stage" {style} data-run-hash={format!("{:016x}", state.show.hash())}
-            data-step={state.show.step(state.head).to_string()} data-event={state.head.event.map(|e| e.to_string())}>
+        <div
+            class="stage"
+            {style}
+            data-run-hash={format!("{:016x}", state.show.hash())}
+            data-step={state.show.step(state.head).to_string()}
+            data-event={state.head.event.map(|e| e.to_string())}
+        >
             <div class="stage-ruler" ref={ruler} />
-            <section class="stage-scroll scaled" id="stage" ref={props.nodes.scroll.clone()} {tabindex}
-                aria-label={strings::NO_DIAGRAM_NAME} {onscroll}>
-                <div class="stage-head">{ part::<Headers>("headers", headers) }</div>
+            <section
+                class="stage-scroll scaled"
+                id="stage"
+                ref={&props.nodes.scroll}
+                {tabindex}
+                aria-label={strings::NO_DIAGRAM_NAME}
+                {onscroll}
+            >
+                <div class="stage-head">
+                    <Headers
+                        picture={Shared(picture.clone())}
+                        {at}
+                        pending={state.pending_events()}
+                        selected={is_full.then_some(state.program)}
+                        {on_lane}
+                    />
+                </div>
                 <div class="durations">{ for fields }</div>
-                if let Some(chunk) = tools(state) { { (chunk.drag_handles)(&page, &props.player, &open) } }
+                if let Some(chunk) = tools(state) {
+                    { (chunk.drag_handles)(&page, &props.player, &open) }
+                }
                 { layers(props, stretch, news) }
             </section>
-            if let Some(chunk) = tools(state) { { (chunk.selection)(&page) } }
+            if let Some(chunk) = tools(state) {
+                { (chunk.selection)(&page) }
+            }
         </div>
     }
 }
@@ -107,16 +119,7 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
     let held = state.editing.drag.as_ref().map_or(0, Drag::height);
     let height = state.picture_bottom(news).max(held) - top;
     let lit = Rc::new(tools(state).map_or_else(Vec::new, |chunk| (chunk.lit)(state)));
-    let pending = state.pending_events();
-    let signs = LayerProps {
-        picture: picture.clone(),
-        grows: false,
-        at: state.head.event.map(|_| state.head.at),
-        pending,
-        stretch,
-        lit,
-    };
-    let growing = LayerProps { grows: true, at: None, pending: 0..0, ..signs.clone() };
+    let at = state.head.event.map(|_| state.head.at);
     let dims = is_full && matches!(state.selection.asked, Some(Explanation::Event(_)));
     let (onclick, name) = if let Some(chunk) = tools(state) {
         let name = strings::diagram_name(state.show.step(state.head), state.show.stops.len());
@@ -126,20 +129,31 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
             state.head.event.map(|e| state.event_told(e).unwrap_or_else(|| state.situation()));
         (Callback::noop(), strings::story_picture_name(newest.as_deref()))
     };
-    let moving = MovingProps { picture, nodes: props.nodes.clone(), has_playhead: is_full };
     html! {
-        <svg class={if dims { "picture dims" } else { "picture" }} role="img" aria-label={name} {onclick}
-            viewBox={format!("0 {top} {width} {height}")}>
+        <svg
+            class={classes!("picture", dims.then_some("dims"))}
+            role="img"
+            aria-label={name}
+            {onclick}
+            viewBox={format!("0 {top} {width} {height}")}
+        >
             { node(&defs()) }
             <clipPath id="past">
-                <rect ref={props.nodes.clip.clone()} y={top.to_string()} width={width.to_string()} height="0" />
+                <rect
+                    ref={&props.nodes.clip}
+                    y={top.to_string()}
+                    width={width.to_string()}
+                    height="0"
+                />
             </clipPath>
-            { part::<Layer>("growing", growing) }
-            { part::<Layer>("signs", signs) }
+            <Layer picture={&picture} grows=true {stretch} lit={&lit} />
+            <Layer picture={&picture} {at} pending={state.pending_events()} {stretch} {lit} />
             <g class="question-mark">{ nodes(&state.question_mark()) }</g>
             <g class="ring">{ nodes(&state.ring()) }</g>
-            { part::<MovingLayer>("moving", moving) }
-            { news.map(news_area) }
+            <MovingLayer {picture} nodes={props.nodes.clone()} has_playhead={is_full} />
+            if let Some(area) = news {
+                { news_area(area) }
+            }
         </svg>
     }
 }
@@ -147,8 +161,14 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
 /// An invisible box around the news, which tests measure.
 fn news_area(area: Area) -> Html {
     html! {
-        <rect class="news-area" fill="none" x={area.left.to_string()} y={area.top.to_string()}
-            width={(area.right - area.left).to_string()} height={(area.bottom - area.top).to_string()} />
+        <rect
+            class="news-area"
+            fill="none"
+            x={area.left.to_string()}
+            y={area.top.to_string()}
+            width={(area.right - area.left).to_string()}
+            height={(area.bottom - area.top).to_string()}
+        />
     }
 }
 
@@ -157,7 +177,11 @@ fn duration_fields(state: &State, to: &Dispatcher) -> Vec<Html> {
     let fields = state.duration_fields().into_iter().map(|slot| {
         let field = Field::Edit(Number { edit: slot.edit, span: EditNumber::Length });
         html! {
-            <div key={slot.edit} class="duration" style={placed(slot.area, state.show.picture.header_height)}>
+            <div
+                key={slot.edit}
+                class="duration"
+                style={placed(slot.area, state.show.picture.header_height)}
+            >
                 { number_field(state, to, field, format!("duration-{}", slot.edit)) }
             </div>
         }
@@ -198,7 +222,7 @@ fn use_news_in_sight(
     state: &State,
     nodes: &Nodes,
     news: Option<Area>,
-) -> ((i32, i32), Callback<yew::Event>) {
+) -> ((i32, i32), Callback<Event>) {
     let (picture, height) = (Shared(state.show.picture.clone()), state.stage.height);
     let (jumps, playing) = (state.playback.jumps, state.playback.playing);
     let inputs = Some((picture, news, height, jumps, playing));
@@ -218,7 +242,7 @@ fn use_news_in_sight(
     // The box scrolls only after the render, so draw the destination's range now.
     let stretch = in_sight(wanted.unwrap_or(nodes.viewport.offset.get()).y, height);
     let (viewport, again) = (nodes.viewport.clone(), use_force_update());
-    let onscroll = Callback::from(move |event: yew::Event| {
+    let onscroll = Callback::from(move |event: Event| {
         viewport.measure(&event.target_unchecked_into());
         if stretch != in_sight(viewport.offset.get().y, height) {
             again.force_update();
@@ -253,18 +277,27 @@ fn Headers(props: &HeadersProps) -> Html {
         };
         let selected = Some(node) == props.selected;
         let label = if selected { format!("{label}, {}", strings::SELECTED) } else { label };
-        let class = if selected { "lane selected" } else { "lane" };
+        let class = classes!("lane", selected.then_some("selected"));
         html! {
-            <button type="button" key={node.0} {class} style={placed(lane.header, 0)} {onclick}
-                aria-haspopup="dialog" aria-label={label} />
+            <button
+                type="button"
+                {class}
+                style={placed(lane.header, 0)}
+                {onclick}
+                aria-haspopup="dialog"
+                aria-label={label}
+            />
         }
     });
     html! {
         <>
-            <svg aria-hidden="true" viewBox={format!("0 0 {} {}", picture.width, picture.header_height)}>
+            <svg
+                aria-hidden="true"
+                viewBox={format!("0 0 {} {}", picture.width, picture.header_height)}
+            >
                 { nodes(&header(&picture, props.at)) }
             </svg>
-            <>{ for buttons }</>
+            { buttons.collect::<Html>() }
         </>
     }
 }
@@ -293,19 +326,27 @@ fn MovingLayer(props: &MovingProps) -> Html {
     let last = props.picture.knots.last().map_or(Micros::ZERO, |k| k.at);
     // Reserve space for the longest time label.
     let plate = 13 + 7 * narrate::moment(last).len().max(7) as i32;
-    let dots = props.nodes.dots.iter().enumerate().map(|(i, dot)| {
-        html! { <g key={i} ref={dot.clone()} class="dot" visibility="hidden"><circle r="5" /></g> }
-    });
     html! {
         <g aria-hidden="true">
             if props.has_playhead {
-                <g ref={props.nodes.head.clone()} class="now">
+                <g ref={&props.nodes.head} class="now">
                     <path d={format!("M{plate} 0H{width}")} />
                     <rect x="0" y="-10" width={plate.to_string()} height="20" rx="4" />
-                    <text x={(plate / 2).to_string()} y="4" text-anchor="middle" ref={props.nodes.label.clone()}></text>
+                    <text
+                        x={(plate / 2).to_string()}
+                        y="4"
+                        text-anchor="middle"
+                        ref={&props.nodes.label}
+                    />
                 </g>
             }
-            <g>{ for dots }</g>
+            <g>
+                for dot in &props.nodes.dots {
+                    <g ref={dot} class="dot" visibility="hidden">
+                        <circle r="5" />
+                    </g>
+                }
+            </g>
         </g>
     }
 }

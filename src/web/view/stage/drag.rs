@@ -6,16 +6,16 @@ use lockscope_state::action::DragAction;
 use lockscope_state::drag::DragHandle;
 use lockscope_state::model::{Field, Number};
 use lockscope_state::{Action, State, strings};
-use web_sys::{HtmlElement, KeyboardEvent, MouseEvent, PointerEvent};
-use yew::{Callback, Html, TargetCast, UseStateHandle};
+use web_sys::HtmlElement;
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::animation::{DragTarget, Player};
 use crate::browser::dispatch::{Dispatcher, Shared};
-use crate::browser::html::html;
 use crate::browser::svg_nodes::placed_at;
 use crate::view::live_number::step;
 use crate::view::workbench::edits::{field, number_id};
+use crate::view::workbench_chunk::OpenNumber;
 
 /// The id of the field that opens beside a drag handle.
 const HANDLE_FIELD: &str = "grip-field";
@@ -30,60 +30,80 @@ pub fn drag_handles(
     state: &Shared<State>,
     to: &Dispatcher,
     player: &Shared<Player>,
-    open: &UseStateHandle<Option<Number>>,
+    open: &OpenNumber,
 ) -> Html {
-    let header = state.show.picture.header_height;
     let all = state.drag_handles();
-    let handles = all.iter().map(|handle| drag_handle(state, to, player, handle, open));
-    let field = all.iter().find(|g| Some(g.number) == **open).map(|handle| {
-        let style = placed_at(handle.point.x + 18, handle.point.y - header + 8);
-        let (shut, own) = (open.setter(), handle_id(handle.number));
-        // Invalid input keeps the field open, with its error message.
-        let typed = state.editing.typed.as_ref().filter(|t| t.0 == Field::Edit(handle.number));
-        let good = typed.is_none_or(|t| state.read_field(&t.0, &t.1).is_ok());
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            let key = event.key();
-            if key == "Escape" || key == "Enter" && good {
-                shut.set(None);
-                focus_later(own.clone());
-            }
-        });
-        let (shut, own) = (open.setter(), handle_id(handle.number));
-        let onclick = Callback::from(move |_: MouseEvent| {
-            shut.set(None);
-            focus_later(own.clone());
-        });
-        html! {
-            <div key="field" class="grip-field" role="group" aria-label={state.label(handle.number)} {style} {onkeydown}>
-                { field_here(state, to, handle.number) }
-                <button type="button" class="link" {onclick}>{ strings::CLOSE }</button>
-            </div>
-        }
-    });
-    let now = {
-        let (down, over, up) = (player.clone(), player.clone(), player.clone());
-        let onpointerdown = Callback::from(move |event: PointerEvent| {
-            if capture(&event) {
-                down.take_hold(DragTarget::Now, 0, event.client_y());
-            }
-        });
-        let onpointermove = Callback::from(move |event: PointerEvent| {
-            over.pull(event.client_y(), false);
-        });
-        let onlostpointercapture = Callback::from(move |_: PointerEvent| {
-            up.release();
-        });
-        // Keyboard and screen reader users have the time line instead.
-        html! {
-            <div key="now" class="now-grip" aria-hidden="true" ref={player.plate()}
-                {onpointerdown} {onpointermove} {onlostpointercapture} />
-        }
-    };
     html! {
         <div class="grips">
-            { now }
-            { for handles }
-            { for field }
+            { playhead_handle(player) }
+            for handle in &all {
+                { drag_handle(state, to, player, handle, open) }
+            }
+            if let Some(handle) = all.iter().find(|handle| Some(handle.number) == **open) {
+                { handle_field(state, to, handle, open) }
+            }
+        </div>
+    }
+}
+
+/// The drag handle on the playhead.
+fn playhead_handle(player: &Shared<Player>) -> Html {
+    let (down, over, up) = (player.clone(), player.clone(), player.clone());
+    let onpointerdown = Callback::from(move |event: PointerEvent| {
+        if capture(&event) {
+            down.take_hold(DragTarget::Now, 0, event.client_y());
+        }
+    });
+    let onpointermove = Callback::from(move |event: PointerEvent| {
+        over.pull(event.client_y(), false);
+    });
+    let onlostpointercapture = Callback::from(move |_: PointerEvent| {
+        up.release();
+    });
+    // Keyboard and screen reader users have the time line instead.
+    html! {
+        <div
+            class="now-grip"
+            aria-hidden="true"
+            ref={player.plate()}
+            {onpointerdown}
+            {onpointermove}
+            {onlostpointercapture}
+        />
+    }
+}
+
+/// The field that opens beside a handle.
+fn handle_field(state: &State, to: &Dispatcher, handle: &DragHandle, open: &OpenNumber) -> Html {
+    let header = state.show.picture.header_height;
+    let style = placed_at(handle.point.x + 18, handle.point.y - header + 8);
+    let (shut, own) = (open.setter(), handle_id(handle.number));
+    // Invalid input keeps the field open, with its error message.
+    let typed = state.editing.typed.as_ref().filter(|t| t.0 == Field::Edit(handle.number));
+    let good = typed.is_none_or(|t| state.read_field(&t.0, &t.1).is_ok());
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let key = event.key();
+        if key == "Escape" || key == "Enter" && good {
+            shut.set(None);
+            focus_later(own.clone());
+        }
+    });
+    let (shut, own) = (open.setter(), handle_id(handle.number));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        shut.set(None);
+        focus_later(own.clone());
+    });
+    let word = strings::number_word(handle.number.span);
+    html! {
+        <div
+            class="grip-field"
+            role="group"
+            aria-label={state.label(handle.number)}
+            {style}
+            {onkeydown}
+        >
+            { field(state, to, handle.number, word, HANDLE_FIELD.into()) }
+            <button type="button" class="link" {onclick}>{ strings::CLOSE }</button>
         </div>
     }
 }
@@ -100,16 +120,8 @@ fn handle_id(number: Number) -> String {
     format!("grip-{}", number_id(number))
 }
 
-fn field_here(state: &State, to: &Dispatcher, number: Number) -> Html {
-    field(state, to, number, strings::number_word(number.span), HANDLE_FIELD.into())
-}
-
 /// Opens a handle's field on a click without a drag.
-fn opens_field(
-    number: Number,
-    player: &Shared<Player>,
-    open: &UseStateHandle<Option<Number>>,
-) -> Callback<MouseEvent> {
+fn opens_field(number: Number, player: &Shared<Player>, open: &OpenNumber) -> Callback<MouseEvent> {
     let (pressed, setter) = (player.clone(), open.setter());
     Callback::from(move |_: MouseEvent| {
         // Ignore the click that ends a drag.
@@ -120,13 +132,35 @@ fn opens_field(
     })
 }
 
+/// Moves an edge with the arrow keys. Escape cancels a drag.
+fn on_key(number: Number, to: &Dispatcher, player: &Shared<Player>) -> Callback<KeyboardEvent> {
+    let (to, player) = (to.clone(), player.clone());
+    Callback::from(move |event: KeyboardEvent| {
+        let action = match (event.key().as_str(), step(&event)) {
+            ("ArrowDown" | "ArrowRight", step) => {
+                Action::Drag(DragAction::Nudge(Field::Edit(number), step))
+            }
+            ("ArrowUp" | "ArrowLeft", step) => {
+                Action::Drag(DragAction::Nudge(Field::Edit(number), -step))
+            }
+            ("Escape", _) => {
+                player.forget();
+                Action::Drag(DragAction::Cancel)
+            }
+            _ => return,
+        };
+        event.prevent_default();
+        to.dispatch(action);
+    })
+}
+
 /// The drag handle on one pause edge.
 fn drag_handle(
     state: &Shared<State>,
     to: &Dispatcher,
     player: &Shared<Player>,
     handle: &DragHandle,
-    open: &UseStateHandle<Option<Number>>,
+    open: &OpenNumber,
 ) -> Html {
     let DragHandle { number, point, length, .. } = *handle;
     let header = state.show.picture.header_height;
@@ -153,42 +187,30 @@ fn drag_handle(
         })
     };
     let onclick = opens_field(number, player, open);
-    let onkeydown = {
-        let (to, player) = (to.clone(), player.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            let action = match (event.key().as_str(), step(&event)) {
-                ("ArrowDown" | "ArrowRight", step) => {
-                    Action::Drag(DragAction::Nudge(Field::Edit(number), step))
-                }
-                ("ArrowUp" | "ArrowLeft", step) => {
-                    Action::Drag(DragAction::Nudge(Field::Edit(number), -step))
-                }
-                ("Escape", _) => {
-                    player.forget();
-                    Action::Drag(DragAction::Cancel)
-                }
-                _ => return,
-            };
-            event.prevent_default();
-            to.dispatch(action);
-        })
-    };
+    let onkeydown = on_key(number, to, player);
     let value = state.show.number(number).unwrap_or_default();
-    let class = match (ends, held) {
-        (true, true) => "grip grip-end held",
-        (true, false) => "grip grip-end",
-        (false, true) => "grip held",
-        (false, false) => "grip",
-    };
+    let class = classes!("grip", ends.then_some("grip-end"), held.then_some("held"));
     let style = placed_at(point.x, point.y - header);
     let says = if ends { strings::paused_for(length) } else { strings::starts_at(value) };
     html! {
-        <>
-            <button type="button" key={number_id(number)} id={handle_id(number)} {class} {style}
+        <key={number_id(number)}>
+            <button
+                type="button"
+                id={handle_id(number)}
+                {class}
+                {style}
                 aria-label={strings::drag_handle(&state.label(number), value)}
-                {onpointerdown} {onpointermove} {onpointercancel} {onlostpointercapture} {onclick} {onkeydown} />
+                {onpointerdown}
+                {onpointermove}
+                {onpointercancel}
+                {onlostpointercapture}
+                {onclick}
+                {onkeydown}
+            />
             if held {
-                <span key="says" class="grip-says" style={placed_at(point.x + 18, point.y - header - 12)}>{ says }</span>
+                <span class="grip-says" style={placed_at(point.x + 18, point.y - header - 12)}>
+                    { says }
+                </span>
             } else if ends {
                 { hint(state, handle) }
             }
@@ -213,10 +235,9 @@ fn hint(state: &State, handle: &DragHandle) -> Html {
         _ => mark.bounds.meets(area),
     };
     let free = places.iter().find(|a| a.right < picture.width && !past().any(|m| meets(m, a)));
-    free.map_or_else(Html::default, |area| {
-        let style = placed_at(area.left, area.top - picture.header_height);
-        html! { <span key={strings::DRAG} class="grip-hint" aria-hidden="true" {style}>{ strings::DRAG }</span> }
-    })
+    let Some(area) = free else { return html! {} };
+    let style = placed_at(area.left, area.top - picture.header_height);
+    html! { <span class="grip-hint" aria-hidden="true" {style}>{ strings::DRAG }</span> }
 }
 
 /// Focuses the pressed handle and captures the pointer for it.

@@ -4,25 +4,35 @@ use lockscope_core::sim::{EventId, ProcId};
 use lockscope_diagram::{self as diagram, Mark, Picture, defs, header};
 use lockscope_state::action::SelectAction;
 use lockscope_state::{State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html};
+use yew::prelude::*;
 
 use super::selection::{on_select, place, selects};
 use crate::browser::diagram_scroll::{FIRST_HEIGHT, in_sight};
 use crate::browser::dispatch::{Dispatcher, Shared};
-use crate::browser::html::html;
 use crate::browser::svg_nodes::{drawn, node, nodes};
 
 /// The button that enters or leaves a node's perspective.
 pub fn perspective_button(state: &State, to: &Dispatcher, node: ProcId) -> Html {
     if state.selection.perspective.is_some() {
         return html! {
-            <button type="button" class="plain" onclick={on_select(to, SelectAction::Perspective(None))}>{ strings::LIFT_FOG }</button>
+            <button
+                type="button"
+                class="plain"
+                onclick={on_select(to, SelectAction::Perspective(None))}
+            >
+                { strings::LIFT_FOG }
+            </button>
         };
     }
     let label = &state.show.run.names().node(node).label;
     html! {
-        <button type="button" class="plain" onclick={on_select(to, SelectAction::Perspective(Some(node)))}>{ strings::see_as(label) }</button>
+        <button
+            type="button"
+            class="plain"
+            onclick={on_select(to, SelectAction::Perspective(Some(node)))}
+        >
+            { strings::see_as(label) }
+        </button>
     }
 }
 
@@ -33,7 +43,9 @@ pub fn perspective_card(state: &State, to: &Dispatcher) -> Html {
     html! {
         <section class="story" aria-labelledby="eyes-title">
             <h1 id="eyes-title">{ strings::perspective_title(label) }</h1>
-            <div class="prose"><p>{ strings::PERSPECTIVE_NOTE }</p></div>
+            <div class="prose">
+                <p>{ strings::PERSPECTIVE_NOTE }</p>
+            </div>
             { perspective_button(state, to, perspective.node) }
         </section>
     }
@@ -78,10 +90,18 @@ pub fn perspective_view(
     let (wide, high, top) = (picture.width, picture.height, picture.header_height);
     html! {
         <>
-            <div class="stage-head fog" style={format!("width:{wide}px")}>{ perspective_header(&picture, perspective.node) }</div>
-            <svg class="picture eyes" role="img" aria-label={strings::perspective_picture(label)}
-                viewBox={format!("0 {top} {wide} {}", high - top)} width={wide.to_string()}
-                height={(high - top).to_string()} {onclick}>
+            <div class="stage-head fog" style={format!("width:{wide}px")}>
+                { perspective_header(&picture, perspective.node) }
+            </div>
+            <svg
+                class="picture eyes"
+                role="img"
+                aria-label={strings::perspective_picture(label)}
+                viewBox={format!("0 {top} {wide} {}", high - top)}
+                width={wide.to_string()}
+                height={(high - top).to_string()}
+                {onclick}
+            >
                 { node(&defs()) }
                 { for marks }
             </svg>
@@ -98,7 +118,12 @@ fn perspective_header(picture: &Picture, own: ProcId) -> Html {
         nodes(&header(&part, None))
     };
     html! {
-        <svg aria-hidden="true" width={width.to_string()} height={height.to_string()} viewBox={format!("0 0 {width} {height}")}>
+        <svg
+            aria-hidden="true"
+            width={width.to_string()}
+            height={height.to_string()}
+            viewBox={format!("0 0 {width} {height}")}
+        >
             <g class="foggy">{ alone(false) }</g>
             <g>{ alone(true) }</g>
         </svg>

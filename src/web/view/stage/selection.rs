@@ -2,17 +2,16 @@
 
 use lockscope_core::sim::EventId;
 use lockscope_diagram::{Mark, Point, hit};
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::action::{PlaybackAction, SelectAction};
 use lockscope_state::model::{Explanation, View};
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, MouseEvent};
-use yew::{Callback, Html};
+use web_sys::Element;
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared};
-use crate::browser::html::html;
 use crate::view::evidence::badges;
 use crate::view::widgets::icon;
 
@@ -75,8 +74,16 @@ pub fn corner(state: &State, to: &Dispatcher) -> Html {
         (false, false) => (strings::TOPOLOGY, PLANE, SelectAction::View(View::Topology)),
     };
     html! {
-        <button type="button" class="corner" aria-label={name} title={name} aria-pressed={plane.to_string()}
-            onclick={on_select(to, see)}>{ icon(path) }</button>
+        <button
+            type="button"
+            class="corner"
+            aria-label={name}
+            title={name}
+            aria-pressed={plane.to_string()}
+            onclick={on_select(to, see)}
+        >
+            { icon(path) }
+        </button>
     }
 }
 
@@ -97,20 +104,35 @@ pub fn chosen(state: &State, to: &Dispatcher) -> Html {
     html! {
         <section class="chosen" aria-label={strings::SELECTED_EVENT}>
             <p>
-                if !in_perspective { <span class="time">{ narrate::moment(at) }</span>{ " " } }
-                { words }
-                if !in_perspective { { " " }{ badges(&state.show.run, EventId(event)) } }
+                if !in_perspective {
+                    <span class="time">{ narrate::moment(at) }</span>
+                    { " " }
+                }
+                { isolated(&words) }
+                if !in_perspective {
+                    { " " }
+                    { badges(&state.show.run, EventId(event)) }
+                }
             </p>
             <div class="acts">
                 if !in_perspective {
-                    <button type="button" class="plain" aria-pressed={asked.to_string()} onclick={on_select(to, SelectAction::Why(Some(event)))}>
+                    <button
+                        type="button"
+                        class="plain"
+                        aria-pressed={asked.to_string()}
+                        onclick={on_select(to, SelectAction::Why(Some(event)))}
+                    >
                         { strings::ASK_WHY }
                     </button>
                     if state.head.event != Some(event) {
-                        <button type="button" class="plain" onclick={go}>{ strings::GO_THERE }</button>
+                        <button type="button" class="plain" onclick={go}>
+                            { strings::GO_THERE }
+                        </button>
                     }
                 }
-                <button type="button" class="plain" onclick={on_select(to, SelectAction::Clear)}>{ strings::CLEAR }</button>
+                <button type="button" class="plain" onclick={on_select(to, SelectAction::Clear)}>
+                    { strings::CLEAR }
+                </button>
             </div>
         </section>
     }

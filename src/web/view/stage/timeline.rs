@@ -8,13 +8,11 @@ use lockscope_state::number_field::in_seconds;
 use lockscope_state::playhead::StepSize;
 use lockscope_state::time_scale::{TimeScale, percent};
 use lockscope_state::{Action, strings};
-use web_sys::{Element, KeyboardEvent, PointerEvent};
-use yew::{Callback, Html, NodeRef, Properties, TargetCast, component, use_memo, use_node_ref};
+use web_sys::Element;
+use yew::prelude::*;
 
 use crate::browser::animation::Nodes;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
-use crate::browser::html::html;
 use crate::browser::svg_nodes::nodes;
 use crate::browser::{self, use_width};
 use crate::view::widgets::icon;
@@ -29,14 +27,21 @@ pub fn timeline(props: &StateProps, nodes: &Nodes) -> Html {
         let limit = if forward { state.show.last() } else { None };
         let step = Action::Playback(PlaybackAction::Step(StepSize::Event, forward));
         html! {
-            <button type="button" aria-label={name} title={name} onclick={on_click(&props.to, step)}
-                aria-disabled={(state.head.event == limit).then_some("true")}>{ icon(path) }</button>
+            <button
+                type="button"
+                aria-label={name}
+                title={name}
+                onclick={on_click(&props.to, step)}
+                aria-disabled={(state.head.event == limit).then_some("true")}
+            >
+                { icon(path) }
+            </button>
         }
     };
     html! {
         <div class="timeline">
             { button(strings::ONE_EVENT_BACK, EVENT_BACK, false) }
-            { part::<Slider>("slider", SliderProps { page: props.clone(), nodes: nodes.clone() }) }
+            <Slider page={props} nodes={nodes.clone()} />
             { button(strings::ONE_EVENT_FORWARD, EVENT_FORWARD, true) }
         </div>
     }
@@ -65,7 +70,12 @@ fn Slider(props: &SliderProps) -> Html {
     });
     let pauses = marks.0.iter().filter(|(from, _)| *from < seen).map(|(from, to)| {
         let width = percent(seen.min(*to).min(end).since(end.min(*from)), end);
-        html! { <span class="timeline-pause" style={format!("left:{};width:{width}", percent(*from, end))} /> }
+        html! {
+            <span
+                class="timeline-pause"
+                style={format!("left:{};width:{width}", percent(*from, end))}
+            />
+        }
     });
     let onpointermove = on_pointer(to, scale, signs().map(|sign| sign.at).collect(), &preview);
     let onpointerdown = onpointermove.reform(|event: PointerEvent| {
@@ -77,16 +87,33 @@ fn Slider(props: &SliderProps) -> Html {
     // A node knows only its own clock and its own events.
     let is_global = state.selection.perspective.is_none();
     html! {
-        <div class="timeline-slider" id="timeline" ref={slider} role="slider" tabindex="0" aria-label={strings::POSITION}
-            aria-valuemin="0" aria-valuemax={in_seconds(end)} aria-valuenow={in_seconds(state.head.at.min(end))}
-            aria-valuetext={strings::position(&moment, step, all)} {onpointerdown} {onpointermove} onkeydown={on_key(to)}>
+        <div
+            class="timeline-slider"
+            id="timeline"
+            ref={slider}
+            role="slider"
+            tabindex="0"
+            aria-label={strings::POSITION}
+            aria-valuemin="0"
+            aria-valuemax={in_seconds(end)}
+            aria-valuenow={in_seconds(state.head.at.min(end))}
+            aria-valuetext={strings::position(&moment, step, all)}
+            {onpointerdown}
+            {onpointermove}
+            onkeydown={on_key(to)}
+        >
             if is_global {
-                <>{ for pauses }</>
+                { pauses.collect::<Html>() }
                 { (*drawn).clone() }
                 <span class="timeline-preview" ref={preview} />
             }
-            <span class="timeline-head" ref={props.nodes.thumb.clone()}>
-                if is_global { <b key="global" ref={props.nodes.clock.clone()} /> } else { <b key="own">{ moment }</b> }
+            <span class="timeline-head" ref={&props.nodes.thumb}>
+                // The player writes into the global clock. The keys keep that text out of the other.
+                if is_global {
+                    <b key="global" ref={&props.nodes.clock} />
+                } else {
+                    <b key="own">{ moment }</b>
+                }
             </span>
         </div>
     }
@@ -102,9 +129,14 @@ fn labels(scale: TimeScale) -> Html {
 }
 
 fn sign(sign: &TimelineSign, end: Micros) -> Html {
-    let class = if sign.is_outcome { "timeline-sign on-top" } else { "timeline-sign" };
+    let class = classes!("timeline-sign", sign.is_outcome.then_some("on-top"));
     html! {
-        <svg {class} viewBox="-16 -16 32 32" aria-hidden="true" style={format!("left:{}", percent(sign.at, end))}>
+        <svg
+            {class}
+            viewBox="-16 -16 32 32"
+            aria-hidden="true"
+            style={format!("left:{}", percent(sign.at, end))}
+        >
             { nodes(&sign.icon) }
         </svg>
     }

@@ -1,33 +1,23 @@
 //! The topology, and the stage that shows it or a node's perspective in place of the diagram.
 
-use lockscope_core::sim::{EventId, ProcId};
+use lockscope_core::sim::EventId;
 use lockscope_diagram::{self as diagram, Area, defs};
-use lockscope_state::{State, strings};
-use wasm_bindgen::JsCast;
-use web_sys::{Event, HtmlElement, MouseEvent};
-use yew::{
-    Callback, Html, NodeRef, Properties, component, use_effect_with, use_node_ref, use_state_eq,
-};
+use lockscope_state::strings;
 
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use super::diagram::open_fault_menu;
 use super::perspective::perspective_view;
 use super::selection::{chosen, corner, place, selects};
-use crate::browser::component::part;
 use crate::browser::diagram_scroll::in_sight;
-use crate::browser::dispatch::{Dispatcher, Shared};
-use crate::browser::html::html;
+use crate::browser::dispatch::StateProps;
 use crate::browser::svg_nodes::{drawn, node};
 use crate::browser::use_width;
 
-#[derive(Properties, PartialEq)]
-pub struct OtherPictureProps {
-    pub state: Shared<State>,
-    pub to: Dispatcher,
-    pub on_break: Callback<ProcId>,
-}
-
 /// Shows a node's perspective or the topology in place of the main diagram.
 #[component]
-pub fn OtherPicture(props: &OtherPictureProps) -> Html {
+pub fn OtherPicture(props: &StateProps) -> Html {
     let (state, to) = (&props.state, &props.to);
     let scroll = use_node_ref();
     let width = use_width(&scroll);
@@ -37,7 +27,7 @@ pub fn OtherPicture(props: &OtherPictureProps) -> Html {
     let viewport = use_state_eq(|| None::<(i32, i32)>);
     let setter = viewport.setter();
     let onscroll = Callback::from(move |event: Event| {
-        if let Some(element) = event.target().and_then(|t| t.dyn_into::<HtmlElement>().ok()) {
+        if let Some(element) = event.target_dyn_into::<HtmlElement>() {
             setter.set(Some(in_sight(element.scroll_top(), element.client_height())));
         }
     });
@@ -52,10 +42,20 @@ pub fn OtherPicture(props: &OtherPictureProps) -> Html {
     let step = state.show.step(state.head);
     html! {
         <div class="stage" data-step={step.to_string()}>
-            <section class="stage-scroll" id="stage" ref={scroll} tabindex="0" {onscroll}
-                aria-label={if in_perspective { strings::DIAGRAM } else { strings::TOPOLOGY }}>
+            <section
+                class="stage-scroll"
+                id="stage"
+                ref={scroll}
+                tabindex="0"
+                {onscroll}
+                aria-label={if in_perspective { strings::DIAGRAM } else { strings::TOPOLOGY }}
+            >
                 if width > 0 {
-                    if in_perspective { { perspective_view(state, to, width, *viewport) } } else { { plane(props, width) } }
+                    if in_perspective {
+                        { perspective_view(state, to, width, *viewport) }
+                    } else {
+                        { plane(props, width) }
+                    }
                 }
             </section>
             { corner(state, to) }
@@ -70,7 +70,7 @@ fn to_the_end(scroll: &NodeRef) {
     }
 }
 
-fn plane(props: &OtherPictureProps, width: i32) -> Html {
+fn plane(props: &StateProps, width: i32) -> Html {
     let (state, to) = (&props.state, &props.to);
     let (run, world) = (&state.show.run, state.show.world(state.head));
     let lanes = &state.show.picture.lanes;
@@ -90,25 +90,39 @@ fn plane(props: &OtherPictureProps, width: i32) -> Html {
     };
     let (step, all) = (state.show.step(state.head), state.show.stops.len());
     let buttons = plane.spots.iter().map(|spot| {
-        let (on_break, node) = (props.on_break.clone(), spot.node);
-        let onclick = Callback::from(move |_: MouseEvent| on_break.emit(node));
+        let (to, node) = (to.clone(), spot.node);
+        let onclick = Callback::from(move |_: MouseEvent| open_fault_menu(node, &to));
         let name = strings::break_node(&spot.label);
         let name = if spot.says.is_empty() { name } else { format!("{name}, {}", spot.says) };
-        let class = if spot.node == state.program { "lane selected" } else { "lane" };
+        let class = classes!("lane", (node == state.program).then_some("selected"));
         html! {
-            <button type="button" key={node.0} {class} style={style(spot.area)} {onclick}
-                aria-haspopup="dialog" aria-label={name} />
+            <button
+                type="button"
+                key={node.0}
+                {class}
+                style={style(spot.area)}
+                {onclick}
+                aria-haspopup="dialog"
+                aria-label={name}
+            />
         }
     });
     let (wide, high) = (plane.width, plane.height);
     html! {
         <div class="plane" style={format!("width:{wide}px;height:{high}px")}>
-            <svg class="picture" role="img" aria-label={strings::topology_name(step, all)}
-                viewBox={format!("0 0 {wide} {high}")} width={wide.to_string()} height={high.to_string()} {onclick}>
+            <svg
+                class="picture"
+                role="img"
+                aria-label={strings::topology_name(step, all)}
+                viewBox={format!("0 0 {wide} {high}")}
+                width={wide.to_string()}
+                height={high.to_string()}
+                {onclick}
+            >
                 { node(&defs()) }
                 { for marks }
             </svg>
-            { for buttons }
+            { buttons.collect::<Html>() }
         </div>
     }
 }
@@ -121,9 +135,4 @@ fn style(area: Area) -> String {
         area.right - area.left,
         area.bottom - area.top
     )
-}
-
-/// Mounts the perspective or topology view.
-pub fn other(props: OtherPictureProps) -> Html {
-    part::<OtherPicture>("other-stage", props)
 }

@@ -1,24 +1,29 @@
 //! The line under the picture: the verdict in a few words, or else who holds the lock.
 
 use lockscope_core::sim::EventId;
-use lockscope_narrate::{self as narrate, Headline, Tone};
+use lockscope_narrate::{self as narrate, Headline, Tone, isolated};
 use lockscope_state::{State, strings};
-use yew::Html;
+use yew::prelude::*;
 
 use crate::browser::dispatch::StateProps;
-use crate::browser::html::html;
 use crate::view::widgets::{close_popover, tone};
 
 /// The verdict so far. A click on it shows the full sentence.
 pub fn verdict(props: &StateProps) -> Html {
     let state = &props.state;
-    let content = state.head.event.map(|event| content(state, event));
-    html! { <div class="verdict" id="verdict">{ content }</div> }
+    html! {
+        <div class="verdict" id="verdict">
+            if let Some(event) = state.head.event {
+                { content(state, event) }
+            }
+        </div>
+    }
 }
 
 fn content(state: &State, event: u32) -> Html {
-    let sentence =
-        |words: String| html! { <p class="sentence" title={words.clone()}>{ words }</p> };
+    let sentence = |words: String| {
+        html! { <p class="sentence" title={words.clone()}>{ isolated(&words) }</p> }
+    };
     if state.selection.perspective.is_some() {
         return sentence(state.perspective_summary());
     }
@@ -30,7 +35,11 @@ fn content(state: &State, event: u32) -> Html {
         (None, Some(step)) => sentence(step),
         (None, None) if is_asking => html! {},
         (None, None) => {
-            html! { <p>{ narrate::holders(&state.show.run, EventId(event), state.head.at) }</p> }
+            html! {
+                <p>
+                    { isolated(&narrate::holders(&state.show.run, EventId(event), state.head.at)) }
+                </p>
+            }
         }
     }
 }
@@ -42,20 +51,40 @@ fn result(state: &State, headline: &Headline, event: u32, step: Option<String>) 
     let counts = narrate::counts(run).into_iter().filter(|c| is_final && c.value > Some(0));
     let figures = counts.filter_map(|count| {
         let (_, name) = strings::VERDICT_FIGURES.iter().find(|(key, _)| *key == count.key)?;
-        Some(html! { <li>{ *name }{ " " }<b>{ count.text() }</b></li> })
+        Some(html! {
+            <li>
+                { *name }
+                { " " }
+                <b>{ count.text() }</b>
+            </li>
+        })
     });
     html! {
         <>
             <button type="button" popovertarget="verdict-details" title={strings::VERDICT_DETAILS}>
                 { tone(Some(headline.tone)) }
                 <span class={step.is_some().then_some("sentence")}>
-                    <strong class={tone_class(headline.tone)}>{ words }</strong>
-                    if let Some(step) = step { { " " }{ step } }
+                    <strong class={tone_class(headline.tone)}>{ isolated(&words) }</strong>
+                    if let Some(step) = step {
+                        { " " }
+                        { isolated(&step) }
+                    }
                 </span>
             </button>
-            <section popover="auto" id="verdict-details" tabindex="0" aria-label={strings::VERDICT_DETAILS}>
-                <p><b>{ &headline.word }</b>{ " " }{ &headline.rest }</p>
-                if is_final { <ul>{ for figures }</ul> }
+            <section
+                popover="auto"
+                id="verdict-details"
+                tabindex="0"
+                aria-label={strings::VERDICT_DETAILS}
+            >
+                <p>
+                    <b>{ isolated(&headline.word) }</b>
+                    { " " }
+                    { isolated(&headline.rest) }
+                </p>
+                if is_final {
+                    <ul>{ for figures }</ul>
+                }
                 { close_popover("verdict-details".into()) }
             </section>
         </>

@@ -1,12 +1,12 @@
 //! A card to sort, with the answer of its run.
 
 use lockscope_lesson::Class;
+use lockscope_narrate::isolated;
 use lockscope_state::action::AnswerAction;
 use lockscope_state::{Action, strings};
-use yew::Html;
+use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 
 /// The wasteful tray always comes first, so the order gives no hint.
 const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
@@ -17,15 +17,35 @@ pub fn card(index: usize, props: &StateProps) -> Html {
     let (card, chosen) = (&cards[index], props.state.answers.trays[index]);
     let trays = TRAYS.map(|tray| {
         let onclick = on_click(&props.to, Action::Answer(AnswerAction::Sort(tray)));
-        html! { <button type="button" class="link" aria-pressed={(chosen == Some(tray)).to_string()} {onclick}>{ strings::tray(tray) }</button> }
+        html! {
+            <button
+                type="button"
+                class="link"
+                aria-pressed={(chosen == Some(tray)).to_string()}
+                {onclick}
+            >
+                { strings::tray(tray) }
+            </button>
+        }
     });
     html! {
         <>
             <h1>{ strings::card_of(index + 1, cards.len()) }</h1>
-            <p>{ &card.text }</p>
-            <fieldset><legend>{ strings::ASK_TRAY }</legend><div class="run-row">{ for trays }</div></fieldset>
-            if let Some(chosen) = chosen { <p class="feedback">{ strings::sorted(chosen, card.tray) }{ " " }{ &card.why }</p> }
-            if index + 1 == cards.len() { { result(props) } }
+            <p>{ isolated(&card.text) }</p>
+            <fieldset>
+                <legend>{ strings::ASK_TRAY }</legend>
+                <div class="run-row">{ for trays }</div>
+            </fieldset>
+            if let Some(chosen) = chosen {
+                <p class="feedback">
+                    { strings::sorted(chosen, card.tray) }
+                    { " " }
+                    { isolated(&card.why) }
+                </p>
+            }
+            if index + 1 == cards.len() {
+                { result(props) }
+            }
         </>
     }
 }
@@ -41,10 +61,12 @@ fn result(props: &StateProps) -> Html {
     let stumbled = state.stumbled();
     html! {
         <>
-            <p><strong>{ strings::agreed(agreed, all) }</strong></p>
-            { for stumbled.iter().map(|(belief, titles)| html! {
-                <p>{ strings::stumbled(titles, belief) }</p>
-            }) }
+            <p>
+                <strong>{ strings::agreed(agreed, all) }</strong>
+            </p>
+            for (belief, titles) in &stumbled {
+                <p>{ isolated(&strings::stumbled(titles, belief)) }</p>
+            }
         </>
     }
 }

@@ -1,15 +1,14 @@
 //! The main button, with *Back* and *Stop* beside it.
 
+use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, PlaybackAction, PresentAction, StoryAction};
 use lockscope_state::main_button::MainEffect;
 use lockscope_state::model::Pace;
 use lockscope_state::{Action, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html};
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 use crate::view::widgets::icon;
 
 const BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
@@ -35,24 +34,31 @@ pub fn press_main(props: &StateProps) {
 pub fn story_controls(props: &StateProps) -> Html {
     let state = &props.state;
     let small = |class: &'static str, path, words: &'static str, action| {
-        html! { <button type="button" {class} title={words} onclick={on_click(&props.to, action)}>{ icon(path) }<span>{ words }</span></button> }
+        html! {
+            <button type="button" {class} title={words} onclick={on_click(&props.to, action)}>
+                { icon(path) }
+                <span>{ words }</span>
+            </button>
+        }
     };
+    let pause = Action::Playback(PlaybackAction::Pause);
     let can_play = state.presenter.present
         && state.shows_slide()
         && state.asked().is_none()
         && state.story.slide < state.story.script.end;
-    let play = if state.is_travelling() || state.story.pace == Pace::Read {
-        small("play", STOP, strings::STOP_PLAYING, Action::Playback(PlaybackAction::Pause))
-    } else if can_play {
-        small("play", PLAY, strings::PLAY_STORY, Action::Story(StoryAction::Play))
-    } else {
-        html! {}
-    };
     html! {
         <div class="story-controls">
-            if state.presenter.present { { small("leave", LEAVE, strings::LEAVE, Action::Present(PresentAction::Leave)) } }
-            if state.can_go_back() { { small("back", BACK, strings::PART_BACK, Action::Story(StoryAction::Back)) } }
-            { play }
+            if state.presenter.present {
+                { small("leave", LEAVE, strings::LEAVE, Action::Present(PresentAction::Leave)) }
+            }
+            if state.can_go_back() {
+                { small("back", BACK, strings::PART_BACK, Action::Story(StoryAction::Back)) }
+            }
+            if state.is_travelling() || state.story.pace == Pace::Read {
+                { small("play", STOP, strings::STOP_PLAYING, pause) }
+            } else if can_play {
+                { small("play", PLAY, strings::PLAY_STORY, Action::Story(StoryAction::Play)) }
+            }
             { main_button(props) }
             <kbd aria-hidden="true">{ strings::MAIN_KEY }</kbd>
         </div>
@@ -74,11 +80,21 @@ fn main_button(props: &StateProps) -> Html {
         || state.deed().is_some_and(|deed| deed.goal.is_some()) && !state.deed_is_done();
     let reading = state.reading_ms().filter(|_| state.story.pace == Pace::Read);
     html! {
-        <button type="button" id="main" class={is_way_out.then_some("way-out")} {onclick}
-            aria-disabled={(state.story.pace == Pace::Guard).then_some("true")}>
-            { state.main_button().label }
+        <button
+            type="button"
+            id="main"
+            class={is_way_out.then_some("way-out")}
+            {onclick}
+            aria-disabled={(state.story.pace == Pace::Guard).then_some("true")}
+        >
+            { isolated(&state.main_button().label) }
             if let Some(ms) = reading {
-                <span key={state.story.slide} class="reading" style={format!("animation-duration:{ms}ms")} />
+                // The key starts the animation again on each slide.
+                <span
+                    key={state.story.slide}
+                    class="reading"
+                    style={format!("animation-duration:{ms}ms")}
+                />
             }
         </button>
     }

@@ -2,17 +2,16 @@
 
 use lockscope_documents::{self as documents, RunLinks};
 use lockscope_lesson::{DebatePoint, RunOutcome};
+use lockscope_narrate::isolated;
 use lockscope_state::action::{DebateAction, EditAction};
 use lockscope_state::{Action, State, own_edits, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html};
+use yew::prelude::*;
 
 use super::prose::{mark, source};
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
-use crate::browser::html::html;
 use crate::browser::svg_nodes::node;
-use crate::view::dialogs::frame::dialog;
+use crate::view::dialogs::frame::Dialog;
 
 /// The slide of a point.
 pub fn point(index: usize, props: &StateProps) -> Html {
@@ -20,9 +19,13 @@ pub fn point(index: usize, props: &StateProps) -> Html {
     let onclick = on_click(&props.to, Action::Debate(DebateAction::AllClaims(true)));
     html! {
         <>
-            <h1>{ strings::point_of(&point.id, &point.title) }</h1>
+            <h1>{ isolated(&strings::point_of(&point.id, &point.title)) }</h1>
             { open_point(props, index, point, props.state.debate.run) }
-            <p><button type="button" class="link" aria-haspopup="dialog" {onclick}>{ strings::ALL_CLAIMS }</button></p>
+            <p>
+                <button type="button" class="link" aria-haspopup="dialog" {onclick}>
+                    { strings::ALL_CLAIMS }
+                </button>
+            </p>
         </>
     }
 }
@@ -33,19 +36,26 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
     let runs = point.runs.iter().enumerate().map(|(i, run)| {
         let name = &run.variant.text;
         let variant = state.lesson.variants.iter().position(|v| v.name == *name);
-        let title = variant.and_then(|v| state.lesson.variants.get(v)).map_or("", |v| v.title.as_str());
+        let title =
+            variant.and_then(|v| state.lesson.variants.get(v)).map_or("", |v| v.title.as_str());
         let now = i == shown && variant.is_some_and(|v| own_edits(&state.lesson, v) == state.edits);
         let to = props.to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Debate(DebateAction::Point(index, i))));
+        let onclick = Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Debate(DebateAction::Point(index, i)))
+        });
         // The metrics come from the current run, not from the lesson file.
         let given = || documents::figures(&RunOutcome::of(&state.show.run.judgement.verdict));
         let changed = if now { "" } else { strings::WITH_CHANGES };
         let figures = (i == shown).then(|| format!("{changed}{}", given()));
         html! {
-            <li key={i}>
-                <button type="button" class="link" aria-pressed={now.to_string()} {onclick}>{ title }</button>
-                <span class="says">{ &run.shows }</span>
-                <>if let Some(figures) = figures { <span class="figures-of">{ figures }</span> }</>
+            <li>
+                <button type="button" class="link" aria-pressed={now.to_string()} {onclick}>
+                    { isolated(title) }
+                </button>
+                <span class="says">{ isolated(&run.shows) }</span>
+                if let Some(figures) = figures {
+                    <span class="figures-of">{ isolated(&figures) }</span>
+                }
             </li>
         }
     });
@@ -53,11 +63,22 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
         point.answers.iter().filter_map(|id| state.lesson.point(id)).collect();
     html! {
         <>
-            <p><strong>{ strings::claims(&point.by) }</strong>{ " " }{ &point.claim }{ " " }{ mark(&point.evidence, props) }</p>
+            <p>
+                <strong>{ strings::claims(&point.by) }</strong>
+                { " " }
+                { isolated(&point.claim) }
+                { " " }
+                { mark(&point.evidence, props) }
+            </p>
             { source(&point.evidence, state) }
             <p class="quiet">{ strings::SHOWN_BY }</p>
             <ul class="shown">{ for runs }</ul>
-            <>if let Some(words) = &point.gave_up { <p><strong>{ strings::GAVE_UP }</strong>{ words }</p> }</>
+            if let Some(words) = &point.gave_up {
+                <p>
+                    <strong>{ strings::GAVE_UP }</strong>
+                    { isolated(words) }
+                </p>
+            }
             { linked(props, strings::ANSWERS, &answers) }
             { linked(props, strings::ANSWERED_BY, &state.lesson.replies(&point.id)) }
         </>
@@ -71,7 +92,11 @@ fn linked(props: &StateProps, words: &'static str, points: &[(usize, &DebatePoin
     }
     let each = points.iter().map(|(index, point)| {
         let onclick = on_click(&props.to, Action::Debate(DebateAction::Point(*index, 0)));
-html! { <button type="button" class="link" {onclick}>{ strings::point_name(&point.id, &point.title) }</button> }
+        html! {
+            <button type="button" class="link" {onclick}>
+                { isolated(&strings::point_name(&point.id, &point.title)) }
+            </button>
+        }
     });
     html! { <p class="linked">{ words }{ for each }</p> }
 }
@@ -107,6 +132,9 @@ pub fn claims_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
     let shut = to.clone();
     let on_close =
         Callback::from(move |()| shut.dispatch(Action::Debate(DebateAction::AllClaims(false))));
-    let body = html! { <div {onclick}>{ node(&table) }</div> };
-    Some(dialog(strings::ALL_CLAIMS_TITLE.into(), "edge-dialog claims-dialog", on_close, body))
+    Some(html! {
+        <Dialog title={strings::ALL_CLAIMS_TITLE} class="edge-dialog claims-dialog" {on_close}>
+            <div {onclick}>{ node(&table) }</div>
+        </Dialog>
+    })
 }

@@ -1,9 +1,8 @@
 //! The line that says which edition or file the page shows.
 
 use lockscope_state::{State, strings};
-use yew::Html;
+use yew::prelude::*;
 
-use crate::browser::html::html;
 use crate::browser::site::url_of;
 use crate::view::open_file::problem_list;
 
@@ -15,7 +14,10 @@ pub fn edition_note(state: &State) -> Html {
             return html! { <p class="edition">{ words }</p> };
         }
         return html! {
-            <details class="edition"><summary>{ words }</summary>{ problem_list(&file.problems) }</details>
+            <details class="edition">
+                <summary>{ words }</summary>
+                { problem_list(&file.problems) }
+            </details>
         };
     }
     let lesson = &state.lesson;
@@ -25,7 +27,10 @@ pub fn edition_note(state: &State) -> Html {
         if named {
             <p class="edition">
                 { strings::edition_shown(lesson.edition) }
-                if outdated { { " " }{ newest_link(&lesson.id) } }
+                if outdated {
+                    { " " }
+                    { newest_link(&lesson.id) }
+                }
             </p>
         }
     }

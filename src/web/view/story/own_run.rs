@@ -2,13 +2,12 @@
 
 use lockscope_core::run::{Edit, Run};
 use lockscope_lesson::live;
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::action::EditAction;
 use lockscope_state::{Action, State, strings};
-use yew::Html;
+use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 use crate::view::live_number::live_number;
 
 /// The workbench lists all edits. Here the latest are enough.
@@ -23,12 +22,17 @@ pub fn own_run(props: &StateProps) -> Html {
     let note = if design.is_some() { strings::RACE_SINGLE_RUN } else { strings::NOT_IN_THE_STORY };
     let outcome = state.short_verdict().map(|verdict| strings::titled(&verdict, note));
     let words = variant.and_then(|variant| variant.shows.clone()).or(outcome);
+    let title = variant.or(design).map_or(strings::YOUR_OWN_RUN, |variant| &variant.title);
     let retimed = !state.changed_numbers(state.slide().variant).is_empty();
     html! {
         <>
-            <h1>{ variant.or(design).map_or(strings::YOUR_OWN_RUN, |variant| &variant.title) }</h1>
-            if retimed { { numbers(props) } } else if variant.is_none() { { changes(props) } }
-            <p class="prose">{ words.as_deref().unwrap_or(note) }</p>
+            <h1>{ isolated(title) }</h1>
+            if retimed {
+                { numbers(props) }
+            } else if variant.is_none() {
+                { changes(props) }
+            }
+            <p class="prose">{ isolated(words.as_deref().unwrap_or(note)) }</p>
         </>
     }
 }
@@ -46,7 +50,9 @@ fn changes(StateProps { state, to }: &StateProps) -> Html {
     let run = &*state.show.run;
     let written = state.written[state.slide().variant].as_deref();
     let before = written.map_or(&[][..], |written| &written.compiled.edits);
-    let line = |added, run, edit| html! { <li>{ strings::change_of_run(added, &in_words(state, run, edit)) }</li> };
+    let line = |added, run, edit| {
+        html! { <li>{ isolated(&strings::change_of_run(added, &in_words(state, run, edit))) }</li> }
+    };
     let removed = before.iter().filter(|edit| !run.compiled.edits.contains(edit));
     let added = run.compiled.edits.iter().filter(|edit| !before.contains(edit));
     html! {
@@ -54,7 +60,15 @@ fn changes(StateProps { state, to }: &StateProps) -> Html {
             { for added.rev().take(LISTED).map(|edit| line(true, run, edit)) }
             { for removed.take(LISTED).map(|edit| line(false, written.unwrap_or(run), edit)) }
             if !state.editing.past.is_empty() {
-                <li><button type="button" class="link" onclick={on_click(to, Action::Edit(EditAction::Undo))}>{ strings::UNDO_CHANGE }</button></li>
+                <li>
+                    <button
+                        type="button"
+                        class="link"
+                        onclick={on_click(to, Action::Edit(EditAction::Undo))}
+                    >
+                        { strings::UNDO_CHANGE }
+                    </button>
+                </li>
             }
         </ul>
     }

@@ -1,12 +1,12 @@
 //! A question in the place of the words, and the same question with the run's answer.
 
+use lockscope_narrate::isolated;
 use lockscope_state::action::AnswerAction;
 use lockscope_state::{Action, strings};
-use yew::Html;
+use yew::prelude::*;
 
 use super::vote;
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 
 /// The slide of a question. `decided` shows the run's answer.
 pub fn prediction(question: usize, decided: bool, props: &StateProps) -> Html {
@@ -20,12 +20,18 @@ pub fn prediction(question: usize, decided: bool, props: &StateProps) -> Html {
         answer(&Row { question, index, place, decided, happened: right == Some(index) }, props)
     });
     html! {
-        <div id="predict" class={if decided { "prediction decided" } else { "prediction" }}>
-            <p class="given">{ given }</p>
-            <h1 id="question" tabindex="-1">{ asked }</h1>
-            if state.presenter.present { { vote::legend(question, decided, props) } }
-            <ol class="answers">{ for answers }</ol>
-            if decided { <p class="feedback">{ state.feedback(question) }</p> }
+        <div id="predict" class={classes!("prediction", decided.then_some("decided"))}>
+            <p class="given">{ isolated(given) }</p>
+            <h1 id="question" tabindex="-1">{ isolated(asked) }</h1>
+            if state.presenter.present {
+                { vote::legend(question, decided, props) }
+            }
+            <ol class="answers">
+                { for answers }
+            </ol>
+            if decided {
+                <p class="feedback">{ isolated(&state.feedback(question)) }</p>
+            }
         </div>
     }
 }
@@ -43,17 +49,17 @@ struct Row {
 fn answer(row: &Row, props: &StateProps) -> Html {
     let (state, in_class) = (&props.state, props.state.presenter.present);
     let guessed = !in_class && state.guess_for(row.question) == Some(row.index);
-    let class = match (row.happened, guessed) {
-        (true, _) => "answer happened",
-        (false, true) => "answer guessed",
-        (false, false) => "answer",
-    };
+    let mark = if row.happened { Some("happened") } else { guessed.then_some("guessed") };
+    let class = classes!("answer", mark);
     let words = html! {
         <>
-            <span class="answer-key">{ (row.place + 1).to_string() }</span>
+            <span class="answer-key">{ row.place + 1 }</span>
             <span>
-                { &state.lesson.predictions[row.question].answers[row.index].text }
-                if let Some(tag) = strings::answer_tag(guessed, row.happened) { { " " }<small>{ tag }</small> }
+                { isolated(&state.lesson.predictions[row.question].answers[row.index].text) }
+                if let Some(tag) = strings::answer_tag(guessed, row.happened) {
+                    { " " }
+                    <small>{ tag }</small>
+                }
             </span>
         </>
     };
@@ -63,7 +69,11 @@ fn answer(row: &Row, props: &StateProps) -> Html {
         (false, true) => html! {},
         (false, false) => {
             let onclick = on_click(&props.to, Action::Answer(AnswerAction::Guess(row.index)));
-            return html! { <li><button type="button" {class} {onclick}>{ words }</button></li> };
+            return html! {
+                <li>
+                    <button type="button" {class} {onclick}>{ words }</button>
+                </li>
+            };
         }
     };
     html! { <li {class}>{ words }{ hands }</li> }

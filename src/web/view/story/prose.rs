@@ -1,14 +1,14 @@
 //! Renders a lesson's text: paragraphs, lists, links and evidence popovers.
 
 use lockscope_lesson::{Block, Inline, LinkTarget};
+use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, PlaybackAction, StoryAction, TaskAction};
 use lockscope_state::model::DialogKind;
 use lockscope_state::script::{Content, variant_index};
 use lockscope_state::{Action, State, strings};
-use yew::Html;
+use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 use crate::browser::site::url_of;
 use crate::view::live_number::live_number;
 use crate::view::widgets::close_popover;
@@ -24,9 +24,13 @@ pub fn source(id: &str, state: &State) -> Html {
     let Some(e) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
     html! {
         <div key={e.id.clone()} popover="auto" class="evidence" id={format!("evidence-{}", e.id)}>
-            <p><strong>{ e.kind.word() }</strong>{ ": " }{ strings::basis(e.kind) }</p>
-            <p>{ &e.says }</p>
-            <p class="quiet">{ &e.place }</p>
+            <p>
+                <strong>{ e.kind.word() }</strong>
+                { ": " }
+                { strings::basis(e.kind) }
+            </p>
+            <p>{ isolated(&e.says) }</p>
+            <p class="quiet">{ isolated(&e.place) }</p>
             { close_popover(format!("evidence-{}", e.id)) }
         </div>
     }
@@ -40,14 +44,22 @@ pub fn blocks(list: &[Block], props: &StateProps) -> Html {
         Block::Paragraph(line) => html! { <p>{ inlines(line, props) }</p> },
         Block::List(items) => html! { <ul>{ list_items(items, props) }</ul> },
         Block::Steps(items) => html! { <ol>{ list_items(items, props) }</ol> },
-        Block::Code(text) => html! { <pre tabindex="0"><code>{ text }</code></pre> },
+        Block::Code(text) => html! {
+            <pre tabindex="0">
+                <code>{ isolated(text) }</code>
+            </pre>
+        },
         Block::Quote(inner) => html! { <blockquote>{ blocks(inner, props) }</blockquote> },
     };
     list.iter().map(block).collect()
 }
 
 fn list_items(items: &[Vec<Block>], props: &StateProps) -> Html {
-    items.iter().map(|item| html! { <li>{ blocks(item, props) }</li> }).collect()
+    html! {
+        for item in items {
+            <li>{ blocks(item, props) }</li>
+        }
+    }
 }
 
 /// The mark after a claim. It opens the evidence, and the story waits meanwhile.
@@ -55,18 +67,23 @@ pub fn mark(id: &str, StateProps { state, to }: &StateProps) -> Html {
     let Some(evidence) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
     let word = evidence.kind.word();
     html! {
-        <button type="button" class="source" popovertarget={format!("evidence-{id}")}
-            aria-label={strings::where_from(word)} title={strings::where_from(word)}
-            onclick={on_click(to, Action::Playback(PlaybackAction::Pause))} />
+        <button
+            type="button"
+            class="source"
+            popovertarget={format!("evidence-{id}")}
+            aria-label={strings::where_from(word)}
+            title={strings::where_from(word)}
+            onclick={on_click(to, Action::Playback(PlaybackAction::Pause))}
+        />
     }
 }
 
 fn inlines(line: &[Inline], props: &StateProps) -> Html {
     let inline = |inline: &Inline| match inline {
-        Inline::Text(text) => html! { with_units_bound(text) },
+        Inline::Text(text) => isolated(&with_units_bound(text)).into(),
         Inline::Emphasis(inner) => html! { <em>{ inlines(inner, props) }</em> },
         Inline::Strong(inner) => html! { <strong>{ inlines(inner, props) }</strong> },
-        Inline::Code(text) => html! { <code>{ text }</code> },
+        Inline::Code(text) => html! { <code>{ isolated(text) }</code> },
         Inline::Link(target, inner) => link(target, inlines(inner, props), props),
         Inline::Evidence(id) => mark(id, props),
     };
@@ -94,7 +111,16 @@ fn link(target: &LinkTarget, words: Html, props: &StateProps) -> Html {
         )))),
         LinkTarget::Level(level) => Action::Task(TaskAction::Level(Some(*level))),
     };
-    html! { <button type="button" class="link" aria-pressed={pressed} onclick={on_click(&props.to, action)}>{ words }</button> }
+    html! {
+        <button
+            type="button"
+            class="link"
+            aria-pressed={pressed}
+            onclick={on_click(&props.to, action)}
+        >
+            { words }
+        </button>
+    }
 }
 
 /// Keeps `12 s` on one line.

@@ -4,12 +4,10 @@ use lockscope_state::action::{AnswerAction, StoryAction};
 use lockscope_state::model::Hands;
 use lockscope_state::script::Content;
 use lockscope_state::{Action, strings};
-use web_sys::{InputEvent, KeyboardEvent};
-use yew::{Callback, Html};
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 use crate::view::dialogs::frame::select_on_focus;
 
 /// The id of a field. The fields of the first vote come first, from the top.
@@ -29,7 +27,9 @@ pub fn legend(question: usize, decided: bool, props: &StateProps) -> Html {
             } else {
                 <span>{ strings::hands_counted([0, 1].map(|round| total(hands, round))) }</span>
             }
-            { for rounds.map(|round| html! { <span data-round={round.to_string()}>{ strings::ROUNDS[round] }</span> }) }
+            for round in rounds {
+                <span data-round={round.to_string()}>{ strings::ROUNDS[round] }</span>
+            }
         </p>
     }
 }
@@ -52,9 +52,19 @@ pub fn fields(question: usize, answer: usize, place: usize, props: &StateProps) 
         });
         let value = hands[answer][round].map(|count| count.to_string()).unwrap_or_default();
         html! {
-            <input type="text" inputmode="numeric" enterkeyhint="next" maxlength="4" autocomplete="off" id={field_id(position)}
-                aria-label={strings::hands_for(text, round)} value={value} {oninput}
-                onkeydown={down_the_column(position)} onfocus={select_on_focus()} />
+            <input
+                type="text"
+                inputmode="numeric"
+                enterkeyhint="next"
+                maxlength="4"
+                autocomplete="off"
+                id={field_id(position)}
+                aria-label={strings::hands_for(text, round)}
+                {value}
+                {oninput}
+                onkeydown={down_the_column(position)}
+                onfocus={select_on_focus()}
+            />
         }
     };
     (0..2).map(field).collect()
@@ -84,7 +94,9 @@ pub fn bars(hands: &[Hands], answer: usize) -> Html {
         let style = format!("inline-size:{}%", u32::from(count) * 100 / u32::from(most));
         html! {
             <span class="hands" data-round={round.to_string()}>
-                <span class="aloud">{ strings::ROUNDS[round] }</span><i {style} /><b>{ count.to_string() }</b>
+                <span class="aloud">{ strings::ROUNDS[round] }</span>
+                <i {style} />
+                <b>{ count }</b>
             </span>
         }
     };

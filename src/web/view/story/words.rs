@@ -2,11 +2,12 @@
 
 use lockscope_documents::reported;
 use lockscope_lesson::{Beat, Block, LinkTarget};
+use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, StoryAction};
 use lockscope_state::model::DialogKind;
 use lockscope_state::script::Content;
 use lockscope_state::{Action, strings};
-use yew::Html;
+use yew::prelude::*;
 
 use super::cards::card;
 use super::contents::contents;
@@ -17,7 +18,6 @@ use super::own_run::own_run;
 use super::prediction::prediction;
 use super::prose::{blocks, evidence};
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 use crate::browser::svg_nodes::node;
 use crate::view::dialogs::threshold::shortest_pause_button;
 use crate::view::workbench_chunk;
@@ -34,15 +34,23 @@ pub fn words(props: &StateProps) -> Html {
     } else {
         own_run(props)
     };
-    let class = if state.editing.tuning { "slide tuning" } else { "slide" };
+    let class = classes!("slide", state.editing.tuning.then_some("tuning"));
     html! {
         <div class="words">
             { contents(props) }
             // The key gives each slide a new element, which starts scrolled to its top.
-            <><section key={state.story.slide} {class} id="words" tabindex="0" aria-label={strings::STORY}>
+            <section
+                key={state.story.slide}
+                {class}
+                id="words"
+                tabindex="0"
+                aria-label={strings::STORY}
+            >
                 { body }
-                if state.offers_shortest_pause() { { shortest_pause_button(props) } }
-            </section></>
+                if state.offers_shortest_pause() {
+                    { shortest_pause_button(props) }
+                }
+            </section>
             { edition_note(state) }
         </div>
     }
@@ -53,15 +61,19 @@ fn slide(props: &StateProps) -> Html {
     match props.state.slide().content {
         Content::Opening => html! {
             <>
-                <h1>{ &lesson.title }</h1>
-                <p class="hook">{ &lesson.hook }</p>
-                if props.state.story.script.position(Content::Intro).is_none() { { prose(&lesson.intro, props) } }
+                <h1>{ isolated(&lesson.title) }</h1>
+                <p class="hook">{ isolated(&lesson.hook) }</p>
+                if props.state.story.script.position(Content::Intro).is_none() {
+                    { prose(&lesson.intro, props) }
+                }
             </>
         },
         Content::Intro => html! {
             <>
-                <h1>{ &lesson.title }</h1>
-                { for lesson.report.as_ref().map(|report| node(&reported(report))) }
+                <h1>{ isolated(&lesson.title) }</h1>
+                if let Some(report) = &lesson.report {
+                    { node(&reported(report)) }
+                }
                 { prose(&lesson.intro, props) }
             </>
         },
@@ -88,29 +100,45 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
         let stays = linked.is_none() || block.is_row();
         blocks(if stays { std::slice::from_ref(block) } else { &[] }, props)
     });
+    let shows = linked.map(|run| run.shows.clone().or_else(|| state.short_verdict()));
     let has_goal = linked.is_none() && beat.deed.as_ref().is_some_and(|deed| deed.goal.is_some());
     html! {
         <>
-            <h1>{ title }</h1>
-            <>if opens { { prose(&lesson.intro, props) } }</>
-            <>if let Some(variant) = linked {
-                <p class="prose">{ variant.shows.clone().or_else(|| state.short_verdict()).unwrap_or_default() }</p>
-            }</>
+            <h1>{ isolated(title) }</h1>
+            if opens {
+                { prose(&lesson.intro, props) }
+            }
+            if let Some(shows) = shows {
+                <p class="prose">{ isolated(&shows.unwrap_or_default()) }</p>
+            }
             <div class="prose">{ for text }{ evidence(&beat.blocks, state) }</div>
-            <>if let Some(question) = state.skipped_question() {
+            if let Some(question) = state.skipped_question() {
                 <p class="feedback">
-                    { strings::QUESTION_SKIPPED }{ " " }
-                    <button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Open(question)))}>
+                    { strings::QUESTION_SKIPPED }
+                    { " " }
+                    <button
+                        type="button"
+                        class="link"
+                        onclick={on_click(&props.to, Action::Story(StoryAction::Open(question)))}
+                    >
                         { strings::ASK_UNCHANGED }
                     </button>
                 </p>
-            }</>
-            <>if has_goal { { goal(beat, props) } }</>
-            <>if linked.is_some() {
-                <p><button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Resume))}>
-                    { strings::RESUME_STORY }
-                </button></p>
-            }</>
+            }
+            if has_goal {
+                { goal(beat, props) }
+            }
+            if linked.is_some() {
+                <p>
+                    <button
+                        type="button"
+                        class="link"
+                        onclick={on_click(&props.to, Action::Story(StoryAction::Resume))}
+                    >
+                        { strings::RESUME_STORY }
+                    </button>
+                </p>
+            }
         </>
     }
 }
@@ -119,8 +147,13 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
 fn goal(beat: &Beat, StateProps { state, to }: &StateProps) -> Html {
     let places = state.pause_places();
     let buttons = places.iter().map(|place| {
-        let onclick = on_click(to, Action::Story(StoryAction::MovePause(place.instruction.clone())));
-        html! { <button type="button" class="link" aria-pressed={place.chosen.to_string()} {onclick}>{ &place.instruction }</button> }
+        let onclick =
+            on_click(to, Action::Story(StoryAction::MovePause(place.instruction.clone())));
+        html! {
+            <button type="button" class="link" aria-pressed={place.chosen.to_string()} {onclick}>
+                { isolated(&place.instruction) }
+            </button>
+        }
     });
     let add_fault = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
     // A live number in the words is already the means.
@@ -130,7 +163,11 @@ fn goal(beat: &Beat, StateProps { state, to }: &StateProps) -> Html {
     html! {
         <>
             if needs_means && places.is_empty() {
-                <p><button type="button" class="plain" aria-haspopup="dialog" onclick={add_fault}>{ strings::CHANGE_THE_RUN }</button></p>
+                <p>
+                    <button type="button" class="plain" aria-haspopup="dialog" onclick={add_fault}>
+                        { strings::CHANGE_THE_RUN }
+                    </button>
+                </p>
             }
             if needs_means && !places.is_empty() {
                 <fieldset class="pause-places">
@@ -138,7 +175,9 @@ fn goal(beat: &Beat, StateProps { state, to }: &StateProps) -> Html {
                     <div class="run-row">{ for buttons }</div>
                 </fieldset>
             }
-            if let Some(words) = met.or_else(|| state.missing_for_goal()) { <p class="feedback">{ words }</p> }
+            if let Some(words) = met.or_else(|| state.missing_for_goal()) {
+                <p class="feedback">{ isolated(&words) }</p>
+            }
         </>
     }
 }

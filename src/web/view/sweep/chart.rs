@@ -9,18 +9,14 @@ use lockscope_diagram::chart;
 use lockscope_documents::sweep_table;
 use lockscope_lesson::{Lesson, Sweep};
 use lockscope_narrate::sweep::{against_limits, axis_value, fill_in, method};
-use lockscope_narrate::{self as narrate, Tone};
+use lockscope_narrate::{self as narrate, Tone, isolated};
 use lockscope_state::action::EditAction;
 use lockscope_state::{Action, strings};
 use lockscope_sweep::Results;
-use web_sys::{HtmlElement, HtmlInputElement, InputEvent, MouseEvent};
-use yew::{
-    Callback, Html, Properties, TargetCast, component, use_effect_with, use_force_update,
-    use_node_ref, use_state_eq,
-};
+use web_sys::{HtmlElement, HtmlInputElement};
+use yew::prelude::*;
 
 use crate::browser::dispatch::{Shared, StateProps};
-use crate::browser::html::html;
 use crate::browser::svg_nodes::node;
 use crate::browser::sweep_workers::SweepProgress;
 use crate::browser::{self, use_box};
@@ -57,12 +53,13 @@ pub struct SweepChartProps {
     pub page: StateProps,
     pub open: Shared<OpenSweep>,
     /// More controls, below the words.
-    pub controls: Html,
+    #[prop_or_default]
+    pub children: Html,
 }
 
 /// Measures the sweep while it is mounted.
 #[component]
-pub fn SweepChart(SweepChartProps { page, open, controls }: &SweepChartProps) -> Html {
+pub fn SweepChart(SweepChartProps { page, open, children }: &SweepChartProps) -> Html {
     let again = use_force_update();
     let redraw = Callback::from(move |()| again.force_update());
     open.progress.on_news.replace(redraw.clone());
@@ -94,27 +91,78 @@ pub fn SweepChart(SweepChartProps { page, open, controls }: &SweepChartProps) ->
     let zoom = if page.state.presenter.present && size.0 > 2 * LEAST.0 { 3 } else { 2 };
     // One line's charts stand above the slider, so its thumb can stand below the pin.
     let is_below_axis = results.figures().iter().all(|figure| results.lines_of(figure).len() == 1);
-    let verdict = against_limits(results, pin).map(|(is_met, words)| {
-        html! { <p class="sweep-verdict">{ tone(Some(if is_met { Tone::Calm } else { Tone::Harm })) }<strong>{ words }</strong></p> }
-    });
     html! {
         <div class="sweep" data-measured={results.is_complete().then_some("")}>
-            <section class="sweep-charts" ref={frame} tabindex="0" aria-label={strings::SWEEP_CHART}>
-                if size.0 > 0 { { charts(results, pin, size.0 * 2 / zoom, size.1 * 2 / zoom) } }
+            <section
+                class="sweep-charts"
+                ref={frame}
+                tabindex="0"
+                aria-label={strings::SWEEP_CHART}
+            >
+                if size.0 > 0 {
+                    { charts(results, pin, size.0 * 2 / zoom, size.1 * 2 / zoom) }
+                }
             </section>
-            <label class={if is_below_axis { "sweep-pin below-axis" } else { "sweep-pin" }} style={format!("--zoom:{zoom}")}>
-                <span><span class={is_below_axis.then_some("aloud")}>{ &results.label }{ " " }</span><strong>{ pinned.clone() }</strong></span>
-                <input type="range" id="sweep-pin" min="0" max={(results.axis.values.len() - 1).to_string()}
-                    value={pin.to_string()} aria-valuetext={pinned} {oninput} />
+            <label
+                class={classes!("sweep-pin", is_below_axis.then_some("below-axis"))}
+                style={format!("--zoom:{zoom}")}
+            >
+                <span>
+                    <span class={is_below_axis.then_some("aloud")}>
+                        { isolated(&results.label) }
+                        { " " }
+                    </span>
+                    <strong>{ pinned.clone() }</strong>
+                </span>
+                <input
+                    type="range"
+                    id="sweep-pin"
+                    min="0"
+                    max={(results.axis.values.len() - 1).to_string()}
+                    value={pin.to_string()}
+                    aria-valuetext={pinned}
+                    {oninput}
+                />
             </label>
-            <div class="sweep-words" role="status" aria-busy={open.progress.is_running().to_string()}>
-                <>{ for verdict }</>
-                if let Some(says) = &open.sweep.says { <p>{ if results.is_complete() { fill_in(says, results, pin) } else { String::new() } }</p> } else { { node(&sweep_table(results, pin)) } }
+            <div
+                class="sweep-words"
+                role="status"
+                aria-busy={open.progress.is_running().to_string()}
+            >
+                { words(open.sweep.says.as_deref(), results, pin) }
             </div>
-            <div class="sweep-controls">{ controls.clone() }{ ways_on(page, open, results) }</div>
+            <div class="sweep-controls">{ children.clone() }{ ways_on(page, open, results) }</div>
             { progress_line(&open.progress, results) }
         </div>
     }
+}
+
+/// What the results say about the pinned value: in the lesson's words, or else as a table.
+fn words(says: Option<&str>, results: &Results, pin: usize) -> Html {
+    html! {
+        <>
+            if let Some((is_met, words)) = against_limits(results, pin) {
+                <p class="sweep-verdict">
+                    { tone(Some(if is_met { Tone::Calm } else { Tone::Harm })) }
+                    <strong>{ words }</strong>
+                </p>
+            }
+            if let Some(says) = says {
+                <p>
+                    if results.is_complete() {
+                        { isolated(&fill_in(says, results, pin)) }
+                    }
+                </p>
+            } else {
+                { node(&sweep_table(results, pin)) }
+            }
+        </>
+    }
+}
+
+/// Takes the chart's place when a sweep cannot start.
+pub fn failure(why: &str) -> Html {
+    html! { <p class="wrong" role="alert">{ isolated(&strings::sweep_failed(why)) }</p> }
 }
 
 /// The charts share the box: in two columns if there are many, and else one below the other.
@@ -143,11 +191,21 @@ fn progress_line(progress: &Rc<SweepProgress>, results: &Results) -> Html {
     );
     html! {
         <p class="sweep-progress">
-            <>if let Some(why) = &*progress.problem.borrow() { <strong role="alert">{ strings::sweep_failed(why) }</strong> }</>
-            <span>{ method(results, true) }</span>
+            if let Some(why) = &*progress.problem.borrow() {
+                <strong role="alert">{ isolated(&strings::sweep_failed(why)) }</strong>
+            }
+            <span>
+                { method(results, true) }
+            </span>
             if !results.is_complete() {
-                <progress aria-label={strings::SWEEP_PROGRESS} max={results.points.len().to_string()} value={results.measured().to_string()} />
-                <button type="button" class="link" {onclick}>{ if is_running { strings::SWEEP_STOP } else { strings::SWEEP_GO_ON } }</button>
+                <progress
+                    aria-label={strings::SWEEP_PROGRESS}
+                    max={results.points.len().to_string()}
+                    value={results.measured().to_string()}
+                />
+                <button type="button" class="link" {onclick}>
+                    { if is_running { strings::SWEEP_STOP } else { strings::SWEEP_GO_ON } }
+                </button>
             }
         </p>
     }
@@ -172,7 +230,9 @@ fn ways_on(page: &StateProps, open: &Shared<OpenSweep>, results: &Results) -> Ht
     });
     html! {
         <>
-            <>if !results.axis.varies_clients() { <button type="button" class="link" {onclick}>{ strings::SWEEP_WORST_RUN }</button> }</>
+            if !results.axis.varies_clients() {
+                <button type="button" class="link" {onclick}>{ strings::SWEEP_WORST_RUN }</button>
+            }
             { save(strings::SWEEP_CSV, "csv", "text/csv", narrate::sweep_csv) }
             { save(strings::SWEEP_JSON, "json", "application/json", narrate::sweep_json) }
         </>

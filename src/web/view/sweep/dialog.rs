@@ -4,21 +4,22 @@ use lockscope_state::model::DialogKind;
 use lockscope_state::sweep::SweepForm;
 use lockscope_state::{State, strings};
 use lockscope_sweep::FIGURES;
-use web_sys::{HtmlInputElement, InputEvent, SubmitEvent};
-use yew::{Callback, Html, TargetCast, UseStateHandle, component, use_state};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
 
-use super::chart::{OpenSweep, SweepChart, SweepChartProps};
-use crate::browser::component::part;
+use super::chart::{OpenSweep, SweepChart, failure};
 use crate::browser::dispatch::{Shared, StateProps};
-use crate::browser::html::html;
-use crate::view::dialogs::frame::{close, dialog, opener};
-use crate::view::widgets::{Choice, ChoiceProps};
+use crate::view::dialogs::frame::{Dialog, close, opener};
+use crate::view::widgets::Choice;
 
 /// The workbench's way to the dialog. A task leaves the searching to the learner.
 pub fn section(StateProps { state, to }: &StateProps) -> Html {
     html! {
         if state.tasks.level.is_none() {
-            <div class="panel panel-head"><span>{ strings::SWEEP_ABOUT }</span>{ opener(to, DialogKind::Sweep, strings::OPEN_SWEEP) }</div>
+            <div class="panel panel-head">
+                <span>{ strings::SWEEP_ABOUT }</span>
+                { opener(to, DialogKind::Sweep, strings::OPEN_SWEEP) }
+            </div>
         }
     }
 }
@@ -37,22 +38,18 @@ pub fn SweepDialog(page: &StateProps) -> Html {
         started.set(sweep(&state, &asked));
     });
     let result = match (*open).clone() {
-        Ok(open) => part::<SweepChart>(
-            "chart",
-            SweepChartProps { page: page.clone(), open: Shared(open), controls: html! {} },
-        ),
-        Err(why) => html! { <p class="wrong" role="alert">{ strings::sweep_failed(&why) }</p> },
+        Ok(open) => html! { <SweepChart {page} open={Shared(open)} /> },
+        Err(why) => failure(&why),
     };
-    let body = html! {
-        <>
+    html! {
+        <Dialog title={strings::SWEEP_TITLE} class="sweep-dialog" on_close={close(&page.to)}>
             <form class="sweep-form" {onsubmit}>
                 { fields(&page.state, &form) }
                 <button type="submit" class="plain suggested">{ strings::SWEEP_START }</button>
             </form>
             <div>{ result }</div>
-        </>
-    };
-    dialog(strings::SWEEP_TITLE.into(), "sweep-dialog", close(&page.to), body)
+        </Dialog>
+    }
 }
 
 fn fields(state: &Shared<State>, form: &UseStateHandle<SweepForm>) -> Html {
@@ -65,30 +62,40 @@ fn fields(state: &Shared<State>, form: &UseStateHandle<SweepForm>) -> Html {
         let on_choice = Callback::from(move |index: String| {
             form.set(change(&state, &form, index.parse().unwrap_or(0)))
         });
-        let options = words
+        let options: Vec<_> = words
             .into_iter()
             .enumerate()
             .map(|(index, words)| (index.to_string(), words))
             .collect();
-        part::<Choice>(
-            label,
-            ChoiceProps::new(label, "stack", options, chosen.unwrap_or(0).to_string(), on_choice),
-        )
+        html! {
+            <Choice
+                {label}
+                class="stack"
+                {options}
+                value={chosen.unwrap_or(0).to_string()}
+                {on_choice}
+            />
+        }
     };
     let field = |label: &'static str, value: &str, change: fn(&mut SweepForm, String)| {
         let form = form.clone();
         let oninput = Callback::from(move |event: InputEvent| {
             let mut changed = (*form).clone();
-            change(
-                &mut changed,
-                event
-                    .target_dyn_into::<HtmlInputElement>()
-                    .map(|input| input.value())
-                    .unwrap_or_default(),
-            );
+            change(&mut changed, event.target_unchecked_into::<HtmlInputElement>().value());
             form.set(changed);
         });
-        html! { <label class="stack" key={label}><span>{ label }</span><input type="text" value={value.to_owned()} autocomplete="off" autocapitalize="off" {oninput} /></label> }
+        html! {
+            <label class="stack">
+                <span>{ label }</span>
+                <input
+                    type="text"
+                    value={value.to_owned()}
+                    autocomplete="off"
+                    autocapitalize="off"
+                    {oninput}
+                />
+            </label>
+        }
     };
     let varied = variables.iter().position(|variable| variable.0 == form.varied);
     let random = times.iter().position(|time| Some(time.0) == form.random).map(|index| index + 1);

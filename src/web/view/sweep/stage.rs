@@ -7,13 +7,11 @@ use lockscope_lesson::{Lesson, Sweep};
 use lockscope_narrate::sweep::distribution;
 use lockscope_state::strings;
 use lockscope_sweep::Distribution;
-use yew::{Callback, Html, component, use_force_update};
+use yew::prelude::*;
 
-use super::chart::{OpenSweep, SweepChart, SweepChartProps};
-use crate::browser::component::part;
+use super::chart::{OpenSweep, SweepChart, failure};
 use crate::browser::dispatch::{Shared, StateProps};
-use crate::browser::html::html;
-use crate::view::widgets::{Choice, ChoiceProps};
+use crate::view::widgets::Choice;
 
 thread_local! {
     /// The last sweep. A learner who comes back to its part finds the pin and the results again.
@@ -39,23 +37,23 @@ fn opened(lesson: &Lesson, sweep: &Sweep, draw: Option<usize>) -> Result<Rc<Open
 pub fn SweepStage(page: &StateProps) -> Html {
     let again = use_force_update();
     let Some(sweep) = page.state.shown_sweep() else { return html! {} };
-    let chart = opened(&page.state.lesson, sweep, None).map(|open| {
-        let (lesson, chosen) = (page.state.lesson.clone(), sweep.clone());
-        let on_choice = Callback::from(move |index: String| {
-            // The next render reports an error.
-            let _ = opened(&lesson, &chosen, index.parse().ok());
-            again.force_update();
-        });
-        let controls = draws(sweep, open.draw, on_choice);
-        part::<SweepChart>(
-            "chart",
-            SweepChartProps { page: page.clone(), open: Shared(open), controls },
-        )
-    });
+    let chart = match opened(&page.state.lesson, sweep, None) {
+        Ok(open) => {
+            let (lesson, chosen) = (page.state.lesson.clone(), sweep.clone());
+            let on_choice = Callback::from(move |index: String| {
+                // The next render reports an error.
+                let _ = opened(&lesson, &chosen, index.parse().ok());
+                again.force_update();
+            });
+            let controls = draws(sweep, open.draw, on_choice);
+            html! { <SweepChart {page} open={Shared(open)}>{ controls }</SweepChart> }
+        }
+        Err(why) => failure(&why),
+    };
     html! {
         <div class="stage sweep-stage">
             <section class="stage-scroll" id="stage" tabindex="-1" aria-label={strings::SWEEP}>
-                { chart.unwrap_or_else(|why| html! { <p class="wrong" role="alert">{ strings::sweep_failed(&why) }</p> }) }
+                { chart }
             </section>
         </div>
     }
@@ -70,12 +68,13 @@ fn draws(sweep: &Sweep, chosen: usize, on_choice: Callback<String>) -> Html {
     if options.is_empty() {
         return html! {};
     }
-    let choice = ChoiceProps::new(
-        sweep.draw_label.clone(),
-        "sweep-draw",
-        options,
-        chosen.to_string(),
-        on_choice,
-    );
-    part::<Choice>("draw", choice)
+    html! {
+        <Choice
+            label={sweep.draw_label.clone()}
+            class="sweep-draw"
+            {options}
+            value={chosen.to_string()}
+            {on_choice}
+        />
+    }
 }

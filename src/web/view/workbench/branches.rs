@@ -4,21 +4,18 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lockscope_core::run::{Branch, LONGEST_NAME};
+use lockscope_narrate::isolated;
 use lockscope_state::action::{Against, PageAction, SearchAction, WorkAction};
 use lockscope_state::model::Tab;
 use lockscope_state::other_edition::EditionBranch;
 use lockscope_state::{Action, State, strings};
-use web_sys::{HtmlInputElement, KeyboardEvent, MouseEvent, SubmitEvent};
-use yew::{
-    Callback, Html, Properties, component, hook, use_effect_with, use_node_ref, use_state_eq,
-};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
 
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
-use crate::browser::html::html;
 use crate::browser::site::url_of;
 use crate::browser::{self, Listener, storage};
-use crate::view::open_file::{OpenFile, OpenFileProps};
+use crate::view::open_file::OpenFile;
 use crate::view::widgets::tone;
 
 /// How many of the latest branches are shown.
@@ -26,20 +23,14 @@ const LATEST: usize = 6;
 /// The page size for older branches. Each visible branch adds render time to every edit.
 const OLDER: usize = 30;
 
-/// Renders the branch list and the controls for files.
-#[component]
-pub fn Branches(props: &StateProps) -> Html {
-    part::<BranchList>("list", ListProps { page: props.clone() })
-}
-
 #[derive(Properties)]
-struct ListProps {
-    page: StateProps,
+pub struct BranchesProps {
+    pub page: StateProps,
 }
 
 /// Compares only what the list shows, so that playback never renders it.
-impl PartialEq for ListProps {
-    fn eq(&self, other: &ListProps) -> bool {
+impl PartialEq for BranchesProps {
+    fn eq(&self, other: &BranchesProps) -> bool {
         let (a, b) = (&self.page.state, &other.page.state);
         Rc::ptr_eq(&a.work.kept, &b.work.kept)
             && in_sight(a) == in_sight(b)
@@ -75,8 +66,9 @@ fn shown(length: usize, skipped: usize) -> Range<usize> {
     end.saturating_sub(if skipped == 0 { LATEST } else { OLDER })..end
 }
 
+/// Renders the branch list and the controls for files.
 #[component]
-fn BranchList(props: &ListProps) -> Html {
+pub fn Branches(props: &BranchesProps) -> Html {
     let (props, state) = (&props.page, &props.page.state);
     let (others, on_import) = use_other_editions(state.saved_key());
     let skipped = use_state_eq(|| 0);
@@ -108,8 +100,12 @@ fn BranchList(props: &ListProps) -> Html {
             }
             if older > 0 || *skipped > 0 {
                 <p class="branch-pages">
-                    if older > 0 { { turn(strings::older_branches(older), next) } }
-                    if *skipped > 0 { { turn(strings::LATEST.into(), 0) } }
+                    if older > 0 {
+                        { turn(strings::older_branches(older), next) }
+                    }
+                    if *skipped > 0 {
+                        { turn(strings::LATEST.into(), 0) }
+                    }
                     <span class="quiet">{ strings::branches_kept() }</span>
                 </p>
             }
@@ -129,7 +125,8 @@ fn deleted(props: &StateProps) -> Html {
     });
     html! {
         <p class="quiet">
-            { strings::deleted(&props.state.name_of(branch)) }{ " " }
+            { isolated(&strings::deleted(&props.state.name_of(branch))) }
+            { " " }
             <button type="button" class="link" {onclick}>{ strings::UNDO }</button>
         </p>
     }
@@ -149,7 +146,11 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
             to.dispatch(action.clone());
             browser::keep_focus("branches-title");
         });
-        html! { <button type="button" class="link" aria-label={strings::act_on(word, &name)} {onclick}>{ word }</button> }
+        html! {
+            <button type="button" class="link" aria-label={strings::act_on(word, &name)} {onclick}>
+                { word }
+            </button>
+        }
     };
     // The current branch keeps its button, so that opening a branch does not lose the focus.
     let open = if here {
@@ -157,22 +158,31 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
     } else {
         on_click(&props.to, Action::Work(WorkAction::Branch(id)))
     };
+    let compare = SearchAction::Compare(Some(Against::Branch(id)));
     html! {
-        <li key={id.to_string()} aria-current={here.then_some("true")}>
+        <li key={id} aria-current={here.then_some("true")}>
             { tone(verdict.as_ref().map(|v| v.0)) }
-            <button type="button" class="branch-name" title={branch.run_key.edits.join("\n")} onclick={open}
-                aria-label={strings::act_on(strings::OPEN_BRANCH, &name)} aria-disabled={here.then_some("true")}>{ &name }</button>
+            <button
+                type="button"
+                class="branch-name"
+                title={branch.run_key.edits.join("\n")}
+                onclick={open}
+                aria-label={strings::act_on(strings::OPEN_BRANCH, &name)}
+                aria-disabled={here.then_some("true")}
+            >
+                { isolated(&name) }
+            </button>
             <div class="branch-about">
-                <span>{ if here { strings::ON_SCREEN } else { word } }</span>
+                <span>{ isolated(if here { strings::ON_SCREEN } else { word }) }</span>
                 if here {
-                    { part::<Rename>("rename", RenameProps { to: props.to.clone(), id, given: branch.name.clone() }) }
+                    <Rename to={&props.to} {id} given={branch.name.clone()} />
                 } else {
-                    { act(strings::COMPARE, Action::Search(SearchAction::Compare(Some(Against::Branch(id))))) }
+                    { act(strings::COMPARE, Action::Search(compare)) }
                     { act(strings::DELETE, Action::Work(WorkAction::Delete(id))) }
                 }
             </div>
             if let Some((_, words)) = state.work.unopened.as_ref().filter(|u| u.0 == id) {
-                <p class="wrong">{ words }</p>
+                <p class="wrong">{ isolated(words) }</p>
             }
         </li>
     }
@@ -182,7 +192,9 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
 fn edition_row(lesson: &str, other: &EditionBranch) -> Html {
     html! {
         <li key={format!("{} {}", other.edition, other.branch.id)}>
-            <a class="branch-name" href={url_of(&other.address(lesson))}>{ other.name() }</a>
+            <a class="branch-name" href={url_of(&other.address(lesson))}>
+                { isolated(&other.name()) }
+            </a>
             <div class="branch-about">{ strings::edition(other.edition) }</div>
         </li>
     }
@@ -207,7 +219,9 @@ fn Rename(props: &RenameProps) -> Html {
     };
     if !*editing {
         let onclick = Callback::from(move |_: MouseEvent| edit(true));
-        return html! { <button type="button" class="link" id="rename" {onclick}>{ strings::RENAME }</button> };
+        return html! {
+            <button type="button" class="link" id="rename" {onclick}>{ strings::RENAME }</button>
+        };
     }
     let (to, id, typed, cancel) = (props.to.clone(), props.id, field.clone(), edit.clone());
     let onsubmit = Callback::from(move |event: SubmitEvent| {
@@ -225,8 +239,15 @@ fn Rename(props: &RenameProps) -> Html {
     });
     html! {
         <form {onsubmit} {onkeydown}>
-            <input type="text" id="branch-name" ref={field} autocomplete="off" maxlength={LONGEST_NAME.to_string()}
-                value={props.given.clone().unwrap_or_default()} aria-label={strings::NAME_IT} />
+            <input
+                type="text"
+                id="branch-name"
+                ref={field}
+                autocomplete="off"
+                maxlength={LONGEST_NAME.to_string()}
+                value={props.given.clone().unwrap_or_default()}
+                aria-label={strings::NAME_IT}
+            />
             <button type="submit" class="plain">{ strings::RENAME }</button>
         </form>
     }
@@ -250,9 +271,13 @@ pub fn StorageWarning(props: &StateProps) -> Html {
             <p class="pair">
                 { save(props) }
                 if discards {
-                    <button type="button" class="link" onclick={discard}>{ strings::DISCARD }</button>
+                    <button type="button" class="link" onclick={discard}>
+                        { strings::DISCARD }
+                    </button>
                 }
-                <button type="button" class="link" onclick={close}>{ strings::CLOSE }</button>
+                <button type="button" class="link" onclick={close}>
+                    { strings::CLOSE }
+                </button>
             </p>
         </section>
     }
@@ -281,9 +306,11 @@ fn files(props: &StateProps, on_import: Callback<()>) -> Html {
     html! {
         <div class="files" role="group" aria-label={strings::FILES}>
             { save(props) }
-            { part::<OpenFile>("file", OpenFileProps { page: Some(props.clone()), needed: None, on_import }) }
+            <OpenFile page={props} {on_import} />
             <p class="quiet">{ strings::WORK_STAYS }</p>
-            if answered { <button type="button" class="link" onclick={forget}>{ strings::FORGET }</button> }
+            if answered {
+                <button type="button" class="link" onclick={forget}>{ strings::FORGET }</button>
+            }
         </div>
     }
 }

@@ -4,14 +4,13 @@
 use gloo_timers::callback::Timeout;
 use lockscope_documents as documents;
 use lockscope_lesson::RunOutcome;
+use lockscope_narrate::isolated;
 use lockscope_state::action::DebateAction;
 use lockscope_state::{Action, State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html, hook, use_effect_with};
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, StateProps};
-use crate::browser::html::html;
 
 /// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
@@ -33,11 +32,11 @@ pub fn label(props: &StateProps) -> Html {
     };
     let trial = state.trial.as_deref();
     let tries = state.tries();
-    let (class, word) = match trial {
-        None => ("tag loose", strings::LOOSE),
-        Some(trial) if !trial.stays() => ("tag fallen", strings::FALLEN),
-        Some(_) if tries => ("tag", strings::HOLDS),
-        Some(_) => ("tag", strings::STAYS),
+    let (look, word) = match trial {
+        None => (Some("loose"), strings::LOOSE),
+        Some(trial) if !trial.stays() => (Some("fallen"), strings::FALLEN),
+        Some(_) if tries => (None, strings::HOLDS),
+        Some(_) => (None, strings::STAYS),
     };
     let on = state.lesson.defences.iter().zip(state.lesson.design(&state.edits));
     let on: Vec<&str> = on.filter(|(_, on)| *on).map(|(d, _)| d.title.as_str()).collect();
@@ -55,12 +54,27 @@ pub fn label(props: &StateProps) -> Html {
         <section class="panel pinning" id="pinning" aria-labelledby="pin-title">
             <h2 id="pin-title" tabindex="-1">{ strings::pin_title(&pin.label) }</h2>
             <p class="quiet">{ strings::pin_about(all) }</p>
-            <p class="board"><span {class}><span class="hole" aria-hidden="true"></span>{ &pin.label }</span>{ " " }<strong>{ word }</strong></p>
+            <p class="board">
+                <span class={classes!("tag", look)}>
+                    <span class="hole" aria-hidden="true" />
+                    { isolated(&pin.label) }
+                </span>
+                { " " }
+                <strong>{ word }</strong>
+            </p>
             <p>{ strings::design(&on) }</p>
-            <p><button type="button" class="plain" {onclick}>{ button }</button></p>
-            <>if let Some(trial) = trial { { progress(state, trial.outcomes.len(), all) } }</>
-            <ol class="attacks">{ for attacks }</ol>
-            <>if let Some(trial) = trial.filter(|_| !tries) { <p class="came-of">{ state.came_of(trial) }</p> }</>
+            <p>
+                <button type="button" class="plain" {onclick}>{ button }</button>
+            </p>
+            if let Some(trial) = trial {
+                { progress(state, trial.outcomes.len(), all) }
+            }
+            <ol class="attacks">
+                { for attacks }
+            </ol>
+            if let Some(trial) = trial.filter(|_| !tries) {
+                <p class="came-of">{ isolated(&state.came_of(trial)) }</p>
+            }
         </section>
     }
 }
@@ -71,7 +85,11 @@ fn progress(state: &State, done: usize, all: usize) -> Html {
     }
     let words = strings::attack_of(done + 1, all);
     html! {
-        <p><progress aria-label={words.clone()} value={done.to_string()} max={all.to_string()}></progress>{ " " }{ words }</p>
+        <p>
+            <progress aria-label={words.clone()} value={done.to_string()} max={all.to_string()} />
+            { " " }
+            { words }
+        </p>
     }
 }
 
@@ -86,11 +104,22 @@ fn attack(props: &StateProps, index: usize, outcome: Option<RunOutcome>) -> Html
         browser::focus("stage");
     });
     html! {
-        <li key={index}>
-            <span>{ title }{ ": " }<span class={if harm { "harm" } else { "quiet" }}>{ word }</span></span>
-            <>if outcome.is_some() {
-                <button type="button" class="link" aria-label={strings::see_attack(title)} {onclick}>{ strings::SHOW_ATTACK }</button>
-            }</>
+        <li>
+            <span>
+                { isolated(title) }
+                { ": " }
+                <span class={if harm { "harm" } else { "quiet" }}>{ word }</span>
+            </span>
+            if outcome.is_some() {
+                <button
+                    type="button"
+                    class="link"
+                    aria-label={strings::see_attack(title)}
+                    {onclick}
+                >
+                    { strings::SHOW_ATTACK }
+                </button>
+            }
         </li>
     }
 }

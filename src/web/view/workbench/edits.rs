@@ -2,15 +2,14 @@
 
 use lockscope_core::run::{Edit, EditNumber};
 use lockscope_lesson::live;
+use lockscope_narrate::isolated;
 use lockscope_state::action::{DragAction, EditAction, SearchAction};
 use lockscope_state::model::{DialogKind, Field, Number};
 use lockscope_state::{Action, State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html};
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
-use crate::browser::html::html;
 use crate::view::dialogs::frame::opener;
 use crate::view::dialogs::threshold::shortest_pause_button;
 use crate::view::live_number::{STEP, number_field};
@@ -29,7 +28,11 @@ pub fn faults(props: &StateProps) -> Html {
                 { opener(to, DialogKind::Fault(None), strings::ADD_FAULT) }
             </div>
             { shortest_pause_button(props) }
-            if items.is_empty() { <p class="quiet">{ strings::NO_EDITS }</p> } else { <ul>{ for items }</ul> }
+            if items.is_empty() {
+                <p class="quiet">{ strings::NO_EDITS }</p>
+            } else {
+                <ul>{ for items }</ul>
+            }
         </section>
     }
 }
@@ -48,25 +51,41 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
     let first_pause = state.show.run.compiled.edits.iter().position(Edit::is_stop);
     let sought =
         Some(index) != first_pause && numbers.iter().any(|n| n.0.span == EditNumber::Length);
-    let fields = numbers.iter().map(|(number, _)| {
-        field(state, to, *number, strings::number_word(number.span), number_id(*number))
-    });
+    let search = on_click(to, Action::Search(SearchAction::Threshold(Some(index))));
+    let time = |number: Number| {
+        field(state, to, number, strings::number_word(number.span), number_id(number))
+    };
     html! {
         <li key={index}>
             <span>
-                { edit }
+                { isolated(edit) }
                 if state.show.run.unused_edits.contains(&index) {
                     <span class="quiet">{ " " }{ strings::NO_OCCASION }</span>
                 }
             </span>
-            <button type="button" class="remove" aria-label={strings::remove(edit)} title={strings::remove(edit)} {onclick}>
-                <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><path d="M2 2l8 8M10 2l-8 8" /></svg>
+            <button
+                type="button"
+                class="remove"
+                aria-label={strings::remove(edit)}
+                title={strings::remove(edit)}
+                {onclick}
+            >
+                <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true">
+                    <path d="M2 2l8 8M10 2l-8 8" />
+                </svg>
             </button>
             if !numbers.is_empty() {
                 <div class="numbers">
-                    <>{ for fields }</>
+                    for (number, _) in &numbers {
+                        { time(*number) }
+                    }
                     if sought {
-                        <button type="button" class="link seek" aria-haspopup="dialog" onclick={on_click(to, Action::Search(SearchAction::Threshold(Some(index))))}>
+                        <button
+                            type="button"
+                            class="link seek"
+                            aria-haspopup="dialog"
+                            onclick={search}
+                        >
                             { strings::FIND }
                         </button>
                     }
@@ -99,8 +118,15 @@ pub fn field(
     let label = state.label(number);
     let button = |by: i64, name: String, path: &'static str| {
         html! {
-            <button type="button" class="step" aria-label={name} onclick={on_click(to, Action::Drag(DragAction::Nudge(Field::Edit(number), by)))}>
-                <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><path d={path} /></svg>
+            <button
+                type="button"
+                class="step"
+                aria-label={name}
+                onclick={on_click(to, Action::Drag(DragAction::Nudge(Field::Edit(number), by)))}
+            >
+                <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true">
+                    <path d={path} />
+                </svg>
             </button>
         }
     };

@@ -4,16 +4,13 @@ use lockscope_state::action::{Against, EditAction, SearchAction};
 use lockscope_state::number_field::{in_seconds, seconds};
 use lockscope_state::{Action, strings};
 use web_sys::HtmlInputElement;
-use yew::{Callback, Html, component, use_effect_with, use_node_ref};
+use yew::prelude::*;
 
-use crate::browser::component::part;
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 use crate::view::dialogs::frame::select_on_focus;
 use crate::view::widgets::toggle;
 
-pub fn fixes(props: &StateProps) -> Html {
-    let StateProps { state, to } = props;
+pub fn fixes(StateProps { state, to }: &StateProps) -> Html {
     let defences = state.defences();
     if defences.is_empty() && state.ttl().is_none() {
         return html! {};
@@ -29,19 +26,34 @@ pub fn fixes(props: &StateProps) -> Html {
                 { toggle(&defence.title, on, onclick) }
                 // Many switches of the sandbox are mistakes, and no fixes.
                 if !state.is_sandbox() {
-                    <button type="button" class="link quiet" aria-haspopup="dialog" onclick={compare}
-                        aria-label={strings::act_on(label, &defence.title)}>{ label }</button>
+                    <button
+                        type="button"
+                        class="link quiet"
+                        aria-haspopup="dialog"
+                        onclick={compare}
+                        aria-label={strings::act_on(label, &defence.title)}
+                    >
+                        { label }
+                    </button>
                 }
             </li>
         }
     });
     html! {
         <section class="panel fixes" aria-labelledby="fixes-title">
-            <h2 id="fixes-title">{ if state.is_sandbox() { strings::DESIGN } else { strings::FIXES } }</h2>
+            <h2 id="fixes-title">
+                { if state.is_sandbox() { strings::DESIGN } else { strings::FIXES } }
+            </h2>
             // The sandbox has so many switches that they would hide the TTL.
-            <>if state.is_sandbox() { { part::<Ttl>("ttl", props.clone()) } }</>
-            <ul>{ for switches }</ul>
-            <>if !state.is_sandbox() { { part::<Ttl>("ttl", props.clone()) } }</>
+            if state.is_sandbox() {
+                <Ttl {state} {to} />
+            }
+            <ul>
+                { for switches }
+            </ul>
+            if !state.is_sandbox() {
+                <Ttl {state} {to} />
+            }
         </section>
     }
 }
@@ -58,7 +70,7 @@ fn Ttl(props: &StateProps) -> Html {
     });
     let Some((key, _)) = ttl else { return html! {} };
     let (to, field) = (props.to.clone(), input.clone());
-    let onchange = Callback::from(move |_: yew::Event| {
+    let onchange = Callback::from(move |_: Event| {
         let valid = field.cast::<HtmlInputElement>().filter(HtmlInputElement::report_validity);
         if let Some(ttl) = valid.and_then(|field| seconds(&field.value())) {
             to.dispatch(Action::Edit(EditAction::Ttl(ttl)));
@@ -67,8 +79,18 @@ fn Ttl(props: &StateProps) -> Html {
     html! {
         <label class="ttl">
             { strings::in_seconds(strings::ttl_name(key)) }
-            <input type="number" id="ttl" ref={input} required=true min="0.001" max="600" step="any" inputmode="decimal"
-                onfocus={select_on_focus()} {onchange} />
+            <input
+                type="number"
+                id="ttl"
+                ref={input}
+                required=true
+                min="0.001"
+                max="600"
+                step="any"
+                inputmode="decimal"
+                onfocus={select_on_focus()}
+                {onchange}
+            />
         </label>
     }
 }

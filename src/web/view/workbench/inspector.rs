@@ -4,15 +4,13 @@ use std::rc::Rc;
 
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::action::SelectAction;
 use lockscope_state::playhead::StepSize;
 use lockscope_state::{Action, State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html};
+use yew::prelude::*;
 
 use crate::browser::dispatch::StateProps;
-use crate::browser::html::html;
 
 /// With more clients than this, the inspector groups them by program position. Servers then show at
 /// most this many lines.
@@ -21,8 +19,7 @@ const MANY: usize = 8;
 /// Renders each node's knowledge in a table, and marks the last step's changes with text.
 pub fn knowledge(props: &StateProps) -> Html {
     let state = &props.state;
-    let show = &state.show;
-    let names = show.run.names();
+    let names = state.show.run.names();
     // A perspective shows one node, so it needs no grouping.
     let crowd =
         names.of_kind(NodeKind::Client).count() > MANY && state.selection.perspective.is_none();
@@ -31,70 +28,94 @@ pub fn knowledge(props: &StateProps) -> Html {
         None => !crowd || state.program == *node || names.node(*node).kind != NodeKind::Client,
     };
     let nodes = (0..names.nodes.len()).map(|lane| ProcId(lane as u16)).filter(told);
-    let groups = nodes.map(|node| {
-        let [knows, then] = known(state, node);
-        let (old, label) = (&then.lines, &names.node(node).label);
-        let (to, selected) = (props.to.clone(), state.program == node);
-        let choose = Callback::from(move |_: MouseEvent| to.dispatch(Action::Select(SelectAction::Node(node))));
-        // The program panel shows the program's status. Repeat it here only if it is the sole line.
-        let only = knows.lines.len() < 2;
-        let lines = knows.lines.iter().filter(|l| only || l.0 != narrate::PROGRAM);
-        let mut lines: Vec<_> = lines.collect();
-        let more = if selected || !crowd { 0 } else { lines.len().saturating_sub(MANY) };
-        lines.truncate(lines.len() - more);
-        let count = (lines.len() + usize::from(more > 0)).to_string();
-        // For a truncated queue, count the hidden waiters instead of the hidden lines.
-        let queued = knows.seats.iter().filter(|place| **place >= lines.len()).count();
-        let rest = (more > 0).then(|| {
-            let words = if queued > 0 { strings::more_queued(queued) } else { strings::more_lines(more) };
-            html! { <tr key="more"><td class="quiet">{ words }</td></tr> }
-        });
-        let rows = lines.into_iter().enumerate().map(|(row, (what, value))| {
-            let changed = !old.iter().any(|(w, v)| w == what && v == value);
-            html! {
-                <tr key={row}>
-                    if row == 0 {
-                        <th scope="rowgroup" rowspan={count.clone()}>
-                            <button type="button" aria-pressed={selected.to_string()} onclick={choose.clone()}>{ label }</button>
-                        </th>
-                    }
-                    <td>
-                        <span class="quiet">{ what }</span>{ " " }{ value }
-                        if changed {
-                            <span class="changed">{ " ▲" }<span class="aloud">{ " changed" }</span></span>
-                        }
-                    </td>
-                </tr>
-            }
-        });
-        html! { <tbody key={node.0}>{ for rows.chain(rest) }</tbody> }
-    });
     html! {
         <section class="panel shrinks" aria-labelledby="knows-title">
             <h2 id="knows-title">{ strings::KNOWS }</h2>
             <section class="scrolls" id="knows" tabindex="0" aria-label={strings::KNOWS_TABLE}>
                 <table class="knows" aria-labelledby="knows-title">
-                    if crowd { { places(state) } }
-                    { for groups }
+                    if crowd {
+                        { places(state) }
+                    }
+                    for node in nodes {
+                        { node_rows(props, node, crowd) }
+                    }
                 </table>
             </section>
         </section>
     }
 }
 
+/// What one node knows. In a `crowd`, only the selected node shows all its lines.
+fn node_rows(props: &StateProps, node: ProcId, crowd: bool) -> Html {
+    let (state, names) = (&props.state, props.state.show.run.names());
+    let [knows, then] = known(state, node);
+    let (old, label) = (&then.lines, &names.node(node).label);
+    let (to, selected) = (props.to.clone(), state.program == node);
+    let choose =
+        Callback::from(move |_: MouseEvent| to.dispatch(Action::Select(SelectAction::Node(node))));
+    // The program panel shows the program's status. Repeat it here only if it is the sole line.
+    let only = knows.lines.len() < 2;
+    let lines = knows.lines.iter().filter(|l| only || l.0 != narrate::PROGRAM);
+    let mut lines: Vec<_> = lines.collect();
+    let more = if selected || !crowd { 0 } else { lines.len().saturating_sub(MANY) };
+    lines.truncate(lines.len() - more);
+    let count = (lines.len() + usize::from(more > 0)).to_string();
+    // For a truncated queue, count the hidden waiters instead of the hidden lines.
+    let queued = knows.seats.iter().filter(|place| **place >= lines.len()).count();
+    let rest = (more > 0).then(|| {
+        let words =
+            if queued > 0 { strings::more_queued(queued) } else { strings::more_lines(more) };
+        html! {
+            <tr key="more">
+                <td class="quiet">{ words }</td>
+            </tr>
+        }
+    });
+    let rows = lines.into_iter().enumerate().map(|(row, (what, value))| {
+        let changed = !old.iter().any(|(w, v)| w == what && v == value);
+        html! {
+            <tr key={row}>
+                if row == 0 {
+                    <th scope="rowgroup" rowspan={count.clone()}>
+                        <button type="button" aria-pressed={selected.to_string()} onclick={&choose}>
+                            { isolated(label) }
+                        </button>
+                    </th>
+                }
+                <td>
+                    <span class="quiet">{ isolated(what) }</span>
+                    { " " }
+                    { isolated(value) }
+                    if changed {
+                        <span class="changed">
+                            { " ▲" }
+                            <span class="aloud">{ " changed" }</span>
+                        </span>
+                    }
+                </td>
+            </tr>
+        }
+    });
+    html! { <tbody key={node.0}>{ for rows.chain(rest) }</tbody> }
+}
+
 /// Groups many clients by program position.
 fn places(state: &State) -> Html {
     let world = state.show.world(state.head);
-    let rows =
-        narrate::alike(&state.show.run, &world).into_iter().enumerate().map(|(row, alike)| {
-            html! {
-                <tr key={row}>
-                    <th scope="row">{ alike.who }</th>
-                    <td>{ alike.place }<span class="quiet">{ " " }{ alike.which }</span></td>
+    let groups = narrate::alike(&state.show.run, &world);
+    html! {
+        <tbody>
+            for alike in groups {
+                <tr>
+                    <th scope="row">{ isolated(&alike.who) }</th>
+                    <td>
+                        { isolated(&alike.place) }
+                        <span class="quiet">{ " " }{ isolated(&alike.which) }</span>
+                    </td>
                 </tr>
             }
-        });
-    html! { <tbody key="places">{ for rows }</tbody> }
+        </tbody>
+    }
 }
 
 /// A node's knowledge at the playhead and one step earlier. A perspective uses only the node's own

@@ -1,11 +1,11 @@
 //! The list of the lesson's own runs.
 
+use lockscope_narrate::isolated;
 use lockscope_state::action::EditAction;
 use lockscope_state::{Action, own_edits, strings};
-use yew::Html;
+use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::browser::html::html;
 
 pub fn lesson_runs(StateProps { state, to }: &StateProps) -> Html {
     // In a task and in the sandbox, the learner builds the run.
@@ -16,7 +16,11 @@ pub fn lesson_runs(StateProps { state, to }: &StateProps) -> Html {
     let runs = state.lesson.variants.iter().enumerate().map(|(i, variant)| {
         let onclick = on_click(to, Action::Edit(EditAction::Variant(i)));
         html! {
-            <li><button type="button" aria-current={(shown == Some(i)).then_some("true")} {onclick}>{ &variant.title }</button></li>
+            <li>
+                <button type="button" aria-current={(shown == Some(i)).then_some("true")} {onclick}>
+                    { isolated(&variant.title) }
+                </button>
+            </li>
         }
     });
     html! {

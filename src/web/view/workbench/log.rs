@@ -3,23 +3,17 @@
 use gloo_timers::callback::Timeout;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, ProcId};
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::action::{PlaybackAction, SelectAction};
 use lockscope_state::{Action, State, strings};
-use web_sys::MouseEvent;
-use yew::{
-    Callback, Html, Properties, component, hook, props, use_effect_with, use_force_update,
-    use_memo, use_mut_ref, use_state_eq,
-};
+use yew::prelude::*;
 
 use super::why::answer;
 use crate::browser;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
-use crate::browser::html::html;
 use crate::view::evidence::behind;
 use crate::view::stage::selection::on_select;
-use crate::view::widgets::{Choice, ChoiceProps};
+use crate::view::widgets::Choice;
 
 /// The number of log entries per page.
 const PAGE: usize = 100;
@@ -69,12 +63,25 @@ pub fn Log(props: &StateProps) -> Html {
             // Key groups by phase, because a group's first visible entry changes with each step.
             let group = key(place, phase);
             let items = events.iter().enumerate().map(|(place, event)| {
-                let (event, step, current) = (*event, step(*event), newest == Some(*event));
-                let (run, to) = (run.clone(), props.to.clone());
-                let lit = lit.contains(&event);
-                part::<Entry>(key(place, event), EntryProps { run, event, step, current, lit, to })
+                let event = *event;
+                html! {
+                    <Entry
+                        key={key(place, event)}
+                        run={&run}
+                        {event}
+                        step={step(event)}
+                        current={newest == Some(event)}
+                        lit={lit.contains(&event)}
+                        to={&props.to}
+                    />
+                }
             });
-            html! { <div key={group}><h3>{ title }</h3><ol>{ for items }</ol></div> }
+            html! {
+                <div key={group}>
+                    <h3>{ isolated(title) }</h3>
+                    <ol>{ for items }</ol>
+                </div>
+            }
         });
     let turn = |to: usize, word: &'static str| {
         let setter = back.setter();
@@ -94,24 +101,32 @@ pub fn Log(props: &StateProps) -> Html {
                 <h2 id="log-title">{ strings::HAPPENED }</h2>
                 { filters(state, *filter, filter.setter()) }
             </div>
-            <p class="stands aloud">{ &*now }</p>
-            if first > 0 { { turn(*back + 1, strings::EARLIER) } }
-            <section class={if state.selection.asked.is_some() { "log-scroll reads" } else { "log-scroll" }} id="log"
-                tabindex="0" aria-label={strings::EVENTS}>
+            <p class="stands aloud">{ isolated(&now) }</p>
+            if first > 0 {
+                { turn(*back + 1, strings::EARLIER) }
+            }
+            <section
+                class={classes!("log-scroll", state.selection.asked.is_some().then_some("reads"))}
+                id="log"
+                tabindex="0"
+                aria-label={strings::EVENTS}
+            >
                 if let Some(asked) = &state.selection.asked {
                     { answer(state, &props.to, asked) }
                 } else {
                     <div class="entries">{ for groups }</div>
                 }
             </section>
-            if last < past { { turn(back.saturating_sub(1), strings::LATER) } }
+            if last < past {
+                { turn(back.saturating_sub(1), strings::LATER) }
+            }
         </section>
     }
 }
 
 /// Turns and scrolls the log to the playhead after it moved, and to an event after its selection.
 #[hook]
-fn use_follow(state: &State, past: &[u32], page: yew::UseStateSetter<usize>) {
+fn use_follow(state: &State, past: &[u32], page: UseStateSetter<usize>) {
     let newest = page.clone();
     use_effect_with((state.playback.jumps, state.playback.playing), move |_| {
         newest.set(0);
@@ -180,7 +195,7 @@ fn groups<'a>(entries: &'a [u32], phases: &'a [narrate::Phase]) -> Vec<(u32, &'a
     groups
 }
 
-fn filters(state: &State, now: Filter, setter: yew::UseStateSetter<Filter>) -> Html {
+fn filters(state: &State, now: Filter, setter: UseStateSetter<Filter>) -> Html {
     let nodes = state.nodes();
     let mut all = vec![Filter::All, Filter::Decisions];
     let mut options = vec![strings::ALL.to_string(), strings::DECISIONS.to_string()];
@@ -196,11 +211,9 @@ fn filters(state: &State, now: Filter, setter: yew::UseStateSetter<Filter>) -> H
             setter.set(*filter);
         }
     });
-    let (class, label, unseen) = ("filter", strings::SHOW, true);
-    part::<Choice>(
-        "filter",
-        props!(ChoiceProps { class, label, unseen, options, value, on_choice }),
-    )
+    html! {
+        <Choice label={strings::SHOW} unseen=true class="filter" {options} {value} {on_choice} />
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -223,11 +236,18 @@ fn Entry(props: &EntryProps) -> Html {
         <li class={props.lit.then_some("lit")}>
             <button type="button" aria-current={props.current.then_some("step")} {onclick}>
                 <span class="aloud">{ strings::go_to(props.step) }{ ": " }</span>
-                <span class="time">{ narrate::moment(at) }</span>{ " " }
-                <span>{ narrate::sentence_then(&props.run, EventId(event)) }</span>
+                <span class="time">{ narrate::moment(at) }</span>
+                { " " }
+                <span>{ isolated(&narrate::sentence_then(&props.run, EventId(event))) }</span>
             </button>
             if props.lit {
-                <button type="button" class="plain ask" onclick={on_select(&props.to, SelectAction::Why(Some(event)))}>{ strings::ASK_WHY }</button>
+                <button
+                    type="button"
+                    class="plain ask"
+                    onclick={on_select(&props.to, SelectAction::Why(Some(event)))}
+                >
+                    { strings::ASK_WHY }
+                </button>
                 { behind(&props.run, EventId(event)) }
             }
         </li>
@@ -246,12 +266,19 @@ fn perspective_log(state: &State, to: &Dispatcher) -> Html {
     let first = told.len().saturating_sub(PAGE);
     let items = told.iter().enumerate().skip(first).map(|(index, seen)| {
         let (to, event) = (to.clone(), seen.since.0);
-        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(event)))));
+        let onclick = Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(event))))
+        });
         html! {
             <li key={index}>
-                <button type="button" aria-current={(newest == Some(index)).then_some("step")} {onclick}>
-                    <span class="time">{ narrate::reading(seen.local) }</span>{ " " }
-                    <span>{ narrate::seen_sentence(run, perspective.node, seen) }</span>
+                <button
+                    type="button"
+                    aria-current={(newest == Some(index)).then_some("step")}
+                    {onclick}
+                >
+                    <span class="time">{ narrate::reading(seen.local) }</span>
+                    { " " }
+                    <span>{ isolated(&narrate::seen_sentence(run, perspective.node, seen)) }</span>
                 </button>
             </li>
         }
@@ -259,10 +286,16 @@ fn perspective_log(state: &State, to: &Dispatcher) -> Html {
     let none = told.is_empty();
     html! {
         <section class="panel log" aria-labelledby="log-title">
-            <div class="panel-head"><h2 id="log-title">{ strings::HAPPENED }</h2></div>
+            <div class="panel-head">
+                <h2 id="log-title">{ strings::HAPPENED }</h2>
+            </div>
             <section class="log-scroll" id="log" tabindex="0" aria-label={strings::EVENTS}>
-                if none { <p class="quiet">{ strings::PERSPECTIVE_ASLEEP }</p> }
-                <div class="entries"><ol>{ for items }</ol></div>
+                if none {
+                    <p class="quiet">{ strings::PERSPECTIVE_ASLEEP }</p>
+                }
+                <div class="entries">
+                    <ol>{ for items }</ol>
+                </div>
             </section>
         </section>
     }

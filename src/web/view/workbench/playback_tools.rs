@@ -4,12 +4,10 @@ use lockscope_state::action::{PageAction, PlaybackAction};
 use lockscope_state::model::DialogKind;
 use lockscope_state::playhead::StepSize;
 use lockscope_state::{Action, SPEEDS, strings};
-use yew::{Callback, Html, props};
+use yew::prelude::*;
 
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
-use crate::browser::html::html;
-use crate::view::widgets::{Choice, ChoiceProps, icon};
+use crate::view::widgets::{Choice, icon};
 
 const TO_START: &str = "M5 4v12M16 4l-8 6 8 6z";
 const BACK: &str = "M12 5l-5 5M7 10l5 5";
@@ -21,7 +19,11 @@ pub fn playback_tools(StateProps { state, to }: &StateProps) -> Html {
     let playback = &state.playback;
     let button = |name: &'static str, path, action| {
         let onclick = on_click(to, Action::Playback(action));
-        html! { <button type="button" class="square" aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
+        html! {
+            <button type="button" class="square" aria-label={name} title={name} {onclick}>
+                { icon(path) }
+            </button>
+        }
     };
     let toggle = if playback.playing {
         button(strings::STOP_RUN, PAUSE, PlaybackAction::Pause)
@@ -37,6 +39,8 @@ pub fn playback_tools(StateProps { state, to }: &StateProps) -> Html {
         [StepSize::Event, StepSize::Decision, StepSize::Beat].into_iter().zip(strings::STEP_SIZES);
     let sizes = sizes.map(|(size, word)| (PlaybackAction::Size(size), word.into()));
     let speeds = SPEEDS.iter().map(|s| (PlaybackAction::Speed(*s), strings::speed(*s)));
+    let (size, speed) =
+        (PlaybackAction::Size(playback.size), PlaybackAction::Speed(playback.speed));
     let go = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::GoToStep))));
     html! {
         <div class="playback-tools" role="group" aria-label={strings::PLAYBACK}>
@@ -45,11 +49,13 @@ pub fn playback_tools(StateProps { state, to }: &StateProps) -> Html {
             { toggle }
             { button(strings::STEP_FORWARD, FORWARD, PlaybackAction::Step(playback.size, true)) }
             <button type="button" class="link go-to-step" aria-haspopup="dialog" onclick={go}>
-                <span class="event-number">{ position }</span>{ " " }<span>{ strings::GO_TO_STEP }</span>
+                <span class="event-number">{ position }</span>
+                { " " }
+                <span>{ strings::GO_TO_STEP }</span>
             </button>
             <div class="pace">
-                { choice(to, strings::STEP_BY, sizes.collect(), &PlaybackAction::Size(playback.size)) }
-                { choice(to, strings::PLAY_SPEED, speeds.collect(), &PlaybackAction::Speed(playback.speed)) }
+                { choice(to, strings::STEP_BY, sizes.collect(), &size) }
+                { choice(to, strings::PLAY_SPEED, speeds.collect(), &speed) }
             </div>
         </div>
     }
@@ -70,5 +76,5 @@ fn choice(
             to.dispatch(Action::Playback(action.clone()));
         }
     });
-    part::<Choice>(label, props!(ChoiceProps { class: "filter", label, options, value, on_choice }))
+    html! { <Choice {label} class="filter" {options} {value} {on_choice} /> }
 }

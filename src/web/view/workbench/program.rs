@@ -5,20 +5,17 @@ use std::rc::Rc;
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId, TaskState, World};
 use lockscope_core::systems::Locks;
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::action::SelectAction;
 use lockscope_state::{Action, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html, component, props, use_effect_with};
+use yew::prelude::*;
 
 use super::inspector::known;
 use crate::browser;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, StateProps};
-use crate::browser::html::html;
 use crate::view::stage::perspective::perspective_button;
 use crate::view::stage::selection::on_select;
-use crate::view::widgets::{Choice, ChoiceProps};
+use crate::view::widgets::Choice;
 
 /// With more clients than this, a dropdown replaces the buttons above the program.
 const BUTTONS: usize = 4;
@@ -53,19 +50,37 @@ pub fn Program(props: &StateProps) -> Html {
         <section class="panel code" aria-labelledby="program-title">
             <div class="panel-head">
                 <h2 id="program-title">{ strings::PROGRAM }</h2>
-                if !in_perspective { { whose(&clients, client, &props.to) } }
+                if !in_perspective {
+                    { whose(&clients, client, &props.to) }
+                }
             </div>
             <div class="acts small">
                 <p class="doing">
-                    if kind != NodeKind::Client { <strong>{ &label }</strong>{ ": " } }
-                    { doing.map_or(otherwise, |d| &d.1) }
+                    if kind != NodeKind::Client {
+                        <strong>{ isolated(&label) }</strong>
+                        { ": " }
+                    }
+                    { isolated(doing.map_or(otherwise, |d| &d.1)) }
                 </p>
                 if stuck {
-                    <button type="button" class="plain" onclick={on_select(&props.to, SelectAction::WhyNode(client))}>{ strings::WHY_NOT }</button>
+                    <button
+                        type="button"
+                        class="plain"
+                        onclick={on_select(&props.to, SelectAction::WhyNode(client))}
+                    >
+                        { strings::WHY_NOT }
+                    </button>
                 }
                 { perspective_button(state, &props.to, client) }
             </div>
-            <section class="programs scrolls" id="program" tabindex="0" aria-label={strings::program_of(&label)}>{ lists }</section>
+            <section
+                class="programs scrolls"
+                id="program"
+                tabindex="0"
+                aria-label={strings::program_of(&label)}
+            >
+                { lists }
+            </section>
         </section>
     }
 }
@@ -86,18 +101,28 @@ fn whose(clients: &[&(ProcId, String, NodeKind)], now: ProcId, to: &Dispatcher) 
             }
         });
         let options = clients.iter().map(|c| (c.0.0.to_string(), c.1.clone())).collect::<Vec<_>>();
-        let (class, label, unseen, value) =
-            ("filter", strings::WHOSE_PROGRAM, true, now.0.to_string());
-        return part::<Choice>(
-            "whose",
-            props!(ChoiceProps { class, label, unseen, options, value, on_choice }),
-        );
+        return html! {
+            <Choice
+                label={strings::WHOSE_PROGRAM}
+                unseen=true
+                class="filter"
+                {options}
+                value={now.0.to_string()}
+                {on_choice}
+            />
+        };
     }
     let buttons = clients.iter().map(|(node, name, _)| {
         let pressed = (*node == now).to_string();
-        html! { <button type="button" key={node.0} aria-pressed={pressed} onclick={choose(*node)}>{ name }</button> }
+        html! {
+            <button type="button" aria-pressed={pressed} onclick={choose(*node)}>
+                { isolated(name) }
+            </button>
+        }
     });
-    html! { <div class="segments small" role="group" aria-label={strings::PROGRAM}>{ for buttons }</div> }
+    html! {
+        <div class="segments small" role="group" aria-label={strings::PROGRAM}>{ for buttons }</div>
+    }
 }
 
 /// Renders a node's task programs and marks the current lines. Clicking a line selects its latest
@@ -113,25 +138,25 @@ fn lines(props: &StateProps, client: ProcId, world: &World<Locks>) -> Html {
     let tasks = names.tasks.get(place).map(Vec::as_slice).unwrap_or_default();
     let lists = programs.iter().enumerate().map(|(task, lines)| {
         let at = world.task(client, task);
-        let runs = at.as_ref().is_some_and(|(s, _)| !matches!(s, TaskState::Idle | TaskState::Ended));
+        let runs =
+            at.as_ref().is_some_and(|(s, _)| !matches!(s, TaskState::Idle | TaskState::Ended));
         let down = world.is_down(client);
         let started = state.head.event.is_some();
-        let here = at.and_then(|(s, pc)| narrate::line_of(s, pc)).filter(|_| runs && !down && started);
+        let here =
+            at.and_then(|(s, pc)| narrate::line_of(s, pc)).filter(|_| runs && !down && started);
         let items = lines.iter().enumerate().map(|(i, line)| {
             let current = here == Some(i);
-            let class = match (current, lit == Some((task, i)) && state.program == client) {
-                (true, true) => Some("current lit"),
-                (true, false) => Some("current"),
-                (false, true) => Some("lit"),
-                (false, false) => None,
-            };
+            let is_lit = lit == Some((task, i)) && state.program == client;
+            let class = classes!(current.then_some("current"), is_lit.then_some("lit"));
             let onclick = on_select(&props.to, SelectAction::Line(client, task, i));
             html! {
                 <li key={i} {class} aria-current={current.then_some("step")}>
                     if in_perspective || line.trim().is_empty() {
-                        <code>{ line }</code>
+                        <code>{ isolated(line) }</code>
                     } else {
-                        <button type="button" title={strings::LINE_EVENT} {onclick}><code>{ line }</code></button>
+                        <button type="button" title={strings::LINE_EVENT} {onclick}>
+                            <code>{ isolated(line) }</code>
+                        </button>
                     }
                 </li>
             }
@@ -139,10 +164,14 @@ fn lines(props: &StateProps, client: ProcId, world: &World<Locks>) -> Html {
         let title = tasks.get(task).cloned().unwrap_or_default();
         html! {
             <div key={task}>
-                if programs.len() > 1 { <h3>{ title }</h3> }
-                <ol class="program">{ for items }</ol>
+                if programs.len() > 1 {
+                    <h3>{ isolated(&title) }</h3>
+                }
+                <ol class="program">
+                    { for items }
+                </ol>
             </div>
         }
     });
-    html! { <>{ for lists }</> }
+    lists.collect()
 }

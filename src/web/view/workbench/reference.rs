@@ -4,35 +4,28 @@ use lockscope_core::run::{RuleRef, Run};
 use lockscope_core::systems::{RESOURCE_RULES, Rules};
 use lockscope_documents::shell_lines;
 use lockscope_lesson::{Lesson, RealServer};
+use lockscope_narrate::isolated;
 use lockscope_state::action::PageAction;
 use lockscope_state::{Action, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, component};
+use yew::prelude::*;
 
 use crate::browser;
-use crate::browser::component::part;
-use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
-use crate::browser::html::html;
+use crate::browser::dispatch::{Dispatcher, Shared};
 use crate::browser::site::file_url;
 use crate::browser::svg_nodes::node;
 use crate::view::evidence::rule;
 
-pub fn reference(StateProps { state, to }: &StateProps) -> Html {
-    let (lesson, run) = (Shared(state.lesson.clone()), Shared(state.show.run.clone()));
-    part::<Evidence>("reference", EvidenceProps { lesson, run, to: to.clone() })
-}
-
 #[derive(Properties, PartialEq)]
-struct EvidenceProps {
-    lesson: Shared<Lesson>,
-    run: Shared<Run>,
-    to: Dispatcher,
+pub struct ReferenceProps {
+    pub lesson: Shared<Lesson>,
+    pub run: Shared<Run>,
+    pub to: Dispatcher,
 }
 
 /// The lesson's evidence: instructions for real servers, and rules with sources. Stepping does not
 /// change this component.
 #[component]
-fn Evidence(props: &EvidenceProps) -> Html {
+pub fn Reference(props: &ReferenceProps) -> Html {
     html! { <>{ machines(&props.lesson, &props.to) }{ rules(&props.run) }</> }
 }
 
@@ -53,8 +46,8 @@ fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
         });
         html! {
             <>
-                <h3>{ &machine.title }</h3>
-                <p>{ &machine.needs }</p>
+                <h3>{ isolated(&machine.title) }</h3>
+                <p>{ isolated(&machine.needs) }</p>
                 { node(&shell_lines(machine)) }
                 <button type="button" class="plain" {onclick}>{ strings::COPY_COMMANDS }</button>
             </>
@@ -62,7 +55,9 @@ fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
     };
     html! {
         <details class="panel rules">
-            <summary><h2>{ strings::REAL_SERVER }</h2></summary>
+            <summary>
+                <h2>{ strings::REAL_SERVER }</h2>
+            </summary>
             { for lesson.machines.iter().map(each) }
         </details>
     }
@@ -71,13 +66,28 @@ fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
 /// The rules of the lock service and the resource, each with a badge that links to its evidence.
 fn rules(run: &Run) -> Html {
     let list = |rules: &'static Rules| {
-        html! { <><h3>{ rules.title }</h3><ul>{ for RuleRef::each(rules).map(|g| rule(&g)) }</ul></> }
+        html! {
+            <>
+                <h3>{ rules.title }</h3>
+                <ul>
+                    for ground in RuleRef::each(rules) {
+                        { rule(&ground) }
+                    }
+                </ul>
+            </>
+        }
     };
     let of_system = run.names().rules.iter();
     html! {
         <details class="panel rules">
-            <summary><h2>{ strings::RULES_AND_EVIDENCE }</h2></summary>
-            <p class="quiet"><a href={file_url("evidence/index.html")} target="_blank" rel="noopener">{ strings::ALL_RECORDINGS }</a></p>
+            <summary>
+                <h2>{ strings::RULES_AND_EVIDENCE }</h2>
+            </summary>
+            <p class="quiet">
+                <a href={file_url("evidence/index.html")} target="_blank" rel="noopener">
+                    { strings::ALL_RECORDINGS }
+                </a>
+            </p>
             { for of_system.chain([&RESOURCE_RULES]).map(list) }
         </details>
     }

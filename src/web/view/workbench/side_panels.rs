@@ -4,15 +4,13 @@
 //! frames, right after an event's frame. Otherwise the diagram would drop frames.
 
 use lockscope_state::State;
-use yew::{Html, Properties, component, use_effect_with, use_force_update};
+use yew::prelude::*;
 
 use super::inspector;
 use super::log::Log;
 use super::program::Program;
 use crate::browser::animation::Player;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
-use crate::browser::html::html;
 
 #[derive(Properties, PartialEq)]
 pub struct SidePanelsProps {
@@ -29,13 +27,13 @@ pub fn SidePanels(props: &SidePanelsProps) -> Html {
         player.side.again.replace(Some(again));
     });
     let state = props.at_rest.clone().unwrap_or_else(|| props.player.side.latest.borrow().clone());
-    let class = if state.selection.asked.is_some() { "side asking" } else { "side" };
+    let class = classes!("side", state.selection.asked.is_some().then_some("asking"));
     let beside = StateProps { state, to: props.to.clone() };
     html! {
         <div {class}>
             { inspector::knowledge(&beside) }
-            { part::<Log>("log", beside.clone()) }
-            { part::<Program>("program", beside) }
+            <Log ..beside.clone() />
+            <Program ..beside />
         </div>
     }
 }

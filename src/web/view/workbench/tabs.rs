@@ -1,10 +1,11 @@
 //! The workbench: arranges all tools in four tabs.
 
+use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction};
 use lockscope_state::model::{DialogKind, Panel, Tab};
 use lockscope_state::{Action, State, strings};
-use web_sys::{Element, KeyboardEvent};
-use yew::{Callback, Html, Properties, component, use_effect_with, use_node_ref};
+use web_sys::Element;
+use yew::prelude::*;
 
 use super::branches::Branches;
 use super::debate_label::{label, use_trial};
@@ -12,15 +13,13 @@ use super::edits::{faults, first_length};
 use super::fixes::fixes;
 use super::lesson_runs::lesson_runs;
 use super::playback_tools::playback_tools;
-use super::reference::reference;
-use super::side_panels::{SidePanels, SidePanelsProps};
+use super::reference::Reference;
+use super::side_panels::SidePanels;
 use super::tasks::{by_hand, task_in_brief, task_links};
 use super::typed_edits::TypedEdits;
 use crate::browser;
 use crate::browser::animation::Player;
-use crate::browser::component::part;
 use crate::browser::dispatch::{Shared, StateProps, on_click};
-use crate::browser::html::html;
 use crate::view::dialogs::exhaustive::{self, SearchDriver, use_search_driver};
 use crate::view::dialogs::frame::opener;
 use crate::view::sandbox::panel::sandbox_in_workbench;
@@ -35,18 +34,14 @@ const TABS: [(Tab, &str, &str); 4] = [
 ];
 
 #[derive(Properties, PartialEq)]
-struct Props {
-    page: StateProps,
-    player: Shared<Player>,
+pub struct WorkbenchProps {
+    pub page: StateProps,
+    pub player: Shared<Player>,
 }
 
 /// The workbench. It stays mounted while closed, so that a search or a file import goes on.
-pub fn workbench(props: &StateProps, player: Shared<Player>) -> Html {
-    part::<Workbench>("workbench", Props { page: props.clone(), player })
-}
-
 #[component]
-fn Workbench(props: &Props) -> Html {
+pub fn Workbench(props: &WorkbenchProps) -> Html {
     let (page, state) = (&props.page, &props.page.state);
     let driver = use_search_driver();
     use_trial(state, &page.to);
@@ -67,15 +62,30 @@ fn Workbench(props: &Props) -> Html {
     let place = TABS.iter().position(|t| t.0 == tab).unwrap_or(0);
     html! {
         <aside class="workbench" id="workbench" aria-label={strings::TOOLS} hidden={!open}>
-            <>if open { { tabs(page, place) } }</>
+            if open {
+                { tabs(page, place) }
+            }
             <div class="tool-scroll" ref={scroller}>
-                <div class="tool-panel" id="tool-panel" role="tabpanel" aria-labelledby={open.then_some(TABS[place].1)}>
-                    <>if open { { contents(props, &driver) } }</>
-                    <div hidden={tab != Tab::Runs}>{ part::<Branches>("branches", page.clone()) }</div>
+                <div
+                    class="tool-panel"
+                    id="tool-panel"
+                    role="tabpanel"
+                    aria-labelledby={open.then_some(TABS[place].1)}
+                >
+                    if open {
+                        { contents(props, &driver) }
+                    }
+                    <div hidden={tab != Tab::Runs}>
+                        <Branches {page} />
+                    </div>
                 </div>
                 <div class="tool-foot">
-                    <>if open && matches!(tab, Tab::Change | Tab::Runs) { { history(page) } }</>
-                    <>if open { { playback_tools(page) } }</>
+                    if open && matches!(tab, Tab::Change | Tab::Runs) {
+                        { history(page) }
+                    }
+                    if open {
+                        { playback_tools(page) }
+                    }
                 </div>
             </div>
         </aside>
@@ -113,11 +123,24 @@ fn tabs(props: &StateProps, now: usize) -> Html {
     let tabs = TABS.into_iter().enumerate().map(|(i, (tab, id, name))| {
         let onclick = on_click(&props.to, Action::Page(PageAction::Tab(tab)));
         html! {
-            <button type="button" role="tab" {id} aria-selected={(i == now).to_string()} aria-controls="tool-panel"
-                tabindex={if i == now { "0" } else { "-1" }} {onclick}>{ name }</button>
+            <button
+                type="button"
+                role="tab"
+                {id}
+                aria-selected={(i == now).to_string()}
+                aria-controls="tool-panel"
+                tabindex={if i == now { "0" } else { "-1" }}
+                {onclick}
+            >
+                { name }
+            </button>
         }
     });
-    html! { <div class="tool-tabs" role="tablist" aria-label={strings::TOOLS} {onkeydown}>{ for tabs }</div> }
+    html! {
+        <div class="tool-tabs" role="tablist" aria-label={strings::TOOLS} {onkeydown}>
+            { for tabs }
+        </div>
+    }
 }
 
 /// The last change in words, with undo and redo.
@@ -130,11 +153,19 @@ fn history(StateProps { state, to }: &StateProps) -> Html {
     // A disabled button would lose the focus, so these use `aria-disabled`.
     let button = |word: &'static str, action, off: bool| {
         let onclick = on_click(to, Action::Edit(action));
-        html! { <button type="button" class="link" aria-disabled={off.then_some("true")} {onclick}>{ word }</button> }
+        html! {
+            <button type="button" class="link" aria-disabled={off.then_some("true")} {onclick}>
+                { word }
+            </button>
+        }
     };
     html! {
         <p class="history">
-            <span>if let Some((_, words)) = report { { words } }</span>
+            <span>
+                if let Some((_, words)) = report {
+                    { isolated(words) }
+                }
+            </span>
             { button(strings::UNDO, EditAction::Undo, past.is_empty()) }
             { button(strings::REDO, EditAction::Redo, future.is_empty()) }
         </p>
@@ -142,8 +173,12 @@ fn history(StateProps { state, to }: &StateProps) -> Html {
 }
 
 /// The tools of the tab in front.
-fn contents(Props { page, player }: &Props, driver: &Shared<SearchDriver>) -> Html {
+fn contents(
+    WorkbenchProps { page, player }: &WorkbenchProps,
+    driver: &Shared<SearchDriver>,
+) -> Html {
     let StateProps { state, to } = page;
+    // The keys keep one tab from reusing the elements of another.
     match state.tools.tab {
         Tab::Change => html! {
             <div key="change">
@@ -155,16 +190,18 @@ fn contents(Props { page, player }: &Props, driver: &Shared<SearchDriver>) -> Ht
                 { sweep::dialog::section(page) }
                 { by_hand(page) }
                 { label(page) }
-                { part::<TypedEdits>("typed", page.clone()) }
+                <TypedEdits {state} {to} />
                 if !state.lesson.tasks.is_empty() {
-                    <div class="panel panel-head"><h2>{ strings::TASKS }</h2>{ task_links(page) }</div>
+                    <div class="panel panel-head">
+                        <h2>{ strings::TASKS }</h2>
+                        { task_links(page) }
+                    </div>
                 }
             </div>
         },
         Tab::Inspect => {
             let at_rest = (!state.playback.playing).then(|| state.clone());
-            let (player, to) = (player.clone(), to.clone());
-            part::<SidePanels>("inspect", SidePanelsProps { at_rest, player, to })
+            html! { <SidePanels {at_rest} {player} {to} /> }
         }
         Tab::Runs => lesson_runs(page),
         Tab::More => html! {
@@ -173,7 +210,11 @@ fn contents(Props { page, player }: &Props, driver: &Shared<SearchDriver>) -> Ht
                     { opener(to, DialogKind::Settings, strings::SETTINGS) }
                     { opener(to, DialogKind::Help, strings::HELP) }
                 </p>
-                { reference(page) }
+                <Reference
+                    lesson={Shared(state.lesson.clone())}
+                    run={Shared(state.show.run.clone())}
+                    {to}
+                />
             </div>
         },
     }

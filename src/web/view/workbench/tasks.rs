@@ -1,15 +1,14 @@
 //! The task views: the current task, the buttons that open tasks, and sending a token by hand.
 
 use lockscope_lesson::LessonTask;
+use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, TaskAction};
 use lockscope_state::tasks::StepStatus;
 use lockscope_state::{Action, strings};
-use web_sys::{MouseEvent, SubmitEvent};
-use yew::{Callback, Html};
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::StateProps;
-use crate::browser::html::html;
 use crate::view::widgets::icon;
 
 const TICK: &str = "M4 10.5l4 4 8-9";
@@ -17,14 +16,22 @@ const RING: &str = "M10 4a6 6 0 100 12 6 6 0 000-12z";
 
 /// A status icon with equivalent text.
 fn sign(done: bool, word: &str) -> Html {
-    let class = if done { "sign done" } else { "sign" };
-    html! { <span {class}>{ icon(if done { TICK } else { RING }) }<span>{ word }</span></span> }
+    let class = classes!("sign", done.then_some("done"));
+    html! {
+        <span {class}>
+            { icon(if done { TICK } else { RING }) }
+            <span>{ isolated(word) }</span>
+        </span>
+    }
 }
 
 fn hint(words: Option<&String>) -> Html {
     html! {
         if let Some(words) = words {
-            <details><summary>{ strings::HINT }</summary><p>{ words }</p></details>
+            <details>
+                <summary>{ strings::HINT }</summary>
+                <p>{ isolated(words) }</p>
+            </details>
         }
     }
 }
@@ -48,7 +55,10 @@ pub fn task_in_brief(props: &StateProps) -> Html {
     html! {
         <div class="panel task-brief" id="task-brief" tabindex="-1">
             { goal(props, task) }
-            <details><summary>{ strings::STEPS_AND_HINTS }</summary>{ guidance(props, task) }</details>
+            <details>
+                <summary>{ strings::STEPS_AND_HINTS }</summary>
+                { guidance(props, task) }
+            </details>
         </div>
     }
 }
@@ -62,7 +72,7 @@ fn focus_task() {
 fn goal(props: &StateProps, task: &LessonTask) -> Html {
     html! {
         <>
-            <p class="goal">{ &task.goal }</p>
+            <p class="goal">{ isolated(&task.goal) }</p>
             <p class="reached">{ sign(props.state.at_goal(), &props.state.goal_status()) }</p>
         </>
     }
@@ -75,9 +85,9 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
         let status = state.status(i);
         let word = status.label();
         html! {
-            <li key={i}>
+            <li>
                 { sign(status != StepStatus::Open, word) }
-                <span>{ &step.text }</span>
+                <span>{ isolated(&step.text) }</span>
                 { hint(step.hint.as_ref()) }
             </li>
         }
@@ -96,14 +106,22 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
     let open = !state.at_goal();
     html! {
         <>
-            if !task.steps.is_empty() { <ol class="steps">{ for steps }</ol> }
+            if !task.steps.is_empty() {
+                <ol class="steps">{ for steps }</ol>
+            }
             { hint(task.hint.as_ref()) }
-            <>if open && state.shows_solution() { <p class="note">{ strings::SOLUTION_SHOWN }</p> }</>
+            if open && state.shows_solution() {
+                <p class="note">{ strings::SOLUTION_SHOWN }</p>
+            }
             <p class="pair">
-                <>if open && !state.shows_solution() {
-                    <button type="button" class="link" onclick={solve}>{ strings::SHOW_SOLUTION }</button>
-                }</>
-                <button type="button" class="link" onclick={leave}>{ strings::LEAVE_TASK }</button>
+                if open && !state.shows_solution() {
+                    <button type="button" class="link" onclick={solve}>
+                        { strings::SHOW_SOLUTION }
+                    </button>
+                }
+                <button type="button" class="link" onclick={leave}>
+                    { strings::LEAVE_TASK }
+                </button>
             </p>
         </>
     }
@@ -125,7 +143,15 @@ pub fn by_hand(props: &StateProps) -> Html {
     html! {
         <form class="panel by-hand" {onsubmit}>
             <label for="token">{ strings::SEND_A_TOKEN }</label>
-            <input type="number" id="token" min="0" max="999999" step="1" required=true value="42" />
+            <input
+                type="number"
+                id="token"
+                min="0"
+                max="999999"
+                step="1"
+                required=true
+                value="42"
+            />
             <button type="submit" class="plain">{ strings::SEND }</button>
         </form>
     }
@@ -146,7 +172,10 @@ pub fn task_links(props: &StateProps) -> Html {
         let current = (state.tasks.level == level).then_some("true");
         html! {
             <button type="button" class="plain" aria-current={current} {onclick}>
-                if *solved { { sign(true, strings::STEP_DONE) }{ " " } }
+                if *solved {
+                    { sign(true, strings::STEP_DONE) }
+                    { " " }
+                }
                 { strings::level(level) }
             </button>
         }

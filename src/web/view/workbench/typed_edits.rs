@@ -1,13 +1,13 @@
 //! The inputs of a run as text: its edits, a field for more, and its seed.
 
+use lockscope_narrate::isolated;
 use lockscope_state::action::EditAction;
 use lockscope_state::{Action, strings};
-use web_sys::{HtmlTextAreaElement, KeyboardEvent, MouseEvent, SubmitEvent};
-use yew::{Callback, Html, component, use_effect_with, use_node_ref};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::StateProps;
-use crate::browser::html::html;
 
 /// Drawn seeds stay below this, so that they are easy to read and to type.
 const SEEDS: u64 = 100_000;
@@ -44,20 +44,38 @@ pub fn TypedEdits(props: &StateProps) -> Html {
     html! {
         <section class="panel edits" aria-labelledby="typed-title">
             <h2 id="typed-title">{ strings::EDITS_AS_TEXT }</h2>
-            <ul>{ for state.edits.iter().map(|edit| html! { <li><code>{ edit }</code></li> }) }</ul>
+            <ul>
+                for edit in &state.edits {
+                    <li>
+                        <code>{ isolated(edit) }</code>
+                    </li>
+                }
+            </ul>
             <form class="write" id="write" {onsubmit}>
                 <label for="edit">{ strings::ADD_EDIT }</label>
                 <div class="field">
-                    <textarea id="edit" ref={input} rows="2" autocomplete="off" autocapitalize="off" spellcheck="false"
-                        placeholder={strings::EDIT_EXAMPLE} aria-invalid={wrong.map(|_| "true")}
-                        aria-describedby={wrong.map(|_| "edit-wrong")} {onkeydown} />
+                    <textarea
+                        id="edit"
+                        ref={input}
+                        rows="2"
+                        autocomplete="off"
+                        autocapitalize="off"
+                        spellcheck="false"
+                        placeholder={strings::EDIT_EXAMPLE}
+                        aria-invalid={wrong.map(|_| "true")}
+                        aria-describedby={wrong.map(|_| "edit-wrong")}
+                        {onkeydown}
+                    />
                     <button type="submit" class="plain">{ strings::ADD }</button>
                 </div>
                 <div role="alert" id="edit-wrong">
                     if let Some((text, words)) = wrong {
                         <p class="wrong">
-                            if !text.is_empty() { <code>{ text }</code>{ " · " } }
-                            { words }
+                            if !text.is_empty() {
+                                <code>{ isolated(text) }</code>
+                                { " · " }
+                            }
+                            { isolated(words) }
                         </p>
                     }
                 </div>
@@ -81,10 +99,14 @@ fn seed(StateProps { state, to }: &StateProps) -> Html {
     html! {
         <p class="seed">
             <span>{ strings::seed_is(now) }</span>
-            <button type="button" class="link" id="draw-seed" onclick={draw}>{ strings::DRAW_SEED }</button>
-            <>if now != own {
-                <button type="button" class="link" onclick={set.reform(move |_: MouseEvent| own)}>{ strings::LESSON_SEED }</button>
-            }</>
+            <button type="button" class="link" id="draw-seed" onclick={draw}>
+                { strings::DRAW_SEED }
+            </button>
+            if now != own {
+                <button type="button" class="link" onclick={set.reform(move |_: MouseEvent| own)}>
+                    { strings::LESSON_SEED }
+                </button>
+            }
         </p>
     }
 }

@@ -1,16 +1,14 @@
 //! The answer to “why?”: the steps that led to an event, or what a node waits for.
 
 use lockscope_core::sim::EventId;
-use lockscope_narrate::{self as narrate, Missing};
+use lockscope_narrate::{self as narrate, Missing, isolated};
 use lockscope_state::action::SelectAction;
 use lockscope_state::model::Explanation;
 use lockscope_state::{Action, State, strings};
-use web_sys::MouseEvent;
-use yew::{Callback, Html};
+use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::Dispatcher;
-use crate::browser::html::html;
 
 /// The answer to “why?”, shown in place of the log.
 pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
@@ -30,8 +28,11 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
                         }
                         <li>
                             <button type="button" aria-current={current} {onclick}>
-                                <span class="time">{ narrate::moment(run.record.event(*id).at) }</span>{ " " }
-                                <span>{ narrate::sentence_then(run, *id) }</span>
+                                <span class="time">
+                                    { narrate::moment(run.record.event(*id).at) }
+                                </span>
+                                { " " }
+                                <span>{ isolated(&narrate::sentence_then(run, *id)) }</span>
                             </button>
                         </li>
                     </>
@@ -40,7 +41,9 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
             html! {
                 <>
                     <ol>{ for steps }</ol>
-                    { for why.missing.iter().map(|m| missing(m, to)) }
+                    for obstacle in &why.missing {
+                        { missing(obstacle, to) }
+                    }
                 </>
             }
         }
@@ -48,9 +51,15 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
             let answers = state.obstacles(*client);
             html! {
                 <>
-                    <p><strong>{ strings::why_node(&run.names().node(*client).label) }</strong></p>
-                    if answers.is_empty() { <p>{ strings::GOES_ON }</p> }
-                    { for answers.iter().map(|m| missing(m, to)) }
+                    <p>
+                        <strong>{ strings::why_node(&run.names().node(*client).label) }</strong>
+                    </p>
+                    if answers.is_empty() {
+                        <p>{ strings::GOES_ON }</p>
+                    }
+                    for obstacle in answers.iter() {
+                        { missing(obstacle, to) }
+                    }
                 </>
             }
         }
@@ -85,10 +94,10 @@ fn missing(missing: &Missing, to: &Dispatcher) -> Html {
     };
     html! {
         <div class="missing">
-            <p>{ &missing.words }</p>
+            <p>{ isolated(&missing.words) }</p>
             <div class="acts">
-                { for way(missing.because, strings::BECAUSE) }
-                { for way(missing.decides, strings::DECIDES_IT) }
+                { way(missing.because, strings::BECAUSE) }
+                { way(missing.decides, strings::DECIDES_IT) }
             </div>
         </div>
     }
