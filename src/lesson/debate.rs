@@ -17,6 +17,7 @@ pub struct DebatePoint {
     /// The claim, paraphrased.
     pub claim: String,
     /// The runs that demonstrate the claim, clearest first.
+    #[serde(default)]
     pub runs: Vec<PointRun>,
     /// The ids of the opponent's points that this point answers.
     #[serde(default)]
@@ -56,6 +57,7 @@ pub struct Pin {
     /// The label's text.
     pub label: String,
     /// The variants whose schedules are tried on the design.
+    #[serde(default)]
     pub attacks: Vec<SourceText>,
     /// The edit of the defence that is necessary and sufficient to keep the label.
     pub needs: SourceText,

@@ -17,6 +17,7 @@ pub struct Predict {
     /// The variant in which the question is asked.
     pub variant: String,
     /// Two to four answers.
+    #[serde(default)]
     pub answers: Vec<Answer>,
     /// The event that shows the answer.
     pub shown: SourceText,
@@ -90,11 +91,13 @@ pub struct LessonTask {
     #[serde(default)]
     pub steps: Vec<TaskStep>,
     /// The assertions that must all hold to complete the task.
+    #[serde(default)]
     pub done: Vec<SourceText>,
     /// A hint shown on request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hint: Option<String>,
     /// The full edit list of a run that completes the task.
+    #[serde(default)]
     pub solution: Vec<SourceText>,
 }
 

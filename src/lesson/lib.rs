@@ -35,7 +35,7 @@ pub use edition::earlier_stem;
 pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 pub use figures::{FIGURES, Figure, figures};
 pub use file::{
-    Checked, Draft, Located, ReadError, check, draft, draft_of_bytes, id_of_stem, pack, parse,
+    Checked, Draft, Located, ReadError, check, draft, draft_of_bytes, id_of_stem, parse,
     plain_toml, read, read_for_page, schema, schema_of,
 };
 pub use misconception::{MISCONCEPTIONS, misconception};
@@ -43,7 +43,7 @@ pub use model::{
     BASE, Beat, Card, CaseReport, Class, Cue, Deed, Defence, Evidence, Lesson, NextLesson,
     RealServer, Teach, Typed, Variant,
 };
-pub use packed::unpack;
+pub use packed::{pack, unpack};
 pub use position::{SourcePosition, SourceText};
 pub use race::{FaultScript, RACE_VIEW, Race};
 pub use standings::{Finish, RaceSearch, SkippedFault, Standing, Standings};

@@ -40,8 +40,10 @@ pub struct Lesson {
     /// The kind of lock that the lesson is about.
     pub class: Class,
     /// The curriculum items that the lesson covers: `A4`, `B15.1`.
+    #[serde(default)]
     pub covers: Vec<String>,
     /// The fault kinds offered to the learner: at most four of [`lockscope_core::run::fault_offers`].
+    #[serde(default)]
     pub faults: Vec<String>,
     /// The opening sentence: a concrete incident.
     pub hook: String,
@@ -53,6 +55,7 @@ pub struct Lesson {
     /// The scenario that all variants share.
     pub scenario: Scenario,
     /// Variants, [`BASE`] first, then in the order of the file.
+    #[serde(default)]
     pub variants: Vec<Variant>,
     /// Switches beside the diagram. Each adds one edit.
     #[serde(default)]
@@ -101,6 +104,7 @@ pub struct Lesson {
     #[serde(default)]
     pub intro: Vec<Block>,
     /// Beats: pieces of the story, each anchored to an event. The deeper ones come last.
+    #[serde(default)]
     pub beats: Vec<Beat>,
     /// The summary that ends the story: the list below `# Remember`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -164,6 +168,7 @@ pub struct RealServer {
     /// The prerequisites: `Redis 7.0 or later`.
     pub needs: String,
     /// The commands to type, in order.
+    #[serde(default)]
     pub lines: Vec<Typed>,
 }
 
@@ -227,8 +232,10 @@ pub struct Variant {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub gateway: bool,
     /// The edits applied to the scenario.
+    #[serde(default)]
     pub edits: Vec<SourceText>,
     /// The assertions about the variant's run.
+    #[serde(default)]
     pub expect: Vec<SourceText>,
     /// A description of the run, for learners who arrive by a link.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -262,6 +269,7 @@ pub struct Beat {
     /// The variant that the beat belongs to.
     pub variant: String,
     /// The body text.
+    #[serde(default)]
     pub blocks: Vec<Block>,
     /// What the learner does before the story goes on.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -11,12 +11,14 @@ pub const RACE_VIEW: &str = "race";
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Race {
     /// The variants that take part.
+    #[serde(default)]
     pub designs: Vec<SourceText>,
     /// The cell that shows whether a design did its work.
     pub cell: String,
     /// The correct final value of that cell.
     pub expected: i64,
     /// The ready scripts. The race opens with the first.
+    #[serde(default)]
     pub scripts: Vec<FaultScript>,
 }
 
@@ -30,8 +32,10 @@ pub struct FaultScript {
     /// What happens, and what the result teaches.
     pub shows: String,
     /// The faults.
+    #[serde(default)]
     pub edits: Vec<String>,
     /// An assertion: exactly these designs end correct.
+    #[serde(default)]
     pub correct: Vec<String>,
 }
 

@@ -23,6 +23,7 @@ pub struct Sweep {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
     /// The lines of the chart.
+    #[serde(default)]
     pub lines: Vec<SweepLine>,
     /// The highest acceptable value of some figures.
     #[serde(default)]
@@ -46,7 +47,9 @@ pub struct SweepLine {
     /// The variant that gives the scenario.
     pub variant: String,
     /// All edits of the line's runs.
+    #[serde(default)]
     pub edits: Vec<String>,
     /// The keys of the figures to measure.
+    #[serde(default)]
     pub figures: Vec<String>,
 }

@@ -1,10 +1,9 @@
-//! A minimal JSON tree, parser and writer.
-//!
-//! The page shows nothing until its download finishes. A serde-derived parser for packed lessons
-//! took a twentieth of that download. So serde defines the format in native builds, and this module
-//! parses the same format. Tests compare the two.
+//! A JSON value of any shape. Unlike `serde_json::Value`, it keeps the order of an object's fields.
 
 use std::fmt;
+
+use serde::de::{self, Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
+use serde::ser::{Serialize, Serializer};
 
 /// A JSON value. Numbers are integers, because Lockscope writes no fractions.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,19 +24,17 @@ pub enum Json {
     Object(Vec<(String, Json)>),
 }
 
-/// The maximum nesting depth, which prevents a stack overflow. No lesson nests deeper.
-const DEEPEST: usize = 64;
-
 impl Json {
     /// Parses a JSON text.
     ///
     /// # Errors
-    /// Reports the position of the first unexpected character, counted from 1.
+    /// Reports the first unexpected character, with its line and column.
     pub fn parse(text: &str) -> Result<Json, String> {
-        let mut reader = JsonParser { text: text.as_bytes(), at: 0 };
-        let value = reader.value(0)?;
-        reader.space();
-        if reader.at < reader.text.len() { reader.wrong("the end") } else { Ok(value) }
+        serde_json::from_str(text).map_err(|error| match error.is_eof() {
+            // Learners read this about a file that was cut off, and `serde_json` says "EOF".
+            true => format!("it ends too early at line {} column {}", error.line(), error.column()),
+            false => error.to_string(),
+        })
     }
 
     /// The value of a field, if this is an object with that field.
@@ -56,252 +53,80 @@ impl Json {
 
     /// The value in indented lines, as it stands at this depth of a larger text.
     pub fn indented(&self, depth: usize) -> String {
-        let mut out = String::new();
-        self.write(&mut out, Some(depth));
-        out
-    }
-
-    fn write(&self, out: &mut String, indent: Option<usize>) {
-        match self {
-            Json::Null => out.push_str("null"),
-            Json::Bool(yes) => out.push_str(if *yes { "true" } else { "false" }),
-            Json::Number(number) => out.push_str(&number.to_string()),
-            Json::Negative(number) => out.push_str(&number.to_string()),
-            Json::Text(text) => quote(text, out),
-            Json::List(values) => {
-                enclose(out, ['[', ']'], values.len(), indent, |out, i, indent| {
-                    if let Some(value) = values.get(i) {
-                        value.write(out, indent);
-                    }
-                });
-            }
-            Json::Object(fields) => {
-                enclose(out, ['{', '}'], fields.len(), indent, |out, i, indent| {
-                    if let Some((name, value)) = fields.get(i) {
-                        quote(name, out);
-                        out.push_str(if indent.is_some() { ": " } else { ":" });
-                        value.write(out, indent);
-                    }
-                });
-            }
-        }
+        // A line break inside a string is escaped, so each one here begins a line.
+        format!("{self:#}").replace('\n', &format!("\n{}", "  ".repeat(depth)))
     }
 }
 
 /// One line with `{}`, indented lines with `{:#}`.
 impl fmt::Display for Json {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut out = String::new();
-        self.write(&mut out, f.alternate().then_some(0));
-        f.write_str(&out)
+        let write =
+            if f.alternate() { serde_json::to_string_pretty } else { serde_json::to_string };
+        f.write_str(&write(self).map_err(|_| fmt::Error)?)
     }
 }
 
-fn enclose(
-    out: &mut String,
-    [open, close]: [char; 2],
-    count: usize,
-    indent: Option<usize>,
-    mut item: impl FnMut(&mut String, usize, Option<usize>),
-) {
-    let deeper = indent.map(|i| i + 1);
-    let line = |out: &mut String, depth: Option<usize>| {
-        if let Some(depth) = depth {
-            out.push('\n');
-            out.extend(std::iter::repeat_n("  ", depth));
+impl Serialize for Json {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Json::Null => serializer.serialize_unit(),
+            Json::Bool(yes) => yes.serialize(serializer),
+            Json::Number(number) => number.serialize(serializer),
+            Json::Negative(number) => number.serialize(serializer),
+            Json::Text(text) => text.serialize(serializer),
+            Json::List(values) => values.serialize(serializer),
+            Json::Object(fields) => serializer.collect_map(fields.iter().map(|f| (&f.0, &f.1))),
         }
-    };
-    out.push(open);
-    for i in 0..count {
-        if i > 0 {
-            out.push(',');
-        }
-        line(out, deeper);
-        item(out, i, deeper);
     }
-    if count > 0 {
-        line(out, indent);
-    }
-    out.push(close);
 }
 
-fn quote(text: &str, out: &mut String) {
-    out.push('"');
-    for letter in text.chars() {
-        match letter {
-            '"' => out.push_str("\\\""),
-            '\\' => out.push_str("\\\\"),
-            '\n' => out.push_str("\\n"),
-            '\r' => out.push_str("\\r"),
-            '\t' => out.push_str("\\t"),
-            c if c < ' ' => out.push_str(&format!("\\u{:04x}", c as u32)),
-            c => out.push(c),
-        }
+impl<'de> Deserialize<'de> for Json {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Json, D::Error> {
+        deserializer.deserialize_any(JsonVisitor)
     }
-    out.push('"');
 }
 
-struct JsonParser<'t> {
-    text: &'t [u8],
-    at: usize,
-}
+struct JsonVisitor;
 
-impl JsonParser<'_> {
-    fn wrong<T>(&self, expected: &str) -> Result<T, String> {
-        let read = self.text.get(..self.at).unwrap_or(self.text);
-        let character = String::from_utf8_lossy(read).chars().count() + 1;
-        Err(format!("character {character}: expected {expected}"))
+impl<'de> Visitor<'de> for JsonVisitor {
+    type Value = Json;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a JSON value")
     }
 
-    fn peek(&self) -> Option<u8> {
-        self.text.get(self.at).copied()
+    fn visit_unit<E>(self) -> Result<Json, E> {
+        Ok(Json::Null)
     }
 
-    fn space(&mut self) {
-        while matches!(self.peek(), Some(b' ' | b'\n' | b'\r' | b'\t')) {
-            self.at += 1;
-        }
+    fn visit_bool<E>(self, yes: bool) -> Result<Json, E> {
+        Ok(yes.into())
     }
 
-    fn take(&mut self, byte: u8) -> bool {
-        self.space();
-        let there = self.peek() == Some(byte);
-        self.at += usize::from(there);
-        there
+    fn visit_u64<E>(self, number: u64) -> Result<Json, E> {
+        Ok(number.into())
     }
 
-    fn value(&mut self, depth: usize) -> Result<Json, String> {
-        self.space();
-        if depth > DEEPEST {
-            return self.wrong("less nesting");
-        }
-        match self.peek() {
-            Some(b'"') => self.string().map(Json::Text),
-            Some(b'[') => self.list(depth),
-            Some(b'{') => self.object(depth),
-            Some(b'-' | b'0'..=b'9') => self.number(),
-            _ => {
-                let words = [
-                    ("null", Json::Null),
-                    ("true", Json::Bool(true)),
-                    ("false", Json::Bool(false)),
-                ];
-                for (word, value) in words {
-                    if self.text.get(self.at..).is_some_and(|t| t.starts_with(word.as_bytes())) {
-                        self.at += word.len();
-                        return Ok(value);
-                    }
-                }
-                self.wrong("a value")
-            }
-        }
+    fn visit_i64<E>(self, number: i64) -> Result<Json, E> {
+        Ok(number.into())
     }
 
-    fn list(&mut self, depth: usize) -> Result<Json, String> {
-        self.at += 1;
-        let mut values = Vec::new();
-        while !self.take(b']') {
-            if !values.is_empty() && !self.take(b',') {
-                return self.wrong("`,` or `]`");
-            }
-            values.push(self.value(depth + 1)?);
-        }
-        Ok(Json::List(values))
+    fn visit_f64<E: de::Error>(self, _: f64) -> Result<Json, E> {
+        Err(E::custom("expected a whole number of at most 64 bits"))
     }
 
-    fn object(&mut self, depth: usize) -> Result<Json, String> {
-        self.at += 1;
-        let mut fields = Vec::new();
-        while !self.take(b'}') {
-            if !fields.is_empty() && !self.take(b',') {
-                return self.wrong("`,` or `}`");
-            }
-            self.space();
-            let name = self.string()?;
-            if !self.take(b':') {
-                return self.wrong("`:`");
-            }
-            fields.push((name, self.value(depth + 1)?));
-        }
-        Ok(Json::Object(fields))
+    fn visit_str<E>(self, text: &str) -> Result<Json, E> {
+        Ok(text.into())
     }
 
-    fn number(&mut self) -> Result<Json, String> {
-        let from = self.at;
-        self.at += 1;
-        while matches!(self.peek(), Some(b'0'..=b'9')) {
-            self.at += 1;
-        }
-        let digits = self.text.get(from..self.at).and_then(|d| std::str::from_utf8(d).ok());
-        let digits = digits.unwrap_or("");
-        let number = digits.parse().map(Json::Number).ok();
-        match number.or_else(|| digits.parse().map(Json::Negative).ok()) {
-            Some(number) if !matches!(self.peek(), Some(b'.' | b'e' | b'E')) => Ok(number),
-            _ => self.wrong("a whole number of at most 64 bits"),
-        }
+    fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Json, A::Error> {
+        std::iter::from_fn(|| list.next_element::<Json>().transpose()).collect()
     }
 
-    fn string(&mut self) -> Result<String, String> {
-        if self.peek() != Some(b'"') {
-            return self.wrong("`\"`");
-        }
-        self.at += 1;
-        let mut out = String::new();
-        loop {
-            let from = self.at;
-            while self.peek().is_some_and(|b| b != b'"' && b != b'\\') {
-                self.at += 1;
-            }
-            // The slice is valid UTF-8, because the input is UTF-8 and both delimiters are ASCII.
-            let plain = self.text.get(from..self.at).unwrap_or_default();
-            out.push_str(&String::from_utf8_lossy(plain));
-            if self.peek() == Some(b'\\') {
-                self.at += 1;
-                out.push(self.escape()?);
-            } else if self.peek() == Some(b'"') {
-                self.at += 1;
-                return Ok(out);
-            } else {
-                return self.wrong("`\"`");
-            }
-        }
-    }
-
-    fn escape(&mut self) -> Result<char, String> {
-        let letter = self.peek();
-        self.at += 1;
-        Ok(match letter {
-            Some(b'n') => '\n',
-            Some(b'r') => '\r',
-            Some(b't') => '\t',
-            Some(b'b') => '\u{8}',
-            Some(b'f') => '\u{c}',
-            Some(c @ (b'"' | b'\\' | b'/')) => char::from(c),
-            Some(b'u') => {
-                let mut code = self.unit()?;
-                // A surrogate pair encodes one character beyond the first 65,536.
-                if (0xd800..0xdc00).contains(&code)
-                    && self.text.get(self.at..self.at + 2) == Some(b"\\u")
-                {
-                    self.at += 2;
-                    let low = self.unit()?;
-                    code = 0x1_0000 + ((code - 0xd800) << 10) + (low & 0x3ff);
-                }
-                char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER)
-            }
-            _ => return self.wrong("an escape such as `\\n`"),
-        })
-    }
-
-    fn unit(&mut self) -> Result<u32, String> {
-        let digits = self.text.get(self.at..self.at + 4).and_then(|d| std::str::from_utf8(d).ok());
-        match digits.and_then(|d| u32::from_str_radix(d, 16).ok()) {
-            Some(unit) => {
-                self.at += 4;
-                Ok(unit)
-            }
-            None => self.wrong("four hexadecimal digits"),
-        }
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Json, A::Error> {
+        let fields = std::iter::from_fn(|| map.next_entry().transpose());
+        fields.collect::<Result<_, _>>().map(Json::Object)
     }
 }
 
@@ -352,28 +177,25 @@ mod tests {
     use super::Json;
 
     #[test]
-    fn what_is_written_is_read_again_here_and_by_serde() {
-        let text = r#"{"a":[1,-2,true,null,"ü\"\\\n\u0001𝄞",18446744073709551615],"b":{},"c":[]}"#;
+    fn what_is_written_is_read_again_in_the_same_order() {
+        let text = r#"{"c":[1,-2,true,null,"ü\"\\\n\u0001𝄞",18446744073709551615],"b":{},"a":[]}"#;
         let json = Json::parse(text).unwrap();
         assert_eq!(json.to_string(), text);
-        let serde: serde_json::Value = serde_json::from_str(text).unwrap();
-        assert_eq!(format!("{json:#}"), format!("{serde:#}"));
         assert_eq!(Json::parse(&format!("{json:#}")).unwrap(), json);
-        assert_eq!(Json::parse(r#""\ud834\udd1e\/""#).unwrap(), Json::Text("𝄞/".into()));
+    }
+
+    #[test]
+    fn lines_are_indented_and_texts_are_not() {
+        let json = Json::object([("a", Some("x\ny".into())), ("b", None)]);
+        assert_eq!(json.indented(1), "{\n    \"a\": \"x\\ny\"\n  }");
     }
 
     #[test]
     fn what_is_no_json_is_an_error_with_its_place() {
         for (text, why) in [
-            ("", "character 1: expected a value"),
-            ("[1 2]", "character 4: expected `,` or `]`"),
-            ("[\"ü\",x]", "character 6: expected a value"),
-            ("{\"a\" 1}", "character 6: expected `:`"),
-            ("1.5", "character 2: expected a whole number of at most 64 bits"),
-            ("-", "character 2: expected a whole number of at most 64 bits"),
-            ("\"a", "character 3: expected `\"`"),
-            ("\"\\u12\"", "character 4: expected four hexadecimal digits"),
-            ("1 1", "character 3: expected the end"),
+            ("[1,", "it ends too early at line 1 column 3"),
+            ("[1\n 2]", "expected `,` or `]` at line 2 column 2"),
+            ("1.5", "expected a whole number of at most 64 bits at line 1 column 3"),
         ] {
             assert_eq!(Json::parse(text), Err(why.into()), "{text}");
         }

@@ -1,5 +1,7 @@
 //! The learner's answers: a committed prediction, and the outcome observed at the resource.
 
+use serde::{Deserialize, Serialize};
+
 /// A learner's committed answer to a prediction.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CommittedAnswer {
@@ -19,7 +21,8 @@ impl CommittedAnswer {
 }
 
 /// What a learner saw at the resource. Only saved work of earlier releases has it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum ResourceOutcome {
     /// The resource accepted the write.
     Accepted,

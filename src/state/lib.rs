@@ -33,6 +33,7 @@ pub mod progress;
 pub mod race;
 mod reducer;
 mod sandbox;
+mod saved_document;
 pub mod saved_format;
 pub mod saved_key;
 pub mod saved_store;

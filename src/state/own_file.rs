@@ -1,7 +1,7 @@
 //! A lesson or scenario from the user's own file, as the reader module reports it.
 
 use lockscope_lesson::{self as lesson, Lesson, input};
-use lockscope_narrate::Json;
+use serde::Deserialize;
 
 /// The file that a lesson comes from.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -12,18 +12,20 @@ pub struct OwnFile {
     pub problems: Vec<String>,
 }
 
+#[derive(Deserialize)]
+struct Reply {
+    name: String,
+    problems: Vec<String>,
+    /// The packed lesson.
+    lesson: Option<String>,
+}
+
 impl OwnFile {
     /// Parses a reply of [`lesson::read_for_page`]. The reply has a lesson if the file can run.
     pub fn from_reply(reply: &str) -> Option<(OwnFile, Option<Lesson>)> {
-        let json = Json::parse(reply).ok()?;
-        let text = |json: &Json| match json {
-            Json::Text(text) => Some(text.clone()),
-            _ => None,
-        };
-        let Json::List(problems) = json.get("problems")? else { return None };
-        let problems = problems.iter().filter_map(text).collect();
-        let lesson = json.get("lesson").and_then(text).map(|packed| lesson::unpack(&packed));
-        Some((OwnFile { name: text(json.get("name")?)?, problems }, lesson.transpose().ok()?))
+        let Reply { name, problems, lesson } = serde_json::from_str(reply).ok()?;
+        let lesson = lesson.as_deref().map(lesson::unpack).transpose().ok()?;
+        Some((OwnFile { name, problems }, lesson))
     }
 }
 

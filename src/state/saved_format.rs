@@ -9,11 +9,13 @@ use std::rc::Rc;
 
 use lockscope_core::run::{Branch, Branches, RunKey, tidy};
 use lockscope_core::sim::{Micros, Table};
-use lockscope_lesson::Level;
 use lockscope_narrate::Json;
 
-use super::answer::{CommittedAnswer, ResourceOutcome};
+use super::answer::CommittedAnswer;
 use super::playhead::Playhead;
+use super::saved_document::{
+    self as saved, Document, Edits, Id, Lessons, Small, Unchecked, WHOLE, Whole, Work, wrong,
+};
 use super::saved_key::SavedKey;
 use super::saved_work::{SavedAnswer, SavedWork, Snapshot, Solved, Undo};
 
@@ -24,12 +26,17 @@ const VERSION_WITHOUT_EDITIONS: u64 = 2;
 
 /// Serialises saved work by its [`SavedKey`].
 pub fn write<'k>(lessons: impl Iterator<Item = (&'k str, &'k SavedWork)>) -> Json {
+    Json::parse(&document(lessons).line()).unwrap_or(Json::Null)
+}
+
+/// The document that holds this work.
+pub(crate) fn document<'k>(lessons: impl Iterator<Item = (&'k str, &'k SavedWork)>) -> Document {
     let lessons: Vec<_> = lessons.collect();
     let is_id = |key: &str| SavedKey::parse(key).is_some_and(|parsed| parsed.lesson == key);
     let version =
         if lessons.iter().all(|l| is_id(l.0)) { VERSION_WITHOUT_EDITIONS } else { VERSION };
     let lessons = lessons.into_iter().map(|(key, kept)| (key.into(), written(kept))).collect();
-    Json::object([("lockscope", Some(version.into())), ("lessons", Some(Json::Object(lessons)))])
+    Document { version, lessons: Lessons(lessons) }
 }
 
 /// A lesson's edit lists, with shared prefixes. Each list is an earlier list plus one edit. An undo
@@ -37,11 +44,11 @@ pub fn write<'k>(lessons: impl Iterator<Item = (&'k str, &'k SavedWork)>) -> Jso
 #[derive(Default)]
 struct Lists<'k> {
     /// The edit texts by number, followed by the reverse index.
-    edits: Vec<Json>,
+    edits: Vec<Unchecked<String>>,
     edit: Table<&'k str, u64>,
     /// The parent list and last edit of each list, followed by the reverse index. Lists count from
     /// 1.
-    lists: Vec<Json>,
+    lists: Vec<Unchecked<u64>>,
     list: Table<(u64, u64), u64>,
     /// The previous run's edits, each with the number of the list it ends. Most runs share a prefix
     /// with the previous run.
@@ -55,12 +62,12 @@ impl<'k> Lists<'k> {
         for text in edits.iter().skip(same) {
             let next = self.edit.len() as u64;
             let edit = *self.edit.entry(text).or_insert_with(|| {
-                self.edits.push(text.as_str().into());
+                self.edits.push(Unchecked::of(text.clone()));
                 next
             });
             let (before, next) = (self.list_of_last(), self.list.len() as u64 + 1);
             let list = *self.list.entry((before, edit)).or_insert_with(|| {
-                self.lists.extend([before.into(), edit.into()]);
+                self.lists.extend([before, edit].map(Unchecked::of));
                 next
             });
             self.last.push((text, list));
@@ -72,92 +79,79 @@ impl<'k> Lists<'k> {
         self.last.last().map_or(0, |last| last.1)
     }
 
-    /// The JSON fields for a course and a playhead.
-    fn run_key(
-        &mut self,
-        run_key: &'k RunKey,
-        head: Playhead,
-    ) -> [(&'static str, Option<Json>); 5] {
-        [
-            ("run", Some(run_key.variant.clone().into())),
-            ("seed", run_key.seed.map(Json::from)),
-            ("edits", Some(self.number(&run_key.edits).into())),
-            ("event", head.event.map(|e| u64::from(e).into())),
-            ("at_us", Some(head.at.0.into())),
-        ]
-    }
-
-    fn branch(&mut self, branch: &'k Branch) -> Json {
-        let stamps = [("made", Some(branch.made.into())), ("changed", Some(branch.changed.into()))];
+    fn branch(&mut self, branch: &'k Branch) -> saved::Branch {
+        let (made, changed) = (Whole(branch.made), Whole(branch.changed));
         if branch.gone {
-            let id = [("gone", Some(Json::from(format!("{:016x}", branch.id))))];
-            return Json::object(id.into_iter().chain(stamps));
+            return saved::Branch {
+                gone: Some(Id(branch.id)),
+                made,
+                changed,
+                ..Default::default()
+            };
         }
-        let name = [("name", branch.name.clone().map(Json::from))];
-        let own = self.run_key(&branch.run_key, Playhead { event: branch.event, at: branch.at });
-        let told = [("told", branch.told.then_some(Json::Bool(true)))];
-        Json::object(name.into_iter().chain(own).chain(told).chain(stamps))
+        saved::Branch {
+            gone: None,
+            name: branch.name.clone(),
+            run: Some(Unchecked::of(branch.run_key.variant.clone())),
+            seed: branch.run_key.seed.map(Unchecked::of),
+            edits: Some(self.number(&branch.run_key.edits).into()),
+            event: branch.event.map(Small),
+            at_us: Some(Whole(branch.at.0)),
+            told: branch.told,
+            made,
+            changed,
+        }
     }
 
-    fn undo(&mut self, undo: &'k Undo) -> Json {
-        let mut list = |list: &'k [Snapshot]| {
-            let snapshot = |s: &'k Snapshot| {
-                let level = [("level", s.level.map(|l| Json::from(l.word())))];
-                Json::object(level.into_iter().chain(self.run_key(&s.run_key, s.head)))
-            };
-            list.iter().map(snapshot).collect()
-        };
-        Json::object([
-            ("tab", Some(undo.tab.into())),
-            ("now", Some(format!("{:016x}", undo.now).into())),
-            ("past", Some(list(&undo.past))),
-            ("future", Some(list(&undo.future))),
-            ("changed", Some(undo.changed.into())),
-        ])
+    fn snapshot(&mut self, Snapshot { level, run_key, head }: &'k Snapshot) -> saved::Snapshot {
+        saved::Snapshot {
+            level: *level,
+            run: run_key.variant.clone(),
+            seed: run_key.seed,
+            edits: self.number(&run_key.edits).into(),
+            event: head.event.map(Small),
+            at_us: Whole(head.at.0),
+        }
+    }
+
+    fn undo(&mut self, undo: &'k Undo) -> saved::Undo {
+        saved::Undo {
+            tab: Whole(undo.tab),
+            now: Id(undo.now),
+            past: undo.past.iter().map(|step| self.snapshot(step)).collect(),
+            future: undo.future.iter().map(|step| self.snapshot(step)).collect(),
+            changed: Whole(undo.changed),
+        }
     }
 }
 
-fn written(kept: &SavedWork) -> Json {
-    let list = |values: Vec<Json>| (!values.is_empty()).then_some(Json::List(values));
+fn written(kept: &SavedWork) -> Work {
     let mut lists = Lists::default();
     let gone = kept.branches.all().iter().filter(|b| b.gone);
     let branches = kept.branches.list().into_iter().chain(gone).map(|b| lists.branch(b)).collect();
     let undo = kept.undo.iter().map(|u| lists.undo(u)).collect();
-    Json::object([
-        ("edits", list(lists.edits)),
-        ("lists", list(lists.lists)),
-        ("branches", list(branches)),
-        ("answers", list(kept.answers.iter().map(answer).collect())),
-        ("solved", list(kept.solved.iter().map(solved).collect())),
-        ("undo", list(undo)),
-    ])
+    let solved =
+        |s: &Solved| saved::Solved { level: s.level, yes: s.yes, changed: Whole(s.changed) };
+    Work {
+        edits: lists.edits,
+        lists: lists.lists,
+        branches,
+        answers: kept.answers.iter().map(written_answer).collect(),
+        solved: kept.solved.iter().map(solved).collect(),
+        undo,
+    }
 }
 
-const SEEN: [(ResourceOutcome, &str); 3] = [
-    (ResourceOutcome::Accepted, "accepted"),
-    (ResourceOutcome::Rejected, "rejected"),
-    (ResourceOutcome::Nothing, "nothing"),
-];
-
-fn answer(answer: &SavedAnswer) -> Json {
+fn written_answer(answer: &SavedAnswer) -> saved::Answer {
     let said = answer.said.as_ref();
-    let word = answer.looked.and_then(|l| SEEN.iter().find(|s| s.0 == l)).map(|s| s.1);
-    Json::object([
-        ("id", Some(answer.id.clone().into())),
-        ("answer", said.map(|s| (s.answer as u64).into())),
-        ("sure", said.map(|s| u64::from(s.sure).into())),
-        ("why", said.map(|s| s.why.clone().into())),
-        ("looked", word.map(Json::from)),
-        ("changed", Some(answer.changed.into())),
-    ])
-}
-
-fn solved(solved: &Solved) -> Json {
-    Json::object([
-        ("level", Some(solved.level.word().into())),
-        ("yes", Some(solved.yes.into())),
-        ("changed", Some(solved.changed.into())),
-    ])
+    saved::Answer {
+        id: answer.id.clone(),
+        answer: said.map(|said| Small(said.answer as u32)),
+        sure: said.map(|said| Unchecked::of(Small(said.sure))),
+        why: said.map(|said| Unchecked::of(said.why.clone())),
+        looked: answer.looked,
+        changed: Whole(answer.changed),
+    }
 }
 
 // ---- Reading --------------------------------------------------------------------------------------
@@ -167,245 +161,159 @@ fn solved(solved: &Solved) -> Json {
 /// # Errors
 /// Names the location where the text matches no supported version, and the value expected there.
 pub fn read(text: &str) -> Result<Vec<(String, SavedWork)>, String> {
-    let json = Json::parse(text).map_err(|why| format!("it is not valid JSON, {why}"))?;
-    let version = match json.get("lockscope") {
-        Some(Json::Number(version @ 1..=VERSION)) => *version,
-        Some(Json::Number(other)) => {
-            return Err(format!(
-                "`lockscope`: it has version {other}, but this page reads {VERSION}"
-            ));
-        }
-        _ => return Err("`lockscope`: expected a version, such as 1".into()),
-    };
-    let Some(Json::Object(lessons)) = json.get("lessons") else {
-        return Err("`lessons`: expected lessons by their ids".into());
-    };
+    check_outline(text)?;
+    let Document { version, lessons } = Document::parse(text)?;
     let mut all = Vec::new();
-    for (id, json) in lessons {
-        if SavedKey::parse(id).is_none() {
-            let id: String = id.chars().filter(|c| !c.is_control()).take(60).collect();
-            return Err(format!("`lessons`: “{id}” is not a lesson id"));
-        }
-        let mut kept = At::new(json, format!("lessons.{id}")).kept()?;
+    for (id, work) in lessons.0 {
+        let mut kept = kept(&work, &format!("lessons.{id}"))?;
         if version == 1 {
             // Version 1 evicted the oldest of 60 branches by marking it deleted. Drop those marks
             // to keep such branches.
             kept.branches = Branches::default().with_file(&kept.branches);
         }
-        all.push((id.clone(), kept));
+        all.push((id, kept));
     }
     Ok(all)
 }
 
-/// A JSON value with its path, for error messages.
-struct At<'j> {
-    json: &'j Json,
-    path: String,
+/// Checks syntax, version and keys. A newer version or a foreign file may have any shape, and an
+/// error about one of its details would hide the cause.
+fn check_outline(text: &str) -> Result<(), String> {
+    let json = Json::parse(text).map_err(|why| format!("it is not valid JSON, {why}"))?;
+    match json.get("lockscope") {
+        Some(Json::Number(1..=VERSION)) => {}
+        Some(Json::Number(other)) => {
+            return Err(format!(
+                "`lockscope`: it has version {other}, but this page reads {VERSION}"
+            ));
+        }
+        _ => return Err(wrong("lockscope", "a version, such as 1")),
+    }
+    let Some(Json::Object(lessons)) = json.get("lessons") else {
+        return Err(wrong("lessons", "lessons by their ids"));
+    };
+    for (id, work) in lessons {
+        if SavedKey::parse(id).is_none() {
+            let id: String = id.chars().filter(|c| !c.is_control()).take(60).collect();
+            return Err(format!("`lessons`: “{id}” is not a lesson id"));
+        }
+        if !matches!(work, Json::Object(_)) {
+            return Err(wrong(&format!("lessons.{id}"), "a lesson’s saved work"));
+        }
+    }
+    Ok(())
 }
 
-impl<'j> At<'j> {
-    fn new(json: &'j Json, path: String) -> At<'j> {
-        At { json, path }
-    }
+/// Reads each entry of the list `name`, and gives it its path for error messages.
+fn each<S, T>(
+    list: &[S],
+    path: &str,
+    name: &str,
+    read: impl Fn(&S, &str) -> Result<T, String>,
+) -> Result<Vec<T>, String> {
+    list.iter().zip(1..).map(|(entry, n)| read(entry, &format!("{path}.{name}.{n}"))).collect()
+}
 
-    fn wrong<T>(&self, expected: &str) -> Result<T, String> {
-        Err(format!("`{}`: expected {expected}", self.path))
-    }
+/// A field that only some kinds of entry need.
+fn needed<'f, T>(field: Option<&'f T>, path: &str, name: &str) -> Result<&'f T, String> {
+    field.ok_or_else(|| wrong(path, &format!("a field `{name}`")))
+}
 
-    fn field(&self, name: &str) -> Option<At<'j>> {
-        let json = self.json.get(name)?;
-        Some(At::new(json, format!("{}.{name}", self.path)))
+fn kept(work: &Work, path: &str) -> Result<SavedWork, String> {
+    let mut kept = SavedWork::default();
+    for branch in each(&work.branches, path, "branches", |b, path| branch(b, work, path))? {
+        kept.branches.insert(branch);
     }
+    kept.answers = each(&work.answers, path, "answers", answer)?;
+    let solved = |s: &saved::Solved| Solved { level: s.level, yes: s.yes, changed: s.changed.0 };
+    kept.solved = work.solved.iter().map(solved).collect();
+    kept.undo = each(&work.undo, path, "undo", |u, path| undo(u, work, path))?;
+    Ok(kept)
+}
 
-    fn must(&self, name: &str) -> Result<At<'j>, String> {
-        let missing = || format!("`{}`: expected a field `{name}`", self.path);
-        self.field(name).ok_or_else(missing)
-    }
+fn branch(saved: &saved::Branch, work: &Work, path: &str) -> Result<Branch, String> {
+    let run_key = match saved.gone {
+        Some(_) => RunKey::default(),
+        None => RunKey {
+            variant: needed(saved.run.as_ref(), path, "run")?.check(path, "run")?.clone(),
+            seed: saved.seed.as_ref().map(|seed| seed.check(path, "seed")).transpose()?.copied(),
+            edits: Rc::new(edits(needed(saved.edits.as_ref(), path, "edits")?, work, path)?),
+        },
+    };
+    Ok(Branch {
+        changed: saved.changed.0,
+        gone: saved.gone.is_some(),
+        id: saved.gone.map_or_else(|| run_key.id(), |id| id.0),
+        made: saved.made.0,
+        name: saved.name.as_deref().and_then(tidy),
+        run_key,
+        event: saved.event.map(|event| event.0),
+        at: Micros(saved.at_us.unwrap_or_default().0),
+        told: saved.told,
+    })
+}
 
-    fn number(&self) -> Result<u64, String> {
-        match self.json {
-            // A logical clock at its maximum could never advance.
-            Json::Number(n) if *n < u64::MAX / 2 => Ok(*n),
-            _ => self.wrong("a whole number"),
+/// The edits of the run at `path`.
+fn edits(saved: &Edits, work: &Work, path: &str) -> Result<Vec<String>, String> {
+    let edits = match saved {
+        Json::List(texts) => {
+            return each(texts, path, "edits", |text, path| match text {
+                Json::Text(text) => Ok(text.clone()),
+                _ => Err(wrong(path, "a text")),
+            });
         }
-    }
+        Json::Number(list) => Whole::try_from(*list).and_then(|list| shared_edits(list, work)),
+        _ => Err(WHOLE),
+    };
+    edits.map_err(|expected| wrong(&format!("{path}.edits"), expected))
+}
 
-    fn small(&self) -> Result<u32, String> {
-        u32::try_from(self.number()?).or_else(|_| self.wrong("a number of at most 32 bits"))
-    }
-
-    fn text(&self) -> Result<String, String> {
-        match self.json {
-            Json::Text(text) => Ok(text.clone()),
-            _ => self.wrong("a text"),
+/// Follows a list back to the empty one. An error is what was expected.
+fn shared_edits(Whole(mut list): Whole, work: &Work) -> Result<Vec<String>, &'static str> {
+    let mut edits = Vec::new();
+    while list > 0 {
+        let number = |index: u64| work.lists.get(usize::try_from(index).ok()?)?.get().copied();
+        let step = number(2 * list - 2).zip(number(2 * list - 1));
+        let (before, edit) = step.ok_or("the number of a list of edits")?;
+        match usize::try_from(edit).ok().and_then(|edit| work.edits.get(edit)?.get()) {
+            Some(text) if before < list => edits.push(text.clone()),
+            _ => return Err("a valid list of edits"),
         }
+        list = before;
     }
+    edits.reverse();
+    Ok(edits)
+}
 
-    fn yes(&self) -> Result<bool, String> {
-        match self.json {
-            Json::Bool(yes) => Ok(*yes),
-            _ => self.wrong("true or false"),
-        }
-    }
+fn answer(saved: &saved::Answer, path: &str) -> Result<SavedAnswer, String> {
+    let said = |Small(answer)| {
+        let sure = needed(saved.sure.as_ref(), path, "sure")?.check(path, "sure")?.0;
+        let why = saved.why.as_ref().map(|why| why.check(path, "why")).transpose()?;
+        let why = why.cloned().unwrap_or_default();
+        Ok::<_, String>(CommittedAnswer { answer: answer as usize, sure, why })
+    };
+    Ok(SavedAnswer {
+        id: saved.id.clone(),
+        said: saved.answer.map(said).transpose()?,
+        looked: saved.looked,
+        changed: saved.changed.0,
+    })
+}
 
-    fn id(&self) -> Result<u64, String> {
-        let text = self.text()?;
-        u64::from_str_radix(&text, 16).or_else(|_| self.wrong("an id of hexadecimal digits"))
-    }
-
-    fn list(&self) -> Result<Vec<At<'j>>, String> {
-        let Json::List(values) = self.json else { return self.wrong("a list") };
-        let at = |(i, json)| At::new(json, format!("{}.{}", self.path, i + 1));
-        Ok(values.iter().enumerate().map(at).collect())
-    }
-
-    /// The items of a list field. A missing field counts as empty.
-    fn all(&self, name: &str) -> Result<Vec<At<'j>>, String> {
-        self.field(name).map_or_else(|| Ok(Vec::new()), |at| at.list())
-    }
-
-    fn kept(&self) -> Result<SavedWork, String> {
-        if !matches!(self.json, Json::Object(_)) {
-            return self.wrong("a lesson’s saved work");
-        }
-        let mut kept = SavedWork::default();
-        for branch in self.all("branches")? {
-            kept.branches.insert(branch.branch(self.json)?);
-        }
-        for answer in self.all("answers")? {
-            kept.answers.push(answer.answer()?);
-        }
-        for solved in self.all("solved")? {
-            kept.solved.push(solved.solved()?);
-        }
-        for undo in self.all("undo")? {
-            kept.undo.push(undo.undo(self.json)?);
-        }
-        Ok(kept)
-    }
-
-    fn run_key(&self, lesson: &Json) -> Result<RunKey, String> {
-        Ok(RunKey {
-            variant: self.must("run")?.text()?,
-            seed: self.field("seed").map(|a| a.seed()).transpose()?,
-            edits: Rc::new(self.must("edits")?.edits(lesson)?),
+fn undo(saved: &saved::Undo, work: &Work, path: &str) -> Result<Undo, String> {
+    let snapshot = |step: &saved::Snapshot, path: &str| {
+        let edits = Rc::new(edits(&step.edits, work, path)?);
+        Ok(Snapshot {
+            level: step.level,
+            run_key: RunKey { variant: step.run.clone(), seed: step.seed, edits },
+            head: Playhead { event: step.event.map(|event| event.0), at: Micros(step.at_us.0) },
         })
-    }
-
-    /// Parses a run's edits, given inline or as a list number.
-    fn edits(&self, lesson: &Json) -> Result<Vec<String>, String> {
-        if let Json::List(_) = self.json {
-            return self.list()?.iter().map(At::text).collect();
-        }
-        let values = |name| match lesson.get(name) {
-            Some(Json::List(values)) => values.as_slice(),
-            _ => &[],
-        };
-        let (texts, lists) = (values("edits"), values("lists"));
-        let mut edits = Vec::new();
-        let mut list = self.number()?;
-        while list > 0 {
-            let step = usize::try_from(2 * list).ok().and_then(|end| lists.get(end - 2..end));
-            let Some([Json::Number(before), Json::Number(edit)]) = step else {
-                return self.wrong("the number of a list of edits");
-            };
-            let text = usize::try_from(*edit).ok().and_then(|edit| texts.get(edit));
-            match text {
-                Some(Json::Text(text)) if *before < list => edits.push(text.clone()),
-                _ => return self.wrong("a valid list of edits"),
-            }
-            list = *before;
-        }
-        edits.reverse();
-        Ok(edits)
-    }
-
-    fn head(&self) -> Result<Playhead, String> {
-        Ok(Playhead {
-            event: self.field("event").map(|a| a.small()).transpose()?,
-            at: Micros(self.field("at_us").map(|a| a.number()).transpose()?.unwrap_or(0)),
-        })
-    }
-
-    fn seed(&self) -> Result<u64, String> {
-        match self.json {
-            Json::Number(seed) => Ok(*seed),
-            _ => self.wrong("a whole number"),
-        }
-    }
-
-    fn branch(&self, lesson: &Json) -> Result<Branch, String> {
-        let (made, changed) = (self.must("made")?.number()?, self.must("changed")?.number()?);
-        let gone = self.field("gone").map(|a| a.id()).transpose()?;
-        let run_key = if gone.is_some() { RunKey::default() } else { self.run_key(lesson)? };
-        let Playhead { event, at } = self.head()?;
-        Ok(Branch {
-            changed,
-            gone: gone.is_some(),
-            id: gone.unwrap_or_else(|| run_key.id()),
-            made,
-            name: self.field("name").map(|a| a.text()).transpose()?.and_then(|n| tidy(&n)),
-            run_key,
-            event,
-            at,
-            told: self.field("told").map(|a| a.yes()).transpose()?.unwrap_or(false),
-        })
-    }
-
-    fn answer(&self) -> Result<SavedAnswer, String> {
-        let said = match self.field("answer") {
-            None => None,
-            Some(answer) => Some(CommittedAnswer {
-                answer: answer.small()? as usize,
-                sure: self.must("sure")?.small()?,
-                why: self.field("why").map(|a| a.text()).transpose()?.unwrap_or_default(),
-            }),
-        };
-        let looked = |at: &At<'_>| {
-            let word = at.text()?;
-            let known = SEEN.iter().find(|s| s.1 == word);
-            known.map_or_else(|| at.wrong("accepted, rejected or nothing"), |s| Ok(s.0))
-        };
-        Ok(SavedAnswer {
-            id: self.must("id")?.text()?,
-            said,
-            looked: self.field("looked").map(|a| looked(&a)).transpose()?,
-            changed: self.must("changed")?.number()?,
-        })
-    }
-
-    fn level(&self) -> Result<Level, String> {
-        let word = self.text()?;
-        let known = Level::ALL.into_iter().find(|l| l.word() == word);
-        known.map_or_else(|| self.wrong("help or challenge"), Ok)
-    }
-
-    fn solved(&self) -> Result<Solved, String> {
-        Ok(Solved {
-            level: self.must("level")?.level()?,
-            yes: self.must("yes")?.yes()?,
-            changed: self.must("changed")?.number()?,
-        })
-    }
-
-    fn undo(&self, lesson: &Json) -> Result<Undo, String> {
-        let list = |name: &str| {
-            let mut list = Vec::new();
-            for back in self.must(name)?.list()? {
-                list.push(Snapshot {
-                    level: back.field("level").map(|a| a.level()).transpose()?,
-                    run_key: back.run_key(lesson)?,
-                    head: back.head()?,
-                });
-            }
-            Ok::<_, String>(list)
-        };
-        Ok(Undo {
-            tab: self.must("tab")?.number()?,
-            now: self.must("now")?.id()?,
-            past: list("past")?,
-            future: list("future")?,
-            changed: self.must("changed")?.number()?,
-        })
-    }
+    };
+    Ok(Undo {
+        tab: saved.tab.0,
+        now: saved.now.0,
+        past: each(&saved.past, path, "past", snapshot)?,
+        future: each(&saved.future, path, "future", snapshot)?,
+        changed: saved.changed.0,
+    })
 }

@@ -132,7 +132,7 @@ impl StoredLesson {
         if let Err(why) = self.hear(storage) {
             return StorageStatus::Foreign(why);
         }
-        let text = saved_format::write([(self.id.as_str(), &self.kept)].into_iter()).to_string();
+        let text = saved_format::document([(self.id.as_str(), &self.kept)].into_iter()).line();
         self.ahead = !storage.set(&self.name(), &text);
         if self.ahead {
             return StorageStatus::NoMore;
@@ -246,7 +246,7 @@ impl SavedStore {
         self.save(storage);
         let all: Vec<_> = self.lessons.iter().map(|l| (l.id.as_str(), l.kept.for_file())).collect();
         let made = all.iter().filter(|l| l.1 != SavedWork::default()).map(|l| (l.0, &l.1));
-        format!("{:#}\n", saved_format::write(made))
+        saved_format::document(made).file()
     }
 
     /// Imports a file. Parses the whole file before changing anything. Restores branches that were

@@ -162,7 +162,7 @@ test("all branches go into a file and come back in another browser; a bad file c
   assert.match(bad, /The file was not loaded \(`lessons\.lease-expiration\.branches\.\d\.run`: expected a text\)\./);
   assert.deepEqual(await rows(other), []);
   const text = await choose(other, "text.json", "{ \"lockscope\": 1,");
-  assert.match(text, /The file was not loaded \(it is not valid JSON, character \d+: expected .* The page accepts a JSON file only if it was created with “Save to a file”/);
+  assert.match(text, /The file was not loaded \(it is not valid JSON, it ends too early at line 1 column \d+\)\. The page accepts a JSON file only if it was created with “Save to a file”/);
   const good = await choose(other, "good.json", file);
   assert.match(good, /^Loaded: 2 runs in this lesson\.$/);
   await other.locator(".branch-name", { hasText: "at 5s crash client-b" }).waitFor();
@@ -175,7 +175,7 @@ for (const [what, prepare, words] of [
   ["forbidden", () => Object.defineProperty(globalThis, "localStorage", { get() { throw new DOMException("no", "SecurityError"); } }), /does not allow saving/],
   ["full", () => { Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; }, /storage is full/],
   ["foreign", () => globalThis.origin !== "null" && (localStorage["lockscope.kept"] ??= "{\"lockscope\":9,\"lessons\":{}}"), /cannot read the work .*version 9/],
-  ["garbage", () => globalThis.origin !== "null" && localStorage.setItem("lockscope.kept", "\u0000[["), /cannot read the work .*character 1/],
+  ["garbage", () => globalThis.origin !== "null" && localStorage.setItem("lockscope.kept", "\u0000[["), /cannot read the work .*line 1 column 1/],
 ]) {
   test(`where storage is ${what} the page goes on and says so`, page(async ({ open }) => {
     const first = await open("", { started: false });

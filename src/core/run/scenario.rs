@@ -8,7 +8,6 @@ use crate::sim::Table;
 ///
 /// Fields hold the author's raw text and numbers. [`super::compile()`] parses and validates them.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
 pub struct Scenario {
     /// The name of the lock service's system: `lease`.
     pub system: String,
@@ -46,6 +45,7 @@ pub struct Scenario {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
     /// The clients, by node id.
+    #[serde(default)]
     pub clients: Table<String, ClientSpec>,
 }
 
@@ -71,7 +71,6 @@ fn locks() -> Vec<String> {
 
 /// An additional resource.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
 pub struct ResourceSpec {
     /// The label shown on lanes and in sentences.
     #[serde(default)]
@@ -86,7 +85,6 @@ pub struct ResourceSpec {
 
 /// A client: its programs and how it starts.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
 pub struct ClientSpec {
     /// The label shown on lanes and in sentences. Defaults to `Client A` for `client-a`.
     #[serde(default)]
@@ -95,6 +93,7 @@ pub struct ClientSpec {
     #[serde(default)]
     pub start: Option<String>,
     /// The main program, one instruction per line.
+    #[serde(default)]
     pub program: Vec<String>,
     /// More tasks that start with the process, such as `heartbeat`.
     #[serde(default)]

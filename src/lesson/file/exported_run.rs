@@ -19,10 +19,20 @@ struct Export {
     hash: Option<String>,
 }
 
+/// Refuses an unknown key in the scenario, because the run would silently lack what it says.
+fn parse(text: &str) -> Result<Export, String> {
+    let (mut json, mut ignored) = (serde_json::Deserializer::from_str(text), Vec::new());
+    let export = serde_ignored::deserialize(&mut json, |path| ignored.push(path.to_string()));
+    if let Some(path) = ignored.iter().find(|path| path.starts_with("scenario.")) {
+        return Err(format!("unknown field `{path}`"));
+    }
+    export.and_then(|export| json.end().map(|()| export)).map_err(|error| error.to_string())
+}
+
 /// The lesson, and a warning if its run is not the exported one.
 pub fn read(bytes: &[u8]) -> Result<(Lesson, Option<String>), String> {
     let text = input::text(bytes).map_err(|error| error.message)?;
-    let export: Export = serde_json::from_str(&text)
+    let export: Export = parse(&text)
         .map_err(|error| format!("found JSON that is no whole exported run ({error}); {MEND}"))?;
     if export.schema != 1 {
         let found = export.schema;

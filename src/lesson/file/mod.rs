@@ -1,4 +1,4 @@
-//! Parses, checks and packs lesson files.
+//! Parses and checks lesson files.
 
 mod cards;
 mod case_report;
@@ -14,7 +14,6 @@ mod keys;
 mod length;
 mod markdown;
 mod own_file;
-mod pack;
 mod punctuation;
 mod questions;
 mod race;
@@ -34,7 +33,6 @@ mod variants;
 pub use check::{Checked, check};
 pub use markdown::id_of_stem;
 pub use own_file::read_for_page;
-pub use pack::pack;
 pub use read::{Draft, ReadError, draft, draft_of_bytes, parse, plain_toml, read};
 pub use schema::{schema, schema_of};
 pub use source::Located;

@@ -3,9 +3,9 @@
 use serde_json::json;
 
 use super::check::check;
-use super::pack::pack;
 use super::read::draft_with;
 use super::source::Located;
+use crate::packed::pack;
 use crate::position::SourcePosition;
 
 /// Reads and checks a file, and replies in JSON.

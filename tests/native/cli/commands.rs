@@ -287,6 +287,8 @@ fn an_exported_run_is_read_again() {
         "{}",
         edited.err
     );
+    let typo = export(&["-"], first.replacen("\"settings\"", "\"setings\"", 1).as_bytes());
+    assert!(typo.code == Some(2) && typo.err.contains("`scenario.setings`"), "{}", typo.err);
     let cut = export(&["-"], &first.as_bytes()[..first.len() / 2]);
     assert!(cut.code == Some(2) && cut.err.contains("export the run again"), "{}", cut.err);
 }

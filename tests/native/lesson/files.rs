@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use lockscope::judge::Testimony;
 use lockscope::lesson::{self, BASE, Lesson};
 use lockscope::run::Run;
+use serde_json::Value;
 
 use super::manual::examples;
 use crate::support::{cases, earlier, lessons, released};
@@ -95,13 +96,59 @@ fn a_packed_lesson_is_the_same_lesson_and_holds_no_markup() {
     for lesson in lessons().into_iter().chain(cases()) {
         let packed = lesson::pack(&lesson);
         let unpacked = lesson::unpack(&packed).expect("it is a lesson");
-        assert_eq!(unpacked, serde_json::from_str::<Lesson>(&packed).expect("serde reads it"));
         assert_eq!(lesson::pack(&unpacked), packed);
         assert!(!packed.contains("</"), "{}", lesson.id);
         for variant in &lesson.variants {
             assert_eq!(run(&lesson, &variant.name).hash(), run(&unpacked, &variant.name).hash());
         }
     }
+}
+
+/// Leaves out the lists, tables, options and flags of the objects at this depth.
+fn thin_out(json: &mut Value, depth: usize) {
+    match json {
+        Value::Array(values) => values.iter_mut().for_each(|value| thin_out(value, depth)),
+        // An object with one field names a kind of text, and needs its content.
+        Value::Object(fields) if fields.len() > 1 && depth == 0 => {
+            let is_table = |key: &str| ["settings", "cells", "resources", "clients"].contains(&key);
+            fields
+                .retain(|key, v| !(v.is_array() || v.is_boolean() || v.is_null() || is_table(key)));
+        }
+        Value::Object(fields) if depth > 0 => {
+            fields.values_mut().for_each(|value| thin_out(value, depth - 1));
+        }
+        _ => {}
+    }
+}
+
+#[test]
+fn a_packed_lesson_may_lack_its_lists_and_flags() {
+    for lesson in lessons() {
+        for depth in 0..4 {
+            let mut json = serde_json::to_value(&lesson).expect("it is JSON");
+            thin_out(&mut json, depth);
+            assert_eq!(lesson::unpack(&json.to_string()).err(), None, "{}", lesson.id);
+        }
+    }
+}
+
+#[test]
+fn a_packed_lesson_may_have_unknown_keys() {
+    for lesson in lessons() {
+        let packed = lesson::pack(&lesson);
+        // These begin the lesson and its parts, the scenario, and each client and resource.
+        let newer = ["id", "system", "label"].iter().fold(packed.clone(), |text, key| {
+            text.replace(&format!("{{\"{key}\":"), &format!("{{\"new\":[1.5],\"{key}\":"))
+        });
+        assert_eq!(lesson::unpack(&newer).map(|lesson| lesson::pack(&lesson)), Ok(packed));
+    }
+}
+
+#[test]
+fn a_wrong_packed_lesson_is_refused_with_the_place() {
+    let refused = |text| lesson::unpack(text).expect_err("it is no lesson");
+    assert!(refused(r#"{"id":7}"#).ends_with("expected a string at line 1 column 7"));
+    assert_eq!(refused(r#"{"id":"a"}"#), "missing field `title` at line 1 column 10");
 }
 
 /// One client entry can stand for fifty clients. A variant may set its own count.

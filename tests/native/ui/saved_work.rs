@@ -284,7 +284,7 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
     let name = format!("{KEY}{}", state.lesson.id);
     let text = browser.get(&name).expect("it was written");
     for (from, to, why) in [
-        ("{", "", "it is not valid JSON, character 12: expected the end"),
+        ("{", "", "it is not valid JSON, trailing characters at line 1 column 12"),
         ("\"lockscope\":2", "\"lockscope\":4", "it has version 4, but this page reads 3"),
         ("\"lockscope\":2", "\"other\":1", "`lockscope`: expected a version"),
         ("\"lessons\":{", "\"lesson\":{", "`lessons`: expected lessons by their ids"),
@@ -332,6 +332,47 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
     let ansi: Vec<u8> = text.replace("base", "bäse").chars().map(|c| c as u8).collect();
     assert!(store.load(&browser, &ansi).expect_err("no text").contains("UTF-8"));
     assert_eq!(browser.get(&name), Some(text));
+}
+
+fn read_work(work: &str) -> Result<Vec<(String, SavedWork)>, String> {
+    saved_format::read(&format!(r#"{{"lockscope":2,"lessons":{{"herd":{{{work}}}}}}}"#))
+}
+
+/// The words stand in for those of serde, which a new version of it may change.
+#[test]
+fn each_kind_of_wrong_value_is_named_in_plain_words() {
+    for (work, why) in [
+        (r#""solved":[{"level":"x"}]"#, "solved.1.level`: expected help or challenge"),
+        (r#""solved":[{"level":1}]"#, "solved.1.level`: expected a text"),
+        (r#""solved":[{"yes":1}]"#, "solved.1.yes`: expected true or false"),
+        (r#""solved":[{"changed":-1}]"#, "solved.1.changed`: expected a whole number"),
+        (r#""solved":[{"yes":true}]"#, "solved.1`: expected a field `level`"),
+        (r#""solved":[{"yes":true,"yes":true}]"#, "solved.1`: expected only one field `yes`"),
+        (r#""solved":[7]"#, "solved.1`: expected the result of a task"),
+        (
+            r#""answers":[{"looked":"x"}]"#,
+            "answers.1.looked`: expected accepted, rejected or nothing",
+        ),
+        (
+            r#""answers":[{"answer":4294967296}]"#,
+            "answers.1.answer`: expected a number of at most 32 bits",
+        ),
+        (r#""undo":[{"now":"x"}]"#, "undo.1.now`: expected an id of hexadecimal digits"),
+    ] {
+        assert_eq!(read_work(work), Err(format!("`lessons.herd.{why}")));
+    }
+}
+
+#[test]
+fn damage_to_what_nothing_uses_is_no_error() {
+    let work = r#""edits":["at 1s crash client-a",7],"lists":[0,0,null,"x"],"new":{},"branches":[
+        {"run":"base","edits":1,"made":1,"changed":1},
+        {"gone":"ff","run":7,"seed":"x","edits":{},"made":2,"changed":2}],
+        "answers":[{"id":"a","sure":"x","why":7,"changed":3}]"#;
+    let kept = &read_work(work).expect("it can be read")[0].1;
+    assert_eq!(*kept.branches.list()[0].run_key.edits, ["at 1s crash client-a"]);
+    assert_eq!((kept.branches.all().len(), kept.answers.len()), (2, 1));
+    assert!(read_work(r#""edits":7,"lists":{}"#).is_ok());
 }
 
 /// Saved work in format version 1: each run with its full edit list, and optionally one removed
