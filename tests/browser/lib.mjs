@@ -224,15 +224,21 @@ function waitAfterInput(tab) {
 
 // ---- Pages ---------------------------------------------------------------------------------------------------------
 
+/** A full browser asks for this file by itself, whenever a document names no icon. The tests' own documents name none. */
+const isDefaultIcon = (url) => url.endsWith("/favicon.ico");
+
 /** Records the errors and requests of a profile's pages in `trouble`, until the returned function is called. */
 function watch(context, origins, trouble) {
   const listeners = Object.entries({
     request(request) {
+      if (isDefaultIcon(request.url())) return;
       const url = new URL(request.url());
       trouble.requests.push(url.href);
       if (!origins.includes(url.origin) && !["data:", "blob:"].includes(url.protocol)) trouble.foreign.push(url.href);
     },
-    console: (message) => message.type() === "error" && trouble.errors.push(`console: ${message.text()}`),
+    console(message) {
+      if (message.type() === "error" && !isDefaultIcon(message.location().url)) trouble.errors.push(`console: ${message.text()}`);
+    },
     weberror: (error) => trouble.errors.push(`thrown: ${error.error().stack ?? error.error()}`),
   });
   for (const [event, listener] of listeners) context.on(event, listener);
