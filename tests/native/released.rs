@@ -303,3 +303,24 @@ fn every_call_ends_as_it_did_and_its_json_has_all_that_it_had() {
     let gone: Vec<&str> = was.lines().filter(|key| !found.contains(*key)).collect();
     assert_eq!(gone, Vec::<&str>::new(), "users read these");
 }
+
+/// `src/lib.rs` names these paths of 0.2.0 one by one, because their items lie in other packages.
+#[expect(unused_imports, reason = "the compiler checks that each path exists")]
+mod library_paths {
+    use lockscope::documents::{
+        BUILD_TAGS, Course, Frame, Opening, PrintedRun, RaceSheet, Recording, RunLinks, Shell,
+        Tool, WIDTH, debate, evidence_of, evidence_page, figures, handout, heading, html,
+        lesson_page, navigation, patterns, race_legend, recording_page, reported, scoreboard,
+        shell_lines, start_page, story, story_handout, sweep_table, teacher, teacher_page, tools,
+        whereabouts, withstood,
+    };
+    use lockscope::json::Json;
+    use lockscope::sim::reference;
+    use lockscope::site::{
+        ChunkFiles, Folder, IMPORTED, Listing, Program, Site, bundle, files, http, preview_file,
+        stays_online,
+    };
+    use lockscope::ui::state::{State, first_slide};
+    use lockscope::ui::strings;
+    use lockscope::{cli, conformance, input, parallel, sandbox, sweep};
+}

@@ -3,6 +3,7 @@
 mod check;
 mod commands;
 mod mistakes;
+mod serve;
 
 use std::fs;
 use std::io::Write;
