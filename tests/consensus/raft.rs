@@ -1,7 +1,7 @@
 //! Raft's safety and liveness, by random runs and by every order of events within bounds.
 //!
-//! `CASES=20000 cargo test --workspace --test consensus raft` makes more random runs.
-//! After an intended change, update the counts with `UPDATE_EXPECT=1 cargo test --workspace --test consensus raft`.
+//! `CASES=20000 cargo test --test consensus raft` makes more random runs.
+//! After an intended change, update the counts with `UPDATE_EXPECT=1 cargo test --test consensus raft`.
 
 use std::collections::HashSet;
 use std::hash::{BuildHasherDefault, Hash, Hasher};

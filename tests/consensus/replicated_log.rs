@@ -1,7 +1,7 @@
 //! Tests of the replicated log: safety under random event orders, and ZooKeeper's election and
 //! timing rules.
 //!
-//! `CASES=20000 cargo test --workspace --test consensus whatever` runs more. A failure prints the command that replays it.
+//! `CASES=20000 cargo test --test consensus whatever` runs more. A failure prints the command that replays it.
 
 use lockscope_core::sim::{Local, Micros};
 use lockscope_core::systems::consensus::{

@@ -5,10 +5,10 @@
 //! arbitrarily late, but stay in order. A broken connection loses its messages.
 //!
 //! A failure prints its steps and the command that replays them:
-//! `STEPS="..." cargo test --workspace --test consensus the_steps -- --nocapture`.
+//! `STEPS="..." cargo test --test consensus the_steps -- --nocapture`.
 //! After an intended change, update the counts with
-//! `UPDATE_EXPECT=1 cargo test --workspace --test consensus`.
-//! Larger bounds: `cargo test --release --workspace --test consensus -- --ignored --nocapture`.
+//! `UPDATE_EXPECT=1 cargo test --test consensus`.
+//! Larger bounds: `cargo test --release --test consensus -- --ignored --nocapture`.
 
 use std::collections::HashSet;
 use std::fmt;
@@ -232,7 +232,7 @@ fn search(left: Left, begun: &[Step]) -> Count {
         if let Err(wrong) = result {
             let steps: Vec<String> = taken.iter().map(Step::to_string).collect();
             panic!(
-                "{wrong}; take the steps again with: STEPS=\"{}\" cargo test --workspace --test consensus the_steps -- --nocapture",
+                "{wrong}; take the steps again with: STEPS=\"{}\" cargo test --test consensus the_steps -- --nocapture",
                 steps.join(" ")
             );
         }

@@ -357,13 +357,10 @@ mod tests {
                 let explained = serial_order_exists(&ops[..=n]);
                 assert!(
                     corrupt || ruling.cycle.is_some() != explained,
-                    "SEED={seed} cargo test --workspace corruption_begins: operation {n} of {ops:?}"
+                    "SEED={seed} cargo test corruption_begins: operation {n} of {ops:?}"
                 );
                 corrupt |= ruling.cycle.is_some();
-                assert_eq!(
-                    corrupt, !explained,
-                    "SEED={seed} cargo test --workspace corruption_begins"
-                );
+                assert_eq!(corrupt, !explained, "SEED={seed} cargo test corruption_begins");
             }
         }
     }
