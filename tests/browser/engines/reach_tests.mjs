@@ -31,6 +31,8 @@ export const REACH_TESTS = {
       isDown = true;
       // Under automation, WebKit keeps its caches only while a page of the site is open.
       if (engine.keepsProfile) await browser.restart().then(() => browser.goto(url));
+      // The start page loads the program ahead. Firefox logs an error if the reader leaves meanwhile.
+      await browser.see("#offline", "Ready offline");
       await browser.click("#home a", "A lock in ZooKeeper");
       await browser.click(".top [role=switch]", "Workbench");
       await browser.see(".workbench [role=tab]");
