@@ -13,7 +13,7 @@ pub const DOCS: &str = "docs/";
 /// Where `cargo xtask build` leaves the bundle in a clone.
 pub const IN_A_CLONE: &str = "target/lockscope.bundle";
 
-/// Joins files into a bundle.
+/// Joins files into a bundle. It is a released function; xtask has its own, because it uses no package.
 pub fn join(files: &Files) -> Vec<u8> {
     let mut bundle = Vec::new();
     for (name, bytes) in files {
