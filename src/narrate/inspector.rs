@@ -1,13 +1,14 @@
 //! The inspector's content: a table of each node's state at one time.
 
 use std::cmp::Reverse;
+use std::rc::Rc;
 
-use lockscope_core::judge::LockId;
+use lockscope_core::judge::{LockId, Token};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{
     ClockKind, EventId, Local, Micros, Pc, ProcId, TaskState, World, sort_by_key,
 };
-use lockscope_core::systems::{Fact, Locks, NumberFormat, ON_DISK, Piece};
+use lockscope_core::systems::{Fact, Locks, NumberFormat, ON_DISK, Piece, TableRow, UNNUMBERED};
 
 use super::format::{change, hex, moment, one_line, span, stopped};
 use super::narrator::Narrator;
@@ -131,6 +132,50 @@ fn clocks(world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
     lines.into_iter().map(told).collect()
 }
 
+fn countdown(until: Option<Micros>, now: Micros) -> String {
+    match until.map(|until| (until, until.since(now))) {
+        None => "on hold while the clock is stopped".to_string(),
+        // The fact reports a passed deadline as now, so the original time is unknown.
+        Some((_, Micros::ZERO)) => "passed".to_string(),
+        Some((until, left)) => format!("{}, {} left", moment(until), span(left)),
+    }
+}
+
+fn tally(answers: &[Option<bool>]) -> String {
+    let yes = answers.iter().filter(|a| **a == Some(true)).count();
+    let marks = answers.iter().map(|a| match a {
+        Some(true) => "yes",
+        Some(false) => "no",
+        None => "no reply",
+    });
+    let marks: Vec<&str> = marks.collect();
+    format!("{yes} of {}: {}", answers.len(), marks.join(", "))
+}
+
+/// A table's size, and then its newest rows.
+fn table_rows(
+    name: &str,
+    columns: &[Rc<str>],
+    rows: &[TableRow],
+    earlier: usize,
+) -> Vec<(String, String)> {
+    let (name, count) = (one_line(name), earlier + rows.len());
+    let unit = if count == 1 { "row" } else { "rows" };
+    let size = match rows.iter().filter(|row| row.uncommitted.is_some()).count() {
+        0 => format!("{count} {unit}"),
+        open => format!("{count} {unit}, {open} uncommitted"),
+    };
+    let mut lines = vec![(name.clone(), size)];
+    for row in rows {
+        let state = if row.uncommitted.is_some() { "uncommitted " } else { "" };
+        let named = columns.iter().zip(&row.values);
+        let values: Vec<String> =
+            named.map(|(column, value)| format!("{} {value}", one_line(column))).collect();
+        lines.push((format!("{state}{name} row"), values.join(" · ")));
+    }
+    lines
+}
+
 impl Narrator<'_> {
     fn lines(&self, world: &World<Locks>, node: ProcId) -> (Vec<(String, String)>, Vec<usize>) {
         let (mut lines, mut seats) = (Vec::new(), Vec::new());
@@ -151,7 +196,7 @@ impl Narrator<'_> {
                     world.facts(node).into_iter().filter(|fact| self.holds(world, node, fact));
                 for fact in facts {
                     seats.extend(matches!(fact, Fact::Seat { .. }).then_some(lines.len()));
-                    lines.push(self.fact(world, &fact));
+                    lines.extend(self.fact_rows(world, &fact));
                 }
             }
         }
@@ -223,7 +268,7 @@ impl Narrator<'_> {
                 (Fact::Ring { until: Some(until), .. }, Some(line)) => {
                     line.1 += &format!(", {} left", span(until.since(world.now())));
                 }
-                (fact, _) => lines.push(self.fact(world, fact)),
+                (fact, _) => lines.extend(self.fact_rows(world, fact)),
             }
         }
         lines
@@ -356,17 +401,31 @@ impl Narrator<'_> {
         one_line(self.run.names().lock(lock))
     }
 
-    pub fn fact(&self, world: &World<Locks>, fact: &Fact) -> (String, String) {
-        match fact {
+    /// The rows that tell a fact. A fact that only pictures show has none.
+    pub fn fact_rows(&self, world: &World<Locks>, fact: &Fact) -> Vec<(String, String)> {
+        let row = match fact {
+            Fact::CellLock { .. } | Fact::Session { which: UNNUMBERED, .. } => return Vec::new(),
+            Fact::Table { name, columns, rows, earlier } => {
+                return table_rows(name, columns, rows, *earlier);
+            }
+            Fact::Partition { lock, first, messages, committed } => {
+                let backlog = messages.get(committed.saturating_sub(*first)..).unwrap_or_default();
+                return self.partition_rows(*lock, *committed, backlog);
+            }
+            Fact::Uncommitted { cell, value, .. } => {
+                (self.pieces(&[Piece::Word("uncommitted"), Piece::Cell(*cell)]), value.to_string())
+            }
+            Fact::Version { lock, version } => {
+                (format!("record of {}", self.short_lock(*lock)), format!("version {version}"))
+            }
+            Fact::Copy { lock, token } => {
+                let of =
+                    token.map_or_else(String::new, |token| format!(" of {}", self.token(token)));
+                (self.short_lock(*lock), format!("a copy{of}"))
+            }
             Fact::Row { key, value } => (self.pieces(key), self.pieces(value)),
             Fact::Holder { lock, client, token, created } => {
-                let what = match *created {
-                    Some((name, number)) => {
-                        self.pieces(&[Piece::Word(name), Piece::Change(number)])
-                    }
-                    None => token.map_or_else(|| "it".into(), |token| self.token(token)),
-                };
-                (self.short_lock(*lock), format!("{} holds {what}", self.label(*client)))
+                (self.short_lock(*lock), self.holding(*client, *token, *created))
             }
             Fact::Closed { lock, until } => {
                 (self.short_lock(*lock), format!("blocked until {}", moment(*until)))
@@ -381,24 +440,9 @@ impl Narrator<'_> {
                 ((*label).to_string(), format!("{value} of {most}"))
             }
             Fact::Ring { lock, until, .. } => {
-                let value = match until.map(|until| (until, until.since(world.now()))) {
-                    None => "on hold while the clock is stopped".to_string(),
-                    // The fact reports a passed deadline as now, so the original time is unknown.
-                    Some((_, Micros::ZERO)) => "passed".to_string(),
-                    Some((until, left)) => format!("{}, {} left", moment(until), span(left)),
-                };
-                (self.deadline_of(*lock), value)
+                (self.deadline_of(*lock), countdown(*until, world.now()))
             }
-            Fact::Ticks { label, answers } => {
-                let yes = answers.iter().filter(|a| **a == Some(true)).count();
-                let marks = answers.iter().map(|a| match a {
-                    Some(true) => "yes",
-                    Some(false) => "no",
-                    None => "no reply",
-                });
-                let marks: Vec<&str> = marks.collect();
-                ((*label).to_string(), format!("{yes} of {}: {}", answers.len(), marks.join(", ")))
-            }
+            Fact::Ticks { label, answers } => ((*label).to_string(), tally(answers)),
             Fact::Queue { lock, waiting } => {
                 let who: Vec<String> = waiting.iter().map(|p| self.label(*p)).collect();
                 (format!("waiting for {}", self.short_lock(*lock)), who.join(", then "))
@@ -416,7 +460,7 @@ impl Narrator<'_> {
             Fact::Session { client, which, until, span, rounded } => {
                 let key = self.session_of(*client, *which, last_of(world));
                 let Some(until) = until else {
-                    return (key, "cannot expire while the clock is stopped".to_string());
+                    return vec![(key, "cannot expire while the clock is stopped".to_string())];
                 };
                 let left = until.since(world.now());
                 self.session_row(key, (moment(*until), left), (*span, *rounded))
@@ -425,7 +469,36 @@ impl Narrator<'_> {
                 let way = if *ahead_us < 0 { "behind" } else { "ahead" };
                 ("clock".into(), format!("{} {way}", span(Micros(ahead_us.unsigned_abs()))))
             }
+        };
+        vec![row]
+    }
+
+    fn holding(
+        &self,
+        client: ProcId,
+        token: Option<Token>,
+        created: Option<(&'static str, u64)>,
+    ) -> String {
+        let what = match created {
+            Some((name, number)) => self.pieces(&[Piece::Word(name), Piece::Change(number)]),
+            None => token.map_or_else(|| "it".into(), |token| self.token(token)),
+        };
+        format!("{} holds {what}", self.label(client))
+    }
+
+    fn partition_rows(
+        &self,
+        lock: LockId,
+        committed: usize,
+        backlog: &[i64],
+    ) -> Vec<(String, String)> {
+        let partition = self.short_lock(lock);
+        let mut lines = vec![(format!("committed offset of {partition}"), committed.to_string())];
+        if !backlog.is_empty() {
+            let values: Vec<String> = backlog.iter().map(i64::to_string).collect();
+            lines.push((format!("uncommitted in {partition}"), values.join(" ")));
         }
+        lines
     }
 
     /// The inspector row for a session: when it expires unless the server hears from its client.

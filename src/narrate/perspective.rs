@@ -7,7 +7,7 @@ use lockscope_core::judge::{
 use lockscope_core::run::perspective::{Observation, ObservationKind, Perspective};
 use lockscope_core::run::{Run, event, why as causes};
 use lockscope_core::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
-use lockscope_core::systems::{Fact, Locks};
+use lockscope_core::systems::{Fact, Locks, UNNUMBERED};
 
 use super::articles::sentence_case;
 use super::format::{carried, moment, span};
@@ -265,7 +265,7 @@ impl Narrator<'_> {
     fn own_lines(&self, world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
         let mut lines = self.doing(world, node, true);
         for fact in world.facts(node) {
-            lines.push(match &fact {
+            let line = match &fact {
                 Fact::Ring { lock, until: Some(until), .. } => {
                     let mono = world.clocks(node).mono;
                     let (at, now) = (mono.read(*until), mono.read(world.now()));
@@ -275,15 +275,21 @@ impl Narrator<'_> {
                     };
                     (self.deadline_of(*lock), value)
                 }
-                Fact::Session { client, which, until: Some(until), span: of, rounded } => {
+                Fact::Session { client, which, until: Some(until), span: of, rounded }
+                    if *which != UNNUMBERED =>
+                {
                     let mono = world.clocks(node).mono;
                     let (at, now) = (mono.read(*until), mono.read(world.now()));
                     let left = now.until(at);
                     let key = self.session_of(*client, *which, last_of(world));
                     self.session_row(key, (reading(at), left), (*of, *rounded))
                 }
-                fact => self.fact(world, fact),
-            });
+                fact => {
+                    lines.extend(self.fact_rows(world, fact));
+                    continue;
+                }
+            };
+            lines.push(line);
         }
         lines.extend(self.locals(world, node));
         lines

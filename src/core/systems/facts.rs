@@ -66,7 +66,35 @@ pub enum Fact {
     Session { client: ProcId, which: u16, until: Option<Micros>, span: Micros, rounded: Micros },
     /// A clock that does not show true time, with the difference in microseconds.
     Clock { ahead_us: i64 },
+    /// A table with its newest rows. `earlier` counts the rows before them.
+    Table { name: Rc<str>, columns: Vec<Rc<str>>, rows: Vec<TableRow>, earlier: usize },
+    /// A value that a client has written to a cell, and not yet committed.
+    Uncommitted { cell: CellId, value: i64, client: ProcId },
+    /// A client's transaction has locked the row of a cell. Others may wait for it.
+    CellLock { cell: CellId, client: ProcId },
+    /// A partition's newest messages. `first` is the offset of the first one; those below
+    /// `committed` are done.
+    Partition { lock: LockId, first: usize, messages: Vec<i64>, committed: usize },
+    /// The version of the record that stands for a lock.
+    Version { lock: LockId, version: i64 },
+    /// A replica has a copy of the lock's key.
+    Copy { lock: LockId, token: Option<Token> },
 }
+
+/// The newest version of a row in a [`Fact::Table`]. A deleted row stays until the commit.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct TableRow {
+    /// One value for each column.
+    pub values: Vec<i64>,
+    /// The writer, if it has not yet committed these values.
+    pub uncommitted: Option<ProcId>,
+    /// The client whose transaction has locked the row.
+    pub locked_by: Option<ProcId>,
+}
+
+/// The `which` of a [`Fact::Session`] that is only the lease of a queue entry. Numbered sessions
+/// begin at 1, and only they have a row in the inspector.
+pub const UNNUMBERED: u16 = 0;
 
 /// The key of the rows that show the state that survives a server's crash.
 pub const ON_DISK: &str = "on disk";

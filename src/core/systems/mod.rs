@@ -52,7 +52,7 @@ pub use client::{
 };
 pub use deployment::{Deployment, Group};
 pub use domain::Locks;
-pub use facts::{Fact, ON_DISK, Piece};
+pub use facts::{Fact, ON_DISK, Piece, TableRow, UNNUMBERED};
 pub use message::{Body, Content, Inquiry, Spell};
 pub use own_word::{OwnOp, OwnWord, ParseWord, WordDoc};
 pub use registry::{NotLoaded, Registry};

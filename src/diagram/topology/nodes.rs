@@ -3,7 +3,7 @@
 use lockscope_core::judge::IntervalKind;
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Halt, Micros, ProcId};
-use lockscope_core::systems::Fact;
+use lockscope_core::systems::{Fact, UNNUMBERED};
 use lockscope_narrate as narrate;
 
 use super::builder::{Spot, TopologyBuilder};
@@ -190,7 +190,9 @@ impl TopologyBuilder<'_> {
         let Some(server) = self.leader() else { return };
         // Use the client's latest session.
         let found = self.world.facts(server).into_iter().filter_map(|fact| match fact {
-            Fact::Session { client, which, until, span, rounded } if client == node => {
+            Fact::Session { client, which, until, span, rounded }
+                if client == node && which != UNNUMBERED =>
+            {
                 Some((which, until, span, rounded))
             }
             _ => None,

@@ -1,9 +1,11 @@
 //! etcd in whole runs: recipes, sessions, elections and versions. Recordings check the server's API.
 
+use lockscope::narrate;
 use lockscope::run::{NodeKind, Run, event, rules_behind};
-use lockscope::sim::{EventId, What};
+use lockscope::sim::{EventId, Micros, What};
+use lockscope::systems::Fact;
 
-use crate::support::{Case, Draws, count, counters, seeds};
+use crate::support::{Case, Draws, count, counters, seeds, world_at};
 
 const DEPOSIT: &str = "acquire; read x; work 1s; write x = x + 1; release";
 const LONG_WORK: &str = "acquire; read x; work 12s; write x = x + 1; release";
@@ -32,6 +34,20 @@ fn a_session_keeps_its_lease_alive_and_a_bare_lease_expires() {
     let manual = |program| etcd(program).set("lease.keepalive", "manual").set("lock.recipe", "txn");
     manual(LONG_WORK).expect("expire client-a at 5520ms");
     manual("acquire; repeat 3; work 3s; renew; end; release").expect("no expire client-a");
+}
+
+#[test]
+fn the_leader_shows_the_lease_of_each_client_in_the_queue() {
+    let run = etcd(LONG_WORK).run();
+    let world = world_at(&run, Micros::from_secs(3));
+    let facts = run.names().of_kind(NodeKind::Service).flat_map(|server| world.facts(server));
+    let leases = facts.filter_map(|fact| match fact {
+        Fact::Session { client, until: Some(_), span, .. } => Some((client.0, span)),
+        _ => None,
+    });
+    assert_eq!(leases.collect::<Vec<_>>(), [0, 1].map(|client| (client, Micros::from_secs(5))));
+    let mut lines = narrate::knows(&run, &world).into_iter().flat_map(|report| report.lines);
+    assert!(!lines.any(|(key, _)| key.contains("session")));
 }
 
 #[test]

@@ -1,13 +1,14 @@
 //! The partitioned queue: A and B put their deposits into it, and both offer to consume.
 
+use lockscope::judge::LockId;
 use lockscope::lesson::cells_at_end;
 use lockscope::run::perspective::Perspective;
 use lockscope::run::{NodeKind, Run, compile, event, rules_behind};
-use lockscope::sim::{EventId, ProcId};
-use lockscope::systems::Registry;
+use lockscope::sim::{EventId, Micros, ProcId};
+use lockscope::systems::{Fact, Registry};
 use lockscope::{diagram, narrate};
 
-use crate::support::{Case, Draws, count, seeds, sentences};
+use crate::support::{Case, Draws, count, seeds, sentences, world_at};
 
 const AT_LEAST_ONCE: &str = "read balance; work 1s; write balance = balance + amount; commit";
 const AT_MOST_ONCE: &str =
@@ -44,6 +45,21 @@ fn one_consumer_applies_the_deposits_in_order() {
          no consume client-b; no redeliver broker; overlap_us == 0 and stalled == 0;
          corruption == 0 and invariant_broken == 0 and broken_promises == 0 and orphan_us == 50000",
     );
+}
+
+#[test]
+fn a_partition_shows_a_window_around_its_committed_offset() {
+    let produce: String = (0..12).map(|offset| format!("produce {}; ", 100 + offset)).collect();
+    let program = format!("{produce}repeat 3; poll amount within 15s; commit; end; work 20s");
+    let run = Case::new(&[]).system("kafka").client("client-a", "0s", &program).run();
+    let broker = run.names().find("broker").expect("it is there");
+    let world = world_at(&run, Micros::from_secs(10));
+    let (facts, messages) = (world.facts(broker), (101..109).collect());
+    let window = Fact::Partition { lock: LockId(0), first: 1, messages, committed: 3 };
+    assert!(facts.contains(&window), "{facts:?}");
+    let lines = narrate::knows(&run, &world).swap_remove(usize::from(broker.0)).lines;
+    let told: Vec<&str> = lines[1..4].iter().map(|line| line.1.as_str()).collect();
+    assert_eq!(told, ["3", "103 104 105 106 107 108", "109 110 …"]);
 }
 
 #[test]

@@ -1,10 +1,13 @@
 //! Tests of PostgreSQL in scenarios: advisory locks, sessions, the pool, failover and cells.
 
+use lockscope::judge::CellId;
+use lockscope::narrate;
 use lockscope::run::compile;
-use lockscope::systems::Registry;
+use lockscope::sim::Micros;
+use lockscope::systems::{Fact, Registry, TableRow};
 
 use crate::support::postgres::{assert_shows, database, deposits};
-use crate::support::{Case, Draws, count, seeds};
+use crate::support::{Case, Draws, count, seeds, world_at};
 
 const IN_TRANSACTION: &str =
     "begin; acquire; read balance; work 1s; write balance = balance + $; commit";
@@ -202,6 +205,53 @@ fn a_transaction_alone_loses_an_update_and_a_row_lock_or_a_condition_does_not() 
 fn a_release_before_the_commit_lets_the_next_holder_read_the_old_value() {
     deposits("acquire; begin; read balance; write balance = balance + $; release; work 1s; commit")
         .shows("learn client-b value 100; lost_updates == 1 and overlap_us == 0");
+}
+
+#[test]
+fn the_facts_show_what_an_open_transaction_has_written_and_locked() {
+    let program = "repeat 8; insert into jobs set n = 1; end; begin; write balance = 5; \
+                   select n from jobs where id == 6 for update; delete from jobs where id == 7; \
+                   update jobs set n = 2 where id == 8; insert into jobs set n = 3; \
+                   work 10s; rollback; work 10s";
+    let run = database().table("jobs", "n").client("client-a", "0s", program).run();
+    let [client, server] = ["client-a", "postgres"].map(|id| run.names().find(id).expect(id));
+    let table = |facts: &[Fact]| {
+        let found = facts.iter().find_map(|fact| match fact {
+            Fact::Table { rows, earlier, .. } => Some((*earlier, rows.clone())),
+            _ => None,
+        });
+        found.expect("there is a table")
+    };
+    let row = |values: [i64; 2], uncommitted, locked_by| TableRow {
+        values: values.into(),
+        uncommitted,
+        locked_by,
+    };
+    let (a, cell) = (Some(client), CellId(0));
+    let of_cell = [Fact::Uncommitted { cell, value: 5, client }, Fact::CellLock { cell, client }];
+
+    let open = world_at(&run, Micros::from_secs(5));
+    let facts = open.facts(server);
+    assert!(of_cell.iter().all(|fact| facts.contains(fact)), "{facts:?}");
+    let (earlier, rows) = table(&facts);
+    assert_eq!((earlier, rows.len()), (1, 8));
+    assert_eq!(
+        rows[4..],
+        [row([6, 1], None, a), row([7, 1], None, a), row([8, 2], a, a), row([9, 3], a, None)]
+    );
+    let lines = narrate::knows(&run, &open).swap_remove(usize::from(server.0)).lines;
+    for (key, value) in [
+        ("jobs", "9 rows, 2 uncommitted"),
+        ("jobs row", "id 8 · n 1"),
+        ("uncommitted jobs row", "id 8 · n 2"),
+        ("uncommitted balance", "5"),
+    ] {
+        assert!(lines.contains(&(key.into(), value.into())), "{key}: {lines:?}");
+    }
+
+    let facts = world_at(&run, Micros::from_secs(15)).facts(server);
+    assert!(!of_cell.iter().any(|fact| facts.contains(fact)), "{facts:?}");
+    assert_eq!(table(&facts), (0, (1..=8).map(|id| row([id, 1], None, None)).collect()));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use super::state::Server;
 use crate::judge::{LockId, Token};
 use crate::sim::{Clocks, Micros, ProcId};
 use crate::systems::consensus::MemberRole;
-use crate::systems::{Fact, ON_DISK, Piece};
+use crate::systems::{Fact, ON_DISK, Piece, UNNUMBERED};
 
 impl Server {
     pub(super) fn shown_facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
@@ -35,7 +35,31 @@ impl Server {
                 self.memory.store.live.get(watcher.watch.keys.key()).and_then(|kv| self.owner(kv));
             facts.extend(of.map(|of| Fact::Watch { watcher: watcher.by, of }));
         }
+        self.show_leases(&mut facts, now, clocks);
         facts
+    }
+
+    /// Shows each lease that has a key in a queue, once. Only the leader knows when they expire.
+    fn show_leases(&self, facts: &mut Vec<Fact>, now: Micros, clocks: &Clocks) {
+        let Some(lessor) = &self.memory.lessor else { return };
+        let (store, locks, mut shown) = (&self.memory.store, &self.config.locks, Vec::new());
+        let session = |kv: &KeyValue| {
+            Some(Fact::Session {
+                client: self.owner(kv)?,
+                which: UNNUMBERED,
+                until: clocks.mono.when(now, lessor.expiry(kv.lease)?),
+                span: seconds(*store.leases.get(&kv.lease)?),
+                rounded: Micros::ZERO,
+            })
+        };
+        for lock in (0..locks.len() as u16).map(LockId) {
+            for kv in &queue(locks, lock, store.live.values()) {
+                if !shown.contains(&kv.lease) {
+                    shown.push(kv.lease);
+                    facts.extend(session(kv));
+                }
+            }
+        }
     }
 
     fn owner(&self, kv: &KeyValue) -> Option<ProcId> {

@@ -5,8 +5,26 @@ use crate::judge::LockId;
 use crate::sim::{Clocks, Micros};
 use crate::systems::{Fact, Piece};
 
-/// How many uncommitted messages of a partition are listed.
+/// The most messages in a partition's window, and the most uncommitted ones that are listed.
 const LISTED: usize = 8;
+/// The most committed messages in the window.
+const DONE: usize = 2;
+
+/// A window around the committed offset, and a row for the backlog that the window leaves out.
+fn partition_facts(lock: LockId, log: &[i64], committed: usize, facts: &mut Vec<Fact>) {
+    let first = committed.saturating_sub(DONE);
+    let end = log.len().min(first + LISTED);
+    facts.push(Fact::Partition { lock, first, messages: log[first..end].to_vec(), committed });
+    if end < log.len() {
+        let listed = log.len().min(committed + LISTED);
+        let mut value: Vec<Piece> = log[end..listed].iter().copied().map(Piece::Number).collect();
+        value.extend((listed < log.len()).then_some(Piece::Word("…")));
+        facts.push(Fact::Row {
+            key: vec![Piece::Word("also uncommitted in"), Piece::Lock(lock)],
+            value,
+        });
+    }
+}
 
 impl Broker {
     pub(super) fn shown_facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
@@ -17,20 +35,7 @@ impl Broker {
                 Some(owner) => Fact::holder(partition, owner.id.0, Some(group.generation)),
                 None => Fact::free(partition),
             });
-            let row = |what, value| Fact::Row {
-                key: vec![Piece::Word(what), Piece::Lock(partition)],
-                value,
-            };
-            facts.push(row("committed offset of", vec![Piece::Number(committed as i64)]));
-            let backlog = &log.messages[committed..];
-            if !backlog.is_empty() {
-                let mut listed: Vec<Piece> =
-                    backlog.iter().take(LISTED).map(|value| Piece::Number(*value)).collect();
-                if backlog.len() > LISTED {
-                    listed.push(Piece::Word("…"));
-                }
-                facts.push(row("uncommitted in", listed));
-            }
+            partition_facts(partition, &log.messages, committed, &mut facts);
         }
         for member in &group.members {
             let (client, span) = (member.id.0, group.session_timeout);

@@ -1,14 +1,15 @@
-//! The server's facts for display: locks, committed data and sessions.
+//! The server's facts for display: locks, data and sessions.
 
-use super::engine::{SessionId, TableId, TransactionStatus};
+use super::engine::{LockTag, Row, RowState, SessionId, TableId, TransactionStatus};
 use super::protocol::Command;
 use super::rows::int;
 use super::state::{Connection, Role, Server, VALUE};
 use crate::judge::{CellId, LockId};
 use crate::sim::ProcId;
-use crate::systems::{Fact, Piece};
+use crate::systems::stored::TableSpec;
+use crate::systems::{Fact, Piece, TableRow};
 
-/// The inspector shows only the newest rows of a table.
+/// A table shows only its newest rows.
 const SHOWN_ROWS: usize = 8;
 
 impl Server {
@@ -23,6 +24,8 @@ impl Server {
         }
         for (cell, row) in (0..).map(CellId).zip(self.db.committed_rows(self.cell_table())) {
             facts.push(Fact::Cell { cell, value: int(&row[VALUE]) });
+            let locker = self.locker(self.cell_table(), usize::from(cell.0));
+            facts.extend(locker.map(|client| Fact::CellLock { cell, client }));
         }
         self.table_facts(&mut facts);
         for connection in &self.connections {
@@ -59,26 +62,39 @@ impl Server {
         }
     }
 
+    fn client_of(&self, session: SessionId) -> Option<ProcId> {
+        Some(self.connections[self.user_of(session)?].client)
+    }
+
+    /// The client that has locked a row. Programs take only exclusive row locks.
+    fn locker(&self, table: TableId, slot: usize) -> Option<ProcId> {
+        let held =
+            self.db.held_locks().iter().find(|held| held.tag == LockTag::Row(table, slot))?;
+        self.client_of(held.session)
+    }
+
+    fn table_row(&self, table: TableId, state: &RowState<'_>) -> Option<TableRow> {
+        let row = state.uncommitted.map(|(_, row)| row).or(state.committed)?;
+        Some(TableRow {
+            values: row.iter().map(int).collect(),
+            uncommitted: state.uncommitted.and_then(|(session, _)| self.client_of(session)),
+            locked_by: self.locker(table, state.slot),
+        })
+    }
+
     fn table_facts(&self, facts: &mut Vec<Fact>) {
-        for (index, table) in self.settings.stored().tables.iter().enumerate() {
-            let (name, rows) =
-                (Piece::Name(table.name.clone()), || self.db.committed_rows(TableId(index)));
-            let count = rows().count();
-            let unit = Piece::Word(if count == 1 { "row" } else { "rows" });
-            facts.push(Fact::Row {
-                key: vec![name.clone()],
-                value: vec![Piece::Number(count as i64), unit],
+        for (id, table) in (0..).map(TableId).zip(&self.settings.stored().tables) {
+            let earlier = self.db.row_states(id).count().saturating_sub(SHOWN_ROWS);
+            let shown = || self.db.row_states(id).skip(earlier);
+            facts.push(Fact::Table {
+                name: table.name.clone(),
+                columns: table.columns.iter().map(|column| column.as_str().into()).collect(),
+                rows: shown().filter_map(|state| self.table_row(id, &state)).collect(),
+                earlier,
             });
-            for row in rows().skip(count.saturating_sub(SHOWN_ROWS)) {
-                let mut value = Vec::new();
-                for (column, content) in table.columns.iter().zip(row) {
-                    value.push(Piece::Name(column.as_str().into()));
-                    value.push(Piece::Number(int(content)));
-                    value.push(Piece::Word("·"));
-                }
-                value.pop();
-                facts.push(Fact::Row { key: vec![name.clone(), Piece::Word("row")], value });
-            }
+            // Other transactions still read the values that an uncommitted update replaces.
+            let replaced = shown().filter_map(|state| state.uncommitted.and(state.committed));
+            facts.extend(replaced.map(|row| committed_row(table, row)));
         }
     }
 
@@ -93,10 +109,21 @@ impl Server {
         facts
             .push(session_row(session, vec![Piece::Client(connection.client), Piece::Word(state)]));
         for own in &connection.uncommitted {
-            let key = vec![Piece::Word("uncommitted"), Piece::Cell(own.op.cell)];
-            facts.push(Fact::Row { key, value: vec![Piece::Number(own.write.value)] });
+            let (cell, value) = (own.op.cell, own.write.value);
+            facts.push(Fact::Uncommitted { cell, value, client: connection.client });
         }
     }
+}
+
+fn committed_row(table: &TableSpec, row: &Row) -> Fact {
+    let mut value = Vec::new();
+    for (column, content) in table.columns.iter().zip(row) {
+        value.push(Piece::Name(column.as_str().into()));
+        value.push(Piece::Number(int(content)));
+        value.push(Piece::Word("·"));
+    }
+    value.pop();
+    Fact::Row { key: vec![Piece::Name(table.name.clone()), Piece::Word("row")], value }
 }
 
 fn session_row(session: SessionId, value: Vec<Piece>) -> Fact {

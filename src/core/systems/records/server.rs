@@ -3,7 +3,7 @@
 use super::protocol::{Record, Reply, Request, Write};
 use crate::judge::{Ask, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
 use crate::sim::{Actor, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
-use crate::systems::{Body, Fact, Inquiry, Locks, Piece};
+use crate::systems::{Body, Fact, Inquiry, Locks};
 
 #[derive(Clone, Copy)]
 struct Holder {
@@ -116,10 +116,7 @@ impl Actor<Locks> for RecordStore {
             if slot.holders.is_empty() {
                 facts.push(Fact::free(lock));
             }
-            facts.extend(slot.record.map(|record| Fact::Row {
-                key: vec![Piece::Word("record of"), Piece::Lock(lock)],
-                value: vec![Piece::Word("version"), Piece::Number(record.version)],
-            }));
+            facts.extend(slot.record.map(|record| Fact::Version { lock, version: record.version }));
         }
         facts
     }

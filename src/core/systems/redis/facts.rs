@@ -42,11 +42,12 @@ impl Witness {
         for (index, seat) in self.seats.iter().enumerate() {
             let lock = LockId(index as u16);
             let live = keys.live(&seat.keys.lock, wall.read(now).0.div_euclid(1_000));
-            let value = match text(live).and_then(Text::number).map(Token) {
-                Some(token) => vec![Piece::Word("a copy of"), Piece::Token(token)],
-                None => vec![Piece::Word("no copy")],
-            };
-            facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+            facts.push(match live {
+                Some(_) => Fact::Copy { lock, token: text(live).and_then(Text::number).map(Token) },
+                None => {
+                    Fact::Row { key: vec![Piece::Lock(lock)], value: vec![Piece::Word("no copy")] }
+                }
+            });
             if let Some(end) = live.and_then(|entry| entry.expires) {
                 facts.push(Fact::Ring { lock, until: wall.when(now, gone_at(end)), span: ttl });
             }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::executor::Executor;
-use super::heap::{Heap, Storage, TableDef, Version, VersionState};
+use super::heap::{Heap, RowState, Storage, TableDef, Version, VersionState};
 use super::lock_manager::{Edges, LockEntry, LockManager, TryRule};
 use super::session::{Running, Session, Snapshot, Tick, Transaction, TransactionStatus};
 use super::statement::{
@@ -193,6 +193,11 @@ impl Database {
     /// A table's committed rows, in the order of insertion.
     pub fn committed_rows(&self, table: TableId) -> impl Iterator<Item = &Row> {
         self.storage.tables[table.0].committed_rows()
+    }
+
+    /// A table's rows, committed or not, in the order of insertion.
+    pub fn row_states(&self, table: TableId) -> impl Iterator<Item = RowState<'_>> {
+        self.storage.tables[table.0].row_states()
     }
 
     /// A number that rises with every durable change.

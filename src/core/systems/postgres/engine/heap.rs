@@ -41,6 +41,17 @@ impl Version {
     }
 }
 
+/// A row as an observer of all transactions sees it.
+#[derive(Clone, Copy, Debug)]
+pub struct RowState<'a> {
+    /// The place of the row, which its locks name.
+    pub slot: usize,
+    /// The committed values, if there are any.
+    pub committed: Option<&'a Row>,
+    /// The values that an open transaction has inserted or updated, with its session.
+    pub uncommitted: Option<(SessionId, &'a Row)>,
+}
+
 /// Another row with the same unique key.
 pub(super) enum Duplicate {
     /// The row in this slot has the key.
@@ -110,6 +121,24 @@ impl Heap {
 
     pub fn committed_rows(&self) -> impl Iterator<Item = &Row> {
         self.slots.iter().filter_map(|slot| slot.iter().rfind(|v| v.is_committed())?.row.as_ref())
+    }
+
+    pub fn row_states(&self) -> impl Iterator<Item = RowState<'_>> {
+        self.slots.iter().enumerate().filter_map(|(slot, versions)| {
+            let committed =
+                versions.iter().rfind(|v| v.is_committed()).and_then(|v| v.row.as_ref());
+            let uncommitted = match versions.last()? {
+                Version { row: Some(row), state: VersionState::Uncommitted(by), .. } => {
+                    Some((*by, row))
+                }
+                _ => None,
+            };
+            (committed.is_some() || uncommitted.is_some()).then_some(RowState {
+                slot,
+                committed,
+                uncommitted,
+            })
+        })
     }
 }
 

@@ -16,7 +16,7 @@ mod session;
 mod statement;
 
 pub use database::Database;
-pub use heap::TableDef;
+pub use heap::{RowState, TableDef};
 pub use lock_manager::{LockEntry, LockTag, TryRule};
 pub use session::TransactionStatus;
 pub use statement::{
