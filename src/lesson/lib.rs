@@ -41,7 +41,7 @@ pub use file::{
 pub use misconception::{MISCONCEPTIONS, misconception};
 pub use model::{
     BASE, Beat, Card, CaseReport, Class, Cue, Deed, Defence, Evidence, Lesson, NextLesson,
-    RealServer, Teach, Typed, Variant,
+    PictureKind, RealServer, Teach, Typed, Variant,
 };
 pub use packed::{pack, unpack};
 pub use position::{SourcePosition, SourceText};

@@ -45,6 +45,9 @@ pub struct Lesson {
     /// The fault kinds offered to the learner: at most four of [`lockscope_core::run::fault_offers`].
     #[serde(default)]
     pub faults: Vec<String>,
+    /// The picture that the lesson's parts show.
+    #[serde(default, skip_serializing_if = "PictureKind::is_default")]
+    pub picture: PictureKind,
     /// The opening sentence: a concrete incident.
     pub hook: String,
     /// An interviewer's question, which `say` answers.
@@ -157,6 +160,40 @@ impl Class {
             Class::Correctness => "correctness",
             Class::Efficiency => "efficiency",
         }
+    }
+}
+
+/// One of the two pictures of a run.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum PictureKind {
+    /// The sequence diagram.
+    #[default]
+    History,
+    /// The nodes at one moment.
+    Cluster,
+}
+
+impl PictureKind {
+    /// Both, in the order of the documentation.
+    pub const ALL: [PictureKind; 2] = [PictureKind::History, PictureKind::Cluster];
+
+    /// The keyword in lesson files.
+    pub const fn word(self) -> &'static str {
+        match self {
+            PictureKind::History => "history",
+            PictureKind::Cluster => "cluster",
+        }
+    }
+
+    /// The picture with this keyword.
+    pub fn of_word(word: &str) -> Option<PictureKind> {
+        PictureKind::ALL.into_iter().find(|kind| kind.word() == word)
+    }
+
+    #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+    fn is_default(&self) -> bool {
+        *self == PictureKind::default()
     }
 }
 
@@ -277,6 +314,12 @@ pub struct Beat {
     /// The id of a sweep whose chart stands in place of the run's picture.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sweep: Option<String>,
+    /// The only picture that the beat shows, in place of the lesson's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub picture: Option<PictureKind>,
+    /// The id of a node that the cluster rings.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mark: Option<String>,
     /// Whether the beat stands below `# Go deeper`, outside the story.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub deeper: bool,
@@ -439,6 +482,7 @@ impl Lesson {
             class: Class::Correctness,
             covers: Vec::new(),
             faults: Vec::new(),
+            picture: PictureKind::default(),
             hook: String::new(),
             ask: None,
             say: String::new(),

@@ -8,7 +8,7 @@ use super::grammar::fault_words;
 use super::source::Source;
 use super::toml_reader::{Fields, FrontMatterReader, TomlValue, one_of};
 use super::variants::default_base;
-use crate::model::{Class, Lesson};
+use crate::model::{Class, Lesson, PictureKind};
 
 pub const MOST_FAULTS: usize = 4;
 pub const MOST_MINUTES: u32 = 60;
@@ -32,6 +32,7 @@ impl FrontMatterReader<'_, '_> {
         let class = self.required_to_publish(&mut f, "class", Self::class);
         let covers = self.optional(&mut f, "covers", Self::covers).unwrap_or_default();
         let faults = self.optional(&mut f, "faults", Self::faults).unwrap_or_default();
+        let picture = self.optional(&mut f, "picture", Self::picture).unwrap_or_default();
         let hook = self.required_to_publish(&mut f, "hook", Self::words);
         let ask = self.optional(&mut f, "ask", Self::words);
         let say = self.required_to_publish(&mut f, "say", Self::words);
@@ -64,6 +65,7 @@ impl FrontMatterReader<'_, '_> {
             class: class.unwrap_or(Class::Correctness),
             covers,
             faults,
+            picture,
             hook: hook.unwrap_or_default(),
             ask,
             say: say.unwrap_or_default(),
@@ -102,6 +104,14 @@ impl FrontMatterReader<'_, '_> {
             self.wrong(value.span().start, message);
         }
         minutes
+    }
+
+    fn picture(&mut self, value: &TomlValue<'_>) -> Option<PictureKind> {
+        let picture = PictureKind::of_word(&self.words(value)?);
+        if picture.is_none() {
+            self.unexpected(value, &one_of(&PictureKind::ALL.map(PictureKind::word)));
+        }
+        picture
     }
 
     fn covers(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {

@@ -4,10 +4,11 @@ use std::ops::Range;
 
 use super::source::Source;
 use super::toml_reader::{is_id, one_of, short};
-use crate::model::{BASE, Beat, Deed};
+use crate::model::{BASE, Beat, Deed, PictureKind};
 use crate::position::SourceText;
 
-const KEYS: [&str; 7] = ["at", "variant", "do", "button", "goal", "hint", "sweep"];
+const KEYS: [&str; 9] =
+    ["at", "variant", "do", "button", "goal", "hint", "sweep", "picture", "mark"];
 const WANTED: &str = "expected `{#id at=\"EVENT\"}` at the end of the heading";
 
 /// A beat, with the byte offsets of its attributes. A missing attribute has that of the heading.
@@ -19,6 +20,7 @@ pub struct BeatDraft {
     pub variant_byte: usize,
     pub do_byte: usize,
     pub goal_byte: usize,
+    pub mark_byte: usize,
 }
 
 /// An attribute's value and its byte offset, if the heading has it.
@@ -27,7 +29,8 @@ type Attribute<'t> = Option<(&'t str, usize)>;
 /// Reads the heading in this range of the file as a beat without title and text.
 pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft> {
     let heading_byte = heading.start;
-    let (id, [at, variant, leads_to, button, goal, hint, sweep]) = attributes(source, heading)?;
+    let (id, [at, variant, leads_to, button, goal, hint, sweep, shown, mark]) =
+        attributes(source, heading)?;
     let (Some((id, id_byte)), Some((at, at_byte))) = (id, at) else {
         source.wrong(heading_byte, format!("found no anchor, {WANTED}"));
         return None;
@@ -44,11 +47,23 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
         blocks: Vec::new(),
         deed: deed(source, [leads_to, button, goal, hint]),
         sweep: sweep.map(|(id, _)| id.into()),
+        picture: picture(source, shown),
+        mark: mark.map(|(id, _)| id.into()),
         deeper: false,
     };
-    let [variant_byte, do_byte, goal_byte] =
-        [variant, leads_to, goal].map(|found| found.map_or(heading_byte, |(_, byte)| byte));
-    Some(BeatDraft { beat, heading_byte, at_byte, variant_byte, do_byte, goal_byte })
+    let [variant_byte, do_byte, goal_byte, mark_byte] =
+        [variant, leads_to, goal, mark].map(|found| found.map_or(heading_byte, |(_, byte)| byte));
+    Some(BeatDraft { beat, heading_byte, at_byte, variant_byte, do_byte, goal_byte, mark_byte })
+}
+
+fn picture(source: &mut Source<'_>, attribute: Attribute<'_>) -> Option<PictureKind> {
+    let (word, byte) = attribute?;
+    let picture = PictureKind::of_word(word);
+    if picture.is_none() {
+        let known = one_of(&PictureKind::ALL.map(PictureKind::word));
+        source.wrong(byte, format!("found the picture `{}`, expected {known}", short(word)));
+    }
+    picture
 }
 
 fn deed(

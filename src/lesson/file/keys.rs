@@ -51,6 +51,12 @@ pub const KEYS: &[Key] = &[
         Some("[]"),
         "The kinds of fault that the page offers.",
     ),
+    key(
+        "picture",
+        "history or cluster",
+        Some("history"),
+        "The picture that the lesson's parts show.",
+    ),
     key("hook", "text", None, "One sentence that opens the lesson: a concrete incident."),
     key("ask", "text", Some("none"), "An interviewer’s question, which `say` answers."),
     key("say", "text", None, "Two or three sentences to say aloud at the end."),

@@ -65,6 +65,8 @@ pub fn schema_of(registry: &Registry) -> String {
         "beat": "## TITLE {#ID at=\"EVENT\" variant=\"NAME\"}; the default variant is base.",
         "deed": "do=\"VARIANT\" button=\"TEXT\" in a part's braces; with goal=\"ASSERTION\", any \
                  run that fulfils it will do.",
+        "picture": "picture=\"history\" or picture=\"cluster\" in a part's braces shows only that \
+                    picture; mark=\"NODE\" rings a node in the cluster.",
         "sections": ["# Remember", "# Go deeper"],
         "markdown": ["paragraph", "list", "numbered list", "quote", "code block", "*emphasis*",
                      "**strong**", "`code`", "[link](#BEAT)", "[link](run:VARIANT)",

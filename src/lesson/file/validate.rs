@@ -43,6 +43,11 @@ impl Checker<'_, '_, '_> {
                 if let Some(goal) = draft.beat.deed.as_ref().and_then(|deed| deed.goal.as_ref()) {
                     self.attribute(condition(&goal.text, &names), &goal.text, draft.goal_byte);
                 }
+                if let Some(message) =
+                    draft.beat.mark.as_ref().and_then(|id| unknown_node(&names, id))
+                {
+                    self.source.wrong(draft.mark_byte, message);
+                }
             }
         }
         for draft in &words.beats {
@@ -136,9 +141,10 @@ impl Checker<'_, '_, '_> {
         let shared = shared.map(|id| (id, vec!["scenario", "labels", id]));
         let own =
             variant.labels.keys().map(|id| (id, vec!["variants", &variant.name, "labels", id]));
-        for (id, path) in shared.chain(own).filter(|(id, _)| names.find(id).is_none()) {
-            let known = instead(id, "nodes", names.nodes.iter().map(|node| node.id.as_str()));
-            self.wrong(&path, 0, format!("no node `{}`{known}", short(id)));
+        for (id, path) in shared.chain(own) {
+            if let Some(message) = unknown_node(names, id) {
+                self.wrong(&path, 0, message);
+            }
         }
     }
 
@@ -347,6 +353,14 @@ fn names(lesson: &Lesson, variant: &Variant) -> Option<Rc<Names>> {
         *client = ClientSpec { label: client.label.take(), ..ClientSpec::default() };
     }
     run::compile(&scenario, &[], &Registry::standard()).ok().map(|compiled| compiled.names)
+}
+
+fn unknown_node(names: &Names, id: &str) -> Option<String> {
+    if names.find(id).is_some() {
+        return None;
+    }
+    let known = instead(id, "nodes", names.nodes.iter().map(|node| node.id.as_str()));
+    Some(format!("no node `{}`{known}", short(id)))
 }
 
 pub(super) fn unknown_variant(lesson: &Lesson, name: &str) -> Option<String> {

@@ -1,7 +1,7 @@
 //! Tests of the forms of a story: deeds, live numbers, sections, editions and shuffled answers.
 
-use lockscope::lesson;
 use lockscope::lesson::live::{self, LiveValue};
+use lockscope::lesson::{self, PictureKind};
 use lockscope::sim::Micros;
 
 use crate::support::{race, released};
@@ -71,6 +71,23 @@ fn a_file_without_these_forms_reads_as_before() {
 }
 
 #[test]
+fn a_lesson_and_a_part_name_their_picture() {
+    let plain = lesson::parse(STORY).expect("it parses");
+    assert_eq!((plain.picture, plain.beats[1].picture), (PictureKind::History, None));
+    let packed = lesson::pack(&plain);
+    assert!(!packed.contains("\"picture\"") && !packed.contains("\"mark\""), "{packed}");
+
+    let text = STORY.replace("edition = 2", "picture = \"cluster\"");
+    let text = text.replace("#lost", "#lost picture=\"history\" mark=\"client-a\"");
+    let packed = lesson::pack(&lesson::parse(&text).expect("it parses"));
+    assert!(packed.contains(r#""picture":"cluster""#), "{packed}");
+    let story = lesson::unpack(&packed).expect("it is a lesson");
+    assert_eq!(story.picture, PictureKind::Cluster);
+    assert_eq!(story.beats[1].picture, Some(PictureKind::History));
+    assert_eq!(story.beats[1].mark.as_deref(), Some("client-a"));
+}
+
+#[test]
 fn each_mistake_is_named_with_its_place() {
     let mut text = String::new();
     for (from, to) in [
@@ -94,6 +111,9 @@ fn each_mistake_is_named_with_its_place() {
         ("# Go deeper", "# Go deeper\nWords."),
         ("Words.", "# Go deeper"),
         ("#early", "#early do=\"base\" button=\"Back\""),
+        ("edition = 2", "picture = \"clutser\""),
+        ("#lost", "#lost picture=\"both\""),
+        ("#lost", "#lost mark=\"client-c\""),
     ] {
         let parsed = lesson::parse(&STORY.replace(from, to));
         let errors = parsed.map_or_else(|errors| errors, |story| lesson::check(&story).failed);
