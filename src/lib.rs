@@ -6,11 +6,23 @@
 pub use lockscope_cli as cli;
 pub use lockscope_conformance as conformance;
 pub use lockscope_core::{judge, run, search, sim, systems};
-pub use lockscope_diagram as diagram;
 pub use lockscope_lesson::{self as lesson, input, sandbox};
 pub use lockscope_narrate as narrate;
 pub use lockscope_site::parallel;
 pub use lockscope_sweep as sweep;
+
+/// Space-time diagrams and charts.
+pub mod diagram {
+    pub use lockscope_cluster::{Spot, Topology, topology};
+    pub use lockscope_diagram::{
+        Anchor, Area, Dash, DurationSlot, Element, Fate, Fill, Frozen, GroupHeader, Ink, Knot,
+        Lane, LaneStatus, Layout, Mark, Pen, Picture, Point, Primitive, Role, Scale, Shape, Still,
+        StoryLayout, Style, TimelineSign, Words, blank, chart, charts_svg, defs, escape, header,
+        help_legend, hit, layout, layout_both, layout_frozen, layout_perspective, layout_story,
+        palette, paths, question_mark, ring, still, still_svg, svg, svg_in_theme, timeline_pauses,
+        timeline_signs, uncovered,
+    };
+}
 
 /// Hand-outs, teacher's sheets and static pages.
 pub mod documents {

@@ -28,7 +28,6 @@ mod picture;
 mod scene;
 mod story;
 mod text_width;
-mod topology;
 
 pub use chart::{chart, charts_svg};
 pub use hit_test::hit;
@@ -48,5 +47,6 @@ pub use picture::{
     Anchor, Area, DurationSlot, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture,
     Point, Scale, Shape, Style, Words,
 };
-pub use story::{StoryLayout, layout_story};
-pub use topology::{Spot, Topology, topology};
+pub use scene::messages::message_label;
+pub use scene::names::short as short_name;
+pub use story::{Ledger, StoryLayout, layout_story};

@@ -28,6 +28,9 @@ pub enum Action {
     Present(PresentAction),
     Page(PageAction),
     Select(SelectAction),
+    /// A press on the cluster, at this time of the run.
+    #[doc(hidden)]
+    Hand(lockscope_cluster::Act, Micros),
 }
 
 /// Moves the playhead, or changes how it moves.

@@ -39,7 +39,7 @@ impl Route {
         let (link, mut unread) = (reading.link, reading.unread);
         let perspective = link.view.as_deref().and_then(|v| v.strip_prefix(AS)).map(String::from);
         let view = match link.view.as_deref() {
-            Some("topology") => View::Topology,
+            Some("cluster" | "topology") => View::Cluster,
             Some("diagram" | RACE_VIEW) | None => View::Diagram,
             Some(_) if perspective.is_some() => View::Diagram,
             Some(view) => {
@@ -62,10 +62,12 @@ impl Route {
             event: link.event,
             time: link.time,
             part: link.part,
-            workbench: link.workbench,
+            // The topology belonged to the workbench.
+            workbench: link.workbench || link.view.as_deref() == Some("topology"),
             present: link.present,
             race: link.view.as_deref() == Some(RACE_VIEW),
             view,
+            names_view: link.view.as_deref() == Some(View::Diagram.word()) || view == View::Cluster,
             perspective,
             level,
             mark: reading.mark,
@@ -78,8 +80,13 @@ impl Route {
     pub fn of(state: &State) -> String {
         let head = state.head;
         let time = (head != state.show.head(head.event)).then_some(head.at);
-        let link = Link { time, ..link(state, &state.edits, head.event) };
-        link.write(&nodes(&state.lesson, state.variant), state.show.hash())
+        let so_far = state.edits_so_far();
+        let (edits, hash) = match &so_far {
+            Some((edits, run)) => (edits, run.hash()),
+            None => (&state.edits, state.show.hash()),
+        };
+        Link { time, ..link(state, edits, head.event) }
+            .write(&nodes(&state.lesson, state.variant), hash)
     }
 
     /// The fragment of the start of a lesson's story. It follows the lesson to later editions,

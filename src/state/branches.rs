@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lockscope_cluster::Act;
 use lockscope_core::run::{Branch, RunKey};
 use lockscope_lesson::{Card, Class, Lesson};
 use lockscope_narrate::{self as narrate, Tone};
@@ -34,6 +35,10 @@ impl SaveEffect {
                 | DragAction::Tune(field, _)
                 | DragAction::Revert(field),
             ) => SaveEffect::Nudge(before.editing.nudged.as_ref() == Some(field)),
+            // The run with an unfinished pause is only the way to the run with its length.
+            Action::Hand(act, _) => {
+                SaveEffect::Nudge(matches!(act, Act::Wake(_) | Act::Deliver(_) | Act::Lose(_)))
+            }
             Action::Work(WorkAction::TakeOver(_)) => SaveEffect::Merge,
             _ => SaveEffect::Other,
         }

@@ -132,14 +132,7 @@ impl State {
     /// The injection time, normally the playhead's. If an event happened exactly then, the fault
     /// comes just after it to preserve the past.
     pub fn moment(&self) -> Micros {
-        let at = self.head.at;
-        let Some(event) = self.head.event else { return Micros::ZERO };
-        let next =
-            self.show.run.record.events.iter().find(|e| e.at > at).map_or(u64::MAX, |e| e.at.0);
-        let least = if self.show.time(event) == at { at.0 + 1 } else { at.0 };
-        // Prefer the roundest nearby time.
-        let round = [10_000, 1_000, 100, 10].into_iter().map(|grain| least.div_ceil(grain) * grain);
-        Micros(round.into_iter().find(|m| *m < next).unwrap_or(least))
+        lockscope_cluster::hand::just_after(&self.show.run, self.head.moment())
     }
 
     /// A start time for a fault, if the node has nothing left to do at the playhead. It is soon after

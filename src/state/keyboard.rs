@@ -6,7 +6,7 @@ use lockscope_core::sim::ProcId;
 use super::action::{
     AnswerAction, EditAction, PageAction, PlaybackAction, PresentAction, SelectAction, StoryAction,
 };
-use super::model::{Act, DialogKind, Panel, View};
+use super::model::{Act, DialogKind, Panel};
 use super::playhead::StepSize;
 use super::{Action, SPEEDS, State};
 
@@ -86,11 +86,7 @@ fn tool_for(key: &str, state: &State) -> Option<KeyCommand> {
     let panel = |panel| act(Action::Page(PageAction::Panel(panel)));
     match key {
         // These keys act on what only the workbench shows.
-        "1" | "2" | "3" | "4" | "[" | "]" | "w" | "W" | "v" | "V" | "s" | "S"
-            if !state.workbench =>
-        {
-            None
-        }
+        "1" | "2" | "3" | "4" | "[" | "]" | "w" | "W" | "s" | "S" if !state.workbench => None,
         "?" => open(DialogKind::Help),
         "," => faster(state, false),
         "." => faster(state, true),
@@ -111,7 +107,7 @@ fn tool_for(key: &str, state: &State) -> Option<KeyCommand> {
         "l" | "L" => Some(KeyCommand::Link),
         "w" | "W" => act(Action::Select(SelectAction::Why(None))),
         "v" | "V" if state.selection.perspective.is_none() => {
-            act(Action::Select(SelectAction::View(other_view(state))))
+            act(Action::Select(SelectAction::View(state.selection.view.other())))
         }
         "s" | "S" => act(Action::Select(SelectAction::Perspective(other_perspective(state)))),
         _ => None,
@@ -125,13 +121,6 @@ pub fn step(state: &State, size: StepSize, forward: bool) -> Action {
         return Action::Story(if forward { StoryAction::Next } else { StoryAction::Back });
     }
     Action::Playback(PlaybackAction::Step(size, forward))
-}
-
-fn other_view(state: &State) -> View {
-    match state.selection.view {
-        View::Diagram => View::Topology,
-        View::Topology => View::Diagram,
-    }
 }
 
 /// Toggles between the selected node's perspective and the global view.

@@ -45,6 +45,8 @@ impl State {
     pub fn main_button(&self) -> MainButton {
         let (label, action) = if self.playback.playing && !self.is_travelling() {
             (strings::STOP_PLAYING.into(), Action::Playback(PlaybackAction::Pause))
+        } else if let Some((act, label)) = self.awaited_act() {
+            (label, Action::Hand(act, self.head.at))
         } else if self.lesson.beats.is_empty() {
             // A scenario file has a run, but no story.
             (strings::PLAY_THIS_RUN.into(), Action::Playback(PlaybackAction::Play))
@@ -89,7 +91,9 @@ impl State {
     }
 
     fn is_decided(&self) -> bool {
-        self.head.event >= Some(self.show.decided)
+        // In the cluster, what follows an outcome is still to be seen.
+        let last = if self.cluster().is_some() { self.show.finished } else { self.show.decided };
+        self.head.event >= Some(last)
     }
 
     /// The learner's own run plays to its outcome. Then the button leads back. In a task it always

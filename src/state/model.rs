@@ -261,11 +261,11 @@ pub struct Answers {
 /// The kind of picture that shows the run.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum View {
-    /// The space-time diagram, with time running down.
+    /// The history: a space-time diagram, with time running down.
     #[default]
     Diagram,
-    /// A map of the nodes at one moment.
-    Topology,
+    /// The nodes at one moment.
+    Cluster,
 }
 
 /// An open “why?” query.
@@ -291,11 +291,26 @@ pub struct Selection {
 }
 
 impl View {
+    /// The cluster's name in release 0.2.0.
+    #[doc(hidden)]
+    #[allow(non_upper_case_globals, reason = "it stands in for a released variant")]
+    pub const Topology: View = View::Cluster;
+
+    /// The other picture.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn other(self) -> View {
+        match self {
+            View::Diagram => View::Cluster,
+            View::Cluster => View::Diagram,
+        }
+    }
+
     /// The view's name in a URL.
     pub const fn word(self) -> &'static str {
         match self {
             View::Diagram => "diagram",
-            View::Topology => "topology",
+            View::Cluster => "cluster",
         }
     }
 
@@ -303,7 +318,7 @@ impl View {
     pub fn announcement(self) -> String {
         match self {
             View::Diagram => strings::SHOWS_DIAGRAM.into(),
-            View::Topology => strings::SHOWS_TOPOLOGY.into(),
+            View::Cluster => strings::SHOWS_CLUSTER.into(),
         }
     }
 }

@@ -53,6 +53,8 @@ pub struct Destination {
     pub race: bool,
     /// The view to show.
     pub view: View,
+    /// Whether the link names that view. Otherwise the lesson chooses.
+    pub names_view: bool,
     /// The node whose perspective to show.
     pub perspective: Option<String>,
     /// The task, or `None` for the story.
@@ -65,7 +67,7 @@ pub struct Destination {
 
 impl Destination {
     fn asks_for_tools(&self) -> bool {
-        self.workbench || self.view != View::Diagram || self.perspective.is_some()
+        self.workbench || self.perspective.is_some()
     }
 
     /// Whether the page needs the workbench's code to show this destination.
@@ -136,7 +138,7 @@ impl State {
             },
             presenter: Presenter { present: place.present, ..Presenter::default() },
             notices: Notices { notes, spoken: (0, Announcement::Moving), notice: None },
-            selection: Selection { view: place.view, ..Selection::default() },
+            selection: Selection::default(),
             debate: DebatePosition::default(),
             trial: None,
             lesson: Rc::new(lesson),
@@ -153,6 +155,8 @@ impl State {
             found: None,
         };
         state.open_story(place);
+        let is_chosen = place.names_view || place.view == View::Cluster;
+        state.selection.view = if is_chosen { place.view } else { state.lessons_view() };
         state.work.branch = state.run_key().id();
         state.lay_out();
         Ok(state.recall(SavedWork::default(), &[]))

@@ -5,7 +5,7 @@ use lockscope_core::run::event;
 use super::State;
 use super::action::PlaybackAction;
 use super::announcer::Announcement;
-use super::model::Pace;
+use super::model::{Pace, View};
 use super::playhead::{Playhead, StepSize};
 use super::script::first_harm;
 use crate::strings;
@@ -41,14 +41,18 @@ impl State {
     }
 
     pub(crate) fn reach(&mut self, event: u32) {
-        let passed = self.head.event.map_or(0, |e| e + 1)..=event;
+        let (before, passed) = (self.head.event, self.head.event.map_or(0, |e| e + 1)..=event);
         self.head = self.show.head(Some(event));
         if self.is_travelling() {
             // The slides tell these events.
             return;
         }
         // Many events can happen between two frames. Announce only the last decision.
-        if let Some(event) = passed.rev().find(|e| self.decides(*e)) {
+        if self.selection.view == View::Cluster {
+            if let Some(words) = self.remark_since(before) {
+                self.say(Announcement::Passed { kind: "remark", words });
+            }
+        } else if let Some(event) = passed.rev().find(|e| self.decides(*e)) {
             let kind = self.show.run.record.events.get(event as usize).map_or("", event::kind);
             let words = self.event_told(event).unwrap_or_default();
             self.say(Announcement::Passed { kind, words });
@@ -70,16 +74,25 @@ impl State {
     fn arrive(&mut self, event: u32) {
         if let Pace::Travel(target) = self.story.pace {
             self.arrive_at(target);
+        } else if self.playback.playing && self.selection.view == View::Cluster {
+            self.jump(self.show.head(Some(event)));
+            self.done(self.stop_in_words());
         } else if self.playback.playing {
             self.jump_and_say(self.show.head(Some(event)));
         }
     }
 
-    /// The event at which playing stops: the story's next slide, or else the first harm.
+    /// The event at which playing stops: the story's next slide, or else the first harm. The cluster
+    /// also stops at a rejection, and where the run waits for the learner's hand.
     pub fn halts(&self) -> Vec<u32> {
         let halt = match self.story.pace {
             Pace::Travel(target) => self.event_of_slide(self.slide_at(target)),
-            Pace::Still | Pace::Read | Pace::Guard => first_harm(&self.show.run),
+            Pace::Still | Pace::Read | Pace::Guard => match self.cluster() {
+                Some(cluster) => {
+                    return cluster.outcomes().iter().copied().chain(self.hand_wait()).collect();
+                }
+                None => first_harm(&self.show.run),
+            },
         };
         halt.into_iter().collect()
     }

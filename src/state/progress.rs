@@ -1,5 +1,7 @@
 //! Moves the playhead from frame to frame while a run plays.
 
+use lockscope_cluster::Tempo;
+use lockscope_core::sim::Micros;
 use lockscope_diagram::Picture;
 
 use super::State;
@@ -11,6 +13,8 @@ const SPEED: f64 = 0.072;
 /// The shortest and the longest way from one part of the story to the next, in milliseconds.
 const SHORTEST_LEG: f64 = 500.0;
 const LONGEST_LEG: f64 = 2400.0;
+/// The cluster shows each message on its way, so its legs may take longer.
+const LONGEST_CLUSTER_LEG: f64 = 10_000.0;
 /// How long a decision stays on screen under reduced motion at most, in milliseconds.
 const LONGEST_SLIDE: f64 = 1000.0;
 
@@ -48,11 +52,12 @@ impl Progress {
     ) -> Option<PlaybackAction> {
         let goal = self.halt.or(state.show.last())?;
         let at_speed = millis * f64::from(state.playback.speed) / 4.0;
-        let event = match (state.is_travelling(), reduced_motion) {
-            (true, true) => self.land(state, goal),
-            (true, false) => self.travel(state, goal, millis)?,
-            (false, true) => self.slide(state, goal, at_speed)?,
-            (false, false) => self.glide(state, goal, at_speed)?,
+        let event = match (state.cluster(), state.is_travelling(), reduced_motion) {
+            (_, true, true) => self.land(state, goal),
+            (Some(cluster), ..) => self.keep_tempo(state, cluster.tempo(), goal, at_speed)?,
+            (None, true, false) => self.travel(state, goal, millis)?,
+            (None, false, true) => self.slide(state, goal, at_speed)?,
+            (None, false, false) => self.glide(state, goal, at_speed)?,
         };
         if Some(event) <= self.event {
             return None;
@@ -69,10 +74,27 @@ impl Progress {
 
     /// Moves to a height, but not as far as the goal. Returns the last event that has happened.
     fn approach(&mut self, state: &State, goal: u32, y: f64) -> Option<u32> {
+        self.move_to(state, goal, time_at(&state.show.picture, y))
+    }
+
+    fn move_to(&mut self, state: &State, goal: u32, at: f64) -> Option<u32> {
         let show = &state.show;
-        self.at = time_at(&show.picture, y).max(self.at).min(show.time(goal).0 as f64);
+        self.at = at.max(self.at).min(show.time(goal).0 as f64);
         let passed = show.run.record.events.partition_point(|e| e.at.0 as f64 <= self.at);
         goal.min(passed as u32).checked_sub(1)
+    }
+
+    /// Moves at the cluster's tempo, or faster if a leg of the story would take too long.
+    fn keep_tempo(&mut self, state: &State, tempo: &Tempo, goal: u32, millis: f64) -> Option<u32> {
+        let end = state.show.time(goal);
+        let leg =
+            state.is_travelling().then(|| tempo.millis_between(Micros(self.from as u64), end));
+        let hurry = leg.map_or(1.0, |leg| (leg as f64 / LONGEST_CLUSTER_LEG).max(1.0));
+        let at = tempo.after(Micros(self.at as u64), millis * hurry);
+        if at >= end {
+            return Some(self.land(state, goal));
+        }
+        self.move_to(state, goal, at.0 as f64)
     }
 
     /// Covers one leg of the story in a bounded time.

@@ -5,8 +5,11 @@ use std::rc::Rc;
 use lockscope_core::sim::Micros;
 
 use super::action::PlaybackAction::{End, GoTo, Play, Start, Step};
-use super::action::{DebateAction, DragAction, EditAction, PageAction, PlaybackAction, WorkAction};
+use super::action::{
+    DebateAction, DragAction, EditAction, PageAction, PlaybackAction, SelectAction, WorkAction,
+};
 use super::branches::SaveEffect;
+use super::model::View;
 use super::workbench_logic::WORKBENCH_LOGIC;
 use super::{Action, State};
 
@@ -24,9 +27,10 @@ enum StoryRole {
 impl StoryRole {
     fn of(action: &Action) -> StoryRole {
         match action {
-            Action::Story(_) | Action::Answer(_) | Action::Debate(DebateAction::Point(..)) => {
-                StoryRole::Leads
-            }
+            Action::Story(_)
+            | Action::Answer(_)
+            | Action::Hand(..)
+            | Action::Debate(DebateAction::Point(..)) => StoryRole::Leads,
             Action::Page(
                 PageAction::Dialog(Some(_)) | PageAction::Workbench(true) | PageAction::Panel(_),
             ) => StoryRole::Interrupts,
@@ -34,6 +38,7 @@ impl StoryRole {
                 PlaybackAction::Reached(_) | PlaybackAction::Arrived(_) | PlaybackAction::Speed(_),
             )
             | Action::Work(WorkAction::TakeOver(_))
+            | Action::Select(SelectAction::View(_))
             | Action::Page(_) => StoryRole::Passes,
             Action::Playback(_)
             | Action::Edit(_)
@@ -64,8 +69,10 @@ impl State {
     /// this reducer until that code has loaded.
     pub fn after_without_workbench(&self, action: Action) -> Option<State> {
         // These announce an event in the words of the log.
-        if let Action::Playback(Step(..) | GoTo(_) | Start | End | Play) = action {
-            return None;
+        match action {
+            Action::Playback(Play) if self.selection.view == View::Cluster => {}
+            Action::Playback(Step(..) | GoTo(_) | Start | End | Play) => return None,
+            _ => {}
         }
         let mut is_taken = false;
         let next = self.reduce(self.clone(), action, &mut |next, action| {
@@ -88,9 +95,13 @@ impl State {
             next.hold_story();
         }
         let from = next.head.event;
+        let is_switch = matches!(action, Action::Edit(EditAction::Defend(_)));
         next.settle(&action);
         take(&mut next, action);
         next.keep_words_true(self, role, from);
+        if is_switch && self.selection.view == View::Cluster && !next.shows_slide() {
+            next.replay_with_fix(self);
+        }
         // A new run invalidates the selection and the time seen so far.
         let same = Rc::ptr_eq(&next.show.run, &self.show.run);
         if !same {
@@ -132,6 +143,8 @@ impl State {
             Action::Answer(action) => self.reduce_answer(action),
             Action::Present(action) => self.reduce_present(action),
             Action::Page(action) => self.reduce_page(action),
+            Action::Hand(act, at) => self.act(act, at),
+            Action::Select(SelectAction::View(view)) => self.choose_picture(view),
             Action::Edit(EditAction::Defend(index)) => self.defend(index),
             Action::Edit(EditAction::Undo) => self.undo(),
             Action::Drag(action) => return self.reduce_field(action).map(Action::Drag),
@@ -155,6 +168,7 @@ impl State {
                 Action::Playback(_)
                 | Action::Story(_)
                 | Action::Answer(_)
+                | Action::Hand(..)
                 | Action::Drag(_)
                 | Action::Present(_)
                 | Action::Page(_),

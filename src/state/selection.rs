@@ -19,13 +19,13 @@ use crate::strings;
 pub const AS: &str = "as-";
 
 impl State {
-    /// The URL name of the current view or perspective. `None` for the global diagram.
+    /// The URL name of the current view or perspective. `None` for the lesson's own picture.
     pub(crate) fn view_word(&self) -> Option<String> {
         if let Some(perspective) = &self.selection.perspective {
             return Some(format!("{AS}{}", self.show.run.names().node(perspective.node).id));
         }
         let view = self.selection.view;
-        (view != View::Diagram).then(|| view.word().into())
+        (view != self.lessons_view()).then(|| view.word().into())
     }
 
     pub(super) fn reduce_select(&mut self, action: SelectAction) {
@@ -52,10 +52,7 @@ impl State {
                 let words = self.obstacles(node).into_iter().map(|m| m.words);
                 self.done(words.collect::<Vec<_>>().join(" "));
             }
-            SelectAction::View(view) => {
-                self.selection.view = view;
-                self.done(view.announcement());
-            }
+            SelectAction::View(view) => self.choose_picture(view),
             SelectAction::Perspective(node) => self.see_as(node),
         }
     }

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
+use lockscope_cluster::Cluster;
 use lockscope_core::judge::{Finding, IntervalKind};
 use lockscope_core::run::event::{self, Weight};
 use lockscope_core::run::{self, NodeKind, Run};
@@ -63,6 +64,7 @@ pub struct ShownRun {
     /// The end of the time line: just after the last event that matters.
     pub timeline_end: Micros,
     hash: OnceCell<u64>,
+    cluster: Rc<OnceCell<Rc<Cluster>>>,
     moments: Moments,
     live_verdict: RefCell<LiveVerdict>,
 }
@@ -124,6 +126,7 @@ impl ShownRun {
             timeline_end,
             run,
             hash: OnceCell::new(),
+            cluster: Rc::default(),
             moments: Moments::default(),
             live_verdict: RefCell::default(),
         })
@@ -132,6 +135,12 @@ impl ShownRun {
     /// The run's hash, computed on first use.
     pub fn hash(&self) -> u64 {
         *self.hash.get_or_init(|| self.run.hash())
+    }
+
+    /// The run, prepared for the cluster on first use.
+    #[doc(hidden)]
+    pub fn cluster(&self) -> Rc<Cluster> {
+        self.cluster.get_or_init(|| Rc::new(Cluster::of(self.run.clone()))).clone()
     }
 
     /// The index of the last event.

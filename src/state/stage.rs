@@ -37,6 +37,7 @@ impl State {
         self.stage.stepped = is_step || self.stage.stepped && same_run && self.head == before.head;
         let seen = self.stage.furthest_event.max(before.head.event).filter(|_| same_run);
         self.stage.furthest_event = seen.max(self.head.event);
+        self.update_view(before);
         self.lay_out();
     }
 

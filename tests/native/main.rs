@@ -61,7 +61,6 @@ mod diagram {
     mod crop;
     mod layout;
     mod story;
-    mod topology;
 }
 mod lesson {
     mod claims;

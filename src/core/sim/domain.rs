@@ -25,7 +25,7 @@ pub trait Domain: Sized + 'static {
 }
 
 /// A process of a scenario: the index of its lane.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct ProcId(pub u16);
 
 /// The index of an event in its record.

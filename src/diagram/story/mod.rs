@@ -16,6 +16,7 @@ use labels::LAST_RESORT;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, MsgId, Table, sort_by_key};
+pub use plot::Ledger;
 use plot::model::{Note, Subject};
 
 use super::palette::Role;

@@ -29,15 +29,22 @@ pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
     Some(Opening {
         hook,
         blocks: [if has_intro { &lesson.intro } else { &[] }, part],
-        pictures: STAGES.map(|size| picture(&state, size)),
+        pictures: match state.cluster() {
+            // The cluster fits any window. Its buttons wait for the program.
+            Some(cluster) => {
+                let picture = cluster.picture(state.head.moment(), &state.cluster_options());
+                [picture.with("inert", ""), Element::new("span")]
+            }
+            None => STAGES.map(|size| picture(&state, size)),
+        },
     })
 }
 
 /// The SVG file for a link's preview, in the usual shape of 1200 by 630. It shows the first slide's
-/// picture, or the whole run if that picture is empty.
+/// picture, or the whole run if that picture is empty or is the cluster.
 pub fn preview_svg(lesson: &Lesson) -> Option<String> {
     let mut state = State::open(lesson.clone(), &Destination::default()).ok()?;
-    if state.head.event.is_none() {
+    if state.head.event.is_none() || state.cluster().is_some() {
         state.head = state.show.end();
     }
     let picture = picture(&state, PREVIEW);

@@ -7,10 +7,14 @@ pub const ONE_EVENT_FORWARD: &str = "One event forward";
 pub const VERDICT_DETAILS: &str = "The verdict in full";
 pub const SELECTED: &str = "selected";
 pub const DIAGRAM: &str = "Diagram";
-pub const TOPOLOGY: &str = "Topology";
-pub const SHOWS_DIAGRAM: &str = "The page now shows the diagram. Time runs downward.";
-pub const SHOWS_TOPOLOGY: &str =
-    "The page now shows the topology: all nodes and links at this moment.";
+pub const CLUSTER: &str = "Cluster";
+pub const HISTORY: &str = "History";
+pub const SHOWS_DIAGRAM: &str = "The page now shows the history. Time runs downward.";
+pub const SHOWS_CLUSTER: &str =
+    "The page now shows the cluster: all nodes and links at this moment.";
+// The names of release 0.2.0.
+#[doc(hidden)]
+pub use {CLUSTER as TOPOLOGY, SHOWS_CLUSTER as SHOWS_TOPOLOGY};
 
 /// The figures under the full verdict, by their keys. Exports have the others too.
 pub const VERDICT_FIGURES: [(&str, &str); 9] = [
@@ -36,8 +40,13 @@ pub fn diagram_name(step: usize, all: usize) -> String {
     )
 }
 
+#[doc(hidden)]
 pub fn topology_name(step: usize, all: usize) -> String {
-    format!("Topology, step {step} of {all}")
+    format!("{CLUSTER}, step {step} of {all}")
+}
+
+pub fn show_picture(name: &str) -> String {
+    format!("Show the {}", name.to_ascii_lowercase())
 }
 
 /// The name of the story's picture, with the sentence of its newest event.

@@ -32,7 +32,7 @@ pub const WORKBENCH_KEYS: &[(&str, &str)] = &[
     ("1, 2, 3, 4", "go to the log, the picture, the program, or what each node knows"),
     ("[ and ]", "select the previous and the next lane"),
     ("W", "show or hide why the selected event happened"),
-    ("V", "switch between the diagram and the topology"),
+    ("V", "switch between the cluster and the history"),
     ("S", "switch to the selected node’s view and back"),
 ];
 pub const PRESENT_KEYS_TITLE: &str = "On a projector";

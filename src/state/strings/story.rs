@@ -14,6 +14,9 @@ pub const ALL_PARTS: &str = "All parts";
 
 pub const YOUR_OWN_RUN: &str = "Your own run";
 pub const NOT_IN_THE_STORY: &str = "The story does not describe this run.";
+pub const RUN_IS_OVER: &str = "The run is over. Go back in time to change it.";
+pub const DELIVER: &str = "Deliver the message";
+pub const EARLIER_REMARKS: &str = "Before that";
 pub const UNDO_CHANGE: &str = "Undo";
 pub const PAUSE_BEFORE: &str = "Pause it just before:";
 pub const GOAL_MET: &str = "You did it.";
@@ -26,6 +29,18 @@ pub const REMEMBER: &str = "Remember";
 pub const GO_DEEPER: &str = "Go deeper";
 pub const RECALL: &str = "Test yourself";
 pub const START_OVER: &str = "Start over";
+
+pub fn wake(client: &str) -> String {
+    format!("Wake {client}")
+}
+
+pub fn try_fix(fix: &str) -> String {
+    format!("Switch on “{fix}” to see the same run again.")
+}
+
+pub fn time_waits(press: &str) -> String {
+    format!("Time waits for you: {press}.")
+}
 
 pub fn next_slide(title: &str) -> String {
     format!("Next: {title}")

@@ -17,7 +17,7 @@ use lockscope_state::{Action, State};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement};
-use yew::NodeRef;
+use yew::{Callback, NodeRef};
 
 use super::diagram_scroll::Viewport;
 use super::dispatch::{Dispatcher, Shared};
@@ -118,6 +118,8 @@ pub struct Player {
     moved: Cell<bool>,
     /// The render scheduler for the side panels.
     pub side: PanelFeed,
+    /// Tells the cluster the count of jumps and the time of each frame.
+    pub on_frame: RefCell<Callback<(u32, Micros)>>,
     tick: RefCell<Option<Tick>>,
 }
 
@@ -139,6 +141,7 @@ impl Player {
             inner: RefCell::new(inner),
             moved: Cell::new(false),
             side: PanelFeed::new(state),
+            on_frame: RefCell::default(),
             tick,
         });
         let weak = Rc::downgrade(&player);
@@ -161,7 +164,13 @@ impl Player {
         }
         let way = |s: &State| (s.playback.playing, s.playback.jumps, s.is_travelling());
         let progress = Progress::new(state);
-        // A pause by hand settles on the last event, because the state's playhead stands there.
+        // Stopping settles on the last event, because the state's playhead stands there. The
+        // cluster's countdowns would jump back, so there the playhead moves up to the last frame.
+        let is_stop = way(&before).0 && !way(state).0 && way(&before).1 == way(state).1;
+        if is_stop && state.cluster().is_some() && inner.progress.at > progress.at {
+            self.to
+                .dispatch(Action::Playback(PlaybackAction::Seek(Micros(inner.progress.at as u64))));
+        }
         if !state.playback.playing
             || way(&before) != way(state)
             || progress.halt != inner.progress.halt
@@ -211,12 +220,19 @@ impl Player {
         self.follow(&inner);
         self.draw(&inner);
         self.request(&mut inner);
+        let at = Micros(inner.progress.at as u64);
         // Release the borrow: the action triggers a render, which may re-enter this player.
         drop(inner);
+        self.on_frame.borrow().emit((state.playback.jumps, at));
         self.side.frame(action.is_some());
         if let Some(action) = action {
             self.to.dispatch(Action::Playback(action));
         }
+    }
+
+    /// The time on screen. While the run plays, it is ahead of the state's playhead.
+    pub fn now(&self) -> Micros {
+        Micros(self.inner.borrow().progress.at as u64)
     }
 
     /// Starts dragging a target at diagram coordinate `y`.

@@ -12,11 +12,15 @@ pub fn node(element: &Element) -> VNode {
     tag(element).into()
 }
 
-/// Converts a non-text element to a virtual DOM tag.
+/// Converts a non-text element to a virtual DOM tag. `data-key` becomes its key.
 pub fn tag(element: &Element) -> VTag {
     let mut tag = VTag::new(element.tag);
     for (name, value) in &element.attributes {
-        tag.add_attribute(name, value.clone());
+        if *name == "data-key" {
+            tag.key = Some(Key::from(value.as_str()));
+        } else {
+            tag.add_attribute(name, value.clone());
+        }
     }
     if !element.text.is_empty() {
         tag.add_child(VText::new(element.text.clone()).into());

@@ -6,6 +6,7 @@ use lockscope_state::model::DialogKind;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
+use super::stage::picture_button::picture_button;
 use super::widgets::{logo, toggle};
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::is_framed;
@@ -27,7 +28,8 @@ pub fn header(rest: Html) -> Html {
 }
 
 /// The header of a lesson.
-pub fn lesson_header(StateProps { state, to }: &StateProps) -> Html {
+pub fn lesson_header(props: &StateProps) -> Html {
+    let StateProps { state, to } = props;
     let share = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Share))));
     let present = on_click(to, Action::Present(PresentAction::Enter));
     let workbench = on_click(to, Action::Page(PageAction::Workbench(!state.workbench)));
@@ -41,6 +43,7 @@ pub fn lesson_header(StateProps { state, to }: &StateProps) -> Html {
                     { isolated(&state.lesson.title) }
                 }
             </span>
+            { picture_button(props) }
             <button type="button" class="quietly" aria-haspopup="dialog" onclick={share}>
                 { strings::OPEN_SHARE }
             </button>

@@ -1,5 +1,6 @@
 //! The lesson page: owns the state and arranges the regions. `lesson_page.css` has their sizes.
 
+use lockscope_cluster::fix;
 use lockscope_lesson::Defence;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction, PresentAction};
@@ -11,12 +12,12 @@ use super::page_effects::{
     use_address, use_focus, use_handout, use_live_region, use_preferences, use_reading_time,
 };
 use super::shortcuts::use_shortcuts;
-use super::stage::diagram::stage;
+use super::stage::current::stage;
 use super::stage::timeline::timeline;
 use super::stage::verdict::verdict;
 use super::story::controls::story_controls;
 use super::story::words::words;
-use super::widgets::toggle;
+use super::widgets::toggle_with_subtitle;
 use super::workbench_chunk::{self, use_workbench_chunk};
 use crate::browser::animation::{Nodes, Player};
 use crate::browser::dispatch::{PageStore, Shared, StateProps, on_click};
@@ -116,7 +117,12 @@ fn news(props: &StateProps, nodes: &Nodes) -> Html {
     let offered = state.offered_defence().filter(|_| !state.workbench);
     let switch = |index, defence: &Defence| {
         let onclick = on_click(to, Action::Edit(EditAction::Defend(index)));
-        toggle(&defence.title, state.edits.contains(&defence.edit.text), onclick)
+        let check = defence.edit.text.strip_prefix("set resource.check ");
+        let how = check
+            .filter(|_| defence.title == fix::TITLE)
+            .map(|check| fix::subtitle(&state.show.run, check));
+        let is_on = state.edits.contains(&defence.edit.text);
+        toggle_with_subtitle(&defence.title, &how.unwrap_or_default(), is_on, onclick)
     };
     html! {
         <section class="news" aria-label={strings::RESULT}>

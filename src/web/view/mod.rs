@@ -4,6 +4,7 @@
 //! right-to-left name in it reorders its neighbours.
 
 mod app;
+mod cluster;
 mod course_frame;
 mod dialogs;
 mod evidence;

@@ -114,9 +114,25 @@ pub fn Choice(props: &ChoiceProps) -> Html {
 
 /// A switch with its label.
 pub fn toggle(label: &str, on: bool, onclick: Callback<MouseEvent>) -> Html {
+    toggle_with_subtitle(label, "", on, onclick)
+}
+
+/// A switch whose label has a second line. That line describes the switch, and is no part of its name.
+pub fn toggle_with_subtitle(
+    label: &str,
+    subtitle: &str,
+    on: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let description = (!subtitle.is_empty()).then(|| subtitle.to_owned());
     html! {
-        <button type="button" role="switch" class="switch" aria-checked={on.to_string()} {onclick}>
-            <span>{ isolated(label) }</span>
+        <button type="button" role="switch" class="switch" aria-checked={on.to_string()} title={description} {onclick}>
+            <span>
+                { isolated(label) }
+                if !subtitle.is_empty() {
+                    <small aria-hidden="true">{ subtitle }</small>
+                }
+            </span>
             <span class="knob" aria-hidden="true" />
         </button>
     }

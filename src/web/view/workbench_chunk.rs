@@ -32,8 +32,8 @@ pub struct WorkbenchChunk {
     pub(super) handout: fn(&State) -> Html,
     /// A task, the sandbox or a node's perspective, in place of the story's words.
     pub(super) words: fn(&StateProps) -> Html,
-    /// The topology or a node's perspective, in place of the diagram.
-    pub(super) other_picture: fn(&StateProps) -> Html,
+    /// A node's perspective, in place of the diagram.
+    pub(super) perspective: fn(&StateProps) -> Html,
     /// A part's sweep, in place of the diagram.
     pub(super) sweep: fn(&StateProps) -> Html,
     pub(super) drag_handles: fn(&StateProps, &Shared<Player>, &OpenNumber) -> Html,

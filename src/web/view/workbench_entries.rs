@@ -13,7 +13,7 @@ use super::open_file::OpenFile;
 use super::race_page::RacePage;
 use super::sandbox::panel::sandbox;
 use super::stage::perspective::perspective_card;
-use super::stage::topology::OtherPicture;
+use super::stage::perspective_stage::PerspectiveStage;
 use super::stage::{drag, selection};
 use super::sweep::stage::SweepStage;
 use super::workbench::branches::StorageWarning;
@@ -39,16 +39,14 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     },
     handout,
     words,
-    other_picture: |props| {
-        html! { <OtherPicture ..props.clone() /> }
+    perspective: |props| {
+        html! { <PerspectiveStage ..props.clone() /> }
     },
     sweep: |props| {
         html! { <SweepStage ..props.clone() /> }
     },
     drag_handles: |props, player, open| drag::drag_handles(&props.state, &props.to, player, open),
-    selection: |StateProps { state, to }| {
-        html! { <>{ selection::corner(state, to) }{ selection::chosen(state, to) }</> }
-    },
+    selection: |StateProps { state, to }| selection::chosen(state, to),
     on_diagram: selection::on_diagram,
     lit: State::lit,
 };

@@ -7,11 +7,15 @@ use lockscope::systems::Registry;
 use source::{files, sources};
 
 /// The parts of a package from the bottom up. A part may use only the parts before it.
-const LAYERS: [(&str, &str); 3] = [
+const LAYERS: [(&str, &str); 4] = [
     ("src/core", "sim judge systems run search lib"),
     (
         "src/diagram",
-        "palette text_width picture hit_test scene layout story paint chart topology perspective lib",
+        "palette text_width picture hit_test scene layout story paint chart perspective lib",
+    ),
+    (
+        "src/cluster",
+        "moment tiers traffic hand stops tempo fix scene markup remarks cluster topology lib",
     ),
     ("src/web", "browser view lib"),
 ];

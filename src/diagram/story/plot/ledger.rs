@@ -7,7 +7,7 @@ use lockscope_core::sim::{Binary, EventId, Expr, ProcId, Set, Table};
 
 /// The arithmetic of a run's writes.
 #[derive(Default)]
-pub(crate) struct Ledger {
+pub struct Ledger {
     /// For each write that was computed from its own cell: the value that its client had read.
     bases: Table<(Section, u32), i64>,
     first_redelivery: Option<EventId>,
@@ -18,6 +18,7 @@ pub(crate) struct Ledger {
 }
 
 impl Ledger {
+    /// Adds up the writes of a run.
     pub fn of(run: &Run) -> Ledger {
         let mut ledger =
             Ledger { first_redelivery: first_redelivery(&run.record.events), ..Ledger::default() };

@@ -12,7 +12,7 @@ pub(super) mod statuses;
 mod told;
 
 pub(super) use draft::Plot;
-use ledger::Ledger;
+pub use ledger::Ledger;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, sort, sort_by_key};
 use model::Standing;

@@ -1,4 +1,4 @@
-//! The stage and its space-time diagram.
+//! The history: a space-time diagram.
 //!
 //! The diagram has three layers. A clip rectangle uncovers the growing marks of the first. Signs
 //! appear one by one in the second. Only the animation loop writes to the moving layer.
@@ -11,7 +11,7 @@ use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Area, LaneStatus, Picture, defs, header};
 use lockscope_narrate as narrate;
 use lockscope_state::action::{PageAction, SelectAction};
-use lockscope_state::model::{DialogKind, Drag, Explanation, Field, Number, View};
+use lockscope_state::model::{DialogKind, Drag, Explanation, Field, Number};
 use lockscope_state::{Action, State, strings};
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -25,19 +25,6 @@ use crate::browser::use_box;
 use crate::view::live_number::number_field;
 use crate::view::workbench_chunk::{self, WorkbenchChunk};
 
-/// The stage: the story's picture, a part's sweep, or the picture that is chosen in the workbench.
-pub fn stage(props: &StateProps, nodes: &Nodes, player: Shared<Player>) -> Html {
-    let StateProps { state, to } = props;
-    if let Some(chunk) = workbench_chunk::loaded().filter(|_| state.shown_sweep().is_some()) {
-        return (chunk.sweep)(props);
-    }
-    let is_diagram = state.selection.perspective.is_none() && state.selection.view == View::Diagram;
-    match tools(state).filter(|_| !is_diagram) {
-        Some(chunk) => (chunk.other_picture)(props),
-        None => html! { <Diagram {state} {to} nodes={nodes.clone()} {player} /> },
-    }
-}
-
 /// The workbench's code, while the stage shows the workbench's picture.
 fn tools(state: &State) -> Option<&'static WorkbenchChunk> {
     workbench_chunk::loaded().filter(|_| state.shows_full_picture())
@@ -49,16 +36,26 @@ pub fn open_fault_menu(node: ProcId, to: &Dispatcher) {
     to.dispatch(Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
 }
 
+/// What the pointer is on, while both pictures mark it.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub struct Pointed {
+    pub node: Option<ProcId>,
+    pub event: Option<u32>,
+}
+
 #[derive(Properties, PartialEq)]
-struct DiagramProps {
-    state: Shared<State>,
-    to: Dispatcher,
-    nodes: Nodes,
-    player: Shared<Player>,
+pub struct DiagramProps {
+    pub state: Shared<State>,
+    pub to: Dispatcher,
+    pub nodes: Nodes,
+    pub player: Shared<Player>,
+    /// Set while the diagram stands beside the cluster, which then is the stage.
+    #[prop_or_default]
+    pub beside: Option<Pointed>,
 }
 
 #[component]
-fn Diagram(props: &DiagramProps) -> Html {
+pub fn Diagram(props: &DiagramProps) -> Html {
     let (state, to) = (&props.state, &props.to);
     let (picture, news, is_full) = (&state.show.picture, state.news(), state.shows_full_picture());
     let ruler = use_measured_stage(&props.nodes, to);
@@ -72,18 +69,19 @@ fn Diagram(props: &DiagramProps) -> Html {
     // The box would come before its fields in the tab order.
     let tabindex = if fields.is_empty() { "0" } else { "-1" };
     let style = format!("--scale:{};--width:{}", props.nodes.viewport.scale.get(), picture.width);
+    let is_stage = props.beside.is_none();
     html! {
         <div
-            class="stage"
+            class={if is_stage { "stage" } else { "history-beside" }}
             {style}
-            data-run-hash={format!("{:016x}", state.show.hash())}
-            data-step={state.show.step(state.head).to_string()}
-            data-event={state.head.event.map(|e| e.to_string())}
+            data-run-hash={is_stage.then(|| format!("{:016x}", state.show.hash()))}
+            data-step={is_stage.then(|| state.show.step(state.head).to_string())}
+            data-event={state.head.event.filter(|_| is_stage).map(|e| e.to_string())}
         >
             <div class="stage-ruler" ref={ruler} />
             <section
                 class="stage-scroll scaled"
-                id="stage"
+                id={is_stage.then_some("stage")}
                 ref={&props.nodes.scroll}
                 {tabindex}
                 aria-label={strings::NO_DIAGRAM_NAME}
@@ -97,6 +95,9 @@ fn Diagram(props: &DiagramProps) -> Html {
                         selected={is_full.then_some(state.program)}
                         {on_lane}
                     />
+                    if let Some(pointed) = props.beside {
+                        { pointable_lanes(picture, pointed) }
+                    }
                 </div>
                 <div class="durations">{ for fields }</div>
                 if let Some(chunk) = tools(state) {
@@ -111,6 +112,19 @@ fn Diagram(props: &DiagramProps) -> Html {
     }
 }
 
+/// An area over each lane's name, which marks the node in both pictures.
+fn pointable_lanes(picture: &Picture, pointed: Pointed) -> Html {
+    html! {
+        for lane in &picture.lanes {
+            <span
+                class={classes!("lane-mark", (pointed.node == Some(lane.node)).then_some("is-marked"))}
+                data-node={lane.node.0.to_string()}
+                style={placed(lane.header, 0)}
+            />
+        }
+    }
+}
+
 /// The picture under the header.
 fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html {
     let (state, is_full) = (&props.state, props.state.shows_full_picture());
@@ -118,7 +132,8 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
     let (width, top) = (picture.width, picture.header_height);
     let held = state.editing.drag.as_ref().map_or(0, Drag::height);
     let height = state.picture_bottom(news).max(held) - top;
-    let lit = Rc::new(tools(state).map_or_else(Vec::new, |chunk| (chunk.lit)(state)));
+    let pointed = || Vec::from_iter(props.beside.and_then(|pointed| pointed.event));
+    let lit = Rc::new(tools(state).map_or_else(pointed, |chunk| (chunk.lit)(state)));
     let at = state.head.event.map(|_| state.head.at);
     let dims = is_full && matches!(state.selection.asked, Some(Explanation::Event(_)));
     let (onclick, name) = if let Some(chunk) = tools(state) {

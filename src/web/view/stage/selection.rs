@@ -1,10 +1,10 @@
-//! Selects an event or a view: clicks on marks, the selection bar and the corner button.
+//! Selects an event: clicks on marks, the selection bar and the corner button.
 
 use lockscope_core::sim::EventId;
 use lockscope_diagram::{Mark, Point, hit};
 use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::action::{PlaybackAction, SelectAction};
-use lockscope_state::model::{Explanation, View};
+use lockscope_state::model::Explanation;
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -61,28 +61,20 @@ pub fn on_diagram(state: &Shared<State>, to: &Dispatcher, scale: i32) -> Callbac
     })
 }
 
-const PLANE: &str = "M4 5h4v4H4zM12 3h4v4h-4zM12 13h4v4h-4zM8 7l4-2M8 8l4 7";
 const EYE: &str = "M2 10q8-8 16 0q-8 8-16 0M10 7.5a2.5 2.5 0 1 0 0 5a2.5 2.5 0 1 0 0-5M4 17 16 3";
 
-/// The corner button above the time axis. The button switches the view or leaves a node's
-/// perspective.
-pub fn corner(state: &State, to: &Dispatcher) -> Html {
-    let plane = state.selection.view == View::Topology;
-    let (name, path, see) = match (state.selection.perspective.is_some(), plane) {
-        (true, _) => (strings::LIFT_FOG, EYE, SelectAction::Perspective(None)),
-        (false, true) => (strings::TOPOLOGY, PLANE, SelectAction::View(View::Diagram)),
-        (false, false) => (strings::TOPOLOGY, PLANE, SelectAction::View(View::Topology)),
-    };
+/// The corner button above the time axis, which leaves a node's perspective.
+pub fn corner(to: &Dispatcher) -> Html {
+    let (name, see) = (strings::LIFT_FOG, SelectAction::Perspective(None));
     html! {
         <button
             type="button"
             class="corner"
             aria-label={name}
             title={name}
-            aria-pressed={plane.to_string()}
             onclick={on_select(to, see)}
         >
-            { icon(path) }
+            { icon(EYE) }
         </button>
     }
 }

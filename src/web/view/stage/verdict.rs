@@ -91,7 +91,8 @@ fn result(state: &State, headline: &Headline, event: u32, step: Option<String>) 
     }
 }
 
-fn tone_class(tone: Tone) -> &'static str {
+/// The class that colours words by their tone.
+pub fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Calm => "word-calm",
         Tone::Near => "word-near",

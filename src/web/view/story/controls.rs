@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::view::stage::picture_button::picture_button;
 use crate::view::widgets::icon;
 
 const BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
@@ -50,6 +51,7 @@ pub fn story_controls(props: &StateProps) -> Html {
         <div class="story-controls">
             if state.presenter.present {
                 { small("leave", LEAVE, strings::LEAVE, Action::Present(PresentAction::Leave)) }
+                { picture_button(props) }
             }
             if state.can_go_back() {
                 { small("back", BACK, strings::PART_BACK, Action::Story(StoryAction::Back)) }

@@ -1,14 +1,17 @@
 //! The words for a run that the story does not describe: what the learner changed, and the outcome.
 
+use lockscope_cluster::Remark;
 use lockscope_core::run::{Edit, Run};
 use lockscope_lesson::live;
 use lockscope_narrate::{self as narrate, isolated};
-use lockscope_state::action::EditAction;
+use lockscope_state::action::{EditAction, StoryAction};
+use lockscope_state::main_button::MainEffect;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::live_number::live_number;
+use crate::view::stage::verdict::tone_class;
 
 /// The workbench lists all edits. Here the latest are enough.
 const LISTED: usize = 3;
@@ -17,6 +20,10 @@ const LISTED: usize = 3;
 pub fn own_run(props: &StateProps) -> Html {
     let state = &props.state;
     let variant = state.exact_variant();
+    let remarks = state.cluster().filter(|_| variant.is_none()).map(|_| state.remarks());
+    if let Some((now, earlier)) = remarks.as_deref().and_then(<[_]>::split_last) {
+        return told(props, now, earlier);
+    }
     // A learner who comes from the race needs to see which design this is.
     let design = state.lesson.race.as_ref().and(state.lesson.variants.get(state.variant));
     let note = if design.is_some() { strings::RACE_SINGLE_RUN } else { strings::NOT_IN_THE_STORY };
@@ -33,6 +40,41 @@ pub fn own_run(props: &StateProps) -> Html {
                 { changes(props) }
             }
             <p class="prose">{ isolated(words.as_deref().unwrap_or(note)) }</p>
+        </>
+    }
+}
+
+/// Tells the run as it plays: what has just happened, what follows from it, and what led to it.
+fn told(props: &StateProps, now: &Remark, earlier: &[Remark]) -> Html {
+    let StateProps { state, to } = props;
+    let link = |words: &'static str, action| {
+        html! { <button type="button" class="link" onclick={on_click(to, action)}>{ words }</button> }
+    };
+    let resume = Action::Story(StoryAction::Resume);
+    let leads_back = state.main_button().effect == MainEffect::Do(resume.clone());
+    html! {
+        <>
+            <p class="own-title">{ strings::YOUR_OWN_RUN }</p>
+            <h1 class={tone_class(now.tone)}>{ isolated(now.title.trim_end_matches('.')) }</h1>
+            <p class="prose">{ isolated(&now.text) }</p>
+            if let Some(hint) = state.hint_for_hand() {
+                <p class="prose own-hint">{ isolated(&hint) }</p>
+            }
+            if !earlier.is_empty() {
+                <ol class="own-remarks" aria-label={strings::EARLIER_REMARKS}>
+                    for remark in earlier.iter().rev().take(LISTED + 1).rev() {
+                        <li>{ isolated(&remark.title) }</li>
+                    }
+                </ol>
+            }
+            <p class="own-ways">
+                if state.can_go_back() && !leads_back {
+                    { link(strings::RESUME_STORY, resume) }
+                }
+                if !state.editing.past.is_empty() {
+                    { link(strings::UNDO_CHANGE, Action::Edit(EditAction::Undo)) }
+                }
+            </p>
         </>
     }
 }

@@ -1,0 +1,153 @@
+//! A run, prepared for drawing any of its moments.
+
+use std::cell::{OnceCell, RefCell};
+use std::rc::Rc;
+
+use lockscope_core::judge::{Finding, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Discard, EventId, World};
+use lockscope_core::systems::Locks;
+use lockscope_diagram::{Element, Ledger};
+
+use crate::markup::{self, Options};
+use crate::moment::Moment;
+use crate::remarks::{self, Remark};
+use crate::scene::{Reading, Scene};
+use crate::stops;
+use crate::tempo::Tempo;
+use crate::tiers::Tiers;
+use crate::traffic::{self, Traffic};
+
+/// Up to this many events, simulating on is quicker than starting from a keyframe.
+const NEAR: u32 = 256;
+
+/// A run with what all its pictures share.
+pub struct Cluster {
+    run: Rc<Run>,
+    tiers: Tiers,
+    traffic: Vec<Traffic>,
+    ledger: Ledger,
+    outcomes: Vec<u32>,
+    tempo: OnceCell<Tempo>,
+    remarks: OnceCell<Vec<Remark>>,
+    /// The last world, and the number of events that it was asked for. Playing steps it on in place.
+    world: RefCell<Option<(u32, World<Locks>)>>,
+    /// The last scene. It holds for every frame up to the next event.
+    scene: RefCell<Option<(Option<u32>, Rc<Scene>)>>,
+}
+
+impl std::fmt::Debug for Cluster {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Cluster")
+    }
+}
+
+impl Cluster {
+    /// Prepares a run.
+    pub fn of(run: Rc<Run>) -> Cluster {
+        let tiers = Tiers::of(&run);
+        let is_outcome = |f: &&Finding| f.is_harm() || matches!(f, Finding::StaleRejected { .. });
+        let findings = run.judgement.findings.iter().filter(is_outcome);
+        // One act can break several rules, and a rule's breach shows only when its section ends.
+        let mut outcomes = Vec::new();
+        for finding in findings {
+            let follows =
+                matches!(finding, Finding::InvariantBroken { .. }) && !outcomes.is_empty();
+            if !follows && outcomes.last() != Some(&finding.event().0) {
+                outcomes.push(finding.event().0);
+            }
+        }
+        Cluster {
+            traffic: traffic::classify(&run, &tiers),
+            ledger: Ledger::of(&run),
+            tiers,
+            outcomes,
+            run,
+            tempo: OnceCell::new(),
+            remarks: OnceCell::new(),
+            world: RefCell::new(None),
+            scene: RefCell::new(None),
+        }
+    }
+
+    /// The run.
+    pub fn run(&self) -> &Rc<Run> {
+        &self.run
+    }
+
+    /// The picture of a moment: an HTML element that fills its parent.
+    pub fn picture(&self, moment: Moment, options: &Options) -> Element {
+        let speed = options.is_moving.then(|| self.tempo().fast_forward(moment.at)).flatten();
+        markup::cluster(&self.run, &self.tiers, &self.scene(moment), (moment.at, speed), options)
+    }
+
+    /// How things stand at a moment.
+    pub fn scene(&self, moment: Moment) -> Rc<Scene> {
+        let mut kept = self.scene.borrow_mut();
+        if let Some((_, scene)) = kept.as_ref().filter(|(event, _)| *event == moment.event) {
+            return scene.clone();
+        }
+        let Cluster { run, tiers, traffic, ledger, .. } = self;
+        let moment = moment.event.map_or(Moment::default(), |e| Moment::of_event(run, e));
+        let mut cursor = self.world.borrow_mut();
+        let world = self.seek(&mut cursor, self.settled(moment));
+        let scene = Rc::new(Reading::new(run, tiers, traffic, ledger, world, moment).scene());
+        *kept = Some((moment.event, scene.clone()));
+        scene
+    }
+
+    /// The number of events whose world a moment shows. A world exists only between whole steps of
+    /// a node. If the step still has a decision to make, the world before it gives nothing away.
+    fn settled(&self, moment: Moment) -> u32 {
+        let (past, ahead) = self.run.record.events.split_at(moment.count());
+        let Some(last) = past.last() else { return 0 };
+        let step = (last.node, last.at);
+        let mut rest = ahead.iter().take_while(|event| (event.node, event.at) == step);
+        let decides = rest.any(|event| {
+            use Testimony::{Accept, Free, Grant};
+            matches!(event.note(), Some(Grant { .. } | Free(..) | Accept(..)))
+        });
+        let begun = past.iter().rev().take_while(|event| (event.node, event.at) == step).count();
+        (past.len() - if decides { begun } else { 0 }) as u32
+    }
+
+    fn seek<'w>(
+        &self,
+        cursor: &'w mut Option<(u32, World<Locks>)>,
+        events: u32,
+    ) -> &'w World<Locks> {
+        cursor.take_if(|(reached, _)| !(*reached..*reached + NEAR).contains(&events));
+        let (reached, world) = cursor.get_or_insert_with(|| match events.checked_sub(1) {
+            Some(last) => (events, self.run.world_at(EventId(last))),
+            None => (0, self.run.compiled.world()),
+        });
+        while world.events() < events && world.step(&mut Discard) {}
+        *reached = events;
+        world
+    }
+
+    /// How fast the run's time passes on screen.
+    pub fn tempo(&self) -> &Tempo {
+        self.tempo.get_or_init(|| Tempo::of(&self.run, &self.traffic, self.tiers.is_crowd))
+    }
+
+    /// The whole run in words, in the order of its events.
+    pub fn remarks(&self) -> &[Remark] {
+        self.remarks.get_or_init(|| remarks::tell(&self.run, &self.tiers, &self.ledger))
+    }
+
+    /// The latest remark at a moment.
+    pub fn remark(&self, moment: Moment) -> Option<&Remark> {
+        self.remarks().iter().rfind(|remark| Some(remark.event) <= moment.event)
+    }
+
+    /// The events of harm and of rejected stale writes, in order.
+    pub fn outcomes(&self) -> &[u32] {
+        &self.outcomes
+    }
+
+    /// The event at which time waits for the learner to end a pause or to let a message go.
+    pub fn wait(&self) -> Option<u32> {
+        stops::wait(&self.run)
+    }
+}

@@ -1,0 +1,24 @@
+//! The fix that has one name in every lesson, and the mechanism behind it.
+
+use lockscope_core::run::Run;
+use lockscope_core::systems::UNORDERED;
+
+/// The name of the switch.
+pub const TITLE: &str = "Reject stale writes";
+
+/// The value of `resource.check` that rejects stale writes under this run's lock.
+pub fn check_for(run: &Run) -> &'static str {
+    if run.names().wording.token == UNORDERED { "version" } else { "token" }
+}
+
+/// How a value of `resource.check` finds a stale write. Empty for a check with a name of its own.
+pub fn subtitle(run: &Run, check: &str) -> String {
+    match (check, run.names().wording.token) {
+        ("version", UNORDERED) => "by version, as this lock has no token".into(),
+        ("version", _) => "by version".into(),
+        ("token", UNORDERED) => String::new(),
+        ("token", "token") => "by fencing token".into(),
+        ("token", name) => format!("by fencing token ({name})"),
+        _ => String::new(),
+    }
+}

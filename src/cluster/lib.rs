@@ -1,0 +1,34 @@
+//! The cluster: one moment of a run as servers, clients, storage and messages in flight.
+//!
+//! It knows no system. `scene/` reads the facts of the world at a moment, and `markup/` writes them
+//! as HTML. `static/style/cluster.css` lays that out, so the picture needs no measuring.
+//!
+//! | To change | open |
+//! |---|---|
+//! | where a node stands, and which wires exist | `tiers.rs` |
+//! | what a node or a message says | its file in `scene/` |
+//! | how it is drawn | its file in `markup/` |
+//! | what a press does | `hand.rs` |
+//! | how fast time passes | `tempo.rs` |
+//! | how a run is told | `remarks/` |
+
+mod cluster;
+pub mod fix;
+pub mod hand;
+mod markup;
+mod moment;
+mod remarks;
+pub mod scene;
+mod stops;
+mod tempo;
+mod tiers;
+mod topology;
+mod traffic;
+
+pub use cluster::Cluster;
+pub use hand::Act;
+pub use markup::Options;
+pub use moment::Moment;
+pub use remarks::Remark;
+pub use tempo::Tempo;
+pub use topology::{Spot, Topology, topology};

@@ -1,0 +1,190 @@
+//! The band between two tiers: its wires, and the messages on them.
+
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_diagram::Element;
+
+use super::html::{SCISSORS, aloud, button, icon, percent, set, tag, when, words};
+use super::painter::Painter;
+use crate::hand::Act;
+use crate::scene::Flight;
+use crate::traffic::usual_travel;
+
+/// Places are in thousandths of the band's width, and ways in thousandths of a wire.
+const WHOLE: i64 = 1_000;
+/// How far the wires of one server fan out, as a share of the clients' spread.
+const FAN: i64 = 400;
+/// Where the scissors stand, from a wire's upper end. Fans overlap least near the servers.
+const SCISSORS_AT: i64 = 140;
+/// A slower message waits in the middle of its wire.
+const LATE: Micros = Micros::from_millis(500);
+
+type Wire = (ProcId, ProcId);
+
+fn middle(index: usize, all: usize) -> i64 {
+    (2 * index as i64 + 1) * WHOLE / (2 * all.max(1) as i64)
+}
+
+/// The style that puts an element on a wire. The element never leaves its band.
+fn placed([top, bottom]: [i64; 2], way: i64) -> String {
+    let [x, y] = [top + (bottom - top) * way / WHOLE, way].map(|share| percent(share as u64));
+    format!("--x:{x};--y:{y}")
+}
+
+fn line(class: &str, ends: [i64; 2]) -> Element {
+    let [top, bottom] = ends.map(|x| percent(x as u64));
+    let line = set(set(tag("line", class, Vec::new()), "x1", &top), "x2", &bottom);
+    set(line, "y2", "100%")
+}
+
+impl Painter<'_> {
+    pub fn band(&self, upper: usize) -> Element {
+        let is_here = |wire: &Wire| self.tiers.rows[upper].contains(&wire.0);
+        let flights =
+            Vec::from_iter(self.scene.flights.iter().filter(|flight| is_here(&flight.wire)));
+        let mut wires = Vec::new();
+        if self.tiers.is_crowd {
+            // Fifty wires would hide the few that are in use.
+            let used = flights.iter().map(|flight| line("", self.ends(flight.wire)));
+            wires.push(set(tag("svg", "", used.collect()), "aria-hidden", "true"));
+        }
+        let shown = self.tiers.wires.iter().filter(|wire| is_here(wire));
+        let shown = shown.filter(|wire| !self.tiers.is_crowd || self.scene.cuts.contains(wire));
+        wires.extend(shown.map(|wire| self.wire(*wire)));
+        let pills = flights.iter().filter_map(|flight| self.flight(flight, &flights));
+        tag("div", "band", vec![tag("div", "wires", wires), tag("div", "flights", pills.collect())])
+    }
+
+    /// Where a wire meets the tier above and the tier below.
+    fn ends(&self, (upper, lower): Wire) -> [i64; 2] {
+        let [above, below] = [upper, lower].map(|place| {
+            let row = &self.tiers.rows[self.tiers.row(place).unwrap_or(0)];
+            (
+                middle(row.iter().position(|other| *other == place).unwrap_or(0), row.len()),
+                row.len(),
+            )
+        });
+        let fanned = |(own, all): (i64, usize), other: i64| {
+            own + (other - WHOLE / 2) * FAN / WHOLE / all as i64
+        };
+        if self.tiers.row(upper) >= Some(self.tiers.clients) {
+            return [above.0, fanned(below, above.0)];
+        }
+        let queues = self.scene.servers.iter().flat_map(|server| &server.queues);
+        let entry = queues.map(|(_, entries)| self.entries(entries)).find_map(|entries| {
+            let index = entries.iter().rposition(|entry| entry.client == lower)?;
+            Some(middle(index, self.places(entries.len())))
+        });
+        // Without an entry, the wire ends in a gap of the queue, so that it points at no other one.
+        let aside = middle(0, below.1) * if below.0 < WHOLE / 2 { 1 } else { -1 };
+        let in_gap = if self.tiers.is_crowd { below.0 } else { below.0 + aside };
+        let otherwise = if self.tiers.has_queue { in_gap } else { fanned(above, below.0) };
+        [entry.unwrap_or(otherwise), below.0]
+    }
+
+    fn wire(&self, wire: Wire) -> Element {
+        let (ends, is_cut) = (self.ends(wire), self.scene.cuts.contains(&wire));
+        let (act, verb) = if is_cut {
+            (Act::Mend(wire.0, wire.1), "Mend")
+        } else {
+            (Act::Cut(wire.0, wire.1), "Cut")
+        };
+        let name =
+            format!("{verb} the link between {} and {}", self.name(wire.0), self.name(wire.1));
+        let stop = format!("wire {} {}", wire.0.0, wire.1.0);
+        let scissors = button("scissors", act, &stop, &name, vec![icon(SCISSORS)]);
+        let lines = vec![line("", ends), set(line("reach", ends), "data-act", &act.text())];
+        let parts = vec![
+            set(tag("svg", "", lines), "aria-hidden", "true"),
+            set(scissors, "style", &placed(ends, SCISSORS_AT)),
+        ];
+        set(tag("div", &["wire ", when(is_cut, "is-cut")].concat(), parts), "data-key", &stop)
+    }
+
+    /// How far a message has come, and whether it waits there.
+    fn way(&self, flight: &Flight) -> (i64, bool) {
+        let (usual, gone) = (usual_travel(self.run).0.max(1), self.now.since(flight.sent).0);
+        let whole = flight.arrives.map(|arrives| arrives.since(flight.sent).0.max(1));
+        let share = |part: u64, whole: u64| (part.min(whole) * WHOLE as u64 / whole) as i64;
+        let way = match whole {
+            Some(whole) if whole <= usual + LATE.0 && !flight.is_held => {
+                return (share(gone, whole), false);
+            }
+            Some(whole) if gone + usual / 2 > whole => {
+                WHOLE - share(whole.saturating_sub(gone), usual)
+            }
+            _ => share(gone, usual).min(WHOLE / 2),
+        };
+        (way, way == WHOLE / 2 || flight.is_held && way < WHOLE / 2)
+    }
+
+    /// Of the messages that say the same at the same time, only the middle one has the label.
+    fn speaks(&self, flight: &Flight, all: &[&Flight]) -> bool {
+        let client = |f: &Flight| {
+            if self.tiers.row(f.wire.0) == Some(self.tiers.clients) { f.wire.0 } else { f.wire.1 }
+        };
+        let is_alike = |other: &&&Flight| {
+            (other.is_down, other.sent, &other.label)
+                == (flight.is_down, flight.sent, &flight.label)
+                && (self.tiers.is_crowd || client(other) == client(flight))
+                && !self.way(other).1
+        };
+        let alike = Vec::from_iter(all.iter().filter(is_alike));
+        alike.get(alike.len() / 2).is_some_and(|middle| middle.id == flight.id)
+    }
+
+    fn flight(&self, flight: &Flight, all: &[&Flight]) -> Option<Element> {
+        let (way, waits) = self.way(flight);
+        let is_cut = self.scene.cuts.contains(&flight.wire);
+        // Whatever waits behind the first message on its way would only cover it.
+        let is_ahead = |other: &&Flight| {
+            (other.wire, other.is_down) == (flight.wire, flight.is_down)
+                && other.id < flight.id
+                && !other.is_lost
+                && (flight.label.is_empty() || !other.label.is_empty())
+        };
+        // Independent servers get every message, so their cut wires would all be crowded.
+        let is_one_of_many = is_cut
+            && self.tiers.row(flight.wire.0) < Some(self.tiers.clients)
+            && self.run.names().deployment.is_independent();
+        if waits && !flight.is_lost && (is_one_of_many || all.iter().any(is_ahead)) {
+            return None;
+        }
+        let has_label = !flight.label.is_empty() && (waits || self.speaks(flight, all));
+        let way = if self.options.reduced_motion || flight.is_lost { WHOLE / 2 } else { way };
+        let style = placed(self.ends(flight.wire), if flight.is_down { way } else { WHOLE - way });
+        let element = match has_label {
+            true => self.pill(flight, waits && flight.is_held),
+            false => tag(
+                "i",
+                &["flight packet ", when(flight.label.is_empty(), "is-routine")].concat(),
+                Vec::new(),
+            ),
+        };
+        Some(set(
+            set(element, "style", &style),
+            "data-key",
+            &format!("{} {has_label}", flight.id.0),
+        ))
+    }
+
+    fn pill(&self, flight: &Flight, is_held: bool) -> Element {
+        let (id, label) = (flight.id, &flight.label);
+        let (from, to) = if flight.is_down { flight.wire } else { (flight.wire.1, flight.wire.0) };
+        let what = format!("the message “{label}” from {} to {}", self.name(from), self.name(to));
+        let content = vec![words("pill-words", label), self.token(flight.token, false)];
+        let class = format!("pill is-{} {}", flight.role.word(), when(flight.is_lost, "is-lost"));
+        let stop = format!("message {}", id.0);
+        let parts = if flight.is_lost {
+            vec![tag("span", &class, content), words("pill-fate", "lost"), aloud(&what)]
+        } else if is_held {
+            let choice = |act, stop: &str, verb: &str| {
+                button("pill-choice", act, stop, &format!("{verb} {what}"), vec![words("", verb)])
+            };
+            let lose = choice(Act::Lose(id), &format!("loss {}", id.0), "Lose");
+            vec![tag("span", &class, content), choice(Act::Deliver(id), &stop, "Deliver"), lose]
+        } else {
+            vec![button(&class, Act::Hold(id), &stop, &format!("Hold back {what}"), content)]
+        };
+        tag("div", "flight", parts)
+    }
+}

@@ -1,0 +1,138 @@
+//! The clients: a card for each, or a dot for each of a crowd.
+
+use lockscope_diagram::Element;
+
+use super::html::{aloud, icon, nothing, seconds, set, tag, when, words};
+use super::painter::Painter;
+use crate::scene::{Belief, Client};
+
+/// A card has room for this many steps.
+const STEPS: usize = 5;
+
+impl Painter<'_> {
+    pub fn clients(&self) -> Element {
+        let clients = &self.scene.clients;
+        let one = |client| if self.tiers.is_crowd { self.dot(client) } else { self.card(client) };
+        let tier = tag("ul", "tier client-tier", clients.iter().map(one).collect());
+        let tier = set(tier, "style", &format!("--places:{}", clients.len()));
+        if !self.tiers.is_crowd {
+            return tier;
+        }
+        let woken = clients.iter().filter(|client| client.is_woken).count();
+        let woken = if woken > 0 { words("woken", &format!("{woken} woken")) } else { nothing() };
+        let label = tag("p", "", vec![words("", &format!("{} clients", clients.len())), woken]);
+        tag("div", "crowd", vec![tier, label])
+    }
+
+    fn client_class(&self, client: &Client) -> String {
+        let belief = match client.belief {
+            Belief::True => "is-held ",
+            Belief::Stale => "is-stale ",
+            Belief::Done => "is-done ",
+            Belief::Waits | Belief::Lost | Belief::None | Belief::Idle => "",
+        };
+        [belief, &self.node_class(client.node, &client.condition)].concat()
+    }
+
+    /// What a client thinks.
+    fn thought(&self, client: &Client) -> String {
+        let noun = self.run.names().wording.lock;
+        match client.belief {
+            _ if client.condition.is_down => String::new(),
+            Belief::True | Belief::Stale => format!("“I have the {noun}”"),
+            Belief::Waits if !client.votes.is_empty() => {
+                format!("needs {}", client.votes.len() / 2 + 1)
+            }
+            Belief::Waits => "waits".into(),
+            Belief::Lost => format!("{noun} lost"),
+            Belief::None if self.run.judgement.metrics.attempts == 0 => "runs".into(),
+            Belief::None => format!("no {noun}"),
+            Belief::Idle => "idle".into(),
+            Belief::Done => "done".into(),
+        }
+    }
+
+    fn card(&self, client: &Client) -> Element {
+        let (node, name) = (client.node, client.name.as_str());
+        let press = self.press(node, &client.condition);
+        let is_done = client.belief == Belief::Done;
+        let mut head = vec![words("node-name", name), self.token(client.token, false)];
+        if is_done {
+            head.extend([nothing(), nothing()]);
+        } else {
+            let class = ["hand ", when(self.options.invited == Some(node), "is-invited ")].concat();
+            let content = vec![icon(press.icon), words("", press.verb)];
+            head.extend([
+                self.menu_button(node, name),
+                self.node_button(&class, (node, name), &press, content),
+            ]);
+        }
+        let verdict =
+            if client.belief == Belief::Stale { ", but that is no longer true. " } else { ". " };
+        let thought = tag("p", "belief", vec![words("", &self.thought(client)), aloud(verdict)]);
+        let body = vec![thought, self.votes(client), steps(client)];
+        let class = format!("client-card {}", self.client_class(client));
+        let faults = self.faults(node, &client.condition);
+        self.node_box((node, &class), (!is_done).then_some(press.act), [head, body], &faults)
+    }
+
+    /// The answers that a client has counted, and the time that it gives itself.
+    fn votes(&self, client: &Client) -> Element {
+        if !self.run.names().deployment.is_independent() {
+            return nothing();
+        }
+        let ticks = client.votes.iter().map(|vote| match vote {
+            Some(true) => words("tick is-yes", "✓"),
+            Some(false) => words("tick is-no", "×"),
+            None => words("tick", ""),
+        });
+        let ticks = set(tag("span", "vote-ticks", ticks.collect()), "aria-hidden", "true");
+        let yes = client.votes.iter().filter(|vote| **vote == Some(true)).count();
+        let count = match client.votes.len() {
+            0 => String::new(),
+            all => format!("{yes} of {all} "),
+        };
+        let valid = client.deadline.map(|until| match until.since(self.now) {
+            left if left.0 == 0 => "no time left".into(),
+            left => format!("valid {}", seconds(left)),
+        });
+        tag(
+            "p",
+            "votes",
+            vec![ticks, words("tally", &count), words("validity", &valid.unwrap_or_default())],
+        )
+    }
+
+    fn dot(&self, client: &Client) -> Element {
+        let node = client.node;
+        let class = format!(
+            "node client-dot {}{}",
+            self.client_class(client),
+            when(client.is_woken, "is-woken")
+        );
+        let state = [vec![self.thought(client)], self.faults(node, &client.condition)].concat();
+        let state = set(aloud(&state.join(", ")), "id", &format!("node-{}", node.0));
+        let (press, label) =
+            (self.press(node, &client.condition), &self.run.names().node(node).label);
+        let dot = match client.belief {
+            Belief::Done => aloud(label),
+            _ => self.node_button("", (node, label), &press, Vec::new()),
+        };
+        tag("li", &class, vec![dot, state])
+    }
+}
+
+/// The steps around the current one.
+fn steps(client: &Client) -> Element {
+    let last_start = client.steps.len().saturating_sub(STEPS);
+    let is_over = client.belief == Belief::Done;
+    let start =
+        client.step.map_or(usize::from(is_over) * last_start, |step| step.saturating_sub(1));
+    let shown = client.steps.iter().enumerate().skip(start.min(last_start)).take(STEPS);
+    let items = shown.map(|(index, step)| match client.step == Some(index) {
+        true => tag("li", "is-current", vec![aloud("Current step: "), words("", step)]),
+        // A screen reader hears only the current step.
+        false => set(tag("li", "", vec![nothing(), words("", step)]), "aria-hidden", "true"),
+    });
+    tag("ol", "client-steps", items.collect())
+}

@@ -1,0 +1,122 @@
+//! Keys, queues and partitions.
+
+use lockscope_core::judge::LockId;
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::ProcId;
+use lockscope_diagram::Element;
+
+use super::html::{PADLOCK, aloud, icon, nothing, set, tag, when, words};
+use super::painter::Painter;
+use crate::scene::{Entry, Key, Partition, Server};
+
+impl Painter<'_> {
+    pub fn locks(&self, server: &Server) -> Vec<Element> {
+        let keys = server.keys.iter().map(|key| {
+            let partition = server.partitions.iter().find(|partition| partition.lock == key.lock);
+            let log = partition.map_or_else(nothing, messages);
+            tag("div", "lock", vec![self.key(key), log])
+        });
+        keys.chain(server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries))).collect()
+    }
+
+    fn key(&self, key: &Key) -> Element {
+        let expired = key.expired.filter(|(_, until)| self.now < *until);
+        let noun = self.run.names().wording.lock;
+        let (class, who, state) = match (key.holder, expired) {
+            (Some(holder), _) if key.holds => {
+                ("key is-held", self.name(holder), aloud(&format!(" holds the {noun}. ")))
+            }
+            (Some(holder), _) => ("key is-kept", self.name(holder), aloud(" has a key here. ")),
+            (None, Some((holder, _))) => {
+                ("key is-gone", self.name(holder), words("countdown", "expired"))
+            }
+            (None, None) => ("key", key.vacancy.into(), nothing()),
+        };
+        let version = key.version.map(|version| words("countdown", &format!("version {version}")));
+        let [left, bar] = self.countdown(key.timer, "");
+        let line = vec![
+            if key.holds { icon(PADLOCK) } else { nothing() },
+            self.lock_name(key.lock),
+            words("owner", &who),
+            state,
+            self.token(key.token, true),
+            version.unwrap_or_else(nothing),
+            left,
+        ];
+        tag("div", class, vec![tag("div", "key-line", line), bar])
+    }
+
+    /// The entries of a queue that are on screen now.
+    pub fn entries<'e>(&self, entries: &'e [Entry]) -> Vec<&'e Entry> {
+        let is_shown = |entry: &&Entry| entry.gone.is_none() || self.current(&entry.gone).is_some();
+        entries.iter().filter(is_shown).collect()
+    }
+
+    /// A queue has a place for every client, so that its entries keep their size.
+    pub fn places(&self, entries: usize) -> usize {
+        entries.max(self.scene.clients.len()).max(2)
+    }
+
+    fn queue(&self, lock: LockId, entries: &[Entry]) -> Element {
+        let entries = self.entries(entries);
+        let before = |index: usize| entries.get(index.wrapping_sub(1)).map(|entry| entry.client);
+        let each = entries.iter().enumerate();
+        let mut items =
+            Vec::from_iter(each.map(|(index, entry)| self.entry(lock, entry, before(index))));
+        if items.is_empty() {
+            items.push(tag(
+                "li",
+                "entry is-empty",
+                vec![self.lock_name(lock), words("", "empty queue")],
+            ));
+        }
+        let queue = set(tag("ol", "queue", items), "aria-label", "Queue");
+        set(queue, "style", &format!("--places:{}", self.places(entries.len())))
+    }
+
+    fn entry(&self, lock: LockId, entry: &Entry, before: Option<ProcId>) -> Element {
+        let (names, who) = (self.run.names(), self.name(entry.client));
+        let class =
+            ["entry ", when(entry.holds, "is-held "), when(entry.gone.is_some(), "is-gone ")];
+        if self.tiers.is_crowd {
+            return tag("li", &class.concat(), vec![aloud(&who)]);
+        }
+        let noun = names.wording.lock;
+        let title = vec![
+            aloud("Number "),
+            words("entry-number", &entry.number.to_string()),
+            words("owner", &who),
+            if entry.holds { icon(PADLOCK) } else { nothing() },
+            aloud(&if entry.holds { format!(" holds the {noun}. ") } else { ". ".into() }),
+            self.token(entry.token, true),
+        ];
+        let [left, bar] = match self.current(&entry.gone) {
+            Some(why) => [words("countdown", why), nothing()],
+            None => self.countdown(entry.timer, &format!("{} ", names.wording.untimed_grant)),
+        };
+        let watch = entry.watches.map_or_else(nothing, |of| {
+            let (class, whom) = match names.node(of).kind {
+                NodeKind::Client if Some(of) == before => {
+                    ("watch is-next", format!("{}’s entry", self.name(of)))
+                }
+                NodeKind::Client => ("watch", self.name(of)),
+                _ => ("watch", "all".into()),
+            };
+            tag("span", class, vec![words("", "watches"), words("watched", &format!(" {whom}"))])
+        });
+        let name = if names.locks.len() > 1 { names.lock(lock) } else { &entry.name };
+        let name = tag("span", "entry-name", vec![words("", name)]);
+        tag("li", &class.concat(), vec![name, tag("div", "key-line", title), left, bar, watch])
+    }
+}
+
+/// A partition's messages. The committed offset stands between those that are done and the others.
+fn messages(partition: &Partition) -> Element {
+    let done = partition.committed.saturating_sub(partition.first).min(partition.messages.len());
+    let message = |class, value: &i64| words(class, &value.to_string());
+    let (done, open) = partition.messages.split_at(done);
+    let mut parts = Vec::from_iter(done.iter().map(|value| message("record is-done", value)));
+    parts.push(words("offset", &format!("offset {}", partition.committed)));
+    parts.extend(open.iter().map(|value| message("record", value)));
+    tag("div", "partition", parts)
+}

@@ -1,0 +1,17 @@
+//! Writes a scene as HTML: tiers of nodes, with a band of wires between each two.
+//!
+//! The visible words are also the text form for a screen reader. Hidden words say what only colour
+//! or place shows.
+
+mod bands;
+mod clients;
+mod html;
+mod locks;
+mod nodes;
+mod painter;
+mod servers;
+mod storage;
+mod tiers;
+
+pub use painter::Options;
+pub(crate) use tiers::cluster;

@@ -1,0 +1,98 @@
+//! What the boxes of all nodes share: their faults, and the buttons that cause and end them.
+
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::ProcId;
+use lockscope_diagram::Element;
+use lockscope_narrate as narrate;
+
+use super::html::{
+    MORE, PAUSE, PLAY, POWER, button, icon, nothing, seconds, set, tag, when, words,
+};
+use super::painter::Painter;
+use crate::hand::Act;
+use crate::scene::Condition;
+
+/// What a press on a node does.
+pub(super) struct Press {
+    pub act: Act,
+    pub verb: &'static str,
+    pub icon: &'static str,
+}
+
+impl Painter<'_> {
+    pub fn press(&self, node: ProcId, condition: &Condition) -> Press {
+        let is_client = self.run.names().node(node).kind == NodeKind::Client;
+        let is_stopped = condition.halt.is_some() || condition.paused_task.is_some();
+        let (act, verb, icon) = match (condition.is_down, is_client) {
+            (true, true) => (Act::SwitchOn(node), "Restart", POWER),
+            (true, false) => (Act::SwitchOn(node), "Switch on", POWER),
+            _ if is_stopped => (Act::Wake(node), "Wake", PLAY),
+            (false, true) => (Act::Pause(node), "Pause", PAUSE),
+            (false, false) => (Act::SwitchOff(node), "Switch off", POWER),
+        };
+        Press { act, verb, icon }
+    }
+
+    /// The main button of a node. The node's own words describe it.
+    pub fn node_button(
+        &self,
+        class: &str,
+        (node, name): (ProcId, &str),
+        press: &Press,
+        content: Vec<Element>,
+    ) -> Element {
+        let (stop, name) = (format!("node {}", node.0), format!("{} {name}", press.verb));
+        let button = button(class, press.act, &stop, &name, content);
+        set(button, "aria-describedby", &format!("node-{}", self.tiers.place(node).0))
+    }
+
+    pub fn menu_button(&self, node: ProcId, name: &str) -> Element {
+        if !self.options.menus {
+            return nothing();
+        }
+        let (stop, name) = (format!("menu {}", node.0), format!("More faults for {name}"));
+        let menu = button("node-menu", Act::Menu(node), &stop, &name, vec![icon(MORE)]);
+        set(menu, "aria-haspopup", "dialog")
+    }
+
+    /// A node's faults in words: `paused 3.1 s`.
+    pub fn faults(&self, node: ProcId, condition: &Condition) -> Vec<String> {
+        let is_client = self.run.names().node(node).kind == NodeKind::Client;
+        let down = condition.is_down.then(|| if is_client { "crashed" } else { "off" }.to_string());
+        let halt = condition.halt.map(|(how, since)| {
+            format!("{} {}", narrate::stopped(how), seconds(self.now.since(since)))
+        });
+        let task = condition.paused_task.as_ref().map(|task| format!("{task} task paused"));
+        down.into_iter().chain(halt).chain(task).chain(condition.notes.iter().cloned()).collect()
+    }
+
+    pub fn node_class(&self, node: ProcId, condition: &Condition) -> String {
+        [
+            when(condition.is_down, "is-down "),
+            when(condition.halt.is_some(), "is-paused "),
+            when(self.options.marked == Some(node), "is-marked "),
+        ]
+        .concat()
+    }
+
+    /// A node's box. A press anywhere on it does `act`.
+    pub fn node_box(
+        &self,
+        (node, class): (ProcId, &str),
+        act: Option<Act>,
+        [head, body]: [Vec<Element>; 2],
+        faults: &[String],
+    ) -> Element {
+        let faults =
+            if faults.is_empty() { nothing() } else { words("node-faults", &faults.join(" · ")) };
+        let state = tag("div", "node-state", vec![tag("div", "node-body", body), faults]);
+        let state = set(state, "id", &format!("node-{}", node.0));
+        let node_box =
+            tag("li", &format!("node {class}"), vec![tag("div", "node-head", head), state]);
+        let node_box = set(node_box, "data-node", &node.0.to_string());
+        match act {
+            Some(act) => set(node_box, "data-act", &act.text()),
+            None => node_box,
+        }
+    }
+}

@@ -1,0 +1,80 @@
+//! What every part of the markup is written from. The file of each part adds its own methods.
+
+use lockscope_core::judge::{LockId, Token};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::UNORDERED;
+use lockscope_diagram::Element;
+use lockscope_narrate as narrate;
+
+use super::html::{aloud, nothing, percent, seconds, set, tag, words};
+use crate::scene::{News, Scene, Timer};
+use crate::tiers::Tiers;
+
+/// What a page asks of the picture.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Options {
+    /// Tokens are shown. They always are while the storage compares them.
+    pub tokens: bool,
+    /// Each node has a button for its rarer faults.
+    pub menus: bool,
+    /// This node is ringed.
+    pub marked: Option<ProcId>,
+    /// This client's button stands out, because the run waits for it.
+    pub invited: Option<ProcId>,
+    /// Time is running.
+    pub is_moving: bool,
+    /// Messages stand in the middle of their wire.
+    pub reduced_motion: bool,
+    /// The `data-stop` of the button that Tab leads to.
+    pub focus: Option<String>,
+}
+
+pub(super) struct Painter<'p> {
+    pub run: &'p Run,
+    pub tiers: &'p Tiers,
+    pub scene: &'p Scene,
+    pub now: Micros,
+    pub options: &'p Options,
+    pub shows_tokens: bool,
+}
+
+impl Painter<'_> {
+    pub fn name(&self, node: ProcId) -> String {
+        self.tiers.name(self.run, node)
+    }
+
+    /// A lock's name, where there are several.
+    pub fn lock_name(&self, lock: LockId) -> Element {
+        let names = self.run.names();
+        if names.locks.len() > 1 { words("lock-name", names.lock(lock)) } else { nothing() }
+    }
+
+    /// A token. `is_named` also shows the system's word for it.
+    pub fn token(&self, token: Option<Token>, is_named: bool) -> Element {
+        let Some(token) = token.filter(|_| self.shows_tokens) else { return nothing() };
+        let names = self.run.names();
+        let name = if names.wording.token == UNORDERED { "value" } else { names.wording.token };
+        let name = format!("{name} ");
+        let name = if is_named { words("token-name", &name) } else { aloud(&name) };
+        tag("span", "token", vec![name, words("", &narrate::figure(names, token))])
+    }
+
+    pub fn current<'n>(&self, news: &'n Option<News>) -> Option<&'n str> {
+        news.as_ref().filter(|news| self.now < news.until).map(|news| news.text.as_str())
+    }
+
+    /// The seconds that are left, and a bar that drains. `what` names the timer.
+    pub fn countdown(&self, timer: Option<Timer>, what: &str) -> [Element; 2] {
+        let Some(Timer { until, span }) = timer else { return [nothing(), nothing()] };
+        let Some(until) = until else { return [words("countdown", "clock stopped"), nothing()] };
+        let left = until.since(self.now);
+        let text = vec![words("countdown-name", what), words("", &seconds(left)), aloud(" left")];
+        if span == Micros::ZERO {
+            return [tag("span", "countdown", text), nothing()];
+        }
+        let share = left.min(span).0.saturating_mul(1_000) / span.0;
+        let level = set(Element::new("i"), "style", &format!("width:{}", percent(share)));
+        [tag("span", "countdown", text), tag("span", "drain", vec![level])]
+    }
+}

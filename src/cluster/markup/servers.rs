@@ -1,0 +1,85 @@
+//! A server's box.
+
+use lockscope_diagram::{Element, Role};
+
+use super::html::{aloud, icon, nothing, tag, when, words};
+use super::painter::Painter;
+use crate::scene::{Member, Server};
+
+impl Painter<'_> {
+    pub fn server(&self, server: &Server) -> Element {
+        let (node, name) = (server.node, server.name.as_str());
+        let mut head = vec![words("node-name", name), self.aside(server)];
+        let mut faults = self.faults(node, &server.condition);
+        let mut act = None;
+        if server.members.is_empty() {
+            let press = self.press(node, &server.condition);
+            head.push(self.menu_button(node, name));
+            head.push(self.node_button("node-power", (node, name), &press, vec![icon(press.icon)]));
+            act = Some(press.act);
+        } else {
+            let members = server.members.iter().map(|member| self.member(member, &mut faults));
+            head.push(tag("span", "members", members.collect()));
+        }
+        let mut body = self.locks(server);
+        body.extend(self.data(server));
+        let outcome = match server.writes.last().map(|write| write.role) {
+            _ if server.values.iter().any(|value| value.expected.is_some()) => "is-harmed ",
+            Some(Role::Danger) => "is-harmed ",
+            Some(Role::Fenced) => "has-rejected ",
+            _ => "",
+        };
+        let is_wide = !server.queues.is_empty()
+            || !server.tables.is_empty()
+            || !server.partitions.is_empty()
+            || server.keys.len() + server.values.len() > 2
+            || self.tiers.is_crowd;
+        let class = [
+            "server-box ",
+            outcome,
+            when(is_wide, "is-wide "),
+            when(matches!(server.check, Some((_, true))), "has-check "),
+            &if server.members.is_empty() {
+                self.node_class(node, &server.condition)
+            } else {
+                String::new()
+            },
+        ];
+        self.node_box((node, &class.concat()), act, [head, body], &faults)
+    }
+
+    /// The words beside the name: news, or else the rule that the server follows.
+    fn aside(&self, server: &Server) -> Element {
+        let waiting = Vec::from_iter(server.keys.iter().flat_map(|key| &key.waiting));
+        let news = self.current(&server.news).filter(|_| server.queues.is_empty());
+        let (class, text) = match (news, &server.check, &waiting[..]) {
+            (Some(news), ..) => ("node-aside is-news", news.into()),
+            (_, Some((check, _)), _) => ("node-aside check-rule", check.clone()),
+            (.., [one]) => ("node-aside", format!("{} waits", self.name(**one))),
+            (.., [_, _, ..]) => ("node-aside", format!("{} clients wait", waiting.len())),
+            _ if !server.queues.is_empty() => ("node-aside", "Lowest number holds the lock".into()),
+            _ => ("node-aside", server.role.clone().unwrap_or_default()),
+        };
+        words(class, &text)
+    }
+
+    /// One of several servers in a box. Its faults join those of the box.
+    fn member(&self, member: &Member, faults: &mut Vec<String>) -> Element {
+        let (names, node) = (self.run.names(), member.node);
+        let label = &names.node(node).label;
+        let short = names.member(node).unwrap_or(label);
+        let own = self.faults(node, &member.condition);
+        faults.extend((!own.is_empty()).then(|| format!("server {short} {}", own.join(", "))));
+        let class =
+            ["member ", when(member.leads, "leads "), &self.node_class(node, &member.condition)];
+        let content =
+            vec![words("", short), if member.leads { aloud(" leads") } else { nothing() }];
+        let name = if member.leads { format!("{label}, the leader") } else { label.clone() };
+        self.node_button(
+            &class.concat(),
+            (node, &name),
+            &self.press(node, &member.condition),
+            content,
+        )
+    }
+}

@@ -1,0 +1,79 @@
+//! Values, tables and the last writes.
+
+use lockscope_core::sim::ProcId;
+use lockscope_diagram::Element;
+use lockscope_narrate as narrate;
+
+use super::html::{aloud, nothing, tag, when, words};
+use super::painter::Painter;
+use crate::scene::{Server, Table, Value, Write};
+
+/// A table shows this many rows, so that its box keeps its height.
+const ROWS: usize = 3;
+
+impl Painter<'_> {
+    pub fn data(&self, server: &Server) -> Vec<Element> {
+        let mut parts = Vec::from_iter(server.values.iter().map(|value| self.value(value)));
+        if !server.values.is_empty() {
+            parts.push(tag("ol", "writes", server.writes.iter().map(write).collect()));
+        }
+        parts.extend(server.tables.iter().map(|table| self.table(table)));
+        parts
+    }
+
+    fn value(&self, value: &Value) -> Element {
+        let names = self.run.names();
+        let is_only = names.cells.len() == 1;
+        // A second cell may count something other than money.
+        let amount = |n: i64| if is_only { narrate::amount(self.run, n) } else { n.to_string() };
+        let name = format!("{} ", names.cell(value.cell));
+        let note = match (value.expected, value.uncommitted, value.locked_by) {
+            (_, Some((writer, new)), _) => words(
+                "value-note is-open",
+                &format!("{}: {} uncommitted", self.name(writer), amount(new)),
+            ),
+            (.., Some(owner)) => {
+                words("value-note is-open", &format!("locked by {}", self.name(owner)))
+            }
+            (Some(right), ..) => words("value-note", &format!("should be {}", amount(right))),
+            _ => nothing(),
+        };
+        let is_plain = is_only && self.run.compiled.scenario.currency.is_some();
+        let name = if is_plain { aloud(&name) } else { words("value-name", &name) };
+        let class = ["value ", when(value.expected.is_some(), "is-wrong ")].concat();
+        tag("div", &class, vec![name, words("amount", &amount(value.value)), note])
+    }
+
+    fn table(&self, table: &Table) -> Element {
+        let cell = |name, text: &str| tag(name, "", vec![words("", text)]);
+        let owner = |node: Option<ProcId>| node.map(|node| self.name(node));
+        let head = table.columns.iter().map(|column| cell("th", column));
+        let mut rows = vec![tag("tr", "", head.chain([cell("td", "")]).collect())];
+        let hidden = table.rows.len().saturating_sub(ROWS);
+        for row in &table.rows[hidden..] {
+            let mut cells =
+                Vec::from_iter(row.values.iter().map(|value| cell("td", &value.to_string())));
+            let (class, state) = match (row.uncommitted, row.locked_by) {
+                (Some(_), _) => ("is-open", " has not committed it"),
+                (_, Some(_)) => ("is-locked", " has locked it"),
+                _ => ("", ""),
+            };
+            let who = owner(row.uncommitted.or(row.locked_by)).unwrap_or_default();
+            cells.push(tag("td", "", vec![words("", &who), aloud(state)]));
+            rows.push(tag("tr", class, cells));
+        }
+        let caption = match table.earlier + table.rows.len() {
+            0 => format!("{}: empty", table.name),
+            all if all > ROWS => format!("{}: last {ROWS} of {all}", table.name),
+            _ => table.name.to_string(),
+        };
+        let table = tag("table", "", vec![cell("caption", &caption), tag("tbody", "", rows)]);
+        tag("div", "rows", vec![table])
+    }
+}
+
+fn write(write: &Write) -> Element {
+    let class = format!("is-{} {}", write.role.word(), when(write.is_erased, "is-erased"));
+    let erased = if write.is_erased { words("erased", " erased") } else { nothing() };
+    tag("li", &class, vec![words("written", &write.text), erased])
+}

@@ -1,0 +1,95 @@
+//! The whole picture: its tiers, its bands, and its one Tab stop.
+
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::UNORDERED;
+use lockscope_diagram::Element;
+
+use super::html::{nothing, set, tag, when, words};
+use super::painter::{Options, Painter};
+use crate::scene::Scene;
+use crate::tiers::Tiers;
+
+const NAME: &str = "Cluster. The arrow keys move between its buttons.";
+
+pub(crate) fn cluster(
+    run: &Run,
+    tiers: &Tiers,
+    scene: &Scene,
+    (now, fast_forward): (Micros, Option<u32>),
+    options: &Options,
+) -> Element {
+    let check = run.setting_at("resource.check", now);
+    let compares = !["none", "version"].contains(&check.as_str());
+    // A random value means nothing to a learner, unless somebody compares it.
+    let shows_tokens = compares || options.tokens && run.names().wording.token != UNORDERED;
+    let painter = Painter { run, tiers, scene, now, options, shows_tokens };
+    let mut parts = vec![painter.rule()];
+    for index in 0..tiers.rows.len() {
+        if index > 0 {
+            parts.push(painter.band(index - 1));
+        }
+        parts.push(painter.tier(index));
+    }
+    let speed =
+        fast_forward.map_or_else(nothing, |times| words("fast-forward", &format!("{times}×")));
+    parts.push(set(speed, "aria-hidden", "true"));
+    let class = [
+        "cluster ",
+        when(tiers.is_crowd, "has-crowd "),
+        when(run.names().deployment.is_independent(), "has-votes "),
+        when(tiers.has_queue, "has-queue "),
+        when(!options.is_moving, "is-still "),
+    ];
+    let mut cluster = set(tag("div", &class.concat(), parts), "role", "group");
+    give_tab_stop(&mut cluster, options, scene);
+    set(cluster, "aria-label", NAME)
+}
+
+impl Painter<'_> {
+    /// Independent servers share no box, so their rule stands above them.
+    fn rule(&self) -> Element {
+        if !self.run.names().deployment.is_independent() || self.tiers.clients == 0 {
+            return nothing();
+        }
+        let all = self.tiers.rows[0].len();
+        let most = all / 2 + 1;
+        let why = format!("{most} + {most} > {all}, so two majorities share a server.");
+        let parts = vec![words("", &format!("The lock takes {most} of {all}. ")), words("", &why)];
+        tag("p", "majority-rule", parts)
+    }
+
+    fn tier(&self, index: usize) -> Element {
+        let row = &self.tiers.rows[index];
+        if index == self.tiers.clients {
+            return self.clients();
+        }
+        let servers = self.scene.servers.iter().filter(|server| row.contains(&server.node));
+        let class = if index < self.tiers.clients { "tier lock-tier" } else { "tier data-tier" };
+        let tier = tag("ul", class, servers.map(|server| self.server(server)).collect());
+        set(tier, "style", &format!("--places:{}", row.len()))
+    }
+}
+
+/// Lets Tab reach one button: the one that had the focus, or else a client's.
+fn give_tab_stop(cluster: &mut Element, options: &Options, scene: &Scene) {
+    fn collect<'e>(element: &'e mut Element, buttons: &mut Vec<&'e mut Element>) {
+        if element.tag == "button" {
+            return buttons.push(element);
+        }
+        element.children.iter_mut().for_each(|child| collect(child, buttons));
+    }
+    let mut buttons = Vec::new();
+    collect(cluster, &mut buttons);
+    let clients = options.invited.into_iter().chain(scene.clients.iter().map(|client| client.node));
+    let mut wanted =
+        options.focus.iter().cloned().chain(clients.map(|node| format!("node {}", node.0)));
+    let stop = wanted.find_map(|stop| {
+        let is_it = |(name, value): &(&str, String)| *name == "data-stop" && *value == stop;
+        buttons.iter().position(|button| button.attributes.iter().any(is_it))
+    });
+    for (index, button) in buttons.into_iter().enumerate() {
+        let tabindex = if index == stop.unwrap_or(0) { "0" } else { "-1" };
+        button.attributes.push(("tabindex", tabindex.into()));
+    }
+}

@@ -1,0 +1,46 @@
+//! Tells any run in a few sentences: what has just happened, and what follows from it.
+//!
+//! A lesson's words fit only its own runs. These remarks tell the runs that learners make, and
+//! explain why a fault did no harm.
+
+mod data;
+mod faults;
+mod locks;
+mod teller;
+
+pub use teller::Remark;
+
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, What};
+use lockscope_diagram::Ledger;
+
+use crate::tiers::Tiers;
+use teller::Teller;
+
+/// All remarks, in the order of their events.
+pub(crate) fn tell(run: &Run, tiers: &Tiers, ledger: &Ledger) -> Vec<Remark> {
+    let mut teller = Teller::new(run, tiers, ledger);
+    for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+        teller.hear(id, event);
+        let node = event.node;
+        match (&event.what, event.note()) {
+            (_, Some(Testimony::Believe(..))) => teller.believes(node),
+            (_, Some(Testimony::Doubt(_, why))) if why.is_loss() => teller.doubts(node),
+            (_, Some(Testimony::Free(grant, why))) => teller.frees(*grant, *why),
+            (_, Some(Testimony::Accept(op, write, ..))) => teller.accepts(op, write),
+            (_, Some(Testimony::Reject(op, write, why))) => {
+                teller.rejects(op, write.is_some(), *why)
+            }
+            (What::Halt(how, _), _) => teller.halts(node, *how),
+            (What::Resume, _) => teller.resumes(node),
+            (What::Crash(_), _) => teller.crashes(node),
+            (What::Restart, _) => teller.restarts(node),
+            (What::Cut(other), _) => teller.link_changes(node, *other, true),
+            (What::Heal(other), _) => teller.link_changes(node, *other, false),
+            _ => teller.other_fault(),
+        }
+        teller.other_harm();
+    }
+    teller.remarks
+}

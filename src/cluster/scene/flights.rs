@@ -1,0 +1,108 @@
+//! The messages on the wires, with their labels.
+
+use lockscope_core::judge::{Testimony, Token};
+use lockscope_core::run::{EditTarget, event};
+use lockscope_core::sim::{MessageInfo, MsgId};
+use lockscope_core::systems::Body;
+use lockscope_diagram::{Role, message_label};
+
+use super::model::Flight;
+use super::reading::{LINGER, Reading};
+use crate::traffic::Traffic;
+
+impl Reading<'_> {
+    pub(super) fn flights(&self) -> Vec<Flight> {
+        let record = &self.run.record;
+        let sent = record.messages.partition_point(|message| self.moment.has_seen(message.sent));
+        let mut flights = Vec::new();
+        for (index, message) in record.messages[..sent].iter().enumerate() {
+            let has_ended =
+                message.delivered.or(message.lost).is_some_and(|e| self.moment.has_seen(e));
+            if has_ended && message.lost.is_none() || self.traffic[index] == Traffic::Hidden {
+                continue;
+            }
+            let (id, sent) = (MsgId(index as u32), record.event(message.sent).at);
+            let is_news = self.traffic[index] == Traffic::News;
+            // A message that is lost as it leaves would never be seen.
+            let is_lost = message.lost.is_some_and(|lost| record.event(lost).at == sent);
+            if has_ended && !(is_lost && is_news && self.moment.at < sent.plus(LINGER)) {
+                continue;
+            }
+            let Some(wire) = self.tiers.wire(message.from, message.to) else { continue };
+            let (label, token, role) =
+                if is_news { self.label(id, message) } else { (String::new(), None, Role::Muted) };
+            let arrives = message.delivered.or(message.lost).filter(|_| !is_lost);
+            flights.push(Flight {
+                id,
+                wire,
+                is_down: wire.0 == self.tiers.place(message.from),
+                label,
+                token,
+                role,
+                sent,
+                arrives: arrives.map(|event| record.event(event).at),
+                is_lost,
+                is_held: self.is_held(message),
+            });
+        }
+        flights
+    }
+
+    fn is_held(&self, message: &MessageInfo<Body>) -> bool {
+        let mut edits = self.run.compiled.edits.iter().zip(&self.run.edit_events);
+        edits.any(|(edit, began)| {
+            *began == Some(message.sent)
+                && edit.fault.word == "delay"
+                && matches!(edit.target, EditTarget::Message(..))
+        })
+    }
+
+    /// A request has the word of its step, and a reply says what was decided.
+    fn label(&self, id: MsgId, message: &MessageInfo<Body>) -> (String, Option<Token>, Role) {
+        let record = &self.run.record;
+        let sending = record.event(record.sending(id));
+        let (words, token, _) = message_label(self.run, id, message);
+        let cause = sending.causes.iter().next().and_then(|cause| record.event(cause).note());
+        let (words, role) = match (sending.note(), cause) {
+            (Some(Testimony::Ask { lock, .. }), _) if self.run.names().locks.len() > 1 => {
+                (format!("{} {}", event::kind(sending), self.run.names().lock(*lock)), Role::Ink)
+            }
+            (Some(Testimony::Ask { .. }), _) => {
+                return (event::kind(sending).into(), None, Role::Ink);
+            }
+            (Some(Testimony::Wake(..)), _) => ("wake up".into(), Role::Ink),
+            (Some(note), _) => {
+                let grant = note.operation().and_then(|op| op.grant);
+                let is_stale = grant.is_some_and(|g| self.truths.iter().all(|t| t.grant != g));
+                (words, if is_stale { Role::Stale } else { Role::Ink })
+            }
+            (None, Some(Testimony::Grant { .. } | Testimony::Mint(..))) if words.is_empty() => {
+                ("granted".into(), Role::Hold)
+            }
+            (None, Some(Testimony::Accept(..) | Testimony::Mark(_))) => {
+                ("accepted".into(), Role::Ink)
+            }
+            (None, Some(Testimony::Reject(..))) => ("rejected".into(), Role::Fenced),
+            (None, Some(Testimony::Refuse(..) | Testimony::Decline(..))) => {
+                ("no".into(), Role::Ink)
+            }
+            (None, _) if words.is_empty() => ("OK".into(), Role::Ink),
+            // One of several requests that a client sends at once shares the label of the first.
+            (None, _) => {
+                match id.0.checked_sub(1).map(MsgId).filter(|other| self.is_twin(id, *other)) {
+                    Some(twin) => return self.label(twin, record.message(twin)),
+                    None => (words, Role::Ink),
+                }
+            }
+        };
+        (words, token, role)
+    }
+
+    fn is_twin(&self, one: MsgId, other: MsgId) -> bool {
+        let outline = |id| {
+            let message = self.run.record.message(id);
+            (message.from, message.body.name, self.run.record.event(message.sent).at)
+        };
+        outline(one) == outline(other)
+    }
+}

@@ -1,0 +1,219 @@
+//! A lock server's keys, queues and partitions.
+
+use std::rc::Rc;
+
+use lockscope_core::judge::{LockId, Testimony, TruthEnd};
+use lockscope_core::run::{NodeKind, event};
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::Fact;
+
+use super::model::{Entry, Key, News, Partition, Server, Timer};
+use super::reading::{LINGER, Reading};
+
+/// How long a released entry keeps its place: about as long as its watcher takes to hear of it.
+const RELEASED: Micros = Micros::from_millis(250);
+
+impl Key {
+    fn vacant(lock: LockId, vacancy: &'static str) -> Key {
+        let (holder, token, timer, version, expired) = Default::default();
+        Key {
+            lock,
+            holder,
+            holds: false,
+            token,
+            vacancy,
+            timer,
+            version,
+            waiting: Vec::new(),
+            expired,
+        }
+    }
+}
+
+impl Reading<'_> {
+    /// Fills in what the server `informed` knows of each lock. Without one, nothing is known.
+    pub(super) fn read_locks(&self, server: &mut Server, informed: Option<ProcId>) {
+        let facts = informed.map_or(&[][..], |node| self.facts(node));
+        // A database whose clients take no locks needs no card for one.
+        let holds_data = self.tiers.row(server.node) > Some(self.tiers.clients);
+        if holds_data && self.run.judgement.metrics.attempts == 0 {
+            return;
+        }
+        for lock in (0..self.run.names().locks.len() as u16).map(LockId) {
+            if self.tiers.has_queue {
+                server.queues.push((lock, self.queue(lock, facts)));
+            } else {
+                server.keys.extend(self.keys(lock, server.node, facts));
+            }
+        }
+        for fact in facts {
+            if let Fact::Partition { lock, first, messages, committed } = fact {
+                let (lock, first, committed) = (*lock, *first, *committed);
+                server.partitions.push(Partition {
+                    lock,
+                    first,
+                    messages: messages.clone(),
+                    committed,
+                });
+            }
+        }
+    }
+
+    fn keys(&self, lock: LockId, place: ProcId, facts: &[Fact]) -> Vec<Key> {
+        let is_independent = self.run.names().deployment.is_independent();
+        let mut keys: Vec<Key> = Vec::new();
+        let (mut waiting, mut version) = (Vec::new(), None);
+        for fact in facts {
+            match *fact {
+                Fact::Holder { lock: of, client, token, .. } if of == lock => {
+                    let truth = self.truth(lock, client);
+                    let token = token.or(truth.and_then(|truth| truth.token));
+                    let (holder, holds, timer) =
+                        (Some(client), truth.is_some(), self.session(client, facts));
+                    keys.push(Key { holder, holds, token, timer, ..Key::vacant(lock, "") });
+                }
+                Fact::Copy { lock: of, token } if of == lock => {
+                    keys.push(Key { token, ..Key::vacant(lock, "copy") });
+                }
+                Fact::Closed { lock: of, until } if of == lock => {
+                    let timer = Some(Timer { until: Some(until), span: Micros::ZERO });
+                    keys.push(Key { timer, ..Key::vacant(lock, "closed") });
+                }
+                Fact::Ring { lock: of, until, span } if of == lock => {
+                    if let Some(key) = keys.last_mut() {
+                        key.timer = Some(Timer { until, span });
+                    }
+                }
+                Fact::Queue { lock: of, waiting: ref clients } if of == lock => {
+                    waiting.clone_from(clients)
+                }
+                Fact::Version { lock: of, version: number } if of == lock => version = Some(number),
+                _ => {}
+            }
+        }
+        // The world may lag behind an expiry that the learner has already seen.
+        let expired = self.expired(lock, place);
+        keys.retain(|key| {
+            key.holds || is_independent || expired.is_none_or(|e| Some(e.0) != key.holder)
+        });
+        if keys.is_empty() {
+            let vacancy = match facts {
+                [] => "",
+                _ if is_independent || self.is_replica(facts) => "no key",
+                _ => "free",
+            };
+            keys.push(Key { expired, ..Key::vacant(lock, vacancy) });
+        }
+        (keys[0].waiting, keys[0].version) = (waiting, version);
+        keys
+    }
+
+    fn is_replica(&self, facts: &[Fact]) -> bool {
+        let locks = (0..self.run.names().locks.len() as u16).map(LockId);
+        let decides = |fact: &Fact| matches!(fact, Fact::Holder { .. } | Fact::Closed { .. });
+        !facts.iter().any(decides) && !locks.map(Fact::free).any(|free| facts.contains(&free))
+    }
+
+    /// The holder whose record of a lock has just expired at this place.
+    fn expired(&self, lock: LockId, place: ProcId) -> Option<(ProcId, Micros)> {
+        let record = &self.run.record;
+        let is_here = |node| self.tiers.place(node) == place;
+        let mut changes = self.past().filter(|(id, event)| {
+            is_here(event.node)
+                && match event.note() {
+                    Some(Testimony::Keep { lock: of, .. }) => *of == lock,
+                    Some(Testimony::Free(..) | Testimony::Grant { .. }) => {
+                        !self.run.names().deployment.is_independent()
+                            && event::lock(record, *id, event) == Some(lock)
+                    }
+                    _ => false,
+                }
+        });
+        let (_, last) = changes.next()?;
+        let holder = match last.note()? {
+            Testimony::Free(_, TruthEnd::Expired(_)) => last,
+            Testimony::Keep { of: None, ended: Some(TruthEnd::Expired(_)), .. } => {
+                changes.next()?.1
+            }
+            _ => return None,
+        };
+        Some((event::client(record, holder)?, last.at.plus(LINGER)))
+    }
+
+    /// The timer of a client's newest session.
+    fn session(&self, client: ProcId, facts: &[Fact]) -> Option<Timer> {
+        facts.iter().rev().find_map(|fact| match *fact {
+            Fact::Session { client: of, until, span, rounded, .. } if of == client => {
+                Some(Timer { until, span: span.plus(rounded) })
+            }
+            _ => None,
+        })
+    }
+
+    fn queue(&self, lock: LockId, facts: &[Fact]) -> Vec<Entry> {
+        let mut entries = Vec::new();
+        for fact in facts {
+            let Fact::Seat { lock: of, client, number, ref name, holds } = *fact else { continue };
+            if of == lock {
+                let truth = self.truth(lock, client).filter(|_| holds);
+                entries.push(Entry {
+                    client,
+                    number,
+                    name: name.clone(),
+                    holds: truth.is_some(),
+                    token: truth.and_then(|truth| truth.token),
+                    timer: self.session(client, facts),
+                    watches: self.watched_by(client),
+                    gone: None,
+                });
+            }
+        }
+        if !facts.is_empty() {
+            self.add_gone(lock, &mut entries);
+        }
+        entries
+    }
+
+    /// A watch lives on the server that its client is connected to.
+    fn watched_by(&self, client: ProcId) -> Option<ProcId> {
+        let servers = self.run.names().of_kind(NodeKind::Service);
+        let running = servers.filter(|server| !self.world.is_down(*server));
+        running.flat_map(|server| self.facts(server)).find_map(|fact| match *fact {
+            Fact::Watch { watcher, of } if watcher == client => Some(of),
+            _ => None,
+        })
+    }
+
+    /// Keeps the holder that has just gone in its place, so that the learner sees why the next one wakes.
+    fn add_gone(&self, lock: LockId, entries: &mut Vec<Entry>) {
+        let record = &self.run.record;
+        let mut recent =
+            self.past().take_while(|(_, event)| event.at.plus(LINGER) >= self.moment.at);
+        let freed = recent.find_map(|(id, event)| match event.note()? {
+            Testimony::Free(grant, why) if event::lock(record, id, event) == Some(lock) => {
+                Some((id, event, event::grantee(record, *grant)?, why))
+            }
+            _ => None,
+        });
+        let Some((id, event, client, why)) = freed else { return };
+        let before =
+            record.events[..id.0 as usize].iter().rev().find_map(|event| match event.note()? {
+                Testimony::Line(of, seats) if *of == lock => {
+                    Some(seats.iter().find(|seat| seat.client == client && seat.holds))
+                }
+                _ => None,
+            });
+        let Some(seat) = before.flatten() else { return };
+        let gone = Some(match why {
+            TruthEnd::Expired(_) => {
+                News::at(event, format!("{} expired", self.run.names().wording.untimed_grant))
+            }
+            _ => News { text: "deleted".into(), until: event.at.plus(RELEASED) },
+        });
+        let (number, name) = (seat.number, Rc::from(""));
+        let (token, timer, watches) = Default::default();
+        entries.retain(|entry| (entry.client, entry.number) != (client, number));
+        entries
+            .insert(0, Entry { client, number, name, holds: false, token, timer, watches, gone });
+    }
+}

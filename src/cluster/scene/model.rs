@@ -1,0 +1,259 @@
+//! The parts of a scene.
+
+use std::rc::Rc;
+
+use lockscope_core::judge::{CellId, LockId, Token};
+use lockscope_core::sim::{Halt, Micros, MsgId, ProcId};
+use lockscope_core::systems::TableRow;
+use lockscope_diagram::Role;
+
+/// How things stand at one event.
+#[derive(Default, Debug)]
+pub struct Scene {
+    /// Every place that is no client: lock servers, gateway and storage.
+    pub servers: Vec<Server>,
+    /// The clients, in the order of their ids.
+    pub clients: Vec<Client>,
+    /// The messages on a wire, oldest first.
+    pub flights: Vec<Flight>,
+    /// The cut wires, each with its upper end first.
+    pub cuts: Vec<(ProcId, ProcId)>,
+}
+
+/// The faults that a node suffers from.
+#[derive(Default, Debug)]
+pub struct Condition {
+    /// The node has crashed or is switched off.
+    pub is_down: bool,
+    /// How the node is stopped, and since when.
+    pub halt: Option<(Halt, Micros)>,
+    /// The name of a task that is paused alone.
+    pub paused_task: Option<String>,
+    /// Other faults in a few words, such as a wrong clock.
+    pub notes: Vec<String>,
+}
+
+/// A countdown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Timer {
+    /// The deadline. `None` while its clock is stopped.
+    pub until: Option<Micros>,
+    /// The whole duration.
+    pub span: Micros,
+}
+
+/// A few words on something that has just happened.
+#[derive(Clone, Debug)]
+pub struct News {
+    /// The words.
+    pub text: String,
+    /// The time after which they are gone.
+    pub until: Micros,
+}
+
+/// A server, or the servers that agree on one log. It has only the parts that its facts name.
+#[derive(Default, Debug)]
+pub struct Server {
+    /// The place.
+    pub node: ProcId,
+    /// The name.
+    pub name: String,
+    /// The faults of a single server.
+    pub condition: Condition,
+    /// The servers of a group.
+    pub members: Vec<Member>,
+    /// The part that it plays beside other servers: `primary`.
+    pub role: Option<String>,
+    /// What has just happened here.
+    pub news: Option<News>,
+    /// A card for each holder, and for each free lock.
+    pub keys: Vec<Key>,
+    /// The queue of each lock, where clients take numbers.
+    pub queues: Vec<(LockId, Vec<Entry>)>,
+    /// The partitions of a log.
+    pub partitions: Vec<Partition>,
+    /// The values of its cells.
+    pub values: Vec<Value>,
+    /// Its tables.
+    pub tables: Vec<Table>,
+    /// What it checks before a write, and whether that is anything at all.
+    pub check: Option<(String, bool)>,
+    /// The last writes, oldest first.
+    pub writes: Vec<Write>,
+}
+
+/// One of the servers that agree on one log.
+#[derive(Debug)]
+pub struct Member {
+    /// The server.
+    pub node: ProcId,
+    /// It is the leader.
+    pub leads: bool,
+    /// Its faults.
+    pub condition: Condition,
+}
+
+/// A server's record of a lock.
+#[derive(Debug)]
+pub struct Key {
+    /// The lock.
+    pub lock: LockId,
+    /// The client that the server names. `None` for a free lock, and for a replica's copy.
+    pub holder: Option<ProcId>,
+    /// The client truly holds the lock. One of several independent servers does not decide that.
+    pub holds: bool,
+    /// The holder's token.
+    pub token: Option<Token>,
+    /// What stands in place of a holder: `free`.
+    pub vacancy: &'static str,
+    /// The time until it expires, or until a closed lock opens.
+    pub timer: Option<Timer>,
+    /// The version of the record.
+    pub version: Option<i64>,
+    /// The clients that wait for it at the server, in order.
+    pub waiting: Vec<ProcId>,
+    /// The holder whose record has just expired, and the time after which that is forgotten.
+    pub expired: Option<(ProcId, Micros)>,
+}
+
+/// An entry of a queue.
+#[derive(Debug)]
+pub struct Entry {
+    /// The owner.
+    pub client: ProcId,
+    /// The number that orders the queue.
+    pub number: i64,
+    /// The name of its record.
+    pub name: Rc<str>,
+    /// The entry holds the lock.
+    pub holds: bool,
+    /// The token that came with the lock.
+    pub token: Option<Token>,
+    /// The session or lease that keeps the entry alive.
+    pub timer: Option<Timer>,
+    /// The owner of the entry that this one watches, or the server for the whole queue.
+    pub watches: Option<ProcId>,
+    /// Why the entry has just gone.
+    pub gone: Option<News>,
+}
+
+/// The messages of a partition around its committed offset.
+#[derive(Debug)]
+pub struct Partition {
+    /// The partition.
+    pub lock: LockId,
+    /// The offset of the first message.
+    pub first: usize,
+    /// The messages.
+    pub messages: Vec<i64>,
+    /// The committed offset.
+    pub committed: usize,
+}
+
+/// The value of a cell.
+#[derive(Debug)]
+pub struct Value {
+    /// The cell.
+    pub cell: CellId,
+    /// What it holds.
+    pub value: i64,
+    /// What it would hold without the harm so far, if that differs.
+    pub expected: Option<i64>,
+    /// A value that is written and not yet committed, with its writer.
+    pub uncommitted: Option<(ProcId, i64)>,
+    /// The client whose transaction has locked its row.
+    pub locked_by: Option<ProcId>,
+}
+
+/// A table of a database.
+#[derive(Debug)]
+pub struct Table {
+    /// The name.
+    pub name: Rc<str>,
+    /// The names of the columns.
+    pub columns: Vec<Rc<str>>,
+    /// The newest rows.
+    pub rows: Vec<TableRow>,
+    /// The number of rows before them.
+    pub earlier: usize,
+}
+
+/// A write that has reached the storage.
+#[derive(Debug)]
+pub struct Write {
+    /// `A: 100 + 10`.
+    pub text: String,
+    /// `Hold` if it was accepted, `Stale` or `Danger` if it should not have been, `Fenced` if it was rejected.
+    pub role: Role,
+    /// A later write has erased it.
+    pub is_erased: bool,
+}
+
+/// What a client thinks.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Belief {
+    /// It thinks it holds a lock, and does.
+    True,
+    /// It thinks it holds a lock, and does not.
+    Stale,
+    /// It waits for a lock.
+    Waits,
+    /// It has learned that its lock is gone.
+    Lost,
+    /// It runs without a lock.
+    None,
+    /// Its program has not begun.
+    Idle,
+    /// Its program has ended.
+    Done,
+}
+
+/// A client.
+#[derive(Debug)]
+pub struct Client {
+    /// The node.
+    pub node: ProcId,
+    /// The short name: `A`.
+    pub name: String,
+    /// Its faults.
+    pub condition: Condition,
+    /// What it thinks.
+    pub belief: Belief,
+    /// The token that it sends.
+    pub token: Option<Token>,
+    /// Its steps, without labels and jumps, and with the values that it has read.
+    pub steps: Vec<String>,
+    /// The index of the current step.
+    pub step: Option<usize>,
+    /// The answers of independent servers to its last request.
+    pub votes: Vec<Option<bool>>,
+    /// The deadline that it has computed for itself.
+    pub deadline: Option<Micros>,
+    /// The lock service has notified it since the queue last lost an entry.
+    pub is_woken: bool,
+}
+
+/// A message on a wire.
+#[derive(Debug)]
+pub struct Flight {
+    /// The message.
+    pub id: MsgId,
+    /// The wire, upper end first.
+    pub wire: (ProcId, ProcId),
+    /// It travels to the lower end.
+    pub is_down: bool,
+    /// The label. It is empty for routine traffic.
+    pub label: String,
+    /// The token that rides on it.
+    pub token: Option<Token>,
+    /// Its colour.
+    pub role: Role,
+    /// The time of sending.
+    pub sent: Micros,
+    /// The time of arrival, if it ever arrives.
+    pub arrives: Option<Micros>,
+    /// It was lost as it left.
+    pub is_lost: bool,
+    /// An edit holds it back.
+    pub is_held: bool,
+}

@@ -1,0 +1,81 @@
+//! A client's steps: its program without labels and jumps, with the values that it has read.
+
+use lockscope_core::run::Run;
+use lockscope_core::sim::{ProcId, TaskState, World};
+use lockscope_core::systems::Locks;
+use lockscope_narrate::line_of;
+
+use crate::tiers::verb;
+
+/// The lines that only choose the next step.
+const JUMPS: [&str; 7] = ["if", "goto", "loop", "repeat", "end", "break", "let"];
+
+/// The steps of a client's main program, and the index of the current one. Unless `is_whole`, there
+/// is only the current step.
+pub(super) fn steps(
+    run: &Run,
+    world: &World<Locks>,
+    node: ProcId,
+    is_whole: bool,
+) -> (Vec<String>, Option<usize>) {
+    let names = run.names();
+    let program = names.programs.get(usize::from(node.0)).and_then(|tasks| tasks.first());
+    let program = program.map_or(&[][..], Vec::as_slice);
+    let now = match world.task(node, 0) {
+        _ if world.is_down(node) => None,
+        Some((TaskState::Idle | TaskState::Ended, _)) | None => None,
+        Some((state, next)) => line_of(state, next),
+    };
+    let locals = names.locals.get(usize::from(node.0)).into_iter().flatten();
+    let locals = Vec::from_iter(locals.zip(world.locals(node)));
+    // The locals that the steps before the current one have read.
+    let mut known: Vec<(&str, i64)> = Vec::new();
+    let (mut steps, mut current) = (Vec::new(), None);
+    for (index, line) in program.iter().map(|line| line.trim()).enumerate() {
+        let word = verb(line);
+        let is_step = !word.is_empty() && !word.ends_with(':') && !JUMPS.contains(&word);
+        let is_current = is_step && current.is_none() && now.is_some_and(|now| now <= index);
+        if !is_step || !(is_whole || is_current) {
+            continue;
+        }
+        if is_current {
+            current = Some(steps.len());
+        }
+        let is_past = now.is_some_and(|now| index < now) || world.has_ended(node);
+        let read = read_into(line).filter(|_| is_past);
+        let read = read.and_then(|local| locals.iter().find(|(name, _)| *name == local));
+        known.extend(read.map(|(name, value)| (name.as_str(), **value)));
+        steps.push(match (read, names.cells.len()) {
+            (Some((_, value)), 1) => format!("read {value}"),
+            (Some((name, value)), _) => format!("read {name} = {value}"),
+            (None, cells) => with_values(line, &known, cells == 1),
+        });
+    }
+    (steps, current)
+}
+
+/// The local that a line reads into.
+fn read_into(line: &str) -> Option<&str> {
+    let mut words = line.strip_prefix("read ")?.split_whitespace();
+    let cell = words.next()?;
+    if words.next() == Some("as") { words.next() } else { Some(cell) }
+}
+
+/// A write with the values that it builds on: `write 100 + 10`. The only cell needs no name.
+fn with_values(line: &str, known: &[(&str, i64)], has_one_cell: bool) -> String {
+    let Some((target, value)) = line.split_once(" = ").filter(|_| verb(line) == "write") else {
+        return line.into();
+    };
+    let mut text = if has_one_cell { "write".into() } else { format!("{target} =") };
+    let mut is_condition = false;
+    for word in value.split_whitespace() {
+        is_condition |= word == "where";
+        text.push(' ');
+        match known.iter().rfind(|(name, _)| *name == word).filter(|_| !is_condition) {
+            Some((_, value)) => text += &value.to_string(),
+            None if has_one_cell && !is_condition && target.ends_with(word) => text.push('…'),
+            None => text += word,
+        }
+    }
+    text
+}

@@ -1,0 +1,156 @@
+//! What every part of a scene is read from. The file of each part adds its own methods.
+
+use lockscope_core::judge::{Interval, IntervalKind, LockId, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{ClockKind, Event, EventId, Micros, ProcId, Ratio, What, World};
+use lockscope_core::systems::{Fact, Locks};
+use lockscope_diagram::{Ledger, short_name};
+use lockscope_narrate as narrate;
+
+use super::model::{Condition, News, Scene};
+use crate::moment::Moment;
+use crate::tiers::Tiers;
+use crate::traffic::Traffic;
+
+/// How long the picture remembers an expiry or a refusal.
+pub(super) const LINGER: Micros = Micros::from_millis(1200);
+
+/// A run at one event.
+pub(crate) struct Reading<'r> {
+    pub(super) run: &'r Run,
+    pub(super) tiers: &'r Tiers,
+    pub(super) traffic: &'r [Traffic],
+    pub(super) ledger: &'r Ledger,
+    pub(super) world: &'r World<Locks>,
+    pub(super) moment: Moment,
+    pub(super) truths: Vec<&'r Interval>,
+    pub(super) beliefs: Vec<&'r Interval>,
+    /// The facts of each node.
+    facts: Vec<Vec<Fact>>,
+}
+
+impl<'r> Reading<'r> {
+    pub fn new(
+        run: &'r Run,
+        tiers: &'r Tiers,
+        traffic: &'r [Traffic],
+        ledger: &'r Ledger,
+        world: &'r World<Locks>,
+        moment: Moment,
+    ) -> Reading<'r> {
+        let [truths, beliefs] =
+            [IntervalKind::Truth, IntervalKind::Belief].map(|kind| moment.open(run, kind));
+        let nodes = (0..run.names().nodes.len() as u16).map(ProcId);
+        // The dot of a client in a crowd shows none of its facts.
+        let is_dot = |node| tiers.is_crowd && tiers.row(node) == Some(tiers.clients);
+        let facts = nodes.map(|n| if is_dot(n) { Vec::new() } else { world.facts(n) }).collect();
+        Reading { run, tiers, traffic, ledger, world, moment, truths, beliefs, facts }
+    }
+
+    pub fn scene(&self) -> Scene {
+        let mut scene = Scene { flights: self.flights(), ..Scene::default() };
+        for (index, row) in self.tiers.rows.iter().enumerate() {
+            if index == self.tiers.clients {
+                scene.clients = self.clients(row);
+            } else {
+                scene.servers.extend(row.iter().map(|place| self.server(*place)));
+            }
+        }
+        scene.cuts.extend(self.tiers.wires.iter().filter(|wire| self.is_cut(**wire)));
+        scene
+    }
+
+    pub(super) fn facts(&self, node: ProcId) -> &[Fact] {
+        &self.facts[usize::from(node.0)]
+    }
+
+    pub(super) fn name(&self, node: ProcId) -> String {
+        short_name(self.run, node)
+    }
+
+    /// The events that have happened, newest first.
+    pub(super) fn past(&self) -> impl Iterator<Item = (EventId, &'r Event<Testimony>)> + use<'r> {
+        let events = self.run.record.events[..self.moment.count()].iter().enumerate().rev();
+        events.map(|(index, event)| (EventId(index as u32), event))
+    }
+
+    /// The events that the picture still remembers, newest first.
+    pub(super) fn recent(&self) -> impl Iterator<Item = &'r Event<Testimony>> + use<'r> {
+        let since = self.moment.at.since(LINGER);
+        self.past().map(|(_, event)| event).take_while(move |event| event.at >= since)
+    }
+
+    pub(super) fn truth(&self, lock: LockId, client: ProcId) -> Option<&'r Interval> {
+        self.truths.iter().copied().find(|truth| (truth.lock, truth.client) == (lock, client))
+    }
+
+    fn is_apart(&self, one: ProcId, other: ProcId) -> bool {
+        self.world.is_cut(one, other) || self.world.is_cut(other, one)
+    }
+
+    /// A wire to a group is cut if it reaches none of the servers.
+    fn is_cut(&self, (upper, lower): (ProcId, ProcId)) -> bool {
+        self.tiers.nodes(upper).iter().all(|node| self.is_apart(*node, lower))
+    }
+
+    pub(super) fn condition(&self, node: ProcId) -> Condition {
+        let world = self.world;
+        if world.is_down(node) {
+            return Condition { is_down: true, ..Condition::default() };
+        }
+        let halt = world.halt(node).map(|(how, _)| {
+            let own = self.past().filter(|(_, event)| event.node == node);
+            let halts = own.take_while(|(_, event)| event.what != What::Resume);
+            let first = halts.filter(|(_, event)| matches!(event.what, What::Halt(..))).last();
+            (how, first.map_or(self.moment.at, |(_, event)| event.at))
+        });
+        let mut tasks = self.run.names().tasks.get(usize::from(node.0)).into_iter().flatten();
+        let mut indices = 0..;
+        let paused_task = tasks.find(|_| {
+            indices.next().and_then(|task| world.task_paused_until(node, task)).is_some()
+        });
+        let mut notes = Vec::from_iter(self.wrong_clock(node));
+        notes.extend(self.unseen_cuts(node));
+        Condition { is_down: false, halt, paused_task: paused_task.cloned(), notes }
+    }
+
+    fn wrong_clock(&self, node: ProcId) -> Option<String> {
+        let (clock, now) = (self.world.clocks(node).get(ClockKind::Wall), self.world.now());
+        let ahead = clock.read(now).0.saturating_sub_unsigned(now.0);
+        match (clock.rate(), ahead) {
+            _ if clock.is_stopped() => None,
+            (rate @ Ratio { num, den }, _) if num != den => Some(format!("clock × {rate}")),
+            (_, 0) => None,
+            (_, ahead) => {
+                let sign = if ahead < 0 { '−' } else { '+' };
+                Some(format!("clock {sign}{}", narrate::span(Micros(ahead.unsigned_abs()))))
+            }
+        }
+    }
+
+    /// Names the nodes that a server cannot reach, where no cut wire shows that.
+    fn unseen_cuts(&self, node: ProcId) -> Option<String> {
+        if self.tiers.row(node) == Some(self.tiers.clients) {
+            return None;
+        }
+        let others = (0..self.facts.len() as u16).map(ProcId);
+        let shows = |other| {
+            let wire = self.tiers.wire(node, other);
+            wire.is_some_and(|wire| self.tiers.wires.contains(&wire) && self.is_cut(wire))
+        };
+        let apart = others.filter(|other| self.is_apart(node, *other) && !shows(*other));
+        let member = |other| self.run.names().member(other).map(String::from);
+        let names = Vec::from_iter(apart.map(|other| member(other).unwrap_or(self.name(other))));
+        match names.len() {
+            0 => None,
+            1..=3 => Some(format!("cut off from {}", names.join(", "))),
+            many => Some(format!("cut off from {many} nodes")),
+        }
+    }
+}
+
+impl News {
+    pub(super) fn at(event: &Event<Testimony>, text: String) -> News {
+        News { text, until: event.at.plus(LINGER) }
+    }
+}

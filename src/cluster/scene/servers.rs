@@ -1,0 +1,85 @@
+//! A server's box: its name, its faults, and what has just happened to it.
+
+use lockscope_core::judge::{Ask, ServerRole, Testimony, TruthEnd};
+use lockscope_core::run::{NodeKind, event};
+use lockscope_core::sim::ProcId;
+use lockscope_core::systems::{Fact, Piece};
+
+use super::model::{Member, News, Server};
+use super::reading::Reading;
+
+impl Reading<'_> {
+    pub(super) fn server(&self, place: ProcId) -> Server {
+        let name = self.tiers.name(self.run, place);
+        let mut server = Server { node: place, name, ..Server::default() };
+        let mut informed = Some(place);
+        if self.tiers.group.contains(&place) {
+            server.members = self.tiers.group.iter().map(|node| self.member(*node)).collect();
+            informed = self.best_informed(&server.members);
+        } else {
+            server.condition = self.condition(place);
+            server.role = self.role(place);
+        }
+        let is_service = self.run.names().node(place).kind == NodeKind::Service;
+        if is_service {
+            server.news = self.news(place);
+            self.read_locks(&mut server, informed.filter(|node| !self.world.is_down(*node)));
+        }
+        self.read_data(&mut server);
+        server
+    }
+
+    fn member(&self, node: ProcId) -> Member {
+        let leads = !self.world.is_down(node) && self.term_led(node).is_some();
+        Member { node, leads, condition: self.condition(node) }
+    }
+
+    fn term_led(&self, node: ProcId) -> Option<u32> {
+        let mut roles = self.past().filter_map(|(_, event)| match event.note() {
+            Some(Testimony::Stand(role)) if event.node == node => Some(*role),
+            _ => None,
+        });
+        if let Some(ServerRole::Leads(term)) = roles.next() { Some(term) } else { None }
+    }
+
+    /// The newest leader, or else the first server that runs.
+    fn best_informed(&self, members: &[Member]) -> Option<ProcId> {
+        let running = members.iter().rev().filter(|member| !member.condition.is_down);
+        let term = |member: &&Member| member.leads.then(|| self.term_led(member.node));
+        running.max_by_key(term).map(|member| member.node)
+    }
+
+    fn role(&self, node: ProcId) -> Option<String> {
+        self.facts(node).iter().find_map(|fact| match fact {
+            Fact::Row { key, value } if key[..] == [Piece::Word("role")] => match value.first() {
+                Some(Piece::Word(role)) => Some(role.trim_end_matches(" of").into()),
+                _ => None,
+            },
+            _ => None,
+        })
+    }
+
+    fn news(&self, place: ProcId) -> Option<News> {
+        let names = self.run.names();
+        let is_independent = names.deployment.is_independent();
+        self.recent().filter(|event| self.tiers.place(event.node) == place).find_map(|event| {
+            let who = || Some(self.name(event::client(&self.run.record, event)?));
+            let text = match event.note()? {
+                Testimony::Decline(.., Ask::Acquire) => format!("refused {}", who()?),
+                Testimony::Free(_, why) if !is_independent => {
+                    let (who, noun) = (who()?, names.wording.lock);
+                    match why {
+                        TruthEnd::Expired(_) => format!("{who}’s {noun} expired"),
+                        TruthEnd::Removed(by) => {
+                            format!("{} deleted {who}’s {noun}", self.name(*by))
+                        }
+                        TruthEnd::Forgotten => format!("forgot {who}’s {noun}"),
+                        _ => return None,
+                    }
+                }
+                _ => return None,
+            };
+            Some(News::at(event, text))
+        })
+    }
+}

@@ -1,0 +1,129 @@
+//! The data of a server: its values and tables, what it checks, and its last writes.
+
+use lockscope_core::judge::{CellId, Finding, Operation, Testimony};
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, ProcId};
+use lockscope_core::systems::Fact;
+use lockscope_diagram::Role;
+use lockscope_narrate as narrate;
+
+use super::model::{Server, Table, Value, Write};
+use super::reading::Reading;
+
+/// The storage lists this many writes.
+const LISTED: usize = 2;
+
+impl Reading<'_> {
+    pub(super) fn read_data(&self, server: &mut Server) {
+        let node = server.node;
+        for fact in self.facts(node) {
+            let mut values = server.values.iter_mut();
+            match *fact {
+                Fact::Cell { cell, value } => {
+                    let (expected, uncommitted, locked_by) = (self.expected(cell), None, None);
+                    server.values.push(Value { cell, value, expected, uncommitted, locked_by });
+                }
+                Fact::Uncommitted { cell, value, client } => {
+                    if let Some(own) = values.find(|own| own.cell == cell) {
+                        own.uncommitted = Some((client, value));
+                    }
+                }
+                Fact::CellLock { cell, client } => {
+                    if let Some(own) = values.find(|own| own.cell == cell) {
+                        own.locked_by = Some(client);
+                    }
+                }
+                Fact::Table { ref name, ref columns, ref rows, earlier } => {
+                    let (name, columns, rows) = (name.clone(), columns.clone(), rows.clone());
+                    server.tables.push(Table { name, columns, rows, earlier });
+                }
+                _ => {}
+            }
+        }
+        if self.run.names().node(node).kind != NodeKind::Service {
+            server.check = Some(self.check(node));
+        }
+        if server.check.is_some() || !server.values.is_empty() {
+            server.writes = self.writes(node);
+        }
+    }
+
+    /// What a cell should hold, if its latest write left it wrong.
+    fn expected(&self, cell: CellId) -> Option<i64> {
+        let mut wrong = self.ledger.expected.iter().rev();
+        let (since, (_, value)) =
+            wrong.find(|(id, of)| self.moment.has_seen(**id) && of.0 == cell)?;
+        let mut later = self.past().take_while(|(id, _)| id > since);
+        let is_rewritten = later.any(
+            |(_, event)| matches!(event.note(), Some(Testimony::Accept(op, ..)) if op.cell == cell),
+        );
+        (!is_rewritten).then_some(*value)
+    }
+
+    fn check(&self, node: ProcId) -> (String, bool) {
+        let names = self.run.names();
+        let check = self.run.setting_at("resource.check", self.moment.at);
+        let mark = self.facts(node).iter().find_map(|fact| match *fact {
+            Fact::Mark { token, .. } => Some(narrate::figure(names, token)),
+            _ => None,
+        });
+        let is_gateway = names.node(node).kind == NodeKind::Gateway;
+        let (check, token) = (check.as_str(), names.wording.token);
+        if is_gateway != (check == "gateway") || check == "none" {
+            let verb = if is_gateway { "forwards" } else { "accepts" };
+            return (format!("{verb} every write"), false);
+        }
+        let words = match (check, mark) {
+            ("version", _) => "only if unchanged since the read".into(),
+            ("session", _) => "asks who holds the lock".into(),
+            ("claim" | "last-claim", Some(mark)) => format!("only {token} {mark}"),
+            ("token-once", Some(mark)) => format!("only above {token} {mark}"),
+            (_, Some(mark)) => format!("only {token} {mark} or higher"),
+            (_, None) => format!("compares {token}s"),
+        };
+        (words, true)
+    }
+
+    fn writes(&self, node: ProcId) -> Vec<Write> {
+        let findings = &self.run.judgement.findings;
+        let findings = &findings[..findings.partition_point(|f| self.moment.has_seen(f.event()))];
+        let here = self.past().filter(|(_, event)| event.node == node);
+        let all = here.filter_map(|(id, event)| match event.note()? {
+            Testimony::Accept(op, write, ..) => {
+                let erases =
+                    |f: &Finding| matches!(f, Finding::LostUpdate { lost, .. } if *lost == id);
+                let (text, role) = (self.write_text(op, write), role_of_write(findings, id));
+                Some(Write { text, role, is_erased: findings.iter().any(erases) })
+            }
+            Testimony::Reject(op, Some((write, _)), _) => {
+                let text = format!("{} rejected", self.write_text(op, write));
+                Some(Write { text, role: Role::Fenced, is_erased: false })
+            }
+            _ => None,
+        });
+        let mut writes = Vec::from_iter(all.take(LISTED));
+        writes.reverse();
+        writes
+    }
+
+    fn write_text(&self, op: &Operation, write: &lockscope_core::judge::Write) -> String {
+        let (names, who) = (self.run.names(), self.name(op.section.client));
+        let home = names.homes.get(usize::from(op.cell.0));
+        let sum = self.ledger.sum(op, write);
+        match names.homes.iter().filter(|other| Some(*other) == home).count() {
+            0 | 1 => format!("{who}: {sum}"),
+            _ => format!("{who}: {} = {sum}", names.cell(op.cell)),
+        }
+    }
+}
+
+fn role_of_write(findings: &[Finding], id: EventId) -> Role {
+    let mut own = findings.iter().filter(|finding| finding.event() == id);
+    if own.clone().any(Finding::is_harm) {
+        Role::Danger
+    } else if own.any(|finding| matches!(finding, Finding::StaleAccepted { .. })) {
+        Role::Stale
+    } else {
+        Role::Hold
+    }
+}

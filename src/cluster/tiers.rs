@@ -1,0 +1,128 @@
+//! Where the nodes stand: the lock above, the clients between, the data below.
+
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{ProcId, Set};
+use lockscope_diagram::short_name;
+
+/// More clients than this are a crowd, and get a dot each.
+const MOST_CARDS: usize = 5;
+
+/// The instructions that need a lock service, and those that need the data.
+pub(crate) const LOCK_WORDS: [&str; 5] = ["acquire", "enter", "list", "watch", "await"];
+const DATA_WORDS: [&str; 3] = ["read", "write", "insert"];
+
+/// The places of a run's nodes. Servers that agree on one log share the place of the first.
+pub(crate) struct Tiers {
+    /// The places of each tier, from top to bottom.
+    pub rows: Vec<Vec<ProcId>>,
+    /// The index of the clients' tier.
+    pub clients: usize,
+    /// The servers that share a place.
+    pub group: Vec<ProcId>,
+    /// The wires, each from a place to one in the tier below.
+    pub wires: Set<(ProcId, ProcId)>,
+    pub is_crowd: bool,
+    /// The clients take numbers, so the lock service shows a queue in place of a key.
+    pub has_queue: bool,
+}
+
+impl Tiers {
+    pub fn of(run: &Run) -> Tiers {
+        let names = run.names();
+        let [clients, mut services, mut gateways, mut data] =
+            [NodeKind::Client, NodeKind::Service, NodeKind::Gateway, NodeKind::Resource]
+                .map(|kind| Vec::from_iter(names.of_kind(kind)));
+        let group = group(run);
+        services.retain(|node| !group.iter().skip(1).any(|other| other == node));
+        let is_service = |node| names.node(node).kind == NodeKind::Service;
+        let is_asked = run.record.messages.iter().any(|message| is_service(message.to));
+        if names.database.is_some() || !run.compiled.scenario.tables.is_empty() {
+            let beside = if gateways.is_empty() { &mut data } else { &mut gateways };
+            beside.splice(0..0, services.drain(..));
+        } else if !is_asked && !clients.iter().any(|client| uses(run, *client, &LOCK_WORDS)) {
+            services.clear();
+        }
+        let (is_crowd, index) = (clients.len() > MOST_CARDS, usize::from(!services.is_empty()));
+        let mut rows = vec![services, clients, gateways, data];
+        rows.retain(|row| !row.is_empty());
+        let mut notes = run.record.events.iter().filter_map(|event| event.note());
+        let has_queue = notes.any(|note| matches!(note, Testimony::Line(..)));
+        let mut tiers =
+            Tiers { rows, clients: index, group, wires: Set::new(), is_crowd, has_queue };
+        tiers.lay_wires(run);
+        tiers
+    }
+
+    fn lay_wires(&mut self, run: &Run) {
+        for message in &run.record.messages {
+            if let Some(wire) = self.wire(message.from, message.to) {
+                self.wires.insert(wire);
+            }
+        }
+        // A client that is paused before its first message has its wires all the same.
+        let beside =
+            [(self.clients.wrapping_sub(1), &LOCK_WORDS[..]), (self.clients + 1, &DATA_WORDS)];
+        for (row, words) in beside {
+            let (Some(clients), Some(peers)) = (self.rows.get(self.clients), self.rows.get(row))
+            else {
+                continue;
+            };
+            for client in clients.iter().filter(|client| uses(run, **client, words)) {
+                let wires =
+                    Vec::from_iter(peers.iter().filter_map(|peer| self.wire(*client, *peer)));
+                if !wires.iter().any(|wire| self.wires.contains(wire)) {
+                    wires.into_iter().for_each(|wire| _ = self.wires.insert(wire));
+                }
+            }
+        }
+    }
+
+    /// The place that shows a node.
+    pub fn place(&self, node: ProcId) -> ProcId {
+        if self.group.contains(&node) { self.group[0] } else { node }
+    }
+
+    /// The nodes that a place shows.
+    pub fn nodes(&self, place: ProcId) -> Vec<ProcId> {
+        if self.group.contains(&place) { self.group.clone() } else { vec![place] }
+    }
+
+    /// The tier of a node.
+    pub fn row(&self, node: ProcId) -> Option<usize> {
+        let place = self.place(node);
+        self.rows.iter().position(|row| row.contains(&place))
+    }
+
+    /// The wire between two nodes of neighbouring tiers, upper end first.
+    pub fn wire(&self, one: ProcId, other: ProcId) -> Option<(ProcId, ProcId)> {
+        let (rows, ends) =
+            ((self.row(one)?, self.row(other)?), (self.place(one), self.place(other)));
+        let is_above = rows.0 < rows.1;
+        (rows.0.abs_diff(rows.1) == 1).then_some(if is_above { ends } else { (ends.1, ends.0) })
+    }
+
+    /// The name of a node's place: `A`, `Storage`, `ZooKeeper`.
+    pub fn name(&self, run: &Run, node: ProcId) -> String {
+        match run.names().group.filter(|_| self.group.contains(&node)) {
+            Some(group) => group.each.trim().into(),
+            None => short_name(run, node),
+        }
+    }
+}
+
+/// The servers that agree on one log.
+pub(crate) fn group(run: &Run) -> Vec<ProcId> {
+    let names = run.names();
+    names.of_kind(NodeKind::Service).filter(|_| names.deployment.is_consensus()).collect()
+}
+
+/// The first word of a program's line.
+pub(crate) fn verb(line: &str) -> &str {
+    line.split_whitespace().next().unwrap_or_default()
+}
+
+fn uses(run: &Run, client: ProcId, words: &[&str]) -> bool {
+    let tasks = run.names().programs.get(usize::from(client.0));
+    tasks.into_iter().flatten().flatten().any(|line| words.contains(&verb(line)))
+}

@@ -1,0 +1,67 @@
+//! Sorts a run's messages by how much attention they deserve.
+
+use lockscope_core::judge::{Ask, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Micros, Table};
+
+use crate::tiers::Tiers;
+
+/// How a message is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Traffic {
+    /// It has no wire: it stays among the servers.
+    Hidden,
+    /// A heartbeat, a repeated request, or the reply to one. It is a dot.
+    Routine,
+    /// It has a label, and time slows down for it.
+    News,
+}
+
+/// The kind of each message, by its id.
+pub(crate) fn classify(run: &Run, tiers: &Tiers) -> Vec<Traffic> {
+    let (record, beats) = (&run.record, run.names().deployment.beats());
+    let mut kinds = Vec::with_capacity(record.messages.len());
+    // Whether each node is repeating its request for a lock.
+    let mut retries = vec![false; run.names().nodes.len()];
+    // The last routine request on each link.
+    let mut asked = Table::new();
+    let mut events = record.events.iter();
+    let mut seen = 0;
+    for message in &record.messages {
+        let sent = message.sent.0 as usize + 1;
+        for event in events.by_ref().take(sent - seen) {
+            match event.note() {
+                Some(Testimony::Ask { ask: Ask::Acquire, first, .. }) => {
+                    retries[usize::from(event.node.0)] = !first;
+                }
+                Some(Testimony::Believe(..) | Testimony::Begin(_)) => {
+                    retries[usize::from(event.node.0)] = false;
+                }
+                _ => {}
+            }
+        }
+        seen = sent;
+        let (from, to, body) = (message.from, message.to, &message.body);
+        let repeats = beats.contains(&body.name) || retries[usize::from(from.0)];
+        let answers = asked.get(&(to, from)) == Some(&body.request);
+        if repeats {
+            asked.insert((from, to), body.request);
+        }
+        let note = record.event(message.sent).note();
+        let wakes = matches!(note, Some(Testimony::Wake(..)));
+        // A crowd's requests would keep time slow for minutes.
+        let is_one_of_many = tiers.is_crowd && note.and_then(Testimony::operation).is_none();
+        kinds.push(match tiers.wire(from, to) {
+            None => Traffic::Hidden,
+            Some(_) if !wakes && (repeats || answers || is_one_of_many) => Traffic::Routine,
+            Some(_) => Traffic::News,
+        });
+    }
+    kinds
+}
+
+/// The longest time that a message takes unless something holds it back.
+pub(crate) fn usual_travel(run: &Run) -> Micros {
+    let settings = &run.compiled.settings;
+    settings.span("link.delay").plus(settings.span("link.jitter"))
+}

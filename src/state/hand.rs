@@ -1,0 +1,201 @@
+//! The learner's hand: carries out presses on the cluster, and lets the run go on.
+
+use lockscope_cluster::{Act, Moment, Remark, hand};
+use lockscope_core::run::{Edit, Run, event};
+use lockscope_core::sim::{Event, Micros, ProcId, What};
+use lockscope_narrate::Tone;
+
+use super::model::{DialogKind, Fit, Stride};
+use super::playhead::Playhead;
+use super::script::variant_index;
+use super::{State, strings};
+
+impl State {
+    /// Carries out a press at this time. While the run plays, that is later than the playhead.
+    pub(super) fn act(&mut self, act: Act, at: Micros) {
+        if let Act::Menu(node) = act {
+            self.hold_story();
+            (self.program, self.dialog) = (node, Some(DialogKind::Fault(None)));
+            self.playback.playing = false;
+            return;
+        }
+        if self.story_does(act) {
+            return self.follow_story(act);
+        }
+        // A slide may stand between two events of one instant.
+        let moment =
+            if at > self.head.at { Moment::at(&self.show.run, at) } else { self.head.moment() };
+        let was_playing = self.is_moving();
+        let Some((edits, at)) = act.apply(&self.show.run, &self.edits, moment) else {
+            let is_full = self.edits.len() >= lockscope_core::run::MOST_EDITS;
+            let why = if is_full { strings::EDITS_FULL } else { strings::RUN_IS_OVER };
+            self.notices.notice = Some(why);
+            return self.done(why.into());
+        };
+        self.hold_story();
+        self.edit(self.variant, edits, Some(at), String::new());
+        // A run by hand is the learner's own, even if it differs from the story's in one number.
+        (self.story.run_id, self.story.fit) = (self.run_key().id(), Fit::Other);
+        // Several switches and cuts may belong to one moment, so they do not start time.
+        let starts_time = !matches!(act, Act::SwitchOff(_) | Act::Cut(..) | Act::Hold(_));
+        self.playback.playing =
+            (was_playing || starts_time) && !self.at_end() && !self.waits_for_hand();
+        self.done(self.remark().map(in_words).unwrap_or_default());
+    }
+
+    /// Whether the story's next step is this very act: its deed, or the end of its own pause.
+    fn story_does(&self, act: Act) -> bool {
+        let is_at_slide = self.shows_slide()
+            && self.story.fit != Fit::Other
+            && !self.is_travelling()
+            && self.head == self.head_of_slide(self.slide());
+        is_at_slide && self.story_act() == Some(act)
+    }
+
+    fn story_act(&self) -> Option<Act> {
+        let (run, happened) = (&self.show.run, self.head.event.map_or(0, |e| e as usize + 1));
+        if let Some(deed) = self.deed().filter(|deed| deed.goal.is_none()) {
+            let target = self.written[variant_index(&self.lesson, &deed.variant)].as_ref()?;
+            let [.., added] = &target.compiled.edits[..] else { return None };
+            let adds_one = target.compiled.edits.len() == run.compiled.edits.len() + 1;
+            let node = run.names().find(added.target.node()).filter(|_| adds_one)?;
+            return (added.fault.word == "pause").then_some(Act::Pause(node));
+        }
+        let next = self.slide_at(self.slide_after(self.story.slide));
+        let until = self.event_of_slide(next).filter(|_| next.variant == self.slide().variant)?;
+        let on_the_way = run.record.events.get(happened..=until as usize)?;
+        let first = on_the_way.iter().find(|e| event::weight(e) == event::Weight::Decision)?;
+        (first.what == What::Resume).then_some(Act::Wake(first.node))
+    }
+
+    /// Goes on in the story, and shows the press at once.
+    fn follow_story(&mut self, act: Act) {
+        self.go_on(if self.deed().is_some() {
+            self.stride_to_outcome()
+        } else {
+            Stride::GuardedSlide
+        });
+        let is_effect = |event: &Event<_>| match (act, &event.what) {
+            (Act::Pause(node), What::Halt(..)) | (Act::Wake(node), What::Resume) => {
+                node == event.node
+            }
+            _ => false,
+        };
+        let from = self.head.event.map_or(0, |event| event as usize + 1);
+        let effect = self.show.run.record.events[from..].iter().position(is_effect);
+        if let Some(effect) = effect.filter(|_| self.is_travelling()) {
+            let effect = (from + effect) as u32;
+            if self.halts().contains(&effect) {
+                return self.go_on(self.story.stride);
+            }
+            self.head = self.show.head(Some(effect));
+            self.playback.jumps += 1;
+        }
+    }
+
+    /// Whether time stands because nothing more happens until the learner ends their fault.
+    fn waits_for_hand(&self) -> bool {
+        self.hand_wait().is_some_and(|wait| Some(wait) <= self.head.event)
+    }
+
+    pub(super) fn hand_wait(&self) -> Option<u32> {
+        self.is_by_hand().then(|| self.show.cluster().wait()).flatten()
+    }
+
+    /// Whether the run may have a fault that the learner has yet to end.
+    fn is_by_hand(&self) -> bool {
+        !self.is_lessons(&self.run_key())
+    }
+
+    /// The press that time waits for.
+    pub(super) fn awaited_act(&self) -> Option<(Act, String)> {
+        let (run, cluster) = (&self.show.run, self.cluster().filter(|_| self.waits_for_hand())?);
+        if let Some(node) = hand::open_pauses(run).first() {
+            let name = lockscope_diagram::short_name(run, *node);
+            return Some((Act::Wake(*node), strings::wake(&name)));
+        }
+        let scene = cluster.scene(self.head.moment());
+        let held = scene.flights.iter().find(|flight| flight.is_held)?;
+        Some((Act::Deliver(held.id), strings::DELIVER.into()))
+    }
+
+    /// The client whose button the run waits for.
+    pub(super) fn invited(&self) -> Option<ProcId> {
+        let own = self.awaited_act().map(|(act, _)| act);
+        let story = || self.story_act().filter(|act| !self.is_moving() && self.story_does(*act));
+        let (Act::Pause(node) | Act::Wake(node)) = own.or_else(story)? else { return None };
+        Some(node)
+    }
+
+    /// The last thing that has happened in the run on screen, in words.
+    pub(super) fn remark(&self) -> Option<Remark> {
+        self.remarks().pop()
+    }
+
+    /// What has happened so far, without what every run has.
+    #[doc(hidden)]
+    pub fn remarks(&self) -> Vec<Remark> {
+        let cluster = self.show.cluster();
+        let told =
+            cluster.remarks().iter().filter(|r| !r.is_routine && Some(r.event) <= self.head.event);
+        told.cloned().collect()
+    }
+
+    /// The edits for a link, and their run if it is not the one on screen. An unfinished pause has
+    /// its length so far.
+    pub(super) fn edits_so_far(&self) -> Option<(Vec<String>, Run)> {
+        let edits = hand::edits_so_far(&self.show.run, &self.edits, self.head.moment());
+        let is_other = edits != self.edits && self.is_by_hand();
+        let run = is_other.then(|| super::shown_run::simulated(&self.lesson, self.variant, &edits));
+        Some((edits, run?.ok()?))
+    }
+
+    /// After a switch, plays the learner's run again from just before its last stop ends.
+    pub(super) fn replay_with_fix(&mut self, before: &State) {
+        let old = before.show.cluster();
+        let seen = old.outcomes().iter().rfind(|outcome| Some(**outcome) <= before.head.event);
+        let Some(seen) = seen.map(|outcome| before.show.time(*outcome)) else {
+            // Nothing has gone wrong yet, so the run goes on from where it is.
+            self.jump(self.show.head_at(before.head.at));
+            self.playback.playing = before.playback.playing && !self.waits_for_hand();
+            return;
+        };
+        let events = &self.show.run.record.events;
+        let is_start = |e: &Event<_>| e.at < seen && e.what == What::Resume;
+        let lead_in =
+            self.show.run.compiled.edits.iter().filter_map(Edit::at).filter(|at| *at < seen).max();
+        let head = match events.iter().rposition(is_start) {
+            Some(resume) => self.show.head((resume as u32).checked_sub(1)),
+            None => lead_in.map_or_else(Playhead::default, |at| self.show.head_at(at)),
+        };
+        self.jump(head);
+        self.playback.playing = true;
+    }
+
+    /// Why time has stopped, for a screen reader.
+    pub(super) fn stop_in_words(&self) -> String {
+        let words = self.remark().map(in_words).into_iter().chain(self.hint_for_hand());
+        Vec::from_iter(words).join(" ")
+    }
+
+    /// What the learner can do next, while time stands for that.
+    #[doc(hidden)]
+    pub fn hint_for_hand(&self) -> Option<String> {
+        if let Some((_, label)) = self.awaited_act() {
+            return Some(strings::time_waits(&label));
+        }
+        let (_, fix) =
+            self.offered_defence().filter(|(_, fix)| !self.edits.contains(&fix.edit.text))?;
+        let is_harm = self.remark().is_some_and(|remark| remark.tone == Tone::Harm);
+        is_harm.then(|| strings::try_fix(&fix.title))
+    }
+
+    /// The remark that playing has just passed, for a screen reader.
+    pub(super) fn remark_since(&self, event: Option<u32>) -> Option<String> {
+        self.remark().filter(|remark| Some(remark.event) > event).map(in_words)
+    }
+}
+
+fn in_words(remark: Remark) -> String {
+    format!("{} {}", remark.title, remark.text).trim_end().into()
+}

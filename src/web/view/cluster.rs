@@ -1,0 +1,99 @@
+//! The cluster, and the learner's presses and keys on it.
+
+use lockscope_cluster::{Act, Cluster, Moment, Options};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::browser;
+use crate::browser::dispatch::Shared;
+use crate::browser::svg_nodes::node;
+
+#[derive(Properties, PartialEq)]
+pub struct ClusterProps {
+    pub cluster: Shared<Cluster>,
+    pub moment: Moment,
+    pub options: Options,
+    pub on_act: Callback<Act>,
+}
+
+/// One moment of a run. It fills its parent.
+#[component]
+pub fn ClusterView(props: &ClusterProps) -> Html {
+    let (root, focus) = (use_node_ref(), use_state_eq(|| None::<String>));
+    let options = Options { focus: (*focus).clone(), ..props.options.clone() };
+    let picture = node(&props.cluster.picture(props.moment, &options));
+    let onclick = use_callback(props.on_act.clone(), |event: MouseEvent, on_act| {
+        // A pointer has already held its message back when it went down.
+        let is_new = |act: &Act| event.detail() == 0 || !matches!(act, Act::Hold(_));
+        act_of(&event).filter(is_new).into_iter().for_each(|act| on_act.emit(act));
+    });
+    // A message has moved on before a click ends.
+    let onpointerdown = use_callback(props.on_act.clone(), |event: PointerEvent, on_act| {
+        if let Some(act @ Act::Hold(_)) = act_of(&event).filter(|_| event.button() == 0) {
+            on_act.emit(act);
+        }
+    });
+    let onfocusin = use_callback(focus.setter(), |event: FocusEvent, focus| {
+        focus.set(event.target_unchecked_into::<Element>().get_attribute("data-stop"));
+    });
+    let onkeydown = use_callback(root.clone(), |event: KeyboardEvent, root| {
+        if root.cast().and_then(|root| move_focus(&root, &event)).is_some() {
+            event.prevent_default();
+        }
+    });
+    use_kept_focus(&root);
+    html! {
+        <div class="cluster-box" ref={root} {onclick} {onpointerdown} {onfocusin} {onkeydown}>
+            { picture }
+        </div>
+    }
+}
+
+fn act_of(event: &Event) -> Option<Act> {
+    let pressed = event.target_dyn_into::<Element>()?.closest("[data-act]").ok()??;
+    Act::parse(&pressed.get_attribute("data-act")?)
+}
+
+/// Hands the focus to the cluster's Tab stop if its button goes, as that of a message does.
+#[hook]
+fn use_kept_focus(root: &NodeRef) {
+    let root = root.cast::<Element>();
+    let before = browser::document().and_then(|document| document.active_element());
+    let before =
+        before.filter(|active| root.as_ref().is_some_and(|root| root.contains(Some(active))));
+    use_effect(move || {
+        let is_gone = before.is_some_and(|button| !button.is_connected());
+        if let Some(Ok(Some(stop))) =
+            root.filter(|_| is_gone).map(|root| root.query_selector("[tabindex='0']"))
+        {
+            let _ = stop.unchecked_into::<HtmlElement>().focus();
+        }
+    });
+}
+
+/// Left and right visit every button. Up and down lead to the next tier or band.
+fn move_focus(root: &Element, event: &KeyboardEvent) -> Option<()> {
+    if event.ctrl_key() || event.alt_key() || event.meta_key() || event.shift_key() {
+        return None;
+    }
+    let found = root.query_selector_all("button").ok()?;
+    let buttons = (0..found.length()).filter_map(|index| found.item(index));
+    let mut buttons = Vec::from_iter(buttons.map(JsCast::unchecked_into::<HtmlElement>));
+    buttons.retain(|button| button.offset_width() > 0);
+    let key = event.key();
+    match key.as_str() {
+        "ArrowRight" | "ArrowDown" | "End" => {}
+        "ArrowLeft" | "ArrowUp" | "Home" => buttons.reverse(),
+        _ => return None,
+    }
+    let here = event.target_unchecked_into::<HtmlElement>();
+    let row = |button: &HtmlElement| button.closest(".cluster > *").ok().flatten();
+    let mut ahead = buttons.iter().skip_while(|button| **button != here).skip(1);
+    let next = match key.as_str() {
+        "ArrowDown" | "ArrowUp" => ahead.find(|button| row(button) != row(&here)),
+        "Home" | "End" => ahead.last(),
+        _ => ahead.next(),
+    };
+    next.unwrap_or(&here).focus().ok()
+}
