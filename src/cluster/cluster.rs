@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lockscope_core::judge::{Finding, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Discard, EventId, World};
+use lockscope_core::sim::{Discard, EventId, ProcId, World};
 use lockscope_core::systems::Locks;
 use lockscope_diagram::{Element, Ledger};
 
@@ -73,6 +73,11 @@ impl Cluster {
     /// The run.
     pub fn run(&self) -> &Rc<Run> {
         &self.run
+    }
+
+    /// A node's name in the picture.
+    pub fn name(&self, node: ProcId) -> String {
+        self.tiers.name(&self.run, node)
     }
 
     /// The picture of a moment: an HTML element that fills its parent.

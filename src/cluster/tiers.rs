@@ -2,8 +2,8 @@
 
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{ProcId, Set};
-use lockscope_diagram::short_name;
+use lockscope_core::sim::{EventId, ProcId, Set};
+use lockscope_core::systems::Fact;
 
 /// More clients than this are a crowd, and get a dot each.
 const MOST_CARDS: usize = 5;
@@ -46,8 +46,7 @@ impl Tiers {
         let (is_crowd, index) = (clients.len() > MOST_CARDS, usize::from(!services.is_empty()));
         let mut rows = vec![services, clients, gateways, data];
         rows.retain(|row| !row.is_empty());
-        let mut notes = run.record.events.iter().filter_map(|event| event.note());
-        let has_queue = notes.any(|note| matches!(note, Testimony::Line(..)));
+        let has_queue = has_queue(run);
         let mut tiers =
             Tiers { rows, clients: index, group, wires: Set::new(), is_crowd, has_queue };
         tiers.lay_wires(run);
@@ -111,10 +110,35 @@ impl Tiers {
     }
 }
 
-/// The servers that agree on one log.
+/// `A` for `Client A` and `Consumer A`. `Client 7` is `C7`, because a bare number would read as a
+/// place in the queue or as an amount.
+pub(crate) fn short_name(run: &Run, node: ProcId) -> String {
+    let node = run.names().node(node);
+    let parts = node.label.split_once(' ').filter(|_| node.kind == NodeKind::Client);
+    match parts.filter(|(_, own)| own.len() <= 2) {
+        Some((role, own)) if own.starts_with(|c: char| c.is_ascii_digit()) => {
+            role.chars().take(1).chain(own.chars()).collect()
+        }
+        Some((_, own)) if own.len() == 1 => own.into(),
+        _ => node.label.clone(),
+    }
+}
+
+/// The servers that agree on one log. A single server is no group.
 pub(crate) fn group(run: &Run) -> Vec<ProcId> {
     let names = run.names();
-    names.of_kind(NodeKind::Service).filter(|_| names.deployment.is_consensus()).collect()
+    let servers = Vec::from_iter(names.of_kind(NodeKind::Service));
+    if names.deployment.is_consensus() && servers.len() > 1 { servers } else { Vec::new() }
+}
+
+/// Whether the first holder has an entry in a queue, or the clients take numbers on their own.
+fn has_queue(run: &Run) -> bool {
+    let is_grant = |note: Option<&Testimony>| matches!(note, Some(Testimony::Grant { .. }));
+    let Some(first) = run.record.events.iter().position(|event| is_grant(event.note())) else {
+        return run.names().of_kind(NodeKind::Client).any(|client| uses(run, client, &["enter"]));
+    };
+    let facts = run.world_at(EventId(first as u32)).facts(run.record.events[first].node);
+    facts.iter().any(|fact| matches!(fact, Fact::Seat { .. }))
 }
 
 /// The first word of a program's line.
@@ -122,6 +146,7 @@ pub(crate) fn verb(line: &str) -> &str {
     line.split_whitespace().next().unwrap_or_default()
 }
 
+/// Whether a client has one of these instructions.
 fn uses(run: &Run, client: ProcId, words: &[&str]) -> bool {
     let tasks = run.names().programs.get(usize::from(client.0));
     tasks.into_iter().flatten().flatten().any(|line| words.contains(&verb(line)))

@@ -48,5 +48,4 @@ pub use picture::{
     Point, Scale, Shape, Style, Words,
 };
 pub use scene::messages::message_label;
-pub use scene::names::short as short_name;
 pub use story::{Ledger, StoryLayout, layout_story};

@@ -111,8 +111,7 @@ impl State {
     pub(super) fn awaited_act(&self) -> Option<(Act, String)> {
         let (run, cluster) = (&self.show.run, self.cluster().filter(|_| self.waits_for_hand())?);
         if let Some(node) = hand::open_pauses(run).first() {
-            let name = lockscope_diagram::short_name(run, *node);
-            return Some((Act::Wake(*node), strings::wake(&name)));
+            return Some((Act::Wake(*node), strings::wake(&cluster.name(*node))));
         }
         let scene = cluster.scene(self.head.moment());
         let held = scene.flights.iter().find(|flight| flight.is_held)?;

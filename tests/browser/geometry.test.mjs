@@ -14,14 +14,15 @@ const IDS = { window: sample(LESSON_IDS, 4, 0), zoomed: sample(LESSON_IDS, 4, 1)
 function outOfSight() {
   const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
   const screen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
-  const picture = { ...box("#stage"), top: box(".stage-head")?.bottom };
+  const picture = { ...box(".stage-scroll"), top: box(".stage-head")?.bottom };
   const within = (inner, outer) => inner.left >= outer.left - 1 && inner.right <= outer.right + 1
     && inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
   const begun = Number(document.querySelector(".stage").dataset.step) > 0;
   const result = box(".sweep") ? ["#sweep-pin", box("#stage")] : ["#verdict", screen];
   const needed = [["#main", screen], result, ["#stage", screen], ["#words h1", box("#words")]];
   const ifThere = [[".news .switch", screen], [".ring > *", picture], [".answer.happened", box("#words")]];
-  (begun ? needed : ifThere).push([".news-area", picture]);
+  if (box(".cluster")) needed.push([".client-tier", box("#stage")]);
+  else (begun ? needed : ifThere).push([".news-area", picture]);
   const lost = [...needed, ...ifThere.filter(([selector]) => box(selector))]
     .filter(([selector, frame]) => !box(selector) || !within(box(selector), frame))
     .map(([selector]) => selector);
@@ -31,16 +32,18 @@ function outOfSight() {
   return scrollWidth > innerWidth || scrollHeight > innerHeight ? [...lost, "the page can scroll"] : lost;
 }
 
-/** Runs in the page. Counts the visible controls and words, those in the picture too. Figures are no words. */
+/** Runs in the page. Counts the visible controls and words, and the cluster's words apart. Figures are no words. */
 function firstSight() {
   const seen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".aloud");
   const controls = [...document.querySelectorAll("a[href], button, input, select, textarea, summary, [role=slider]")];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  const words = [];
+  const count = { controls: controls.filter((control) => seen(control) && !control.closest(".cluster")).length, words: 0, clusterWords: 0 };
   while (walker.nextNode()) {
-    if (seen(walker.currentNode.parentElement)) words.push(...walker.currentNode.data.replace(/\d\sm?s\b/g, "").split(/\s+/));
+    const { parentElement, data } = walker.currentNode;
+    const words = data.replace(/\d\s?m?s\b/g, "").split(/\s+/).filter((word) => /\p{L}/u.test(word));
+    if (seen(parentElement)) count[parentElement.closest(".cluster") ? "clusterWords" : "words"] += words.length;
   }
-  return { controls: controls.filter(seen).length, words: words.filter((word) => /\p{L}/u.test(word)).length };
+  return count;
 }
 
 for (const [size, options] of Object.entries(SIZES)) {
@@ -49,8 +52,9 @@ for (const [size, options] of Object.entries(SIZES)) {
     const faults = [];
     for (const id of IDS[size]) {
       await go(tab, storyAddress(id));
-      const { controls, words } = await tab.evaluate(firstSight);
+      const { controls, words, clusterWords } = await tab.evaluate(firstSight);
       if (controls > 12 || words > 90) faults.push(`${id} opens with ${controls} controls and ${words} words`);
+      if (clusterWords > 40) faults.push(`${id} opens with ${clusterWords} words in its cluster`);
       await eachSlide(tab, async (slide) => {
         faults.push(...(await tab.evaluate(outOfSight)).map((what) => `${id}, ${slide}: ${what}`));
       });

@@ -41,7 +41,7 @@ mod run {
     mod links;
     mod perspective;
     mod properties;
-    mod random_scripts;
+    pub mod random_scripts;
 }
 mod search {
     mod crash_points;
@@ -61,6 +61,11 @@ mod diagram {
     mod crop;
     mod layout;
     mod story;
+}
+mod cluster {
+    mod hand;
+    mod scenes;
+    pub mod support;
 }
 mod lesson {
     mod claims;
@@ -86,6 +91,7 @@ mod ui {
     mod designs;
     mod drag;
     mod editions;
+    mod hand;
     mod number_field;
     mod own_file;
     mod page;

@@ -15,6 +15,8 @@ const WHOLE: i64 = 1_000;
 const FAN: i64 = 400;
 /// Where the scissors stand, from a wire's upper end. Fans overlap least near the servers.
 const SCISSORS_AT: i64 = 140;
+/// A phone has room for this many labels side by side.
+const MOST_PILLS: usize = 3;
 /// A slower message waits in the middle of its wire.
 const LATE: Micros = Micros::from_millis(500);
 
@@ -69,16 +71,22 @@ impl Painter<'_> {
         if self.tiers.row(upper) >= Some(self.tiers.clients) {
             return [above.0, fanned(below, above.0)];
         }
-        let queues = self.scene.servers.iter().flat_map(|server| &server.queues);
-        let entry = queues.map(|(_, entries)| self.entries(entries)).find_map(|entries| {
-            let index = entries.iter().rposition(|entry| entry.client == lower)?;
-            Some(middle(index, self.places(entries.len())))
-        });
-        // Without an entry, the wire ends in a gap of the queue, so that it points at no other one.
-        let aside = middle(0, below.1) * if below.0 < WHOLE / 2 { 1 } else { -1 };
-        let in_gap = if self.tiers.is_crowd { below.0 } else { below.0 + aside };
-        let otherwise = if self.tiers.has_queue { in_gap } else { fanned(above, below.0) };
-        [entry.unwrap_or(otherwise), below.0]
+        if !self.tiers.has_queue {
+            return [fanned(above, below.0), below.0];
+        }
+        let mut end = below.0;
+        for (_, entries) in self.scene.servers.iter().flat_map(|server| &server.queues) {
+            let entries = self.entries(entries);
+            let places = self.places(entries.len());
+            if let Some(index) = entries.iter().rposition(|entry| entry.client == lower) {
+                return [middle(index, places), below.0];
+            }
+            // Without an entry, the wire ends in a gap, so that it points at no other client's.
+            if below.0 * places as i64 / WHOLE < entries.len() as i64 && !self.tiers.is_crowd {
+                end = below.0 + middle(0, places) * if below.0 <= WHOLE / 2 { 1 } else { -1 };
+            }
+        }
+        [end, below.0]
     }
 
     fn wire(&self, wire: Wire) -> Element {
@@ -125,7 +133,7 @@ impl Painter<'_> {
         let is_alike = |other: &&&Flight| {
             (other.is_down, other.sent, &other.label)
                 == (flight.is_down, flight.sent, &flight.label)
-                && (self.tiers.is_crowd || client(other) == client(flight))
+                && (self.scene.clients.len() > MOST_PILLS || client(other) == client(flight))
                 && !self.way(other).1
         };
         let alike = Vec::from_iter(all.iter().filter(is_alike));

@@ -56,7 +56,10 @@ impl Painter<'_> {
         let (node, name) = (client.node, client.name.as_str());
         let press = self.press(node, &client.condition);
         let is_done = client.belief == Belief::Done;
-        let mut head = vec![words("node-name", name), self.token(client.token, false)];
+        let mut head = vec![
+            words(&["node-name ", when(name.len() > 3, "is-long")].concat(), name),
+            self.token(client.token, false),
+        ];
         if is_done {
             head.extend([nothing(), nothing()]);
         } else {
@@ -69,7 +72,11 @@ impl Painter<'_> {
         }
         let verdict =
             if client.belief == Belief::Stale { ", but that is no longer true. " } else { ". " };
-        let thought = tag("p", "belief", vec![words("", &self.thought(client)), aloud(verdict)]);
+        let thought = self.thought(client);
+        // The style sheet makes long words smaller.
+        let letters = format!("--letters:{}", thought.chars().count());
+        let thought =
+            set(tag("p", "belief", vec![words("", &thought), aloud(verdict)]), "style", &letters);
         let body = vec![thought, self.votes(client), steps(client)];
         let class = format!("client-card {}", self.client_class(client));
         let faults = self.faults(node, &client.condition);

@@ -2,24 +2,26 @@
 
 use lockscope_core::judge::LockId;
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::ProcId;
 use lockscope_diagram::Element;
 
 use super::html::{PADLOCK, aloud, icon, nothing, set, tag, when, words};
 use super::painter::Painter;
 use crate::scene::{Entry, Key, Partition, Server};
 
+/// A queue with more places has no room for words between its entries.
+const ROOMY: usize = 3;
+
 impl Painter<'_> {
     pub fn locks(&self, server: &Server) -> Vec<Element> {
         let keys = server.keys.iter().map(|key| {
             let partition = server.partitions.iter().find(|partition| partition.lock == key.lock);
             let log = partition.map_or_else(nothing, messages);
-            tag("div", "lock", vec![self.key(key), log])
+            tag("div", "lock", vec![self.key(key, server), log])
         });
         keys.chain(server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries))).collect()
     }
 
-    fn key(&self, key: &Key) -> Element {
+    fn key(&self, key: &Key, server: &Server) -> Element {
         let expired = key.expired.filter(|(_, until)| self.now < *until);
         let noun = self.run.names().wording.lock;
         let (class, who, state) = match (key.holder, expired) {
@@ -29,6 +31,13 @@ impl Painter<'_> {
             (Some(holder), _) => ("key is-kept", self.name(holder), aloud(" has a key here. ")),
             (None, Some((holder, _))) => {
                 ("key is-gone", self.name(holder), words("countdown", "expired"))
+            }
+            // Beside data, a bare “free” would not say what is free.
+            (None, None)
+                if key.vacancy == "free"
+                    && self.tiers.row(server.node) > Some(self.tiers.clients) =>
+            {
+                ("key", format!("{noun} free"), nothing())
             }
             (None, None) => ("key", key.vacancy.into(), nothing()),
         };
@@ -59,10 +68,8 @@ impl Painter<'_> {
 
     fn queue(&self, lock: LockId, entries: &[Entry]) -> Element {
         let entries = self.entries(entries);
-        let before = |index: usize| entries.get(index.wrapping_sub(1)).map(|entry| entry.client);
-        let each = entries.iter().enumerate();
         let mut items =
-            Vec::from_iter(each.map(|(index, entry)| self.entry(lock, entry, before(index))));
+            Vec::from_iter((0..entries.len()).map(|index| self.entry(lock, &entries, index)));
         if items.is_empty() {
             items.push(tag(
                 "li",
@@ -70,11 +77,13 @@ impl Painter<'_> {
                 vec![self.lock_name(lock), words("", "empty queue")],
             ));
         }
-        let queue = set(tag("ol", "queue", items), "aria-label", "Queue");
+        let class = ["queue ", when(self.places(entries.len()) > ROOMY, "is-tight")].concat();
+        let queue = set(tag("ol", &class, items), "aria-label", "Queue");
         set(queue, "style", &format!("--places:{}", self.places(entries.len())))
     }
 
-    fn entry(&self, lock: LockId, entry: &Entry, before: Option<ProcId>) -> Element {
+    fn entry(&self, lock: LockId, entries: &[&Entry], index: usize) -> Element {
+        let entry = entries[index];
         let (names, who) = (self.run.names(), self.name(entry.client));
         let class =
             ["entry ", when(entry.holds, "is-held "), when(entry.gone.is_some(), "is-gone ")];
@@ -95,12 +104,14 @@ impl Painter<'_> {
             None => self.countdown(entry.timer, &format!("{} ", names.wording.untimed_grant)),
         };
         let watch = entry.watches.map_or_else(nothing, |of| {
-            let (class, whom) = match names.node(of).kind {
-                NodeKind::Client if Some(of) == before => {
-                    ("watch is-next", format!("{}’s entry", self.name(of)))
-                }
-                NodeKind::Client => ("watch", self.name(of)),
-                _ => ("watch", "all".into()),
+            // A client watches an entry, and not its owner.
+            let watched = entries[..index].iter().rposition(|other| other.client == of);
+            let class =
+                if watched.is_some_and(|at| at + 1 == index) { "watch is-next" } else { "watch" };
+            let whom = match (watched, names.node(of).kind) {
+                (Some(at), _) => entries[at].number.to_string(),
+                (None, NodeKind::Client) => self.name(of),
+                (None, _) => "all".into(),
             };
             tag("span", class, vec![words("", "watches"), words("watched", &format!(" {whom}"))])
         });

@@ -51,7 +51,10 @@ impl Painter<'_> {
     /// The words beside the name: news, or else the rule that the server follows.
     fn aside(&self, server: &Server) -> Element {
         let waiting = Vec::from_iter(server.keys.iter().flat_map(|key| &key.waiting));
-        let news = self.current(&server.news).filter(|_| server.queues.is_empty());
+        // An entry that has just gone tells the news itself.
+        let mut entries = server.queues.iter().flat_map(|(_, entries)| entries);
+        let is_told = entries.any(|entry| entry.gone.is_some());
+        let news = self.current(&server.news).filter(|_| !is_told);
         let (class, text) = match (news, &server.check, &waiting[..]) {
             (Some(news), ..) => ("node-aside is-news", news.into()),
             (_, Some((check, _)), _) => ("node-aside check-rule", check.clone()),
@@ -67,13 +70,15 @@ impl Painter<'_> {
     fn member(&self, member: &Member, faults: &mut Vec<String>) -> Element {
         let (names, node) = (self.run.names(), member.node);
         let label = &names.node(node).label;
-        let short = names.member(node).unwrap_or(label);
+        let place = || (node.0 - self.tiers.group[0].0 + 1).to_string();
+        let short =
+            names.member(node).filter(|short| short.len() <= 2).map_or_else(place, String::from);
         let own = self.faults(node, &member.condition);
         faults.extend((!own.is_empty()).then(|| format!("server {short} {}", own.join(", "))));
         let class =
             ["member ", when(member.leads, "leads "), &self.node_class(node, &member.condition)];
         let content =
-            vec![words("", short), if member.leads { aloud(" leads") } else { nothing() }];
+            vec![words("", &short), if member.leads { aloud(" leads") } else { nothing() }];
         let name = if member.leads { format!("{label}, the leader") } else { label.clone() };
         self.node_button(
             &class.concat(),

@@ -54,8 +54,8 @@ impl Painter<'_> {
         }
         let all = self.tiers.rows[0].len();
         let most = all / 2 + 1;
-        let why = format!("{most} + {most} > {all}, so two majorities share a server.");
-        let parts = vec![words("", &format!("The lock takes {most} of {all}. ")), words("", &why)];
+        let why = format!("{most} + {most} > {all}, so majorities overlap.");
+        let parts = vec![words("", &format!("It takes {most} of {all}. ")), words("", &why)];
         tag("p", "majority-rule", parts)
     }
 

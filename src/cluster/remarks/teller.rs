@@ -6,7 +6,7 @@ use lockscope_core::sim::{Event, EventId, ProcId, Set, What};
 use lockscope_diagram::Ledger;
 use lockscope_narrate::{Tone, with_article};
 
-use crate::tiers::Tiers;
+use crate::tiers::{Tiers, short_name};
 
 /// Something that has happened, in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -106,11 +106,8 @@ impl<'r> Teller<'r> {
 
     /// A node's name within a sentence: `A`, `the storage`, `Client 7`.
     pub fn name(&self, node: ProcId) -> String {
-        let short = lockscope_diagram::short_name(self.run, node);
-        match self.is_client(node) {
-            true if short.starts_with(char::is_alphabetic) => short,
-            _ => with_article(&self.run.names().node(node).label),
-        }
+        let short = short_name(self.run, node);
+        if short.len() == 1 { short } else { with_article(&self.run.names().node(node).label) }
     }
 
     pub fn noun(&self) -> &'static str {

@@ -4,12 +4,12 @@ use lockscope_core::judge::{Interval, IntervalKind, LockId, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{ClockKind, Event, EventId, Micros, ProcId, Ratio, What, World};
 use lockscope_core::systems::{Fact, Locks};
-use lockscope_diagram::{Ledger, short_name};
+use lockscope_diagram::Ledger;
 use lockscope_narrate as narrate;
 
 use super::model::{Condition, News, Scene};
 use crate::moment::Moment;
-use crate::tiers::Tiers;
+use crate::tiers::{Tiers, short_name};
 use crate::traffic::Traffic;
 
 /// How long the picture remembers an expiry or a refusal.

@@ -18,7 +18,7 @@ impl Reading<'_> {
             informed = self.best_informed(&server.members);
         } else {
             server.condition = self.condition(place);
-            server.role = self.role(place);
+            server.role = self.role(place).filter(|_| !server.condition.is_down);
         }
         let is_service = self.run.names().node(place).kind == NodeKind::Service;
         if is_service {

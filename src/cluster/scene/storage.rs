@@ -9,6 +9,7 @@ use lockscope_narrate as narrate;
 
 use super::model::{Server, Table, Value, Write};
 use super::reading::Reading;
+use crate::tiers::verb;
 
 /// The storage lists this many writes.
 const LISTED: usize = 2;
@@ -70,6 +71,10 @@ impl Reading<'_> {
         let is_gateway = names.node(node).kind == NodeKind::Gateway;
         let (check, token) = (check.as_str(), names.wording.token);
         if is_gateway != (check == "gateway") || check == "none" {
+            let mut lines = names.programs.iter().flatten().flatten();
+            if !is_gateway && lines.any(|line| line.contains(" where ") || verb(line) == "insert") {
+                return ("checks no lock".into(), false);
+            }
             let verb = if is_gateway { "forwards" } else { "accepts" };
             return (format!("{verb} every write"), false);
         }

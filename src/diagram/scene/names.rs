@@ -14,7 +14,7 @@ pub(crate) fn value(run: &Run, verb: &str, cell: CellId, value: i64) -> String {
 }
 
 /// A client's name where there is little room: `A` for `Client A`.
-pub fn short(run: &Run, node: ProcId) -> String {
+pub(crate) fn short(run: &Run, node: ProcId) -> String {
     let node = run.names().node(node);
     let short = node.label.strip_prefix("Client ").filter(|_| node.kind == NodeKind::Client);
     short.unwrap_or(&node.label).to_string()

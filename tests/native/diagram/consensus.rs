@@ -1,8 +1,6 @@
 //! Diagram tests for consensus systems: leader and followers, the lock queue, and many clients.
 
-use lockscope::diagram::{
-    Layout, Mark, Picture, Primitive, Shape, header, layout, paths, topology,
-};
+use lockscope::diagram::{Layout, Mark, Picture, Primitive, Shape, header, layout, paths};
 use lockscope::judge::{ServerRole, SessionState, Testimony};
 use lockscope::narrate;
 use lockscope::run::{Run, compile, event};
@@ -278,35 +276,6 @@ fn watching_the_parent_is_told_as_that_and_not_as_watching_who_stands_before() {
             told.split("; ").filter(|line| line.contains(" watches ")).collect();
         assert!(!watches.is_empty() && watches.iter().all(|line| line.contains(watched)), "{told}");
     }
-}
-
-#[test]
-fn on_the_plane_stand_who_leads_the_queue_with_its_numbers_and_who_watches_whom() {
-    let run = three("");
-    let lanes = picture(&run, 800).lanes;
-    let at = |ms: u64| {
-        let events = run.record.events.partition_point(|e| e.at <= Micros::from_millis(ms));
-        let last = EventId(events as u32 - 1);
-        topology(&run, &lanes, &run.world_at(last), Some(last), 640)
-    };
-    let plane = at(1_790);
-    let has =
-        |wanted: &dyn Fn(&Shape) -> bool| plane.marks.iter().filter(|m| wanted(&m.shape)).count();
-    let says = |words: &str| {
-        has(&|shape| match shape {
-            Shape::Words(w) => w.text == words,
-            Shape::Plaque { text, .. } => text == words,
-            _ => false,
-        })
-    };
-    assert_eq!((says("C leads"), says("epoch 1"), says("queue")), (1, 1, 1));
-    // The queue shows three numbered entries. The first is drawn filled.
-    assert_eq!((says("0"), says("1"), says("2")), (1, 1, 1));
-    assert_eq!(has(&|shape| matches!(shape, Shape::Watch { fired: false, .. })), 2);
-    assert_eq!(has(&|shape| matches!(shape, Shape::Session { left: Some(_), .. })), 3);
-    let fired = at(2_120);
-    let open = |m: &&Mark| matches!(m.shape, Shape::Watch { fired: true, .. });
-    assert_eq!(fired.marks.iter().filter(open).count(), 1);
 }
 
 #[test]

@@ -162,7 +162,7 @@ fn put_on(case: &mut Case, system: &str) {
 }
 
 /// A random scenario with random edits. Programs and edits that do not compile are left out.
-fn script(seed: u64) -> Case {
+pub fn script(seed: u64) -> Case {
     let mut draws = Draws::new(seed);
     let mut case = busy(&mut draws);
     put_on(&mut case, system(seed));

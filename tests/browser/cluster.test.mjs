@@ -1,0 +1,130 @@
+// The learner's hand on the cluster: by pointer, by touch and by keyboard.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { PHONE, button, hash, heard, verdict } from "./lesson_page.mjs";
+import { below, page, passes, shot } from "./lib.mjs";
+import { main, openToday, reaches, words } from "./story.mjs";
+
+/** A run plays for some real seconds before it waits. */
+const PLAYING = { timeout: 60_000 };
+
+const cluster = (tab) => tab.getByRole("group", { name: /^Cluster/ });
+const hand = (tab, name) => cluster(tab).getByRole("button", { name, exact: true });
+const told = (tab, title) => words(tab).getByRole("heading", { name: title }).waitFor(PLAYING);
+const stands = (tab) => tab.locator("#lesson:not([data-playing])").waitFor(PLAYING);
+const focused = (tab) => tab.evaluate(() => document.activeElement.ariaLabel);
+
+/** Opens a part, and lets time pass four times as fast. */
+async function openFast(open, address, options) {
+  const tab = await openToday(open, `#/lesson/${address}`, options);
+  await cluster(tab).waitFor();
+  for (const key of [".", "."]) await tab.keyboard.press(key);
+  return tab;
+}
+
+for (const [address, options, press] of [["zookeeper-recipe?part=queue", {}, "click"], ["redlock", PHONE, "tap"]]) {
+  test(`${address}: three presses lose a deposit and get the stale write rejected`, page(async ({ open }) => {
+    const tab = await openFast(open, address, options);
+    await hand(tab, "Pause A")[press]();
+    await cluster(tab).getByText(/^paused \d/).waitFor();
+    await main(tab).getByText("Wake A").waitFor(PLAYING);
+    await accessible(tab);
+    await hand(tab, "Wake A")[press]();
+    await told(tab, /is gone$/);
+    await stands(tab);
+    assert.match(await cluster(tab).innerText(), /\$110\s+should be \$1[37]0/);
+    await shot(tab, `cluster-harm-${press}`);
+
+    const link = await tab.waitForFunction(() => /event=.*e=|e=.*event=/.test(location.hash) && location.href);
+    const again = await openToday(open, below(await link.jsonValue()), options);
+    assert.equal(await hash(again), await hash(tab));
+    await tab.bringToFront();
+
+    await tab.getByRole("switch", { name: "Reject stale writes" })[press]();
+    await told(tab, "A’s stale write is rejected");
+    assert.match(await verdict(tab).innerText(), /Stale write rejected/);
+    assert.equal(await tab.locator(".workbench").count(), 0);
+    await button(tab, "Back to the story")[press]();
+    await hand(tab, "Pause A").waitFor();
+    assert.doesNotMatch(await words(tab).innerText(), /rejected/);
+  }));
+}
+
+test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({ open }) => {
+  const tab = await openFast(open, "redlock", { reducedMotion: "reduce" });
+  await main(tab).focus();
+  await tab.keyboard.press("Tab");
+  assert.equal(await focused(tab), "Pause A");
+  const step = await tab.locator(".stage").getAttribute("data-step");
+  for (const [key, name] of [["ArrowUp", /^Cut the link/], ["Home", /Redis 1$/], ["End", /Storage$/], ["ArrowUp", /and Storage$/]]) {
+    await tab.keyboard.press(key);
+    assert.match(await focused(tab), name);
+  }
+  assert.equal(await tab.locator(".stage").getAttribute("data-step"), step, "the arrows do not step the run");
+  await tab.keyboard.press("Tab");
+  assert.equal(await cluster(tab).locator(":focus").count(), 0);
+
+  await hand(tab, "Pause A").press("Enter");
+  await hand(tab, "Wake A").waitFor();
+  await main(tab).getByText("Wake A").waitFor(PLAYING);
+  assert.match(await heard(tab), /B writes 120\..*Time waits for you: Wake A\./);
+  assert.match(await cluster(tab).ariaSnapshot(), /I have the lock.*but that is no longer true/s);
+  assert.equal(await focused(tab), "Wake A");
+  await tab.keyboard.press("Space");
+  await told(tab, "B’s $20 is gone");
+  assert.match(await heard(tab), /^B’s \$20 is gone\. A writes 100 \+ 10 over B’s 120/);
+}));
+
+test("servers, wires and messages react to a press, and Undo takes it back", page(async ({ open }) => {
+  const tab = await openFast(open, "zookeeper-recipe?part=lowest");
+  const before = await hash(tab);
+  await hand(tab, "Switch off ZooKeeper 2").click();
+  await cluster(tab).getByText("server 2 off").waitFor();
+  assert.match(await words(tab).innerText(), /That leaves 2 of 3 servers/);
+
+  const { x, y, width, height } = await tab.locator(".band").last().locator(".reach").nth(1).boundingBox();
+  await tab.mouse.click(x + width / 2, y + height / 2);
+  await hand(tab, "Mend the link between B and Storage").waitFor();
+
+  await cluster(tab).getByRole("button", { name: "Hold back the message “read” from A to Storage" }).click();
+  await cluster(tab).getByRole("button", { name: /^Lose the message “read”/ }).click();
+  await told(tab, "A message from A to the storage is lost");
+  for (let undone = 0; undone < 4; undone += 1) await tab.keyboard.press("Control+z");
+  await reaches(tab, "lowest");
+  assert.equal(await hash(tab), before);
+}));
+
+test("stopping keeps the moment, and a cluster that stands draws no frames", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/redlock");
+  await hand(tab, "Pause A").click();
+  await cluster(tab).getByText(/^paused [2-8]\./).waitFor(PLAYING);
+  await main(tab).click();
+  await stands(tab);
+  await tab.evaluate(() => {
+    const request = requestAnimationFrame;
+    window.frames_ = 0;
+    window.requestAnimationFrame = (call) => { window.frames_ += 1; return request(call); };
+  });
+  const shown = await cluster(tab).innerText();
+  await passes(tab, 400);
+  assert.deepEqual([await cluster(tab).innerText(), await tab.evaluate(() => window.frames_)], [shown, 0]);
+  assert.match(shown, /paused [2-9]\./);
+}));
+
+test("the history joins at a harm, marks the same node, and is one press away", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/break-it?part=lost");
+  await tab.locator(".history-beside .picture").waitFor();
+  await tab.locator(".cluster [data-node='1']").hover();
+  await tab.locator(".lane-mark.is-marked[data-node='1']").waitFor();
+  await tab.locator(".lane-mark[data-node='0']").hover();
+  await tab.locator(".cluster .is-marked[data-node='0']").waitFor();
+  await accessible(tab);
+  await button(tab, "Show the history").click();
+  await tab.waitForFunction(() => location.hash.includes("view=diagram"));
+  assert.equal(await cluster(tab).count(), 0);
+  await tab.reload();
+  await button(tab, "Show the cluster").click();
+  await cluster(tab).waitFor();
+}));

@@ -1,0 +1,70 @@
+// The cluster of every system fits its stage: nothing overlaps, and nothing is cut off.
+//
+// Each size takes the mission's lessons and a part of each other kind of system. ALL_CASES=1 takes every part of every lesson.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { PHONE } from "./lesson_page.mjs";
+import { ALL_CASES, go, page, shot } from "./lib.mjs";
+import { LESSON_IDS, eachSlide, openToday } from "./story.mjs";
+
+const SIZES = {
+  window: [{}, ""],
+  phone: [PHONE, ""],
+  projector: [{ viewport: { width: 1920, height: 1080 }, colorScheme: "dark" }, "&present=1"],
+};
+const STORIES = ALL_CASES ? LESSON_IDS : ["break-it", "zookeeper-recipe", "redlock"];
+const PARTS = [
+  "one-redis?part=failover", "what-a-fence-does-not-do?part=gateway", "herd?part=herd", "herd?run=fifty&event=4000", "etcd?part=lease",
+  "redlock-under-fire?part=clock", "postgresql?part=in-turn", "postgresql?part=skip-locked", "without-a-lock?part=outbox",
+  "without-a-lock?part=zombie", "leaders-and-cron?part=kubernetes",
+];
+
+/** Runs in the page. Names each flaw of the cluster on screen. */
+function flaws() {
+  const all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+  const box = (element) => element.getBoundingClientRect();
+  const name = (element) => `${element.className} “${element.textContent.slice(0, 30)}”`;
+  const within = (inner, outer) => inner.left >= outer.left - 1 && inner.right <= outer.right + 1
+    && inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
+  const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 2
+    && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 3;
+  const [stage] = all(".cluster-scroll");
+  if (!stage) return document.querySelector(".sweep") ? [] : ["there is no cluster"];
+  const found = all(".node, .flight, .majority-rule, .node-faults").filter((part) => !within(box(part), box(stage)))
+    .map((part) => `${name(part)} leaves the stage`);
+  // A long step or record name may end in an ellipsis.
+  const texts = all(".cluster span:not(.aloud, .watched, .entry-name *, .client-steps *, :has(*))").filter((text) => text.textContent.trim());
+  for (const text of texts) {
+    const frame = text.closest(".key, .entry, .belief, .hand, .rows, .node");
+    const isOutside = frame && !text.closest(".node-faults, .watch") && !within(box(text), box(frame));
+    if (isOutside || text.scrollWidth > text.clientWidth + 1 && text.clientWidth > 0) found.push(`${name(text)} is cut off`);
+  }
+  for (const parts of [texts, all(".node")]) {
+    parts.forEach((one, index) => {
+      const other = parts.slice(index + 1).find((later) => meet(box(one), box(later)));
+      if (other) found.push(`${name(one)} overlaps ${name(other)}`);
+    });
+  }
+  return found;
+}
+
+for (const [size, [options, query]] of Object.entries(SIZES)) {
+  test(`${size}: every system's cluster fits its stage`, page(async ({ open }) => {
+    const tab = await openToday(open, "", { ...options, reducedMotion: "reduce" });
+    const faults = [];
+    const look = async (place) => faults.push(...(await tab.evaluate(flaws)).map((flaw) => `${place}: ${flaw}`));
+    for (const id of STORIES) {
+      await go(tab, `#/lesson/${id}?view=cluster${id === "race-the-designs" ? "&part=story.opening" : ""}${query}`);
+      await eachSlide(tab, (slide) => look(`${id}, ${slide}`));
+    }
+    for (const part of PARTS) {
+      await go(tab, `#/lesson/${part}&view=cluster${query}`);
+      await look(part);
+      await shot(tab, `cluster-${size}-${part.replace(/\W+/g, "-")}`);
+      if (size === "projector") await accessible(tab, { within: ".cluster" });
+    }
+    assert.deepEqual(faults, []);
+  }));
+}

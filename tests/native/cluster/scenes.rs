@@ -1,0 +1,188 @@
+//! The cluster shows the world, and nothing else.
+
+use std::rc::Rc;
+
+use lockscope::judge::{BeliefEnd, LockId, Testimony};
+use lockscope::run::{NodeKind, Run};
+use lockscope::sim::{Micros, ProcId, World};
+use lockscope::systems::{Fact, Locks, Piece};
+use lockscope_cluster::scene::{Belief, Scene, Server};
+use lockscope_cluster::{Cluster, Moment, Options};
+
+use super::support::{attribute, descendants, text};
+use crate::run::random_scripts::script;
+use crate::support::{Draws, cases, lessons, race, seeds, world_at};
+
+fn holders(facts: &[Fact]) -> Vec<(LockId, ProcId)> {
+    let holder = |fact: &Fact| match *fact {
+        Fact::Holder { lock, client, .. } => Some((lock, client)),
+        _ => None,
+    };
+    facts.iter().filter_map(holder).collect()
+}
+
+fn seats(facts: &[Fact]) -> Vec<(ProcId, i64)> {
+    let seat = |fact: &Fact| match *fact {
+        Fact::Seat { client, number, .. } => Some((client, number)),
+        _ => None,
+    };
+    facts.iter().filter_map(seat).collect()
+}
+
+fn check_server(server: &Server, world: &World<Locks>) {
+    let cell = |fact: &Fact| match *fact {
+        Fact::Cell { cell, value } => Some((cell, value)),
+        _ => None,
+    };
+    let values = Vec::from_iter(server.values.iter().map(|value| (value.cell, value.value)));
+    assert_eq!(values, Vec::from_iter(world.facts(server.node).iter().filter_map(cell)));
+
+    let mut nodes = Vec::from_iter(server.members.iter().map(|member| member.node));
+    if nodes.is_empty() {
+        assert_eq!(server.condition.is_down, world.is_down(server.node));
+        nodes.push(server.node);
+    }
+    // A group shows what one of its running servers knows.
+    let running = nodes.into_iter().filter(|node| !world.is_down(*node));
+    let mut known = Vec::from_iter(running.map(|node| world.facts(node)));
+    if known.is_empty() {
+        known.push(Vec::new());
+    }
+    let entries = server.queues.iter().flat_map(|(_, entries)| entries);
+    let entries =
+        Vec::from_iter(entries.filter(|e| e.gone.is_none()).map(|e| (e.client, e.number)));
+    let keys = Vec::from_iter(server.keys.iter().filter_map(|key| Some((key.lock, key.holder?))));
+    let agrees = |facts: &Vec<Fact>| match server.queues.is_empty() {
+        true => keys == holders(facts),
+        false => entries == seats(facts),
+    };
+    assert!(known.iter().any(agrees), "{server:#?}\n{known:#?}");
+}
+
+fn check_clients(scene: &Scene, run: &Run, world: &World<Locks>) {
+    assert_eq!(scene.clients.len(), run.names().of_kind(NodeKind::Client).count());
+    // A program that ignores a refusal goes on believing, although its library knows better.
+    let mut notes = run.record.events.iter().filter_map(|event| event.note());
+    let ignores = notes.any(|note| matches!(note, Testimony::Doubt(_, BeliefEnd::Ignored)));
+    for client in &scene.clients {
+        let says_so = |fact: &Fact| {
+            matches!(fact, Fact::Row { value, .. }
+                if matches!(value.first(), Some(Piece::Word(word)) if word.starts_with("I hold")))
+        };
+        let is_running = !world.is_down(client.node) && !world.has_ended(client.node);
+        let thinks = is_running && world.facts(client.node).iter().any(says_so);
+        let shown = matches!(client.belief, Belief::True | Belief::Stale);
+        assert!(shown == thinks || shown && ignores, "{client:#?}");
+        assert_eq!(client.condition.is_down, world.is_down(client.node));
+        let halt = world.halt(client.node).filter(|_| !world.is_down(client.node));
+        assert_eq!(client.condition.halt.map(|halt| halt.0), halt.map(|halt| halt.0));
+    }
+}
+
+/// Looks at a run at random times, forwards and backwards.
+fn check(run: Run, draws: &mut Draws, looks: usize) {
+    let cluster = Cluster::of(Rc::new(run));
+    let run = cluster.run();
+    for _ in 0..looks {
+        let event = &run.record.events[draws.up_to(run.record.events.len() as u64 - 1) as usize];
+        let moment = Moment::at(run, event.at);
+        let (scene, world) = (cluster.scene(moment), world_at(run, event.at));
+        scene.servers.iter().for_each(|server| check_server(server, &world));
+        check_clients(&scene, run, &world);
+        let picture = cluster.picture(moment, &Options { is_moving: true, ..Options::default() });
+        let stops = descendants(&picture).into_iter().filter_map(|e| attribute(e, "tabindex"));
+        assert_eq!(stops.filter(|index| *index == "0").count(), 1, "the cluster is one Tab stop");
+        let later = cluster.tempo().after(moment.at, 16.0);
+        assert!(later > moment.at, "time passes");
+    }
+    assert!(cluster.remarks().is_sorted_by_key(|remark| remark.event));
+}
+
+#[test]
+fn at_any_moment_of_a_random_run_it_shows_the_holders_beliefs_and_values_of_the_world() {
+    for seed in seeds(150) {
+        check(script(seed).run(), &mut Draws::new(seed), 12);
+    }
+}
+
+#[test]
+fn so_it_does_in_every_run_of_the_lessons_and_cases() {
+    let mut draws = Draws::new(1);
+    for lesson in lessons().into_iter().chain(cases()) {
+        for variant in &lesson.variants {
+            let mut compiled = lesson.compile(&variant.name, &[]).expect("it compiles");
+            // A long run has no other kinds of moments than its start.
+            let plan = Rc::make_mut(&mut compiled.plan);
+            plan.until = plan.until.min(Micros::from_secs(20));
+            println!("{}, {}", lesson.id, variant.name);
+            check(Run::of(compiled), &mut draws, 4);
+        }
+    }
+}
+
+fn told(id: &str, variant: &str, seconds: &str) -> String {
+    let lesson = lessons().into_iter().find(|lesson| lesson.id == id).expect("a lesson");
+    let cluster = Cluster::of(Rc::new(Run::of(lesson.compile(variant, &[]).expect("a run"))));
+    let moment = Moment::at(cluster.run(), Micros::parse(seconds).expect("a time"));
+    text(&cluster.picture(moment, &Options::default()))
+}
+
+#[test]
+fn its_words_tell_who_holds_who_watches_and_why_majorities_meet() {
+    for (id, variant, at, wanted) in [
+        (
+            "break-it",
+            "paused",
+            "5.05s",
+            &["A holds the lock. 5.0 s left", "B waits", "paused 3.9 s"][..],
+        ),
+        ("break-it", "paused", "11s", &["B holds the lock.", "but that is no longer true."]),
+        ("break-it", "paused", "13.3s", &["$110 should be $130 B: 100 + 20 erased A: 100 + 10"]),
+        ("break-it", "fixed", "13.26s", &["only token 42 or higher", "A: 100 + 10 rejected"]),
+        (
+            "zookeeper-recipe",
+            "base",
+            "1.6s",
+            &["Lowest number holds", "Number 0 A holds", "watches 0", "watches 1"],
+        ),
+        ("zookeeper-recipe", "crash", "12.12s", &["Number 0 A . session expired"]),
+        (
+            "redlock",
+            "partition",
+            "0.8s",
+            &["3 + 3 > 5", "Redis 3 refused B", "3 of 5 valid", "needs 3 . × ✓ ✓ 2 of 5"],
+        ),
+        ("etcd", "base", "1s", &["Lowest number holds", "watches"]),
+    ] {
+        let words = told(id, variant, at);
+        assert!(wanted.iter().all(|part| words.contains(part)), "{id}, {variant}, {at}: {words}");
+    }
+}
+
+#[test]
+fn a_message_takes_long_enough_to_be_read_and_a_wait_runs_faster() {
+    let cluster = Cluster::of(Rc::new(race().set("acquire.wait", "queue").run()));
+    let (tempo, record) = (cluster.tempo(), &cluster.run().record);
+    let first = &record.messages[0];
+    let [sent, arrived] =
+        [first.sent, first.delivered.expect("it arrives")].map(|e| record.event(e).at);
+    assert!((595..=605).contains(&tempo.millis_between(sent, arrived)));
+    assert_eq!(tempo.fast_forward(sent), None);
+    let waiting = Micros::from_secs(6);
+    assert_eq!(tempo.fast_forward(waiting), Some(3));
+    assert_eq!(tempo.after(waiting, 1000.0), Micros::from_secs(9));
+}
+
+#[test]
+fn the_released_topology_still_places_every_node() {
+    let run = race().run();
+    let lanes = lockscope::diagram::layout(&run, &Default::default()).lanes;
+    let at = Micros::from_secs(6);
+    let last = Moment::at(&run, at).event.map(lockscope::sim::EventId);
+    let plan = lockscope::diagram::topology(&run, &lanes, &world_at(&run, at), last, 640);
+    assert_eq!(plan.spots.len(), run.names().nodes.len());
+    assert!(
+        plan.spots.iter().all(|spot| spot.area.right <= 640 && spot.area.bottom <= plan.height)
+    );
+    assert!(plan.spots.iter().any(|spot| spot.says == "waits"), "{:?}", plan.spots);
+}

@@ -1,0 +1,156 @@
+//! The learner's hand in a lesson: pausing, waking, the fix, the words and the link.
+
+use lockscope::sim::Micros;
+use lockscope::ui::state::action::{
+    EditAction, PageAction, PlaybackAction, SelectAction, StoryAction,
+};
+use lockscope::ui::state::address::Route;
+use lockscope::ui::state::main_button::MainEffect;
+use lockscope::ui::state::model::View;
+use lockscope::ui::state::progress::Progress;
+use lockscope::ui::state::{Action, Destination, State};
+use lockscope_cluster::Act;
+
+use super::support::{arrived, race};
+use crate::cluster::support::buttons;
+use crate::support::{Draws, lessons, seeds};
+
+fn open(id: &str, part: &str) -> State {
+    let lesson = lessons().into_iter().find(|lesson| lesson.id == id).expect("a lesson");
+    let place = Destination { part: Some(part.into()), ..Destination::default() };
+    State::open_without_workbench(lesson, &place).expect("it runs")
+}
+
+/// Nothing here may wait for the workbench's download.
+fn after(state: &State, action: Action) -> State {
+    state.after_without_workbench(action).expect("it needs no workbench")
+}
+
+fn offered(state: &State) -> Vec<(String, Act)> {
+    buttons(&state.show.cluster().picture(state.head.moment(), &Default::default()))
+}
+
+fn press(state: &State, name: &str) -> State {
+    let (_, act) = offered(state).into_iter().find(|button| button.0 == name).expect(name);
+    after(state, Action::Hand(act, state.head.at))
+}
+
+/// Plays frames until time stops or this many have passed. Also returns their number.
+fn play(mut state: State, frames: u32) -> (State, u32) {
+    let mut progress = Progress::new(&state);
+    for frame in 0..frames {
+        if !state.playback.playing {
+            return (state, frame);
+        }
+        if let Some(action) = progress.advance(&state, 50.0, false) {
+            state = after(&state, Action::Playback(action));
+        }
+    }
+    (state, frames)
+}
+
+fn played(state: State) -> State {
+    let (state, frames) = play(state, 600);
+    assert!(frames < 600, "time stops within 30 s");
+    state
+}
+
+fn title(state: &State) -> String {
+    state.remarks().pop().expect("the run is told").title
+}
+
+fn seek(state: &State, millis: u64) -> State {
+    after(state, Action::Playback(PlaybackAction::Seek(Micros::from_millis(millis))))
+}
+
+#[test]
+fn three_presses_lose_a_deposit_and_get_the_stale_write_rejected() {
+    for (id, part, times) in
+        [("zookeeper-recipe", "queue", [700, 1_100, 1_550]), ("redlock", "five", [100, 200, 1_150])]
+    {
+        for millis in times {
+            let waiting = played(press(&seek(&open(id, part), millis), "Pause A"));
+            assert_eq!(waiting.main_button().label, "Wake A", "{id} at {millis}");
+            let harmed = played(press(&waiting, "Wake A"));
+            assert!(title(&harmed).ends_with(" is gone."), "{id} at {millis}: {}", title(&harmed));
+            let (fix, defence) = harmed.offered_defence().expect("a fix");
+            assert_eq!(defence.title, "Reject stale writes");
+            let fixed = played(after(&harmed, Action::Edit(EditAction::Defend(fix))));
+            assert_eq!(title(&fixed), "A’s stale write is rejected.", "{id} at {millis}");
+            assert!(!fixed.show.run.judgement.verdict.harmed() && !fixed.workbench);
+            assert_eq!(fixed.made(), 2, "the unfinished pause is no saved run");
+            let back = after(&fixed, Action::Story(StoryAction::Resume));
+            assert_eq!(back.edits, open(id, part).edits);
+        }
+    }
+}
+
+#[test]
+fn a_pause_that_does_no_harm_is_explained() {
+    for (millis, who, frames, why) in [
+        (1_220, "A", 600, "It was paused after its write, so nothing is lost."),
+        (300, "A", 40, "It still has the lock, so nothing is lost. The pause was too short."),
+        (700, "B", 600, "It did not have the lock, so its pause cost only time."),
+    ] {
+        let (paused, _) =
+            play(press(&seek(&open("redlock", "five"), millis), &format!("Pause {who}")), frames);
+        let (woken, _) = play(press(&paused, &format!("Wake {who}")), 2_000);
+        assert!(woken.remarks().iter().any(|remark| remark.text == why), "{:#?}", woken.remarks());
+        assert!(!woken.show.run.judgement.verdict.harmed() && !woken.shows_slide());
+    }
+}
+
+#[test]
+fn the_press_that_the_story_asks_for_goes_on_in_the_story() {
+    let start = open("break-it", "in-turn");
+    let MainEffect::Do(deed) = start.main_button().effect else { panic!("a deed") };
+    let (by_hand, by_button) = (press(&start, "Pause A"), arrived(after(&start, deed)));
+    assert!(by_hand.shows_slide());
+    assert_eq!((&by_hand.edits, by_hand.story.slide), (&by_button.edits, by_button.story.slide));
+}
+
+#[test]
+fn random_presses_give_a_link_that_replays_the_same_run() {
+    let starts =
+        [open("break-it", "in-turn"), open("zookeeper-recipe", "queue"), open("redlock", "five")];
+    for seed in seeds(24) {
+        let mut draws = Draws::new(seed);
+        let mut state = starts[seed as usize % starts.len()].clone();
+        for _ in 0..5 {
+            let all = offered(&state);
+            let (_, act) = all[draws.up_to(all.len() as u64 - 1) as usize];
+            state = after(&state, Action::Hand(act, state.head.at));
+            state = play(state, draws.up_to(80) as u32).0;
+        }
+        state = after(&state, Action::Playback(PlaybackAction::Pause));
+        let link = Route::of(&state);
+        let Route::Lesson { place, .. } = Route::parse(&link) else { panic!("{link}") };
+        let opened = State::open((*state.lesson).clone(), &place).expect("it opens");
+        assert_eq!((opened.head, &opened.notices.notes), (state.head, &Vec::new()), "{link}");
+        assert_eq!(offered(&opened), offered(&state), "{link}");
+        let until = format!(" {}", state.show.run.compiled.plan.until);
+        assert!(opened.edits.iter().all(|edit| !edit.ends_with(&until)), "{:?}", opened.edits);
+        if state.edits == opened.edits {
+            assert_eq!(opened.show.hash(), state.show.hash());
+        }
+    }
+}
+
+#[test]
+fn a_lesson_chooses_its_picture_and_the_learner_and_old_links_choose_another() {
+    let shown = |state: &State| {
+        let Route::Lesson { place, .. } = Route::parse(&Route::of(state)) else { panic!() };
+        let again = State::open((*state.lesson).clone(), &place).expect("it opens");
+        assert_eq!(again.selection.view, state.selection.view);
+        state.selection.view
+    };
+    let choose = |state: &State, view| after(state, Action::Select(SelectAction::View(view)));
+    let cluster = open("break-it", "lost");
+    assert_eq!((shown(&cluster), shown(&race())), (View::Cluster, View::Diagram));
+    assert!(cluster.shows_both_pictures() && !open("break-it", "expired").shows_both_pictures());
+    assert_eq!(shown(&choose(&cluster, View::Diagram)), View::Diagram);
+    assert_eq!(shown(&choose(&race(), View::Cluster)), View::Cluster);
+    assert_eq!(shown(&cluster.after(Action::Page(PageAction::Workbench(true)))), View::Diagram);
+    let Route::Lesson { place, .. } = Route::parse("#/lesson/a?view=topology") else { panic!() };
+    assert_eq!((place.view, place.workbench), (View::Cluster, true));
+}
