@@ -408,20 +408,14 @@ const WITH_TOOLS = [
     await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
   }],
 
-  ["something is selected in the diagram, in the topology, in the log, in a program", "lease-expiration?event=60", async (device) => {
+  ["something is selected in the diagram, in the log, in a program", "lease-expiration?event=60", async (device) => {
     const { tab } = device;
     const chosen = tab.getByRole("region", { name: "Selected" });
-    for (const [picture, view] of [[/^Space-time diagram/, null], [/^Topology/, "Topology"]]) {
-      if (view) await device.press(button(tab, view));
-      await tab.getByRole("img", { name: picture }).waitFor();
-      await device.select();
-      await chosen.waitFor();
-      assert.ok((await tab.locator(".picture .lit").count()) > 0, "it is lit in the picture");
-      await device.press(button(chosen, "Clear"));
-      await chosen.waitFor({ state: "detached" });
-    }
-    await device.press(button(tab, "Topology"));
-    await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
+    await device.select();
+    await chosen.waitFor();
+    assert.ok((await tab.locator(".picture .lit").count()) > 0, "it is lit in the picture");
+    await device.press(button(chosen, "Clear"));
+    await chosen.waitFor({ state: "detached" });
     await device.turn("Inspect");
     const entry = tab.getByRole("region", { name: "Event by event" }).getByRole("button", { name: /Client A asks/ }).first();
     await device.press(entry);

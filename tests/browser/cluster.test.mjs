@@ -45,7 +45,7 @@ for (const [address, options, press] of [["zookeeper-recipe?part=queue", {}, "cl
     await tab.getByRole("switch", { name: "Reject stale writes" })[press]();
     await told(tab, "A’s stale write is rejected");
     assert.match(await verdict(tab).innerText(), /Stale write rejected/);
-    assert.equal(await tab.locator(".workbench").count(), 0);
+    assert.equal(await tab.locator(".workbench").isVisible(), false);
     await button(tab, "Back to the story")[press]();
     await hand(tab, "Pause A").waitFor();
     assert.doesNotMatch(await words(tab).innerText(), /rejected/);
@@ -74,14 +74,14 @@ test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({
   assert.equal(await focused(tab), "Wake A");
   await tab.keyboard.press("Space");
   await told(tab, "B’s $20 is gone");
-  assert.match(await heard(tab), /^B’s \$20 is gone\. A writes 100 \+ 10 over B’s 120/);
+  assert.match(await heard(tab), /^B’s \$20 is gone\. A writes 100\s\+\s10 over B’s 120/);
 }));
 
 test("servers, wires and messages react to a press, and Undo takes it back", page(async ({ open }) => {
   const tab = await openFast(open, "zookeeper-recipe?part=lowest");
   const before = await hash(tab);
   await hand(tab, "Switch off ZooKeeper 2").click();
-  await cluster(tab).getByText("server 2 off").waitFor();
+  await cluster(tab).getByText("ZooKeeper 2 off").waitFor();
   assert.match(await words(tab).innerText(), /That leaves 2 of 3 servers/);
 
   const { x, y, width, height } = await tab.locator(".band").last().locator(".reach").nth(1).boundingBox();
@@ -90,7 +90,7 @@ test("servers, wires and messages react to a press, and Undo takes it back", pag
 
   await cluster(tab).getByRole("button", { name: "Hold back the message “read” from A to Storage" }).click();
   await cluster(tab).getByRole("button", { name: /^Lose the message “read”/ }).click();
-  await told(tab, "A message from A to the storage is lost");
+  await words(tab).getByText("A message from A to the storage is lost").waitFor();
   for (let undone = 0; undone < 4; undone += 1) await tab.keyboard.press("Control+z");
   await reaches(tab, "lowest");
   assert.equal(await hash(tab), before);

@@ -97,10 +97,10 @@ for (const viewport of sample(VIEWPORTS, 2, 1)) {
       await button(chosen, "Clear").click();
 
       // The other pictures.
-      await button(tab, "Topology").click();
-      await tab.getByRole("img", { name: /^Topology/ }).waitFor();
-      counts.push(await small(tab, "in the topology"));
-      await button(tab, "Topology").click();
+      await button(tab, "Show the cluster").click();
+      await tab.getByRole("group", { name: /^Cluster/ }).waitFor();
+      counts.push(await small(tab, "in the cluster"));
+      await button(tab, "Show the history").click();
       await tab.locator("#lesson").focus();
       await tab.keyboard.press("s");
       await tab.getByRole("img", { name: /^What .+ has seen/ }).waitFor();
@@ -152,9 +152,9 @@ for (const viewport of sample(VIEWPORTS, 2, 0)) {
       counts.push(await small(tab, `at ${place} of 12`));
     }
     await seek(tab, 0.5);
-    await button(tab, "Topology").click();
-    await tab.getByRole("img", { name: /^Topology/ }).waitFor();
-    counts.push(await small(tab, "in the topology"));
+    await button(tab, "Show the cluster").click();
+    await tab.getByRole("group", { name: /^Cluster/ }).waitFor();
+    counts.push(await small(tab, "in the cluster"));
     t.diagnostic(`at most ${Math.max(...counts)} elements`);
   }));
 }

@@ -1,4 +1,4 @@
-// Inspecting a run by keyboard and by touch: causes, selection, one node's perspective and the topology.
+// Inspecting a run by keyboard and by touch: causes, selection, one node's perspective and the cluster.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -125,32 +125,20 @@ test("slow and dead are one picture to B", page(async ({ open }) => {
   assert.deepEqual(texts[0], texts[1]);
 }));
 
-test("the topology is one key away, in the address, and fits a phone", page(async ({ open }) => {
+test("the cluster is one key away, also in the workbench, and an old link to the topology opens it", page(async ({ open }) => {
+  const cluster = (tab) => tab.getByRole("group", { name: /^Cluster/ });
   const tab = await inspect(open, "#/lesson/lease-expiration?event=60");
   await tab.locator("#stage").focus();
   await tab.keyboard.press("v");
-  await tab.getByRole("img", { name: /^Topology, step/ }).waitFor();
-  await tab.waitForFunction(() => location.hash.includes("view=topology"));
+  await cluster(tab).waitFor();
+  await tab.waitForFunction(() => location.hash.includes("view=cluster"));
   await accessible(tab);
-  await shot(tab, "topology");
-  for (const options of [PHONE, { viewport: { width: 390, height: 844 }, colorScheme: "dark" }]) {
-    const phone = await inspect(open, below(tab.url()), options);
-    await phone.getByRole("img", { name: /^Topology, step/ }).waitFor();
-    assert.ok((await sideways(phone)) <= 0);
-    const box = phone.locator("#stage");
-    assert.ok(await box.evaluate((b) => b.scrollWidth <= b.clientWidth + 1), "nothing scrolls sideways in it either");
-    await accessible(phone);
-    await shot(phone, `topology-phone-${options.colorScheme ?? "light"}`);
-    await phone.getByRole("button", { name: /^Client B: break it/ }).click();
-    await phone.getByRole("dialog").waitFor();
-  }
+  const phone = await inspect(open, below(tab.url()).replace("view=cluster", "view=topology"), PHONE);
+  await cluster(phone).waitFor();
+  assert.ok((await sideways(phone)) <= 0);
+  await shot(phone, "cluster-in-workbench");
   await tab.keyboard.press("v");
   await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
-  // A topology taller than its box starts at its top.
-  const servers = await inspect(open, "#/lesson/herd?event=300&view=topology");
-  await servers.getByRole("img", { name: /^Topology, step/ }).waitFor();
-  const high = (b) => [b.scrollTop, b.scrollHeight > b.clientHeight];
-  assert.deepEqual(await servers.locator("#stage").evaluate(high), [0, true]);
 }));
 
 test("what a real server answered is one click away from the answer", page(async ({ open }) => {

@@ -2,7 +2,7 @@
 
 use lockscope_diagram::{Element, Role};
 
-use super::html::{aloud, icon, nothing, tag, when, words};
+use super::html::{SERVER, icon, tag, when, words};
 use super::painter::Painter;
 use crate::scene::{Member, Server};
 
@@ -68,17 +68,13 @@ impl Painter<'_> {
 
     /// One of several servers in a box. Its faults join those of the box.
     fn member(&self, member: &Member, faults: &mut Vec<String>) -> Element {
-        let (names, node) = (self.run.names(), member.node);
-        let label = &names.node(node).label;
-        let place = || (node.0 - self.tiers.group[0].0 + 1).to_string();
-        let short =
-            names.member(node).filter(|short| short.len() <= 2).map_or_else(place, String::from);
+        let (node, label) = (member.node, &self.run.names().node(member.node).label);
         let own = self.faults(node, &member.condition);
-        faults.extend((!own.is_empty()).then(|| format!("server {short} {}", own.join(", "))));
+        faults.extend((!own.is_empty()).then(|| format!("{label} {}", own.join(", "))));
         let class =
             ["member ", when(member.leads, "leads "), &self.node_class(node, &member.condition)];
-        let content =
-            vec![words("", &short), if member.leads { aloud(" leads") } else { nothing() }];
+        // A number here would read as a place in the queue.
+        let content = vec![icon(SERVER)];
         let name = if member.leads { format!("{label}, the leader") } else { label.clone() };
         self.node_button(
             &class.concat(),

@@ -9,6 +9,7 @@ pub const KEYS: &[(&str, &str)] = &[
     ("Shift with → or ←", "next and previous decision"),
     ("Ctrl (⌥ on a Mac) with → or ←", "next and previous part of the story"),
     ("Home and End", "start and end of the run"),
+    ("In the cluster: the arrow keys", "move between its clients, servers, wires and messages"),
     ("On an edge of a pause: ↓ and ↑", "0.1 s later or earlier; with Shift 1 s, with Alt 1 ms"),
     ("Ctrl or ⌘ with Z, and with Shift", "undo and redo your changes to the run"),
     ("Esc", "close a dialog, clear the selection, or see everything again"),
@@ -23,6 +24,7 @@ pub const LETTER_KEYS: &[(&str, &str)] = &[
     ("E", "change the duration of the first pause"),
     ("P, C, X, T", "pause, kill or cut the selected lane, or set its clock"),
     ("F", "switch the first fix on or off"),
+    ("V", "switch between the cluster and the history"),
     ("L", "copy the link to this moment"),
     ("?", "this help"),
 ];
@@ -32,7 +34,6 @@ pub const WORKBENCH_KEYS: &[(&str, &str)] = &[
     ("1, 2, 3, 4", "go to the log, the picture, the program, or what each node knows"),
     ("[ and ]", "select the previous and the next lane"),
     ("W", "show or hide why the selected event happened"),
-    ("V", "switch between the cluster and the history"),
     ("S", "switch to the selected node’s view and back"),
 ];
 pub const PRESENT_KEYS_TITLE: &str = "On a projector";
