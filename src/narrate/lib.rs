@@ -14,6 +14,7 @@ mod headline;
 mod headline_clauses;
 mod inspector;
 mod json;
+mod json_reader;
 mod json_value;
 mod markdown;
 mod mermaid;
@@ -43,6 +44,7 @@ pub use format::{
 pub use headline::{Headline, Tone, headline, headline_at};
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
 pub use json::json;
+pub use json_reader::Compact;
 pub use json_value::Json;
 pub use markdown::markdown;
 pub use mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
