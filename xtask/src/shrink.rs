@@ -7,8 +7,20 @@ use crate::prerequisites;
 use crate::profile::Profile;
 use crate::workspace::{program, root, run};
 
-/// Inlining would undo what the compiler's flags in `wasm.rs` gain.
-const WASM_OPT: [&str; 2] = ["-Oz", "--skip-pass=inlining-optimizing"];
+const WASM_OPT: [&str; 7] = [
+    // Small additions become the offsets of loads and stores. The first kilobyte is the far end of
+    // the stack, so no valid address wraps around.
+    "--low-memory-unused",
+    // These rebuild the control flow. The result needs two rounds.
+    "--flatten",
+    "--rereloop",
+    "-Oz",
+    "-Oz",
+    // Inlining would undo what the compiler's flags in `wasm.rs` gain.
+    "--skip-pass=inlining-optimizing",
+    // A repeated expression compresses better than a local that holds its value.
+    "--skip-pass=local-cse",
+];
 
 /// Optimises the module with this name.
 pub fn module(profile: Profile, module: &str, files: &mut Files) -> Result<(), String> {

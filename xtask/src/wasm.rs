@@ -116,7 +116,7 @@ fn in_chunks(profile: Profile, page: &Path, binder: &Binder, tool: &Path) -> Res
     run(program(tool).arg("split").args([page, &main, &folder]))?;
     let mut files = read_folder(&folder)?;
     files.append(&mut binder.bind(&main)?);
-    // Only the main module repays the time of wasm-opt: it gains two per cent.
+    // Only the main module repays the time of wasm-opt: it gains a few per cent.
     shrink::module(profile, MODULE, &mut files)?;
     shrink::minify(profile, &mut files)?;
     write_folder(&folder, &files)?;
