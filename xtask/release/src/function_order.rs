@@ -15,11 +15,11 @@ use wasmparser::{
 use crate::rewrite::{imported_functions, rewritten};
 
 /// Two functions resemble each other by the runs of this many bytes that both contain.
-const RUN_BYTES: usize = 7;
+const RUN_BYTES: usize = 6;
 /// A run that more functions contain says little, and counting it takes long.
-const MOST_SHARERS: usize = 120;
+const MOST_SHARERS: usize = 400;
 /// The next function is compared with this much of the latest code.
-const RECENT_BYTES: usize = 24_000;
+const RECENT_BYTES: usize = 30_000;
 
 /// The same module with its functions sorted, and without custom sections.
 pub fn sorted(wasm: &[u8]) -> Result<Vec<u8>, String> {

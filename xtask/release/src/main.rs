@@ -1,8 +1,11 @@
 //! The steps of a release that need libraries. Each works on files that `xtask` names.
 
+mod alignment;
 mod archive;
 mod chunks;
 mod function_order;
+mod import_names;
+mod locals;
 mod rewrite;
 mod unused_types;
 
@@ -22,6 +25,23 @@ const USAGE: &str = "expected one of
   pack FOLDER                 makes that folder's modules smaller, and joins the small ones
   sizes FOLDER FILE...        prints the size of each file after gzip
   zip ARCHIVE FOLDER FILE...  writes an archive of these files";
+
+/// The main module and its bindings, as `xtask-bind` names them.
+const MAIN: [&str; 2] = ["lockscope_bg.wasm", "lockscope.js"];
+
+type Step = fn(&[u8]) -> Result<Vec<u8>, String>;
+
+/// What makes each module smaller after gzip, in order.
+const STEPS: [Step; 7] = [
+    alignment::capped,
+    locals::from_fixed_number,
+    function_order::sorted,
+    locals::like_preceding_code,
+    // The new numbers make other functions resemble each other.
+    function_order::sorted,
+    locals::like_preceding_code,
+    unused_types::removed,
+];
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -48,9 +68,12 @@ fn main() -> ExitCode {
 fn pack(folder: &Path) -> Outcome {
     for module in chunks::modules(folder)? {
         let path = folder.join(module);
-        let sorted = function_order::sorted(&fs::read(&path)?)?;
-        fs::write(path, unused_types::removed(&sorted)?)?;
+        fs::write(&path, STEPS.iter().try_fold(fs::read(&path)?, |wasm, step| step(&wasm))?)?;
     }
+    let [module, script] = MAIN.map(|name| folder.join(name));
+    let (wasm, code) = import_names::shortened(&fs::read(&module)?, fs::read_to_string(&script)?)?;
+    fs::write(module, wasm)?;
+    fs::write(script, code)?;
     chunks::pack_small(folder)
 }
 
