@@ -14,8 +14,7 @@ pub fn check_for(run: &Run) -> &'static str {
 /// How a value of `resource.check` finds a stale write. Empty for a check with a name of its own.
 pub fn subtitle(run: &Run, check: &str) -> String {
     match (check, run.names().wording.token) {
-        ("version", UNORDERED) => "by version, for lack of tokens".into(),
-        ("version", _) => "by version".into(),
+        ("version", _) => "by comparing versions".into(),
         ("token", name) if name != UNORDERED => "by fencing token".into(),
         _ => String::new(),
     }

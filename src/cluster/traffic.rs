@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Micros, Table};
+use lockscope_core::sim::{Micros, Table, What};
 
 use crate::tiers::Tiers;
 
@@ -21,8 +21,8 @@ pub(crate) enum Traffic {
 pub(crate) fn classify(run: &Run, tiers: &Tiers) -> Vec<Traffic> {
     let (record, beats) = (&run.record, run.names().deployment.beats());
     let mut kinds = Vec::with_capacity(record.messages.len());
-    // Whether each node is repeating its request for a lock.
-    let mut retries = vec![false; run.names().nodes.len()];
+    // Whether each node only repeats its request for a lock, or has ended.
+    let mut is_routine = vec![false; run.names().nodes.len()];
     // The last routine request on each link.
     let mut asked = Table::new();
     let mut events = record.events.iter();
@@ -32,17 +32,22 @@ pub(crate) fn classify(run: &Run, tiers: &Tiers) -> Vec<Traffic> {
         for event in events.by_ref().take(sent - seen) {
             match event.note() {
                 Some(Testimony::Ask { ask: Ask::Acquire, first, .. }) => {
-                    retries[usize::from(event.node.0)] = !first;
+                    is_routine[usize::from(event.node.0)] = !first;
+                }
+                // A library may still say goodbye after its program has ended.
+                None if event.what == What::End(0) => is_routine[usize::from(event.node.0)] = true,
+                None if event.what == What::Restart => {
+                    is_routine[usize::from(event.node.0)] = false
                 }
                 Some(Testimony::Believe(..) | Testimony::Begin(_)) => {
-                    retries[usize::from(event.node.0)] = false;
+                    is_routine[usize::from(event.node.0)] = false;
                 }
                 _ => {}
             }
         }
         seen = sent;
         let (from, to, body) = (message.from, message.to, &message.body);
-        let repeats = beats.contains(&body.name) || retries[usize::from(from.0)];
+        let repeats = beats.contains(&body.name) || is_routine[usize::from(from.0)];
         let answers = asked.get(&(to, from)) == Some(&body.request);
         if repeats {
             asked.insert((from, to), body.request);

@@ -100,7 +100,9 @@ impl State {
     /// plays, because a press after each attempt must not leave the task.
     fn button_beside_story(&self) -> (String, Action) {
         if !self.is_decided() || self.tasks.level.is_some() {
-            return (strings::PLAY_THIS_RUN.into(), Action::Playback(PlaybackAction::Play));
+            let has_begun = self.cluster().is_some() && self.head.event.is_some() && !self.at_end();
+            let label = if has_begun { strings::PLAY_ON } else { strings::PLAY_THIS_RUN };
+            return (label.into(), Action::Playback(PlaybackAction::Play));
         }
         let label = match self.changed_numbers(self.slide().variant).as_slice() {
             [(_, value)] => strings::back_to_value(&value.to_string()),

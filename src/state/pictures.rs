@@ -8,7 +8,7 @@ use lockscope_lesson::{Beat, PictureKind};
 use super::State;
 use super::model::View;
 use super::playhead::Playhead;
-use super::script::Content;
+use super::script::{Content, Slide, plain_text};
 
 impl Playhead {
     /// The same position for the cluster.
@@ -65,12 +65,21 @@ impl State {
         is_free && self.cluster().is_some_and(has_outcome)
     }
 
+    /// Whether the first part that speaks of a client's validity time is still to come.
+    fn explains_validity_later(&self) -> bool {
+        let explains = |slide: &Slide| matches!(slide.content, Content::Part(beat) if plain_text(&self.lesson.beats[beat].blocks).contains("validity time"));
+        let mut story = self.story.script.slides[..self.story.script.end].iter();
+        self.show.run.names().deployment.is_independent()
+            && story.position(explains) > Some(self.story.slide)
+    }
+
     /// What the page asks of the cluster now.
     #[doc(hidden)]
     pub fn cluster_options(&self) -> Options {
         let mark = self.part().filter(|_| self.shows_slide()).and_then(|part| part.mark.as_deref());
         Options {
             tokens: self.shows_tokens(),
+            hides_deadlines: self.shows_slide() && self.explains_validity_later(),
             menus: !self.presenter.present,
             marked: mark.and_then(|id| self.show.run.names().find(id)),
             invited: self.invited(),

@@ -34,7 +34,7 @@ for (const [address, options, press] of [["zookeeper-recipe?part=queue", {}, "cl
     await hand(tab, "Wake A")[press]();
     await told(tab, /is gone$/);
     await stands(tab);
-    assert.match(await cluster(tab).innerText(), /\$110\s+should be \$1[37]0/);
+    assert.match(await cluster(tab).innerText(), /\$110\s+should be \$130/);
     await shot(tab, `cluster-harm-${press}`);
 
     const link = await tab.waitForFunction(() => /event=.*e=|e=.*event=/.test(location.hash) && location.href);

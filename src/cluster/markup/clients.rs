@@ -99,9 +99,11 @@ impl Painter<'_> {
             0 => String::new(),
             all => format!("{yes} of {all} "),
         };
-        let valid = client.deadline.map(|until| match until.since(self.now) {
-            left if left.0 == 0 => "no time left".into(),
-            left => format!("valid {}", seconds(left)),
+        let valid = client.deadline.filter(|_| !self.options.hides_deadlines).map(|until| {
+            match until.since(self.now) {
+                left if left.0 == 0 => "no time left".into(),
+                left => format!("valid {}", seconds(left)),
+            }
         });
         tag(
             "p",

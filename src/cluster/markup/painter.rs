@@ -16,6 +16,8 @@ use crate::tiers::Tiers;
 pub struct Options {
     /// Tokens are shown. They always are while the storage compares them.
     pub tokens: bool,
+    /// A client does not show its own deadline, because the words have yet to explain it.
+    pub hides_deadlines: bool,
     /// Each node has a button for its rarer faults.
     pub menus: bool,
     /// This node is ringed.

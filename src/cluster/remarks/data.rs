@@ -2,9 +2,10 @@
 
 use lockscope_core::judge::{Finding, Operation, Rejection, Testimony, Write};
 use lockscope_core::sim::EventId;
+use lockscope_core::systems::UNORDERED;
 use lockscope_narrate::{self as narrate, Tone};
 
-use super::teller::{Progress, Teller};
+use super::teller::{Progress, Teller, capital};
 
 impl Teller<'_> {
     /// The node that the event happens at.
@@ -49,11 +50,18 @@ impl Teller<'_> {
         };
         let (who, victim) = (self.name(op.section.client), self.name(old_op.section.client));
         let worth = self.ledger.worth(lost, old_op, old).filter(|worth| *worth != 0);
-        let what = worth.map_or("write".into(), |worth| narrate::amount(self.run, worth));
+        // The write may erase several others: all that came after its client's read.
+        let read = self.ledger.change(op, write).and_then(|change| write.value.checked_sub(change));
+        let gone = read.and_then(|read| old.value.checked_sub(read)).filter(|gone| *gone > 0);
+        let what = match (worth, gone) {
+            (Some(worth), Some(gone)) if gone != worth => narrate::amount(self.run, gone),
+            (Some(worth), _) => format!("{victim}’s {}", narrate::amount(self.run, worth)),
+            (None, _) => format!("{victim}’s write"),
+        };
         let (sum, storage) = (self.ledger.sum(op, write), self.storage());
         let text =
             format!("{who} writes {sum} over {victim}’s {}, and {storage} accepts it.", old.value);
-        self.say(Tone::Harm, format!("{victim}’s {what} is gone."), text);
+        self.say(Tone::Harm, format!("{what} is gone."), text);
     }
 
     pub fn rejects(&mut self, op: &Operation, is_write: bool, why: Rejection) {
@@ -64,13 +72,23 @@ impl Teller<'_> {
         let text = match (why, op.token) {
             (Rejection::Lower(seen), Some(own)) => {
                 let [seen, own] = [seen, own].map(|token| narrate::figure(names, token));
+                let called =
+                    if token == "token" { String::new() } else { format!(", its {token}") };
+                let noun = self.noun();
                 format!(
-                    "{storage} has seen {token} {seen}, and {who} has only {own}. Nothing is erased."
+                    "Each {noun} comes with a rising token{called}. {} has seen {seen}, and {who} has only {own}.",
+                    capital(&storage)
+                )
+            }
+            (Rejection::Version, _) if token == UNORDERED => {
+                let (noun, cell) = (self.noun(), names.cell(op.cell));
+                format!(
+                    "This {noun} has no rising token, so {storage} compares versions. The {cell} has changed since {who} read it."
                 )
             }
             (Rejection::Version | Rejection::Unmet(_), _) => {
                 format!(
-                    "the {} has changed since {who} read it. Nothing is erased.",
+                    "the {} has a newer version than the one that {who} read. Nothing is erased.",
                     names.cell(op.cell)
                 )
             }

@@ -9,17 +9,22 @@ use super::teller::{Progress, Teller};
 impl Teller<'_> {
     pub fn halts(&mut self, node: ProcId, how: Halt) {
         let (who, noun, client) = (self.name(node), self.noun(), *self.client(node));
+        let is_granted = client.granted.is_some_and(|grant| self.truths.contains(&grant));
+        let advice = format!(
+            "For a stale write, wake it, and pause a client that says “I have the {noun}”."
+        );
         let text = match (client.belief, client.progress) {
             _ if !self.is_client(node) => "Its messages wait until it wakes.".into(),
             (Some(_), Progress::HasRead) => {
                 format!("It has the {noun} and has read, but it has not written yet.")
             }
-            (Some(_), Progress::HasWritten) => {
-                "It has already written, so this pause can lose nothing. Pause a client before its write.".into()
-            }
             (Some(_), Progress::Nothing) => format!("It has the {noun}, but it has read nothing yet."),
-            (None, _) if self.run.judgement.metrics.attempts == 0 => "The others go on.".into(),
-            (None, _) => format!("It does not have the {noun}. A pause is dangerous for the client that has it."),
+            (_, Progress::HasWritten) => {
+                "It has already written, so this pause can lose nothing. The dangerous time is between a read and its write.".into()
+            }
+            _ if self.run.judgement.metrics.attempts == 0 => "The others go on.".into(),
+            _ if is_granted => format!("It has not heard yet that the {noun} is its own. {advice}"),
+            _ => format!("It does not have the {noun}. {advice}"),
         };
         self.say(Tone::Calm, format!("{who} is {}.", narrate::stopped(how)), text);
     }
@@ -30,18 +35,19 @@ impl Teller<'_> {
             _ if !self.is_client(node) || self.run.judgement.metrics.attempts == 0 => {
                 (Tone::Calm, String::new())
             }
-            (None, _) => {
-                (Tone::Calm, format!("It did not have the {noun}, so its pause cost only time."))
-            }
             (_, Progress::HasWritten) => {
                 (Tone::Calm, "It was paused after its write, so nothing is lost.".into())
             }
+            (None, _) => (
+                Tone::Calm,
+                format!("It had not begun to use the {noun}, so its pause cost only time."),
+            ),
             _ if self.is_stale(&client) => {
                 (Tone::Near, format!("It goes on as if it still had the {noun}."))
             }
             _ => (
                 Tone::Calm,
-                format!("It still has the {noun}, so nothing is lost. The pause was too short."),
+                format!("Its {noun} outlasted the pause, so nothing is lost. Try a longer pause."),
             ),
         };
         self.say(tone, format!("{who} wakes up."), text);
@@ -63,7 +69,7 @@ impl Teller<'_> {
                 let enough = if 2 * up > all {
                     "still a majority"
                 } else {
-                    "no majority, so nobody gets the lock"
+                    "no majority, so no further client gets the lock"
                 };
                 format!("That leaves {up} of {all} servers. That is {enough}.")
             }

@@ -1,6 +1,6 @@
 //! What the remarks remember of each client. The file of each subject adds its own methods.
 
-use lockscope_core::judge::{Finding, Grant, Testimony};
+use lockscope_core::judge::{Ask, Finding, Grant, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, EventId, ProcId, Set, What};
 use lockscope_diagram::Ledger;
@@ -36,6 +36,8 @@ pub(super) enum Progress {
 pub(super) struct ClientState {
     /// The grant that the client acts under.
     pub belief: Option<Grant>,
+    /// Its newest grant, which it may not have heard of.
+    pub granted: Option<Grant>,
     pub progress: Progress,
     pub is_paused: bool,
     /// Its last operation was rejected.
@@ -69,12 +71,18 @@ impl<'r> Teller<'r> {
         (self.id, self.findings) = (id, &findings[from..to]);
         let client = &mut self.clients[usize::from(event.node.0)];
         match (&event.what, event.note()) {
-            (_, Some(Testimony::Grant { .. })) => _ = self.truths.insert(Grant(id)),
+            (_, Some(Testimony::Grant { client, .. })) => {
+                self.truths.insert(Grant(id));
+                self.client(*client).granted = Some(Grant(id));
+            }
             (_, Some(Testimony::Free(grant, _))) => _ = self.truths.remove(grant),
             (_, Some(Testimony::Believe(_, grant, _))) => {
                 (client.belief, client.progress) = (Some(*grant), Progress::Nothing);
             }
             (_, Some(Testimony::Doubt(..))) => client.belief = None,
+            (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => {
+                client.progress = Progress::Nothing
+            }
             (_, Some(Testimony::Read(_))) => client.progress = Progress::HasRead,
             (_, Some(Testimony::Write(_, write))) if !write.more => {
                 client.progress = Progress::HasWritten
@@ -115,15 +123,17 @@ impl<'r> Teller<'r> {
     }
 
     pub fn say(&mut self, tone: Tone, title: String, text: String) {
-        let [title, text] = [title, text].map(|words| match words.strip_prefix("the ") {
-            Some(rest) => format!("The {rest}"),
-            None => words,
-        });
+        let (title, text) = (capital(&title), capital(&text));
         self.remarks.push(Remark { event: self.id.0, tone, title, text, is_routine: false });
     }
 
     pub fn mention(&mut self, title: String) {
-        let (event, tone, text) = (self.id.0, Tone::Calm, String::new());
+        let (event, tone, title, text) = (self.id.0, Tone::Calm, capital(&title), String::new());
         self.remarks.push(Remark { event, tone, title, text, is_routine: true });
     }
+}
+
+/// Words that begin a sentence. Only an article changes, because a name keeps its spelling.
+pub(super) fn capital(words: &str) -> String {
+    words.strip_prefix("the ").map_or_else(|| words.into(), |rest| format!("The {rest}"))
 }

@@ -1,6 +1,6 @@
 //! The messages on the wires, with their labels.
 
-use lockscope_core::judge::{Testimony, Token};
+use lockscope_core::judge::{Ask, Testimony, Token};
 use lockscope_core::run::{EditTarget, event};
 use lockscope_core::sim::{MessageInfo, MsgId};
 use lockscope_core::systems::Body;
@@ -86,6 +86,7 @@ impl Reading<'_> {
             (None, Some(Testimony::Refuse(..) | Testimony::Decline(..))) => {
                 ("no".into(), Role::Ink)
             }
+            (None, _) if let Some(words) = self.step_answered(id) => (words.into(), Role::Ink),
             (None, _) if words.is_empty() => ("OK".into(), Role::Ink),
             // One of several requests that a client sends at once shares the label of the first.
             (None, _) => {
@@ -96,6 +97,22 @@ impl Reading<'_> {
             }
         };
         (words, token, role)
+    }
+
+    /// The plain word for the reply to a step of the queue's recipe, in place of the protocol's.
+    fn step_answered(&self, id: MsgId) -> Option<&'static str> {
+        let (record, reply) = (&self.run.record, self.run.record.message(id));
+        let mut earlier = record.messages[..id.0 as usize].iter().rev();
+        let request = earlier.find(|other| (other.from, other.to) == (reply.to, reply.from))?;
+        match record
+            .event(request.sent)
+            .note()
+            .filter(|_| request.body.request == reply.body.request)?
+        {
+            Testimony::Ask { ask: Ask::List, .. } => Some("the queue"),
+            Testimony::Ask { ask: Ask::Watch | Ask::WatchAll, .. } => Some("reply"),
+            _ => None,
+        }
     }
 
     fn is_twin(&self, one: MsgId, other: MsgId) -> bool {

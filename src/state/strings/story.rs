@@ -3,6 +3,7 @@
 pub const STORY: &str = "Story";
 pub const PLAY_STORY: &str = "Play";
 pub const PLAY_THIS_RUN: &str = "Play this run";
+pub const PLAY_ON: &str = "Play on";
 pub const STOP_PLAYING: &str = "Stop";
 pub const GO_ON: &str = "Go on";
 pub const PART_BACK: &str = "Back";
@@ -35,7 +36,7 @@ pub fn wake(client: &str) -> String {
 }
 
 pub fn try_fix(fix: &str) -> String {
-    format!("Switch on “{fix}” to see the same run again.")
+    format!("Now switch on “{fix}”.")
 }
 
 pub fn time_waits(press: &str) -> String {

@@ -213,7 +213,7 @@ impl Player {
         if !state.playback.playing {
             return;
         }
-        let passed = inner.last.map_or(0.0, |last| (now - last).clamp(0.0, LONGEST_FRAME));
+        let passed = inner.last.map_or(0.0, |last| LONGEST_FRAME.min((now - last).max(0.0)));
         inner.last = Some(now);
         let action = inner.progress.advance(&state, passed, browser::reduced_motion());
         // Scroll before writing to the DOM, to avoid a second layout in this frame.
@@ -340,13 +340,14 @@ impl Player {
         let y = y_at(picture, inner.progress.at);
         let from_top = y - f64::from(picture.header_height);
         if let Some(clip) = self.nodes.clip.cast::<Element>() {
-            let _ = clip.set_attribute("height", &format!("{:.1}", from_top.max(0.0)));
+            let _ = clip.set_attribute("height", &pixels(from_top.max(0.0)));
         }
         if let Some(head) = self.nodes.head.cast::<Element>() {
-            let _ = head.set_attribute("transform", &format!("translate(0 {y:.1})"));
+            let _ = head.set_attribute("transform", &format!("translate(0 {})", pixels(y)));
         }
         if let Some(plate) = self.nodes.plate.cast::<HtmlElement>() {
-            let _ = plate.set_attribute("style", &format!("top:calc({from_top:.1}*var(--px))"));
+            let _ =
+                plate.set_attribute("style", &format!("top:calc({}*var(--px))", pixels(from_top)));
         }
         // Round during playback, because the last digits would only flicker.
         let grain = if inner.state.playback.playing { 10_000 } else { 1 };
@@ -371,7 +372,7 @@ impl Player {
             let Some(dot) = dot.cast::<Element>() else { continue };
             let x = flying.next();
             if let Some(x) = x {
-                let place = format!("translate({x:.1} {y:.1})");
+                let place = format!("translate({} {})", pixels(x), pixels(y));
                 let _ = dot.set_attribute("transform", &place);
             }
             let seen = if x.is_some() { "visible" } else { "hidden" };
@@ -396,6 +397,13 @@ impl Drop for Player {
             let _ = window.cancel_animation_frame(frame);
         }
     }
+}
+
+/// A length to a tenth of a pixel. Printing a float, as `{:.1}` and a panic of `f64::clamp` do,
+/// would add 8 kB to the download.
+fn pixels(length: f64) -> String {
+    let tenths = (length * 10.0) as i64;
+    format!("{}{}.{}", if tenths < 0 { "-" } else { "" }, tenths.abs() / 10, tenths.abs() % 10)
 }
 
 fn flights(picture: &Picture) -> Vec<MovingMessage> {

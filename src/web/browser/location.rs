@@ -39,7 +39,7 @@ impl ThrottledWrite {
     fn put(&self, new: String, write: fn()) {
         let now = Date::now();
         // The system clock may have been set back meanwhile.
-        let early = (self.due.get() - AHEAD - now).clamp(0.0, APART);
+        let early = APART.min((self.due.get() - AHEAD - now).max(0.0));
         self.next.replace(Some((Timeout::new(early.max(WAITS) as u32, write), new)));
         if early <= 0.0 && now - self.written.get() > 3.0 * WAITS {
             write();

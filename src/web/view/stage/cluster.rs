@@ -1,6 +1,7 @@
 //! The stage with the cluster in front. The history joins it at a harm or a rejection.
 
 use lockscope_cluster::{Act, Moment, Options};
+use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_state::{Action, State};
 use web_sys::Element;
@@ -12,8 +13,10 @@ use crate::browser::dispatch::{Shared, StateProps};
 use crate::browser::{self, use_width};
 use crate::view::cluster::ClusterView;
 
-/// From this width of the stage on, both pictures keep a readable size, in pixels at the normal font size.
-const ROOM_FOR_BOTH: i32 = 840;
+/// Both pictures keep a readable size on a stage with this width, and this much more for each client.
+/// The lengths are pixels at the normal font size.
+const ROOM_FOR_BOTH: i32 = 320;
+const ROOM_FOR_CLIENT: i32 = 260;
 
 #[derive(Properties, PartialEq)]
 pub struct ClusterStageProps {
@@ -26,7 +29,9 @@ pub struct ClusterStageProps {
 pub fn ClusterStage(props: &ClusterStageProps) -> Html {
     let StateProps { state, to } = &props.page;
     let (stage, pointed) = (use_node_ref(), use_state_eq(Pointed::default));
-    let has_room = props.nodes.viewport.to_picture(use_width(&stage)) >= ROOM_FOR_BOTH;
+    let clients = state.show.run.names().of_kind(NodeKind::Client).count().max(2) as i32;
+    let has_room = props.nodes.viewport.to_picture(use_width(&stage))
+        >= ROOM_FOR_BOTH + clients * ROOM_FOR_CLIENT;
     let shows_both = has_room && state.shows_both_pictures();
     let onpointerover = shows_both.then(|| {
         let (state, pointed) = (state.clone(), pointed.setter());

@@ -30,7 +30,11 @@ fn content(state: &State, event: u32) -> Html {
     // The story's picture leaves some events out. Their sentences show that a step was made.
     let step = state.stage.stepped.then(|| state.event_told(event)).flatten();
     let is_asking = state.open_question().is_some_and(|(asked, _)| asked <= event);
-    match (state.verdict().filter(|_| !is_asking), step) {
+    // The cluster shows the present, so a near miss that is over waits for the end of the run.
+    let is_over = |verdict: &Headline| {
+        verdict.tone == Tone::Near && state.cluster().is_some() && event < state.show.finished
+    };
+    match (state.verdict().filter(|verdict| !is_asking && !is_over(verdict)), step) {
         (Some(headline), step) => result(state, &headline, event, step),
         (None, Some(step)) => sentence(step),
         (None, None) if is_asking => html! {},

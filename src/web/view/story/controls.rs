@@ -43,6 +43,9 @@ pub fn story_controls(props: &StateProps) -> Html {
         }
     };
     let pause = Action::Playback(PlaybackAction::Pause);
+    // The main button ends the learner's pause, and this one lets it last.
+    let is_waiting =
+        matches!(state.main_button().effect, MainEffect::Do(Action::Hand(..))) && !state.at_end();
     let can_play = state.presenter.present
         && state.shows_slide()
         && state.asked().is_none()
@@ -58,6 +61,8 @@ pub fn story_controls(props: &StateProps) -> Html {
             }
             if state.is_travelling() || state.story.pace == Pace::Read {
                 { small("play", STOP, strings::STOP_PLAYING, pause) }
+            } else if is_waiting {
+                { small("play", PLAY, strings::PLAY_ON, Action::Playback(PlaybackAction::Play)) }
             } else if can_play {
                 { small("play", PLAY, strings::PLAY_STORY, Action::Story(StoryAction::Play)) }
             }
