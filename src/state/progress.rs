@@ -102,7 +102,7 @@ impl Progress {
         self.elapsed += millis;
         let top = y_at(&state.show.picture, self.from);
         let distance = y_of(state, goal) - top;
-        let share = self.elapsed / (distance / SPEED).clamp(SHORTEST_LEG, LONGEST_LEG);
+        let share = self.elapsed / LONGEST_LEG.min(SHORTEST_LEG.max(distance / SPEED));
         if share >= 1.0 {
             return Some(self.land(state, goal));
         }
