@@ -109,6 +109,7 @@ mod architecture;
 mod cli;
 mod documents;
 mod fuzz;
+mod playground;
 mod released;
 mod start_page;
 mod support;
