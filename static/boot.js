@@ -71,11 +71,13 @@ function follow() {
     if (url !== location.href) history.replaceState(null, "", url);
   }
   const lesson = lessonOf(route);
+  const chunks = built.chunks?.split(" ").filter(Boolean);
   if (!lesson) {
     showStaticPart();
+    if (built.playground) startProgram([built.playground, ...chunks]);
   } else if (lesson.id === built.lesson && !lesson.isOwnFile) {
     // The static part stays until the program has opened the lesson.
-    startProgram([lessonFile(lesson.id), ...built.chunks.split(" ").filter(Boolean)]);
+    startProgram([lessonFile(lesson.id), ...chunks]);
   } else if (built.lesson) {
     startProgram([]);
   } else {
@@ -119,6 +121,7 @@ function rememberLesson() {
 globalThis.lockscope = {
   route: programRoute,
   fetchLesson: (stem) => fetchFile(lessonFile(stem)),
+  fetchPlayground: () => fetchFile(built.playground),
   urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle,
   // The script that loads the program's chunks calls this one.
   fetchChunk,

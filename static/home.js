@@ -3,7 +3,7 @@
 
 import { loadAhead } from "./loader.js";
 import { saveForOffline } from "./offline.js";
-import { ROOT, lessonOf, urlOf } from "./site.js";
+import { ROOT, built, lessonOf, urlOf } from "./site.js";
 
 /** A site that is already saved says so within this time. */
 const SAVED_SITE_ANSWERS_MS = 1000;
@@ -68,7 +68,9 @@ function showProgress() {
 
 // ---- The reader's place --------------------------------------------------------------------------------------------
 
-const fragment = () => location.hash || LESSONS;
+/** A link to a round of the playground belongs to the view of the lessons. */
+const isRound = () => "playground" in built && /^#\/play(\?|$)/.test(location.hash);
+const fragment = () => (isRound() ? LESSONS : location.hash || LESSONS);
 const linksOf = (view) => [...view.querySelectorAll("a")];
 
 /** The fragment of the last `route` event. */
@@ -93,7 +95,7 @@ function rememberPlace(link) {
 }
 
 function restorePlace(view, isFirstRoute) {
-  const place = places[routed];
+  const place = isRound() ? { top: 0 } : places[routed];
   // A frame must not take the focus from the page around it.
   if (!isFirstRoute || window === window.top) {
     (linksOf(view)[place?.link] ?? view.querySelector("h1")).focus({ preventScroll: true });

@@ -93,11 +93,14 @@ export function loadWorkbenchStyle() {
   return workbenchStyle;
 }
 
-/** Fills the browser's cache with what a first lesson needs. */
+/** The start of the program, once it has begun. */
+let started;
+
+/** Fills the browser's cache with what a first lesson needs. A program that is starting does that by itself. */
 export async function loadAhead() {
   if (!canStart) return;
   const load = async (file) => (await request(fileUrl(file), "low")).blob();
-  await Promise.allSettled([built.wasm, ...built.modules.split(" ")].map(load));
+  await (started ?? Promise.allSettled([built.wasm, ...built.modules.split(" ")].map(load)));
 }
 
 // ---- Progress ------------------------------------------------------------------------------------------------------
@@ -188,8 +191,6 @@ async function start(files) {
     display.ended();
   }
 }
-
-let started;
 
 /** Starts the program, once. `files` are those that it will ask for first. */
 export function startProgram(files) {

@@ -60,7 +60,7 @@ export function gatherAddress() {
   history.replaceState(null, "", url);
 }
 
-/** Applies the reader's theme without the program, which loads late and never runs the start page. */
+/** Applies the reader's theme without the program, which loads late. */
 export function applyTheme() {
   let kept = null;
   try {

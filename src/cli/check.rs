@@ -4,7 +4,7 @@ use std::path::Path;
 
 use lockscope_conformance as conformance;
 use lockscope_lesson::{self as lesson, Checked, Lesson, Located, SourcePosition};
-use lockscope_site::{Folder, parallel};
+use lockscope_site::{Folder, parallel, read_playground};
 
 use super::args::Args;
 use super::lesson_file::{draft, located};
@@ -16,6 +16,7 @@ lockscope check PATH...
 
 Checks lesson files, and all lessons in a folder except README.md. Runs every variant and assertion.
 Prints each error as file:line:column, including anything that a published lesson still needs.
+In a folder, it also plays the guided round of playground.toml.
 `run` and `search` need only a scenario. The last line is
 N lessons, N assertions passed, N failed
 ";
@@ -74,6 +75,7 @@ impl CheckTotals {
         {
             self.add(file);
         }
+        self.playground(&folder);
         if let [first, more @ ..] = found.others.as_slice() {
             let first = folder.shown(first);
             let more =
@@ -81,6 +83,13 @@ impl CheckTotals {
             self.say(&format!(
                 "{first}{more}: skipped because lesson files end in .md (no failure)"
             ));
+        }
+    }
+
+    fn playground(&mut self, folder: &Folder) {
+        if let Err(errors) = read_playground(folder) {
+            self.failed += 1;
+            self.refuse(errors.lines().map(String::from).collect());
         }
     }
 

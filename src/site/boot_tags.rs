@@ -6,6 +6,7 @@ use lockscope_lesson::sandbox::SANDBOX;
 
 use super::files::{Files, content_hash, versioned};
 use super::lessons;
+use super::playground::{PACKED, Playground};
 use super::program::Program;
 use super::scripts::Imports;
 use super::tools::{self, CHEAT_SHEET, Tools};
@@ -21,6 +22,8 @@ pub struct Release<'r> {
     pub lessons: &'r [Lesson],
     /// The pages beside the lessons.
     pub tools: &'r Tools,
+    /// The playground of the start page.
+    pub playground: Option<&'r Playground>,
     /// The site's public address, if the course names it.
     pub address: Option<&'r str>,
     /// Whether the pages save the site for offline use.
@@ -82,21 +85,31 @@ fn meta(kind: &'static str, name: &str, content: &str) -> Element {
 /// The tags of a lesson's page, or else of the start page.
 fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result<String, String> {
     let up = if lesson.is_some() { "../" } else { "" };
-    let boot = boot_script(release, lesson, files)?
+    let mut boot = boot_script(release, lesson, files)?
         .with("src", format!("{up}{}", versioned("boot.js", files)?));
+    let mut scripts = Vec::new();
+    let playground = release.playground.filter(|_| lesson.is_none());
+    if let Some(Playground { system, .. }) = playground {
+        let chunks = release.program.chunks.get(system).map(|files| files.join(" "));
+        boot = boot.with("data-playground", versioned(PACKED, files)?);
+        boot = boot.with("data-chunks", chunks.unwrap_or_default());
+        let script = Element::new("script").with("type", "module");
+        scripts.push(script.with("src", versioned("playground.js", files)?));
+    }
+    scripts.extend([boot, from_file(up, files)?]);
     let link = |rel: &str, to: &str| {
         Element::new("link").with("rel", rel).with("href", format!("{up}{to}"))
     };
-    let ahead: Vec<Element> = match lesson {
-        Some(_) if release.program.wasm.is_empty() => Vec::new(),
-        // The main module takes longest, so its download begins before any script has arrived.
-        Some(_) => {
-            let module = link("preload", &release.program.wasm).with("as", "fetch");
-            vec![module.with("fetchpriority", "low").with("media", "(scripting: enabled)")]
-        }
+    let mut ahead = Vec::new();
+    if lesson.is_none() {
         // An old address waits for these before it can redirect.
-        None => release.imports.iter().map(|address| link("modulepreload", address)).collect(),
-    };
+        ahead.extend(release.imports.iter().map(|address| link("modulepreload", address)));
+    }
+    if (lesson.is_some() || playground.is_some()) && !release.program.wasm.is_empty() {
+        // The main module takes longest, so its download begins before any script has arrived.
+        let module = link("preload", &release.program.wasm).with("as", "fetch");
+        ahead.push(module.with("fetchpriority", "low").with("media", "(scripting: enabled)"));
+    }
     let picture = lesson.or(release.lessons.first()).map(preview_file);
     let preview = picture.filter(|picture| files.contains_key(picture)).map(|picture| {
         let site =
@@ -106,7 +119,6 @@ fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result
             meta("name", "twitter:card", "summary_large_image"),
         ]
     });
-    let scripts = [boot, from_file(up, files)?];
     Ok(preview.into_iter().flatten().chain(scripts).chain(ahead).map(|tag| html(&tag)).collect())
 }
 

@@ -10,6 +10,9 @@ use super::files::{Files, about};
 /// The maximum depth of the search for lessons.
 const DEEPEST: usize = 8;
 
+/// The file of the start page's playground.
+pub const PLAYGROUND: &str = "playground.toml";
+
 /// Lesson files, with the files that arrange them.
 #[derive(Debug)]
 pub enum Folder {
@@ -24,7 +27,7 @@ pub enum Folder {
 pub struct Listing {
     /// The lesson files.
     pub lessons: Vec<String>,
-    /// All others, except hidden files, the manual and the course.
+    /// All others, except hidden files, the manual, the course and the playground.
     pub others: Vec<String>,
 }
 
@@ -45,7 +48,7 @@ impl Folder {
             let file = name.rsplit('/').next().unwrap_or_default().to_lowercase();
             // The Windows editor appends `.txt`, and Windows hides that extension.
             match file.strip_suffix(".txt").unwrap_or(&file) {
-                "readme.md" | "course.toml" => {}
+                "readme.md" | "course.toml" | PLAYGROUND => {}
                 file if [".md", ".markdown"].iter().any(|end| file.ends_with(end)) => {
                     listing.lessons.push(name);
                 }

@@ -1,6 +1,6 @@
 //! Fills in the template `index.html`.
 
-use lockscope_diagram::escape;
+use lockscope_diagram::{Element, escape};
 use lockscope_lesson::Lesson;
 
 use super::files::{Files, versioned};
@@ -22,6 +22,7 @@ pub fn add(
     course: &Course,
     lessons: &[Lesson],
     tools: &[Tool],
+    playground: Option<&Element>,
     files: &mut Files,
 ) -> Result<(), String> {
     let template = String::from_utf8_lossy(files.get(PAGE).map_or(&[], Vec::as_slice));
@@ -29,7 +30,7 @@ pub fn add(
     let about = "Lockscope shows why a distributed lock is not a mutex: a deterministic simulation \
         that you break and fix.";
     let parts = [
-        ("views", pages::start_page(course, lessons, tools)),
+        ("views", pages::start_page_with(course, lessons, tools, playground)),
         ("navigation", pages::navigation(lessons, tools)),
         ("title", or(&course.title, "Lockscope")),
         ("preview title", or(&course.title, "Lockscope: break a distributed lock")),

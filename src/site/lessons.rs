@@ -79,10 +79,15 @@ pub fn version(files: &Files) -> String {
     content_hash(packed(files).map(|(_, bytes)| bytes))[..8].into()
 }
 
-/// Adds each lesson's static page `lessons/ID.html` and its teacher's sheet `lessons/ID-teacher.html`.
+/// Adds each lesson's static page `lessons/ID.html`, its teacher's sheet `lessons/ID-teacher.html`
+/// and the picture on its card.
 pub fn add_pages(lessons: Vec<Lesson>, unwritten: &mut Unwritten) {
     for lesson in lessons.into_iter().map(Arc::new) {
         let stem = lesson.stem();
+        if lesson.report.is_none() && lesson.newest_edition.is_none() {
+            let (path, lesson) = (pages::card_picture_file(&lesson), lesson.clone());
+            unwritten.add(path, move |_| Ok(pages::card_picture(&lesson)));
+        }
         // A case is for self-study, so it has no teacher's sheet.
         if lesson.report.is_none() {
             let lesson = lesson.clone();

@@ -9,6 +9,7 @@ use crate::boot_tags::Release;
 use crate::files::Files;
 use crate::folder::Folder;
 use crate::pages::Course;
+use crate::playground::{self, Playground};
 use crate::program::Program;
 use crate::scripts::{self, Imports};
 use crate::tools::{self, Tools};
@@ -30,6 +31,7 @@ pub struct Outline {
 pub(crate) struct Layout {
     course: Course,
     tools: Tools,
+    playground: Option<Playground>,
     pub imports: Imports,
 }
 
@@ -51,12 +53,14 @@ impl Outline {
             course.borrow_groups(index_page::course(built_in)?, &lessons);
         }
         let tools = tools::add(&folders, &lessons, &mut files, &mut unwritten)?;
-        index_page::add(&course, &lessons, &tools.all, &mut files)?;
+        let playground = playground::add(&folders, &mut files)?;
+        let still = playground.as_ref().map(|playground| &playground.still);
+        index_page::add(&course, &lessons, &tools.all, still, &mut files)?;
         let place = folder.shown(index_page::COURSE);
         let unknown =
             |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.");
         let warnings = course.unknown_lessons(&lessons).into_iter().map(unknown).collect();
-        let layout = Layout { course, tools, imports };
+        let layout = Layout { course, tools, playground, imports };
         Ok(Outline { files, unwritten, lessons, warnings, layout })
     }
 }
@@ -68,7 +72,8 @@ impl Layout {
         program: &'r Program,
         offline: bool,
     ) -> Release<'r> {
-        let Layout { course, tools, imports } = self;
-        Release { program, imports, lessons, tools, address: course.address.as_deref(), offline }
+        let Layout { course, tools, playground, imports } = self;
+        let (playground, address) = (playground.as_ref(), course.address.as_deref());
+        Release { program, imports, lessons, tools, playground, address, offline }
     }
 }

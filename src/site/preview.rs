@@ -31,7 +31,8 @@ impl Preview {
 
     /// A file that is no page.
     pub fn file(&self, path: &str) -> Option<Vec<u8>> {
-        self.outline.files.get(path).cloned()
+        let Outline { files, unwritten, .. } = &self.outline;
+        files.get(path).cloned().or_else(|| Some(unwritten.write(path, files)?.ok()?.into()))
     }
 
     /// A page, or why it cannot be written. Every page changes when any script, style or lesson does.

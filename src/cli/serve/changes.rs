@@ -33,8 +33,8 @@ impl Stamps {
 
 fn files_of(place: &Path) -> Vec<PathBuf> {
     let Ok(listing) = Folder::Disk(place.into()).list() else { return vec![place.into()] };
-    let course = ["course.toml", "course.toml.txt"].map(String::from);
+    let unlisted = ["course.toml", "course.toml.txt", "playground.toml"].map(String::from);
     let used = listing.others.into_iter().filter(|name| USED.iter().any(|end| name.contains(end)));
-    let names = listing.lessons.into_iter().chain(used).chain(course);
+    let names = listing.lessons.into_iter().chain(used).chain(unlisted);
     names.map(|name| place.join(name)).collect()
 }

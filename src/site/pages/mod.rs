@@ -1,5 +1,6 @@
 //! The static pages of a site, with their fixed texts. They need no scripts.
 
+mod card_picture;
 mod course;
 mod evidence;
 pub mod first_slide;
@@ -11,11 +12,12 @@ mod static_page;
 mod teacher;
 pub mod tools;
 
+pub use card_picture::{card_picture, card_picture_file};
 pub use course::{Course, Tool};
 pub use evidence::{Recording, evidence_page, recording_page};
 pub use html::html;
 pub use opening::Opening;
 pub use read_and_print::lesson_page;
-pub use start_page::{navigation, start_page};
+pub use start_page::{navigation, start_page, start_page_with};
 pub use static_page::{BUILD_TAGS, Shell};
 pub use teacher::{teacher, teacher_page};

@@ -7,6 +7,7 @@ use lockscope_diagram::Element;
 use lockscope_documents::prose::{said, tag};
 use lockscope_lesson::Lesson;
 
+use super::card_picture::{HEIGHT, card_picture_file};
 use super::course::{Course, Group, LearningPath, Tool};
 use super::html::html;
 use super::teacher::TEACHER;
@@ -17,17 +18,29 @@ const CASES_LEAD: &str = "Each case turns a public report about real software in
     can change. Some reports describe an incident. Other reports ask a question or point out a bug.";
 const TEACHERS_LEAD: &str = "Each lesson comes with a projector view, a teacher’s script and a \
     printable hand-out. In a lesson, “Share” copies it for a course page.";
+const PLAYGROUND: &str = "Playground";
 const PRESENT: &str = "Present";
 const READ: &str = "Read and print";
 
 /// The HTML of all views. Outdated editions are not listed.
 pub fn start_page(course: &Course, lessons: &[Lesson], tools: &[Tool]) -> String {
+    start_page_with(course, lessons, tools, None)
+}
+
+/// Like [`start_page`], with the first moment of a playground beside the heading.
+pub fn start_page_with(
+    course: &Course,
+    lessons: &[Lesson],
+    tools: &[Tool],
+    playground: Option<&Element>,
+) -> String {
     let (cases, lessons): (Vec<_>, Vec<_>) = lessons
         .iter()
         .filter(|lesson| lesson.newest_edition.is_none())
         .partition(|lesson| lesson.report.is_some());
     let paths: Vec<_> = course.paths.iter().filter(|p| !p.required(&lessons).is_empty()).collect();
-    let mut views = vec![lessons_view(course, &paths, &lessons, tools)];
+    let hero = hero(course, &lessons, playground);
+    let mut views = vec![lessons_view(hero, course, &paths, &lessons, tools)];
     views.extend(paths.iter().map(|path| path_view(path, &lessons, tools)));
     views.extend([cases_view(&cases), teachers_view(&lessons, &cases)]);
     views.iter().map(html).collect()
@@ -46,6 +59,7 @@ pub fn navigation(lessons: &[Lesson], tools: &[Tool]) -> String {
 }
 
 fn lessons_view(
+    hero: Element,
     course: &Course,
     paths: &[&LearningPath],
     lessons: &[&Lesson],
@@ -73,14 +87,15 @@ fn lessons_view(
     let is_grouped = |lesson: &Lesson| course.groups.iter().any(|g| g.lessons.contains(&lesson.id));
     let rest: Vec<_> = lessons.iter().copied().filter(|lesson| !is_grouped(lesson)).collect();
     let rest_title = if rest.len() == lessons.len() { "Lessons" } else { "More lessons" };
-    tag("div", "home-view", [hero(course, lessons)])
+    tag("div", "home-view", [hero])
         .holding((!paths.is_empty()).then(|| tag("ul", "doors", doors)))
         .holding(groups)
         .holding(section(rest_title, "cards", rest.into_iter().map(lesson_card)))
 }
 
-/// The heading and the main button. The first lesson stands in if the course names none that exists.
-fn hero(course: &Course, lessons: &[&Lesson]) -> Element {
+/// The heading, the main button and the playground.
+/// The first lesson stands in if the course names none that exists.
+fn hero(course: &Course, lessons: &[&Lesson], playground: Option<&Element>) -> Element {
     let start = course
         .start
         .as_ref()
@@ -96,7 +111,11 @@ fn hero(course: &Course, lessons: &[&Lesson]) -> Element {
     let links = (!course.links.is_empty()).then(|| tag("p", "course-links", links));
     let (title, own_lead) = (course.title.as_deref(), course.lead.as_deref());
     let heading = heading(title.unwrap_or(TITLE), own_lead.unwrap_or(lead));
-    tag("div", "hero", [heading]).holding(button).holding(links)
+    let class = if playground.is_some() { "hero with-playground" } else { "hero" };
+    let playground = playground.map(|still| {
+        tag("section", "", [still.clone()]).with("id", "playground").with("aria-label", PLAYGROUND)
+    });
+    tag("div", class, [heading]).holding(button).holding(links).holding(playground)
 }
 
 fn path_view(path: &LearningPath, lessons: &[&Lesson], tools: &[Tool]) -> Element {
@@ -154,7 +173,14 @@ fn section(title: &str, class: &str, items: impl Iterator<Item = Element>) -> Op
 }
 
 fn lesson_card(lesson: &Lesson) -> Element {
-    card(lesson_link(lesson, false), &lesson.title, &lesson.hook, minutes(&[lesson]))
+    card(with_picture(lesson, false), &lesson.title, &lesson.hook, minutes(&[lesson]))
+}
+
+/// A card's link. The picture only decorates it, so a screen reader skips the picture.
+fn with_picture(lesson: &Lesson, present: bool) -> Element {
+    let picture = tag("img", "card-picture", []).with("loading", "lazy").with("alt", "");
+    let picture = picture.with("height", HEIGHT).with("src", card_picture_file(lesson));
+    lesson_link(lesson, present).holding([picture])
 }
 
 /// A tool's title, hook and facts.
@@ -189,7 +215,7 @@ fn tool_cards(group: &Group, tools: &[Tool]) -> impl Iterator<Item = Element> {
 }
 
 fn class_card(lesson: &Lesson) -> Element {
-    card(lesson_link(lesson, true), &lesson.title, &lesson.hook, minutes(&[lesson]))
+    card(with_picture(lesson, true), &lesson.title, &lesson.hook, minutes(&[lesson]))
         .holding([teacher_link(lesson).with("class", "card-more")])
 }
 

@@ -33,6 +33,11 @@ async fn packed(id: &str, stem: &str) -> Result<Lesson, String> {
     lesson::unpack(&text).map_err(|why| strings::not_readable(&strings::lesson(id), &why))
 }
 
+/// Fetches the scenario of the start page's playground.
+pub async fn playground() -> Option<Lesson> {
+    lesson::unpack(&text_of(site::fetch_playground()).await.ok()?).ok()
+}
+
 /// Loads each system that the lesson simulates.
 ///
 /// # Errors

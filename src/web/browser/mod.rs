@@ -7,6 +7,7 @@ pub(super) mod dispatch;
 mod dom;
 mod flush;
 mod focus;
+pub(super) mod frames;
 pub(super) mod lessons;
 pub(super) mod live_region;
 mod location;

@@ -25,6 +25,10 @@ extern "C" {
     #[wasm_bindgen(js_name = fetchLesson)]
     pub(super) fn fetch_lesson(stem: &str) -> Promise;
 
+    /// Requests the packed playground of the start page.
+    #[wasm_bindgen(js_name = fetchPlayground)]
+    pub(super) fn fetch_playground() -> Promise;
+
     /// Adds the style sheet of the workbench's chunk. The promise fails if the download does.
     #[wasm_bindgen(js_name = loadWorkbenchStyle)]
     pub fn load_workbench_style() -> Promise;

@@ -1,5 +1,5 @@
 //! The application root: follows the URL, fetches a lesson and opens it.
-//! The start page is static and needs none of this.
+//! On the start page, it runs only the playground.
 
 use std::rc::Rc;
 
@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use super::header::header;
 use super::lesson_page::LessonPage;
+use super::playground::playground;
 use super::story::edition::newest_link;
 use super::workbench_chunk::{self, DOWNLOAD, Download, WorkbenchChunk};
 use crate::browser::dispatch::Shared;
@@ -53,8 +54,8 @@ fn App() -> Html {
     });
     let (visit, route) = (*route).clone();
     match route {
-        // The start page is static HTML.
-        Route::Home | Route::Unknown(_) => html! {},
+        // The rest of the start page is static HTML.
+        Route::Home | Route::Unknown(_) => playground(visit),
         // The key opens the lesson again at each visit.
         Route::Lesson { id, place } => html! { <Loader key={visit} {id} {place} /> },
     }

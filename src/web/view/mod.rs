@@ -14,6 +14,7 @@ mod lesson_page;
 mod live_number;
 mod open_file;
 mod page_effects;
+mod playground;
 mod race_page;
 mod sandbox;
 mod shortcuts;

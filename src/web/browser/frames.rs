@@ -1,0 +1,59 @@
+//! Animation frames that can be switched on and off.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+
+use super::dom::window;
+
+/// The cap on one frame's duration, so that a hidden tab resumes where it stopped.
+const LONGEST_MILLIS: f64 = 200.0;
+
+#[derive(Default)]
+struct Timing {
+    /// The id of the requested frame.
+    requested: Cell<Option<i32>>,
+    /// The time of the frame before it.
+    last: Cell<Option<f64>>,
+}
+
+/// Reports the milliseconds between two frames.
+pub struct Frames {
+    timing: Rc<Timing>,
+    tick: Closure<dyn FnMut(f64)>,
+}
+
+impl Frames {
+    /// No frame comes before the first call of [`Frames::want`].
+    pub fn new(on_frame: impl Fn(f64) + 'static) -> Frames {
+        let timing = Rc::new(Timing::default());
+        let shared = timing.clone();
+        let tick = Closure::new(move |now: f64| {
+            shared.requested.set(None);
+            let last = shared.last.replace(Some(now));
+            on_frame(last.map_or(0.0, |last| (now - last).min(LONGEST_MILLIS)));
+        });
+        Frames { timing, tick }
+    }
+
+    /// Requests one more frame, or cancels it.
+    pub fn want(&self, is_wanted: bool) {
+        let (Some(window), Timing { requested, last }) = (window(), &*self.timing) else { return };
+        if !is_wanted {
+            last.set(None);
+            if let Some(frame) = requested.take() {
+                let _ = window.cancel_animation_frame(frame);
+            }
+        } else if requested.get().is_none() {
+            requested.set(window.request_animation_frame(self.tick.as_ref().unchecked_ref()).ok());
+        }
+    }
+}
+
+impl Drop for Frames {
+    fn drop(&mut self) {
+        self.want(false);
+    }
+}

@@ -1,0 +1,54 @@
+// Stands in for the program in the start page's playground, and tells the program whether the playground is in sight.
+//
+// A press on the still picture shows at once. It waits in an attribute of the host, where
+// `src/web/view/playground.rs` reads it: `data-tab`, `data-switched` or `data-acts`.
+
+/** Time runs while at least this share of the playground is in sight. */
+const IN_SIGHT = 0.3;
+
+const host = document.getElementById("playground");
+const still = host.querySelector("[data-still]");
+const all = (selector) => [...still.querySelectorAll(selector)];
+
+function chooseTab(tab) {
+  // A tab starts afresh, as it does in the program.
+  for (const button of all("[data-tab]")) button.ariaPressed = button === tab;
+  for (const button of all("[data-noted]")) button.removeAttribute("data-noted");
+  still.querySelector("[role=switch]").ariaChecked = false;
+  still.classList.toggle("play-loading", tab.dataset.tab !== "0");
+  host.dataset.tab = tab.dataset.tab;
+}
+
+function notePress({ target }) {
+  const button = target.closest("[data-press], [data-act]");
+  if (!button) return;
+  const { press } = button.dataset;
+  if (press === "reload") location.reload();
+  else if (press === "tab") chooseTab(button);
+  else if (press === "switch") button.ariaChecked = button.ariaChecked !== "true";
+  else button.toggleAttribute("data-noted");
+  host.toggleAttribute("data-switched", all("[role=switch][aria-checked=true]").length > 0);
+  host.dataset.acts = all("[data-noted]").map((noted) => noted.dataset.act).join("\n");
+  still.dataset.still = "pressed";
+}
+
+/** Removes the still once the program has drawn beside it. The focus moves to the same button there. */
+function giveWay(_, observer) {
+  const live = host.querySelector(".play:not([data-still])");
+  if (!live) return;
+  observer.disconnect();
+  const focused = all("button").indexOf(document.activeElement);
+  still.remove();
+  live.querySelectorAll("button")[focused]?.focus({ preventScroll: true });
+  // A stalled download has arrived after all.
+  document.documentElement.classList.remove("without-program");
+}
+
+function reportSight(entries) {
+  host.toggleAttribute("data-unseen", entries.at(-1).intersectionRatio < IN_SIGHT);
+  host.dispatchEvent(new Event("sight"));
+}
+
+still.addEventListener("click", notePress);
+new MutationObserver(giveWay).observe(host, { childList: true });
+new IntersectionObserver(reportSight, { threshold: IN_SIGHT }).observe(host);
