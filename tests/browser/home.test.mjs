@@ -10,7 +10,7 @@ const { url } = TODAY;
 
 const SIZES = [{ width: 1280, height: 800 }, { width: 390, height: 844 }, { width: 640, height: 360 }, { width: 320, height: 640 }];
 const TITLE = "Break a distributed lock";
-const FIRST_VISIT = "Break a lock in sixty seconds";
+const FIRST_VISIT = "Start the first lesson";
 
 const link = (tab, name) => tab.getByRole("link", { name });
 const navigate = (tab, name) => tab.getByRole("navigation").getByRole("link", { name }).click();
@@ -30,11 +30,12 @@ async function enterLesson(tab, target) {
   await tab.locator(".stage, #race").waitFor();
 }
 
-test("the main button is on the first screen and one Tab away, and the header stays", page(async ({ open }) => {
+test("the main button is one Tab away, beside the playground or right below it, and the header stays", page(async ({ open }) => {
   for (const viewport of SIZES) {
     const tab = await open("", { url, viewport });
     const { y, height } = await link(tab, FIRST_VISIT).boundingBox();
-    assert.ok(y + height <= viewport.height);
+    const playground = await tab.locator("#playground").boundingBox();
+    assert.ok(y + height <= (viewport === SIZES[0] ? viewport.height : playground.y + playground.height + 64));
     await shot(tab, `home-${viewport.width}`);
     await tab.keyboard.press("Tab");
     assert.ok(await hasFocus(link(tab, FIRST_VISIT)));

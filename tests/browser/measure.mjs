@@ -1,7 +1,7 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 // Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
-//     cargo xtask build && node tests/browser/measure.mjs [line | frames | long | crowd | sweep]
+//     cargo xtask build && node tests/browser/measure.mjs [line | start | frames | long | crowd | sweep]
 
 import { DIST, TESTED, launch } from "./lib.mjs";
 import { compressingHost, slowDown } from "./slow_line.mjs";
@@ -58,6 +58,46 @@ async function slowly(site, address, secondsAtHome) {
   const [paint, pressed, works] = since.map((time) => time + (address.startsWith("#") ? origin - start : 0));
   await context.close();
   return { paint, pressed, works };
+}
+
+/** Runs in the page before its scripts. Notes when the program has moved the playground's picture for the first time. */
+function noteFirstMovement() {
+  let first;
+  new MutationObserver((_, observer) => {
+    const picture = document.querySelector(".play:not([data-still]) .play-stage")?.innerHTML;
+    first ??= picture;
+    if (picture === first) return;
+    observer.disconnect();
+    globalThis.moved = performance.now();
+  }).observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
+}
+
+/** Opens the start page on the slow line. Its first paint has the cluster, because that is static HTML. */
+async function startPageSlowly(site) {
+  const tab = await browser.newPage(wide);
+  await tab.addInitScript(noteFirstMovement);
+  await tab.goto(`${site.url}favicon.svg`);
+  await slowDown(tab);
+  await tab.goto(site.url, { waitUntil: "commit" });
+  await tab.waitForFunction(() => globalThis.moved, null, { polling: 100, timeout: 120_000 });
+  const times = await tab.evaluate(() => [performance.getEntriesByName("first-contentful-paint")[0].startTime, globalThis.moved]);
+  await tab.close();
+  return times;
+}
+
+/** Runs in the page. Pauses and wakes A in turn, and returns the milliseconds from each press to the end of its frame. */
+async function pausesAndWakes() {
+  const times = [];
+  for (let press = 0; press < 20; press += 1) {
+    await new Promise((next) => { setTimeout(next, 100); });
+    const button = document.querySelector('#playground :is([aria-label="Pause A"], [aria-label="Wake A"])');
+    const [name, start] = [button.ariaLabel, performance.now()];
+    button.click();
+    do await new Promise((next) => { requestAnimationFrame(() => setTimeout(next)); });
+    while (document.querySelector(`#playground [aria-label="${name}"]`));
+    times.push(performance.now() - start);
+  }
+  return times;
 }
 
 /** Runs in the page. Starts the form's sweep, and moves the pin every 200 ms. A move counts from when it is due to the next frame. */
@@ -200,6 +240,22 @@ const parts = {
       for (let visit = 0; visit < 6; visit += 1) visits.push(await slowly(site, address, secondsAtHome));
       const median = (key) => (percentile(visits.slice(1).map((visit) => visit[key]), 0.5) / 1000).toFixed(2);
       console.log(`${what}: first paint after ${median("paint")} s${address && `, press after ${median("pressed")} s, reaction after ${median("works")} s`}`);
+    }
+    await site.close();
+  },
+  async start() {
+    const site = await compressingHost(DIST);
+    const visits = [];
+    for (let visit = 0; visit < 6; visit += 1) visits.push(await startPageSlowly(site));
+    const [shown, moved] = [0, 1].map((which) => (percentile(visits.slice(1).map((visit) => visit[which]), 0.5) / 1000).toFixed(2));
+    console.log(`the start page: its cluster shows after ${shown} s, and moves after ${moved} s`);
+    for (const variant of ["base", "zookeeper", "redlock"]) {
+      const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
+      await tab.goto(`${site.url}#/play?run=${variant}&time=100s&part=free`);
+      await tab.getByRole("button", { name: "Play", exact: true }).click();
+      const times = await tab.evaluate(pausesAndWakes);
+      console.log(`a press late in a round of ${variant}: drawn after p50 ${percentile(times, 0.5).toFixed(0)} ms, most ${percentile(times, 1).toFixed(0)} ms`);
+      await tab.close();
     }
     await site.close();
   },

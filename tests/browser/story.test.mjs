@@ -14,7 +14,7 @@ test("three presses corrupt the data and one more stops it", { concurrency: true
   await Promise.all(Object.entries(sizes).map(([size, options]) => t.test(size, page(async ({ open }) => {
     const press = (control) => (options.hasTouch ? control.tap() : control.click());
     const tab = await openToday(open, "", options);
-    await press(tab.getByRole("link", { name: "Break a lock in sixty seconds" }));
+    await press(tab.getByRole("link", { name: "Start the first lesson" }));
     await press(button(tab, "Pause A for 12 s"));
     const place = await main(tab).boundingBox();
     await reaches(tab, "question.1");

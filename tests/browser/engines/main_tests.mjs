@@ -78,7 +78,7 @@ const sizeTests = Object.entries({ window: [1280, 800], phone: [390, 844] }).map
 export const MAIN_TESTS = {
   async "the start page leads to the first lesson, and Back returns"({ browser, site }) {
     await browser.goto(site);
-    await browser.click("#home a", "Break a lock in sixty seconds");
+    await browser.click("#home a", "Start the first lesson");
     await lessonReady(browser);
     assert.match(await browser.see("#main"), /Pause A for 12 s/);
     await browser.back();
