@@ -40,7 +40,7 @@ const UNDECIDED = [
     why: "An inline box in tight lines overlaps its neighbours.",
   },
   {
-    where: ".changed",
+    where: ".changed, .tick",
     keys: ["nonBmp"],
     why: "It does not measure a symbol.",
   },

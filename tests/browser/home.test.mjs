@@ -162,6 +162,8 @@ test("no view has accessibility findings or scrolls sideways, in light and dark"
   for (const [colorScheme, viewport] of [["light", SIZES[0]], ["dark", SIZES.at(-1)]]) {
     const tab = await open("", { url, colorScheme, viewport });
     await finish(tab, "break-it");
+    // The playground stands still from here on.
+    await tab.getByText("Now pause A").waitFor();
     for (const [route, title] of Object.entries(views)) {
       await tab.goto(`${url}#/${route}`);
       await viewIs(tab, title);

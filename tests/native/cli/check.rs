@@ -199,3 +199,18 @@ fn check_says_why_a_run_ended_before_its_events() {
     let (_, errors) = check(SMALL.replace("at=\"grant client-a\"", "at=\"expire client-a\""));
     assert!(errors[0].contains("`client-a` has `acquire`, `believe`"), "{errors:#?}");
 }
+
+#[test]
+fn a_playground_that_cannot_lose_money_fails_the_check_of_its_folder() {
+    let playground = include_str!("../../../lessons/playground.toml");
+    let lesson = file("with-playground", "01-small.md", SMALL);
+    let check_with = |text: &str| {
+        file("with-playground", "playground.toml", text);
+        lockscope(&["check", lesson.parent().unwrap().to_str().unwrap()], b"")
+    };
+    let said = check_with(playground);
+    assert!(said.code == Some(0) && !said.out.contains("skipped"), "{}{}", said.out, said.err);
+    let said = check_with(&playground.replace("10s", "1h"));
+    assert_eq!(said.code, Some(2));
+    assert!(said.err.contains("playground.toml: in the variant `base`, nobody"), "{}", said.err);
+}
