@@ -54,12 +54,12 @@ pub fn markup(play: &Play, notice: Option<Notice>) -> Element {
 /// The first moment with its picture, for the page before the program runs.
 pub fn still(play: &Play) -> Element {
     let mut still = markup(play, None).with("data-still", "");
-    let options = play.options(false);
-    still.children[STAGE].children.push(play.cluster().picture(play.moment(), &options));
+    let picture = play.cluster().picture(play.moment(), &play.options(false));
+    still.children[STAGE].children.push(tag("div", "cluster-box", vec![picture]));
     // The style sheet shows at most one of these, in the caption's place.
     let notes = [
         ("play-early", "Your press counts.", "The simulation is still loading."),
-        ("play-failed", "The simulation has not loaded.", "The lessons below open as text too."),
+        ("play-failed", "The simulation has not loaded.", "You can still read the lessons."),
         ("play-no-script", "This picture needs JavaScript to move.", "One client holds the lock."),
     ];
     let words = &mut still.children[STAGE + 1];

@@ -15,7 +15,7 @@ const fix = (tab) => tab.getByRole("switch", { name: "Reject stale writes" });
 const says = (tab, words) => playground(tab).locator("[aria-live] p:visible", { hasText: words }).waitFor();
 const live = (tab) => tab.locator("#playground:not(:has([data-still]))").waitFor();
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
-const boxes = (tab) => tab.locator(".play-tabs, .play-switch, .play-stage, .play-words, .doors")
+const boxes = (tab) => tab.locator(".play-tabs, .play-switch, .play-stage, .cluster, .play-words, .doors")
   .evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));
 
 /** A site that holds some files back until `release` is called. `release(404)` refuses them. */
@@ -70,8 +70,8 @@ test("two presses lose money and one more saves it, and nothing moves meanwhile"
     await accessible(tab);
     await button(tab, "Why?").click();
     await playground(tab).getByRole("group", { name: /Sequence diagram/ }).waitFor();
-    assert.deepEqual(await boxes(tab), places);
     await button(tab, "Back").click();
+    assert.deepEqual(await boxes(tab), places);
     await fix(tab).click();
     for (const words of ["The same run again", "stale write is rejected", "has tried again", "Now play as you like"]) await says(tab, words);
     assert.deepEqual(await boxes(tab), places);
