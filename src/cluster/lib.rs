@@ -31,4 +31,5 @@ pub use markup::Options;
 pub use moment::Moment;
 pub use remarks::Remark;
 pub use tempo::Tempo;
+pub use tiers::short_name;
 pub use topology::{Spot, Topology, topology};

@@ -112,7 +112,7 @@ impl Tiers {
 
 /// `A` for `Client A` and `Consumer A`. `Client 7` is `C7`, because a bare number would read as a
 /// place in the queue or as an amount.
-pub(crate) fn short_name(run: &Run, node: ProcId) -> String {
+pub fn short_name(run: &Run, node: ProcId) -> String {
     let node = run.names().node(node);
     let parts = node.label.split_once(' ').filter(|_| node.kind == NodeKind::Client);
     match parts.filter(|(_, own)| own.len() <= 2) {

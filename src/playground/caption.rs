@@ -1,6 +1,6 @@
 //! The words under the cluster. They change only when something matters, so a screen reader can follow.
 
-use lockscope_cluster::{Remark, fix, hand};
+use lockscope_cluster::{Remark, fix, hand, short_name};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Micros, ProcId};
@@ -34,9 +34,8 @@ fn of_remark(remark: &Remark) -> Caption {
 
 /// A caption about a client, whose name replaces each `{}`.
 fn about(run: &Run, client: ProcId, title: &str, text: &str) -> Caption {
-    let label = &run.names().node(client).label;
-    let name = label.strip_prefix("Client ").filter(|own| own.len() == 1).unwrap_or(label);
-    calm(&title.replace("{}", name), &text.replace("{}", name))
+    let name = short_name(run, client);
+    calm(&title.replace("{}", &name), &text.replace("{}", &name))
 }
 
 /// The caption of this moment.

@@ -1,7 +1,7 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 // Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
-//     cargo xtask build && node tests/browser/measure.mjs [line | start | frames | long | crowd | sweep]
+//     cargo xtask build && node tests/browser/measure.mjs [line | start | cluster | frames | long | crowd | sweep]
 
 import { DIST, TESTED, launch } from "./lib.mjs";
 import { compressingHost, slowDown } from "./slow_line.mjs";
@@ -85,16 +85,16 @@ async function startPageSlowly(site) {
   return times;
 }
 
-/** Runs in the page. Pauses and wakes A in turn, and returns the milliseconds from each press to the end of its frame. */
-async function pausesAndWakes() {
+/** Runs in the page. Pauses and wakes a client in turn, and returns the milliseconds from each press to the end of its frame. */
+async function pausesAndWakes(client) {
   const times = [];
   for (let press = 0; press < 20; press += 1) {
     await new Promise((next) => { setTimeout(next, 100); });
-    const button = document.querySelector('#playground :is([aria-label="Pause A"], [aria-label="Wake A"])');
+    const button = document.querySelector(`.cluster :is([aria-label="Pause ${client}"], [aria-label="Wake ${client}"])`);
     const [name, start] = [button.ariaLabel, performance.now()];
     button.click();
     do await new Promise((next) => { requestAnimationFrame(() => setTimeout(next)); });
-    while (document.querySelector(`#playground [aria-label="${name}"]`));
+    while (document.querySelector(`.cluster [aria-label="${name}"]`));
     times.push(performance.now() - start);
   }
   return times;
@@ -120,25 +120,28 @@ async function sweepWithPresses() {
   return { ms, presses, words: document.querySelector(".sweep-progress").textContent };
 }
 
+/** Runs in the page before its scripts. Notes the script time of each frame in `frameTimes`. */
+function timeFrames() {
+  globalThis.frameTimes = [];
+  const real = globalThis.requestAnimationFrame.bind(globalThis);
+  globalThis.requestAnimationFrame = (call) => real((now) => {
+    const start = performance.now();
+    call(now);
+    // The frame's microtasks count as script time. Painting does not.
+    let turns = 30;
+    const turn = () => {
+      if (turns-- > 0) queueMicrotask(turn);
+      else globalThis.frameTimes.push(performance.now() - start);
+    };
+    turn();
+  });
+}
+
 /** Script time per frame in ms. Stops at the end of the lesson or after `most` ms. */
 async function frames(url, speed, most = 1e9) {
   const context = await browser.newContext(wide);
   const tab = await context.newPage();
-  await tab.addInitScript(() => {
-    globalThis.frameTimes = [];
-    const real = globalThis.requestAnimationFrame.bind(globalThis);
-    globalThis.requestAnimationFrame = (call) => real((now) => {
-      const start = performance.now();
-      call(now);
-      // The frame's microtasks count as script time. Painting does not.
-      let turns = 30;
-      const turn = () => {
-        if (turns-- > 0) queueMicrotask(turn);
-        else globalThis.frameTimes.push(performance.now() - start);
-      };
-      turn();
-    });
-  });
+  await tab.addInitScript(timeFrames);
   await tab.goto(url);
   await tab.locator(".stage").waitFor();
   await showTools(tab, "Inspect");
@@ -160,6 +163,11 @@ async function frames(url, speed, most = 1e9) {
 function told(what, times) {
   const figure = (share) => percentile(times, share).toFixed(2);
   console.log(`${what}: ${times.length} frames, script p50 ${figure(0.5)} ms, p95 ${figure(0.95)} ms`);
+}
+
+function toldPresses(where, times) {
+  const figure = (share) => percentile(times, share).toFixed(0);
+  console.log(`a press ${where}: drawn after p50 ${figure(0.5)} ms, most ${figure(1)} ms`);
 }
 
 /** Opens an address in a tab that reports CPU time, which excludes other load on the machine. */
@@ -253,10 +261,34 @@ const parts = {
       const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
       await tab.goto(`${site.url}#/play?run=${variant}&time=100s&part=free`);
       await tab.getByRole("button", { name: "Play", exact: true }).click();
-      const times = await tab.evaluate(pausesAndWakes);
-      console.log(`a press late in a round of ${variant}: drawn after p50 ${percentile(times, 0.5).toFixed(0)} ms, most ${percentile(times, 1).toFixed(0)} ms`);
+      toldPresses(`late in a round of ${variant}`, await tab.evaluate(pausesAndWakes, "A"));
       await tab.close();
     }
+    await site.close();
+  },
+  async cluster() {
+    const site = await compressingHost(DIST);
+    for (const [what, run, last] of [["five clients", "base", "C5"], ["fifty clients", "fifty", "C50"]]) {
+      const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
+      await tab.addInitScript(timeFrames);
+      await tab.goto(`${site.url}lessons/herd.html#run=${run}&event=1&view=cluster`);
+      // The pause of the last client lets the others take their turns.
+      await tab.getByRole("button", { name: `Pause ${last}` }).click();
+      await tab.waitForTimeout(20_000);
+      told(`the cluster with ${what}`, await tab.evaluate(() => globalThis.frameTimes));
+      toldPresses(`among ${what}`, await tab.evaluate(pausesAndWakes, last));
+      await tab.close();
+    }
+    const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
+    await tab.addInitScript(timeFrames);
+    await tab.goto(`${site.url}#/play?run=zookeeper&part=free`);
+    await tab.getByRole("button", { name: "Play", exact: true }).click();
+    for (let minute = 0; minute < 5; minute += 1) {
+      await tab.waitForTimeout(60_000);
+      toldPresses(`after ${minute + 1} min of free play`, await tab.evaluate(pausesAndWakes, "A"));
+    }
+    told("five minutes of free play", await tab.evaluate(() => globalThis.frameTimes));
+    await tab.close();
     await site.close();
   },
   async frames() {

@@ -131,12 +131,13 @@ impl Painter<'_> {
     }
 }
 
-/// The steps around the current one.
+/// The steps around the current one. The list moves only to keep the next step in sight.
 fn steps(client: &Client) -> Element {
     let last_start = client.steps.len().saturating_sub(STEPS);
     let is_over = client.belief == Belief::Done;
-    let start =
-        client.step.map_or(usize::from(is_over) * last_start, |step| step.saturating_sub(1));
+    let start = client
+        .step
+        .map_or(usize::from(is_over) * last_start, |step| step.saturating_sub(STEPS - 2));
     let shown = client.steps.iter().enumerate().skip(start.min(last_start)).take(STEPS);
     let items = shown.map(|(index, step)| match client.step == Some(index) {
         true => tag("li", "is-current", vec![aloud("Current step: "), words("", step)]),

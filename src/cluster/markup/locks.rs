@@ -97,7 +97,8 @@ impl Painter<'_> {
             words("owner", &who),
             if entry.holds { icon(PADLOCK) } else { nothing() },
             aloud(&if entry.holds { format!(" holds the {noun}. ") } else { ". ".into() }),
-            self.token(entry.token, true),
+            // A token that is the entry's number stands there once.
+            self.token(entry.token.filter(|token| token.0 != entry.number), true),
         ];
         let [left, bar] = match self.current(&entry.gone) {
             Some(why) => [words("countdown", why), nothing()],

@@ -25,7 +25,7 @@ impl Teller<'_> {
         };
         let (who, noun, wording) = (self.name(node), self.noun(), self.run.names().wording);
         let title = match why {
-            TruthEnd::Expired(_) if wording.held_by_session => {
+            TruthEnd::Expired(_) if wording.held_by_session || self.tiers.has_queue => {
                 format!("{who}’s {} expires.", wording.untimed_grant)
             }
             TruthEnd::Expired(_) => format!("{who}’s {noun} expires."),

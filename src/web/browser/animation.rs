@@ -4,7 +4,7 @@
 //! moving parts directly to the DOM: clip rectangle, playhead, message dots and time line.
 
 use std::cell::{Cell, RefCell};
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use lockscope_core::sim::Micros;
 use lockscope_diagram::{Picture, Shape};
@@ -14,18 +14,15 @@ use lockscope_state::model::Number;
 use lockscope_state::progress::{Progress, time_at, y_at};
 use lockscope_state::time_scale::percent;
 use lockscope_state::{Action, State};
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, NodeRef};
 
 use super::diagram_scroll::Viewport;
 use super::dispatch::{Dispatcher, Shared};
+use super::frames::Frames;
 use super::panel_feed::PanelFeed;
 use crate::browser;
 
-/// The cap on one frame's duration, so that a hidden tab resumes where it stopped.
-const LONGEST_FRAME: f64 = 200.0;
 /// The maximum pointer movement that still counts as a click, in pixels.
 const TREMBLE: i32 = 3;
 /// The distance from the viewport's edge where dragging starts to scroll, in pixels.
@@ -102,13 +99,8 @@ struct Inner {
     state: Shared<State>,
     flights: Vec<MovingMessage>,
     progress: Progress,
-    frame: Option<i32>,
-    last: Option<f64>,
     pull: Option<PointerDrag>,
 }
-
-/// The animation-frame callback.
-type Tick = Closure<dyn FnMut(f64)>;
 
 /// The animation loop. Each open lesson has one.
 pub struct Player {
@@ -120,7 +112,7 @@ pub struct Player {
     pub side: PanelFeed,
     /// Tells the cluster the count of jumps and the time of each frame.
     pub on_frame: RefCell<Callback<(u32, Micros)>>,
-    tick: RefCell<Option<Tick>>,
+    frames: Frames,
 }
 
 impl Player {
@@ -130,28 +122,24 @@ impl Player {
             state: state.clone(),
             flights: flights(&state.show.picture),
             progress: Progress::new(&state),
-            frame: None,
-            last: None,
             pull: None,
         };
-        let tick = RefCell::new(None);
-        let player = Rc::new(Player {
-            nodes,
-            to,
-            inner: RefCell::new(inner),
-            moved: Cell::new(false),
-            side: PanelFeed::new(state),
-            on_frame: RefCell::default(),
-            tick,
-        });
-        let weak = Rc::downgrade(&player);
-        let closure = Tick::new(move |now| {
-            if let Some(player) = weak.upgrade() {
-                player.frame(now);
+        Rc::new_cyclic(|player: &Weak<Player>| {
+            let player = player.clone();
+            Player {
+                nodes,
+                to,
+                inner: RefCell::new(inner),
+                moved: Cell::new(false),
+                side: PanelFeed::new(state),
+                on_frame: RefCell::default(),
+                frames: Frames::new(move |millis| {
+                    if let Some(player) = player.upgrade() {
+                        player.frame(millis);
+                    }
+                }),
             }
-        });
-        *player.tick.borrow_mut() = Some(closure);
-        player
+        })
     }
 
     /// Syncs the player with the state. Called after every render.
@@ -175,34 +163,15 @@ impl Player {
             || way(&before) != way(state)
             || progress.halt != inner.progress.halt
         {
-            (inner.progress, inner.last) = (progress, None);
+            inner.progress = progress;
+            self.frames.restart();
         }
         self.draw(&inner);
-        if state.playback.playing || inner.pull.is_some_and(|p| p.due) {
-            self.request(&mut inner);
-        } else {
-            self.cancel(&mut inner);
-        }
+        self.frames.want(state.playback.playing || inner.pull.is_some_and(|p| p.due));
     }
 
-    fn request(&self, inner: &mut Inner) {
-        if inner.frame.is_some() {
-            return;
-        }
-        let tick = self.tick.borrow();
-        let (Some(window), Some(tick)) = (browser::window(), tick.as_ref()) else { return };
-        inner.frame = window.request_animation_frame(tick.as_ref().unchecked_ref()).ok();
-    }
-
-    fn cancel(&self, inner: &mut Inner) {
-        if let (Some(frame), Some(window)) = (inner.frame.take(), browser::window()) {
-            let _ = window.cancel_animation_frame(frame);
-        }
-    }
-
-    fn frame(&self, now: f64) {
+    fn frame(&self, millis: f64) {
         let mut inner = self.inner.borrow_mut();
-        inner.frame = None;
         if inner.pull.is_some() {
             let actions = self.pulled(&mut inner);
             drop(inner);
@@ -213,13 +182,11 @@ impl Player {
         if !state.playback.playing {
             return;
         }
-        let passed = inner.last.map_or(0.0, |last| LONGEST_FRAME.min((now - last).max(0.0)));
-        inner.last = Some(now);
-        let action = inner.progress.advance(&state, passed, browser::reduced_motion());
+        let action = inner.progress.advance(&state, millis, browser::reduced_motion());
         // Scroll before writing to the DOM, to avoid a second layout in this frame.
         self.follow(&inner);
         self.draw(&inner);
-        self.request(&mut inner);
+        self.frames.want(true);
         let at = Micros(inner.progress.at as u64);
         // Release the borrow: the action triggers a render, which may re-enter this player.
         drop(inner);
@@ -260,7 +227,7 @@ impl Player {
         (pull.client, pull.fine) = (client, fine);
         if pull.moved || (client - pull.from.0).abs() > TREMBLE {
             pull.due = true;
-            self.request(&mut inner);
+            self.frames.want(true);
         }
     }
 
@@ -320,7 +287,7 @@ impl Player {
         let y = pull.y + self.nodes.viewport.to_picture(moved);
         inner.pull = Some(pull);
         if pull.due {
-            self.request(inner);
+            self.frames.want(true);
         }
         match pull.held {
             DragTarget::Now => {
@@ -386,15 +353,6 @@ impl Player {
         let viewport = &self.nodes.viewport;
         if let Some(scroll) = self.nodes.scroll.cast() {
             viewport.scroll_to(&scroll, viewport.offset_for_playhead(&inner.state, y));
-        }
-    }
-}
-
-impl Drop for Player {
-    fn drop(&mut self) {
-        let mut inner = self.inner.borrow_mut();
-        if let (Some(frame), Some(window)) = (inner.frame.take(), browser::window()) {
-            let _ = window.cancel_animation_frame(frame);
         }
     }
 }

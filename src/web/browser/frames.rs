@@ -10,6 +10,8 @@ use super::dom::window;
 
 /// The cap on one frame's duration, so that a hidden tab resumes where it stopped.
 const LONGEST_MILLIS: f64 = 200.0;
+/// The duration of the first frame, so that it already shows movement.
+const FIRST_MILLIS: f64 = 16.0;
 
 #[derive(Default)]
 struct Timing {
@@ -33,9 +35,14 @@ impl Frames {
         let tick = Closure::new(move |now: f64| {
             shared.requested.set(None);
             let last = shared.last.replace(Some(now));
-            on_frame(last.map_or(0.0, |last| (now - last).min(LONGEST_MILLIS)));
+            on_frame(last.map_or(FIRST_MILLIS, |last| LONGEST_MILLIS.min((now - last).max(0.0))));
         });
         Frames { timing, tick }
+    }
+
+    /// Makes the next frame a first frame.
+    pub fn restart(&self) {
+        self.timing.last.set(None);
     }
 
     /// Requests one more frame, or cancels it.
