@@ -6,7 +6,7 @@ import { keepStillInFrame } from "./frame.js";
 import { fetchChunk, fetchFile, loadWorkbenchStyle, startProgram } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
-import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, urlOf } from "./site.js";
+import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, listed, urlOf } from "./site.js";
 
 const LAST_LESSON_KEY = "lockscope.last-lesson";
 const LAST_PART_KEY = "lockscope.last-part";
@@ -71,13 +71,13 @@ function follow() {
     if (url !== location.href) history.replaceState(null, "", url);
   }
   const lesson = lessonOf(route);
-  const chunks = built.chunks?.split(" ").filter(Boolean);
+  const chunks = listed(built.chunks);
   if (!lesson) {
     showStaticPart();
     if (built.playground) startProgram([built.playground, ...chunks]);
   } else if (lesson.id === built.lesson && !lesson.isOwnFile) {
     // The static part stays until the program has opened the lesson.
-    startProgram([lessonFile(lesson.id), ...chunks]);
+    startProgram([lessonFile(lesson.id), ...chunks], listed(built.story));
   } else if (built.lesson) {
     startProgram([]);
   } else {

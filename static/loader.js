@@ -1,10 +1,12 @@
 // Downloads and starts the program. It shows the progress, and explains a failed start.
 
 import { panicked, showPanic } from "./panic.js";
-import { built, fileUrl } from "./site.js";
+import { built, fileUrl, listed } from "./site.js";
 
 /** How long the download may stall before the page warns the reader. */
 const STALL_MS = 15_000;
+/** After this share of the main module, its rest takes about one round trip on a slow line. */
+const NEARLY_ALL = 0.95;
 const WASM_TYPE = "application/wasm";
 
 const WORDS = {
@@ -37,9 +39,14 @@ const request = (url, priority) => fetch(url, { mode: "no-cors", credentials: "i
 
 /** Requests that started before the program asked for them, by URL. */
 const early = new Map();
+/** The URLs that have been requested, so that none is requested early a second time. */
+const requested = new Set();
 
 /** Starts a request now, so that it runs beside the program's own download. */
-function fetchEarly(url) {
+function fetchEarly(file) {
+  const url = fileUrl(file);
+  if (requested.has(url)) return;
+  requested.add(url);
   const response = request(url);
   // The program reports a failure when it takes the response.
   response.catch(() => {});
@@ -50,6 +57,7 @@ function fetchEarly(url) {
 export function fetchFile(address) {
   const url = fileUrl(address);
   const response = early.get(url) ?? request(url);
+  requested.add(url);
   early.delete(url);
   return response;
 }
@@ -96,11 +104,12 @@ export function loadWorkbenchStyle() {
 /** The start of the program, once it has begun. */
 let started;
 
-/** Fills the browser's cache with what a first lesson needs. A program that is starting does that by itself. */
+/** Fills the browser's cache with what a first lesson needs. A program that is starting goes first. */
 export async function loadAhead() {
   if (!canStart) return;
   const load = async (file) => (await request(fileUrl(file), "low")).blob();
   await (started ?? Promise.allSettled([built.wasm, ...built.modules.split(" ")].map(load)));
+  await Promise.allSettled([...listed(built.lessonStyle), ...listed(built.story)].map(load));
 }
 
 // ---- Progress ------------------------------------------------------------------------------------------------------
@@ -166,7 +175,7 @@ function explanationOf(error) {
 
 // ---- Start ---------------------------------------------------------------------------------------------------------
 
-async function start(files) {
+async function start(files, laterFiles) {
   const display = progressDisplay(Number(built.bytes));
   try {
     if (!hasWebAssembly) throw new Explained(WORDS.noWebAssembly);
@@ -174,10 +183,13 @@ async function start(files) {
     const modules = built.modules.split(" ").map((file) => import(fileUrl(file)));
     const program = fetchModule(built.wasm).then((response) => {
       // Compiling the original response reports an aborted download.
-      count(response.clone(), display.arrived).catch(() => {});
+      count(response.clone(), (bytes) => {
+        display.arrived(bytes);
+        if (bytes > built.bytes * NEARLY_ALL) laterFiles.splice(0).forEach(fetchEarly);
+      }).catch(() => {});
       return response;
     });
-    for (const file of files) fetchEarly(fileUrl(file));
+    files.forEach(fetchEarly);
     const [response, bindings] = await Promise.all([program, ...modules]);
     await bindings.default({ module_or_path: response });
   } catch (error) {
@@ -192,7 +204,10 @@ async function start(files) {
   }
 }
 
-/** Starts the program, once. `files` are those that it will ask for first. */
-export function startProgram(files) {
-  started ??= start(files);
+/**
+ * Starts the program, once. `files` are those that it will ask for first.
+ * `laterFiles` follow the main module, so that the program works while they arrive.
+ */
+export function startProgram(files, laterFiles = []) {
+  started ??= start(files, laterFiles);
 }

@@ -15,6 +15,9 @@ if (!built.modules && performance.getEntriesByType("navigation")[0]?.type !== "r
 /** The full URL of a file of the site. */
 export const fileUrl = (path) => new URL(path, ROOT).href;
 
+/** The files that one of the facts lists. */
+export const listed = (fact = "") => fact.split(" ").filter(Boolean);
+
 /** Whether the build wrote this lesson, or this edition of one. */
 export const isBuilt = (stem) => built.lessons.split(" ").includes(stem);
 

@@ -3,14 +3,14 @@
 use lockscope_cluster::{Remark, fix, hand, short_name};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::sim::{Event, Micros, ProcId, What};
 use lockscope_narrate::{Tone, amount};
 
 use crate::guide::{Cue, Phase};
 use crate::play::Play;
 use crate::sections::{depositor, is_overtaken, last_pause, since_read, until};
 
-/// For how much simulated time a remark stays, once no client is paused.
+/// For how much simulated time a remark stays, once no fault lasts.
 const REMARK_STAYS: Micros = Micros::from_secs(6);
 
 /// What has happened, and what follows.
@@ -63,9 +63,10 @@ fn of_cue(play: &Play, cue: Cue) -> Caption {
         ),
         Cue::Wake(client) => about(run, client, "Now wake {}.", why_wake(run, client, at)),
         Cue::Harm | Cue::Rejection(_) => outcome(play),
-        Cue::Replay if play.is_checking() => {
-            calm("The same run again.", "This time the storage rejects stale writes.")
-        }
+        Cue::Replay if play.is_checking() => calm(
+            "The same run again.",
+            "This time the storage rejects stale writes. You only need to watch.",
+        ),
         Cue::Replay => calm("The same run again.", "This time the storage accepts every write."),
         Cue::Counted => counted(run, at),
         Cue::NewRound => calm("A new round begins.", "The account has its first balance again."),
@@ -114,11 +115,21 @@ fn latest_remark(play: &Play) -> Option<&Remark> {
     remarks.iter().rfind(|remark| !remark.is_routine && (remark.event as usize) < past)
 }
 
+/// Whether a client is paused, a server is off or a link is cut.
+fn has_open_fault(run: &Run, at: Micros) -> bool {
+    let change = |event: &Event<Testimony>| match event.what {
+        What::Crash(_) | What::Cut(_) => 1,
+        What::Restart | What::Heal(_) => -1,
+        _ => 0,
+    };
+    until(run, at).iter().map(change).sum::<i32>() > 0 || !hand::open_pauses(run).is_empty()
+}
+
 fn running(play: &Play) -> Caption {
     let run = play.round.run();
     let is_recent = |remark: &&Remark| {
         let at = run.record.events[remark.event as usize].at;
-        let stays = play.at < at.plus(REMARK_STAYS) || !hand::open_pauses(run).is_empty();
+        let stays = play.at < at.plus(REMARK_STAYS) || has_open_fault(run, play.at);
         stays && play.told_until < at
     };
     match (play.phase, latest_remark(play).filter(is_recent), play.invited()) {

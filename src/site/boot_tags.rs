@@ -142,6 +142,7 @@ fn boot_script(
         .with("data-wasm", &program.wasm)
         // Content-Length counts compressed bytes, so the progress bar needs to be told.
         .with("data-bytes", files.get(&program.wasm).map_or(0, Vec::len))
+        .with("data-story", program.story_files().join(" "))
         .with("data-reader", &program.reader)
         .with("data-sweeper", &program.sweeper)
         .with("data-style", versioned("workbench.css", files)?)
@@ -150,7 +151,9 @@ fn boot_script(
     if release.offline {
         tag = tag.with("data-offline", "");
     }
-    let Some(lesson) = lesson else { return Ok(tag) };
+    let Some(lesson) = lesson else {
+        return Ok(tag.with("data-lesson-style", versioned("style.css", files)?));
+    };
     let chunks = Vec::from_iter(program.chunks_of(lesson)).join(" ");
     tag = tag.with("data-lesson", &lesson.id).with("data-chunks", chunks);
     let is_in_course = lesson.report.is_none() && lesson.id != SANDBOX;

@@ -4,6 +4,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use sha2::{Digest as _, Sha256};
+
 /// File contents by their path below the page's root, with `/` between folders.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
@@ -66,6 +69,11 @@ pub fn versioned(name: &str, files: &Files) -> Result<String, String> {
         Some(bytes) => Ok(format!("{name}?v={}", content_hash([&bytes[..]]))),
         None => Err(format!("index.html: nothing is known of \"{{{{{name}}}}}\".")),
     }
+}
+
+/// The hash with which a browser checks these bytes.
+pub(crate) fn integrity(bytes: &[u8]) -> String {
+    format!("sha256-{}", BASE64_STANDARD.encode(Sha256::digest(bytes)))
 }
 
 #[cfg(test)]

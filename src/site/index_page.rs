@@ -3,7 +3,7 @@
 use lockscope_diagram::{Element, escape};
 use lockscope_lesson::Lesson;
 
-use super::files::{Files, versioned};
+use super::files::{Files, integrity, versioned};
 use super::folder::Folder;
 use crate::pages::{self, Course, Tool};
 
@@ -29,7 +29,12 @@ pub fn add(
     let or = |own: &Option<String>, usual| escape(own.as_deref().unwrap_or(usual));
     let about = "Lockscope shows why a distributed lock is not a mutex: a deterministic simulation \
         that you break and fix.";
+    let sheet = String::from_utf8_lossy(files.get("style.css").map_or(&[], Vec::as_slice));
+    // A browser makes the same replacement before it compares the hash.
+    let style = sheet.replace("\r\n", "\n");
     let parts = [
+        ("style hash", integrity(style.as_bytes())),
+        ("style", style),
         ("views", pages::start_page_with(course, lessons, tools, playground)),
         ("navigation", pages::navigation(lessons, tools)),
         ("title", or(&course.title, "Lockscope")),

@@ -1,10 +1,8 @@
 //! Tells the service worker which files make up a release.
 
-use base64::prelude::{BASE64_STANDARD, Engine as _};
 use serde_json::{Map, Value, json};
-use sha2::{Digest as _, Sha256};
 
-use super::files::{Files, versioned};
+use super::files::{Files, integrity, versioned};
 use super::lessons;
 use super::scripts::{IMPORTED, Imports};
 
@@ -24,8 +22,7 @@ pub fn list_release(id: &str, imports: &Imports, files: &mut Files) -> Result<()
         if name.ends_with(".html") {
             list.insert(name.clone(), Value::Null);
         } else {
-            let integrity = format!("sha256-{}", BASE64_STANDARD.encode(Sha256::digest(bytes)));
-            list.insert(address(name, imports, files)?, integrity.into());
+            list.insert(address(name, imports, files)?, integrity(bytes).into());
         }
     }
     let source = String::from_utf8_lossy(files.get(WORKER).map_or(&[], Vec::as_slice));

@@ -30,12 +30,17 @@ pub struct Program {
 }
 
 impl Program {
-    /// The files that a lesson needs besides the main module, without repetition.
+    /// The files that a lesson needs besides the main module and the story, without repetition.
     pub fn chunks_of(&self, lesson: &Lesson) -> BTreeSet<&str> {
         // The workbench's chunk has the race's page and the sandbox.
         let needs_workbench = lesson.race.is_some() || lesson.id == SANDBOX;
         let names = lesson.systems().chain(needs_workbench.then_some("workbench"));
         names.filter_map(|name| self.chunks.get(name)).flatten().map(String::as_str).collect()
+    }
+
+    /// The files with the views of every lesson.
+    pub fn story_files(&self) -> &[String] {
+        self.chunks.get("story").map_or(&[], Vec::as_slice)
     }
 
     /// Notes the paths in a base.

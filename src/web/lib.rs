@@ -6,4 +6,4 @@
 mod browser;
 mod view;
 
-pub use view::{WORKBENCH_CHUNK, WorkbenchChunk, start};
+pub use view::{STORY_CHUNK, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk, start};

@@ -1,19 +1,29 @@
-//! Starts the lesson page.
+//! Starts the page.
 
-use lockscope_web::{WORKBENCH_CHUNK, WorkbenchChunk};
+use lockscope_web::{STORY_CHUNK, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk};
 
-/// A release moves all code that only this function reaches into the workbench's chunk.
-#[cfg(feature = "chunks")]
-#[wasm_split_helpers::wasm_split(workbench, fallible)]
-fn workbench() -> Result<&'static WorkbenchChunk, wasm_split_helpers::SplitLoaderError> {
-    Ok(&WORKBENCH_CHUNK)
+/// Defines the function that downloads a chunk. A release moves all code that only it reaches there.
+macro_rules! chunk {
+    ($name:ident, $kind:ty, $entry:expr) => {
+        #[cfg(feature = "chunks")]
+        #[wasm_split_helpers::wasm_split($name, fallible)]
+        fn $name() -> Result<&'static $kind, wasm_split_helpers::SplitLoaderError> {
+            Ok(&$entry)
+        }
+
+        #[cfg(not(feature = "chunks"))]
+        async fn $name() -> Result<&'static $kind, std::convert::Infallible> {
+            Ok(&$entry)
+        }
+    };
 }
 
-#[cfg(not(feature = "chunks"))]
-async fn workbench() -> Result<&'static WorkbenchChunk, std::convert::Infallible> {
-    Ok(&WORKBENCH_CHUNK)
-}
+chunk!(story, StoryChunk, STORY_CHUNK);
+chunk!(workbench, WorkbenchChunk, WORKBENCH_CHUNK);
 
 fn main() {
-    lockscope_web::start(|| Box::pin(async { workbench().await.ok() }));
+    lockscope_web::start(
+        || Box::pin(async { story().await.ok() }),
+        || Box::pin(async { workbench().await.ok() }),
+    );
 }

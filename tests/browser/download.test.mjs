@@ -29,7 +29,7 @@ test("the first lesson downloads at most 650 kB, and no other system", page(asyn
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
   t.diagnostic(`${bytes} bytes in ${host.sent.length} files`);
   assert.ok(bytes <= BUDGET_BYTES, `${bytes} bytes. Does the story call the workbench's code directly? ${JSON.stringify(host.sent)}`);
-  assert.equal(host.sent.filter(({ name }) => name.endsWith(".wasm")).length, 1);
+  assert.deepEqual(host.sent.map(({ name }) => name).join().match(/split_\w+/g), ["split_story"]);
 }));
 
 test("a lesson of another system requests few files, and each once", page(async ({ open, trouble, t }) => {
@@ -37,8 +37,8 @@ test("a lesson of another system requests few files, and each once", page(async 
   await open("lessons/zookeeper-recipe.html", { url });
   const files = trouble.requests.filter((request) => /\.(wasm|json)/.test(request));
   assert.deepEqual(files, [...new Set(files)]);
-  assert.deepEqual(files.join().match(/split_\w+/g), ["split_zookeeper"]);
-  assert.ok(files.length <= 5, files.join("\n"));
+  assert.deepEqual(files.join().match(/split_\w+/g), ["split_zookeeper", "split_story"]);
+  assert.ok(files.length <= 7, files.join("\n"));
 }));
 
 test("the whole story plays without the workbench, and a tool says what it lacks", page(async ({ open, trouble, t }) => {
@@ -68,12 +68,17 @@ test("a tool waits for a slow workbench, and the story goes on meanwhile", page(
   await tab.getByRole("tab", { name: "Change" }).waitFor();
 }));
 
-test("a missing system is explained, and trying again opens the lesson", page(async ({ open, trouble, t }) => {
-  const { url, gate } = await gated(t, /(split_redlock|small_chunks)\.wasm$/, "closed");
-  const tab = await open("lessons/redlock.html#part=majority", { url });
-  await tab.getByRole("alert").filter({ hasText: "servers of this lesson could not be loaded" }).waitFor();
-  gate.state = "open";
-  await button(tab, "Try again").click();
-  await reaches(tab, "majority");
-  trouble.errors.length = 0;
-}));
+for (const [what, files, words] of [
+  ["system", /(split_redlock|small_chunks)\.wasm$/, "servers of this lesson could not be loaded"],
+  ["story", /split_story\.wasm$/, "page could not be loaded"],
+]) {
+  test(`a missing ${what} is explained, and trying again opens the lesson`, page(async ({ open, trouble, t }) => {
+    const { url, gate } = await gated(t, files, "closed");
+    const tab = await open("lessons/redlock.html#part=majority", { url });
+    await tab.getByRole("alert").filter({ hasText: words }).waitFor();
+    gate.state = "open";
+    await button(tab, "Try again").click();
+    await reaches(tab, "majority");
+    trouble.errors.length = 0;
+  }));
+}

@@ -22,7 +22,7 @@ const SWEEPER: &str = "lockscope-sweeper";
 
 /// The packages that are compiled for the browser.
 const PACKAGES: [&str; 3] = ["lockscope-web", READER, SWEEPER];
-/// Makes the workbench and each system a chunk.
+/// Makes the story, the workbench and each system a chunk.
 pub const CHUNKS: &str = "--features=chunks";
 
 /// The compiler's flags for the page of a release. BENCHMARKS.md has the effect of each.
@@ -116,8 +116,13 @@ fn in_chunks(profile: Profile, page: &Path, binder: &Binder, tool: &Path) -> Res
     run(program(tool).arg("split").args([page, &main, &folder]))?;
     let mut files = read_folder(&folder)?;
     files.append(&mut binder.bind(&main)?);
-    // Only the main module repays the time of wasm-opt: it gains a few per cent.
-    shrink::module(profile, MODULE, &mut files)?;
+    // Only what every lesson downloads repays the time of wasm-opt: it gains a few per cent.
+    let list = String::from_utf8_lossy(&files[CHUNK_LIST]).into_owned();
+    let story = chunks_of(&list).filter(|(name, _)| *name == "story").flat_map(|(_, files)| files);
+    let is_large = |name: &&str| files.get(*name).is_some_and(|bytes| bytes.len() > 50_000);
+    for module in Vec::from_iter(story.chain([MODULE]).filter(is_large)) {
+        shrink::module(profile, module, &mut files)?;
+    }
     shrink::minify(profile, &mut files)?;
     write_folder(&folder, &files)?;
     run(program(tool).arg("pack").arg(&folder))?;

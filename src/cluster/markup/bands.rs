@@ -157,7 +157,10 @@ impl Painter<'_> {
         if waits && !flight.is_lost && (is_one_of_many || all.iter().any(is_ahead)) {
             return None;
         }
-        let has_label = !flight.label.is_empty() && (waits || self.speaks(flight, all));
+        let is_covered =
+            |other: &&Flight| is_ahead(other) && (self.way(other).0 - way).abs() < WHOLE / 3;
+        let has_label = !flight.label.is_empty()
+            && (waits || self.speaks(flight, all) && !all.iter().any(is_covered));
         let way = if self.options.reduced_motion || flight.is_lost { WHOLE / 2 } else { way };
         let style = placed(self.ends(flight.wire), if flight.is_down { way } else { WHOLE - way });
         let element = match has_label {

@@ -2,7 +2,7 @@
 
 use lockscope_diagram::{Element, Role};
 
-use super::html::{SERVER, icon, tag, when, words};
+use super::html::{SERVER, icon, set, tag, when, words};
 use super::painter::Painter;
 use crate::scene::{Member, Server};
 
@@ -57,6 +57,9 @@ impl Painter<'_> {
         let news = self.current(&server.news).filter(|_| !is_told);
         let (class, text) = match (news, &server.check, &waiting[..]) {
             (Some(news), ..) => ("node-aside is-news", news.into()),
+            _ if server.condition.is_down && server.check.is_some() => {
+                ("node-aside", String::new())
+            }
             (_, Some((check, _)), _) => ("node-aside check-rule", check.clone()),
             (.., [one]) => ("node-aside", format!("{} waits", self.name(**one))),
             (.., [_, _, ..]) => ("node-aside", format!("{} clients wait", waiting.len())),
@@ -76,11 +79,8 @@ impl Painter<'_> {
         // A number here would read as a place in the queue.
         let content = vec![icon(SERVER)];
         let name = if member.leads { format!("{label}, the leader") } else { label.clone() };
-        self.node_button(
-            &class.concat(),
-            (node, &name),
-            &self.press(node, &member.condition),
-            content,
-        )
+        let press = self.press(node, &member.condition);
+        let button = self.node_button(&class.concat(), (node, &name), &press, content);
+        set(button, "title", &format!("{} {name}", press.verb))
     }
 }

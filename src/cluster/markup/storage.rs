@@ -15,7 +15,11 @@ impl Painter<'_> {
     pub fn data(&self, server: &Server) -> Vec<Element> {
         let mut parts = Vec::from_iter(server.values.iter().map(|value| self.value(value)));
         if !server.values.is_empty() {
-            parts.push(tag("ol", "writes", server.writes.iter().map(write).collect()));
+            parts.push(tag(
+                "ol",
+                "writes",
+                server.writes.iter().map(|write| self.write(write)).collect(),
+            ));
         }
         parts.extend(server.tables.iter().map(|table| self.table(table)));
         parts
@@ -70,10 +74,14 @@ impl Painter<'_> {
         let table = tag("table", "", vec![cell("caption", &caption), tag("tbody", "", rows)]);
         tag("div", "rows", vec![table])
     }
-}
 
-fn write(write: &Write) -> Element {
-    let class = format!("is-{} {}", write.role.word(), when(write.is_erased, "is-erased"));
-    let erased = if write.is_erased { words("erased", " erased") } else { nothing() };
-    tag("li", &class, vec![words("written", &write.text), erased])
+    fn write(&self, write: &Write) -> Element {
+        let class = format!("is-{} {}", write.role.word(), when(write.is_erased, "is-erased"));
+        let erased = if write.is_erased { words("erased", " erased") } else { nothing() };
+        tag(
+            "li",
+            &class,
+            vec![self.token(write.token, false), words("written", &write.text), erased],
+        )
+    }
 }

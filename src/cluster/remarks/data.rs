@@ -5,7 +5,7 @@ use lockscope_core::sim::EventId;
 use lockscope_core::systems::UNORDERED;
 use lockscope_narrate::{self as narrate, Tone};
 
-use super::teller::{Progress, Teller, capital};
+use super::teller::{Progress, Teller};
 
 impl Teller<'_> {
     /// The node that the event happens at.
@@ -59,8 +59,11 @@ impl Teller<'_> {
             (None, _) => format!("{victim}’s write"),
         };
         let (sum, storage) = (self.ledger.sum(op, write), self.storage());
-        let text =
+        let mut text =
             format!("{who} writes {sum} over {victim}’s {}, and {storage} accepts it.", old.value);
+        if self.client(op.section.client).ignores_loss {
+            text += &format!(" {who}’s program did not check for a lost {}.", self.noun());
+        }
         self.say(Tone::Harm, format!("{what} is gone."), text);
     }
 
@@ -74,10 +77,9 @@ impl Teller<'_> {
                 let [seen, own] = [seen, own].map(|token| narrate::figure(names, token));
                 let called =
                     if token == "token" { String::new() } else { format!(", its {token}") };
-                let noun = self.noun();
+                let noun = if self.tiers.has_queue { "entry" } else { self.noun() };
                 format!(
-                    "Each {noun} comes with a rising token{called}. {} has seen {seen}, and {who} has only {own}.",
-                    capital(&storage)
+                    "Each {noun} gets a rising token{called}. {who}’s {own} is older than the {seen} that {storage} has seen."
                 )
             }
             (Rejection::Version, _) if token == UNORDERED => {

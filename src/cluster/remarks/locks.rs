@@ -56,6 +56,7 @@ impl Teller<'_> {
                 Some(Testimony::Ask { .. }) => Some(false),
                 _ => (event.what == What::End(0)).then_some(false),
             });
+        self.client(node).ignores_loss = writes == Some(true);
         let (who, noun) = (self.name(node), self.noun());
         let text = match writes {
             Some(true) => "Its program does not listen to that, and goes on to its write.",

@@ -40,6 +40,8 @@ pub(super) struct ClientState {
     pub granted: Option<Grant>,
     pub progress: Progress,
     pub is_paused: bool,
+    /// Its library has reported the loss of the lock, and its program goes on.
+    pub ignores_loss: bool,
     /// Its last operation was rejected.
     pub was_rejected: bool,
 }
@@ -78,6 +80,7 @@ impl<'r> Teller<'r> {
             (_, Some(Testimony::Free(grant, _))) => _ = self.truths.remove(grant),
             (_, Some(Testimony::Believe(_, grant, _))) => {
                 (client.belief, client.progress) = (Some(*grant), Progress::Nothing);
+                client.ignores_loss = false;
             }
             (_, Some(Testimony::Doubt(..))) => client.belief = None,
             (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => {
@@ -134,6 +137,6 @@ impl<'r> Teller<'r> {
 }
 
 /// Words that begin a sentence. Only an article changes, because a name keeps its spelling.
-pub(super) fn capital(words: &str) -> String {
+fn capital(words: &str) -> String {
     words.strip_prefix("the ").map_or_else(|| words.into(), |rest| format!("The {rest}"))
 }

@@ -185,6 +185,8 @@ pub struct Write {
     pub text: String,
     /// `Hold` if it was accepted, `Stale` or `Danger` if it should not have been, `Fenced` if it was rejected.
     pub role: Role,
+    /// Its token, if that is why it was rejected.
+    pub token: Option<Token>,
     /// A later write has erased it.
     pub is_erased: bool,
 }

@@ -1,6 +1,6 @@
 //! The data of a server: its values and tables, what it checks, and its last writes.
 
-use lockscope_core::judge::{CellId, Finding, Operation, Testimony};
+use lockscope_core::judge::{CellId, Finding, Operation, Rejection, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
 use lockscope_core::systems::Fact;
@@ -79,7 +79,7 @@ impl Reading<'_> {
             return (format!("{verb} every write"), false);
         }
         let words = match (check, mark) {
-            ("version", _) => "only if unchanged since the read".into(),
+            ("version", _) => "only on the newest version".into(),
             ("session", _) => "asks who holds the lock".into(),
             ("claim" | "last-claim", Some(mark)) => format!("only {token} {mark}"),
             ("token-once", Some(mark)) => format!("only above {token} {mark}"),
@@ -98,11 +98,12 @@ impl Reading<'_> {
                 let erases =
                     |f: &Finding| matches!(f, Finding::LostUpdate { lost, .. } if *lost == id);
                 let (text, role) = (self.write_text(op, write), role_of_write(findings, id));
-                Some(Write { text, role, is_erased: findings.iter().any(erases) })
+                Some(Write { text, role, token: None, is_erased: findings.iter().any(erases) })
             }
-            Testimony::Reject(op, Some((write, _)), _) => {
+            Testimony::Reject(op, Some((write, _)), why) => {
+                let token = op.token.filter(|_| matches!(why, Rejection::Lower(_)));
                 let text = format!("{} rejected", self.write_text(op, write));
-                Some(Write { text, role: Role::Fenced, is_erased: false })
+                Some(Write { text, role: Role::Fenced, token, is_erased: false })
             }
             _ => None,
         });

@@ -9,7 +9,7 @@ use super::html::html;
 /// Stands at the end of each page's head. The site build puts its own tags there.
 pub const BUILD_TAGS: &str = "<!--build-->";
 
-/// The Content Security Policy. `index.html` has the same one, and explains it.
+/// The Content Security Policy. `index.html` explains it, and adds the hash of its style.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; \
     frame-src 'self'; connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; img-src 'self' data: blob:; \
     base-uri 'none'; form-action 'none'";

@@ -12,17 +12,18 @@ use lockscope_state::{Destination, State, strings};
 use yew::prelude::*;
 
 use super::header::header;
-use super::lesson_page::LessonPage;
 use super::playground::playground;
 use super::story::edition::newest_link;
-use super::workbench_chunk::{self, DOWNLOAD, Download, WorkbenchChunk};
+use super::story_chunk::{self, StoryChunk};
+use super::workbench_chunk::{self, Download, WorkbenchChunk};
 use crate::browser::dispatch::Shared;
 use crate::browser::site::{self, show_panic};
 use crate::browser::{self, Listener, lessons, own_file, storage, tab_memory};
 
 /// Mounts the page. The static part stays on screen until a lesson has opened.
-pub fn start(workbench: Download) {
-    DOWNLOAD.set(Some(workbench));
+pub fn start(story: Download<StoryChunk>, workbench: Download<WorkbenchChunk>) {
+    story_chunk::DOWNLOAD.set(Some(story));
+    workbench_chunk::DOWNLOAD.set(Some(workbench));
     yew::set_custom_panic_hook(Box::new(|info| show_panic(&info.to_string())));
     browser::load_settings();
     browser::flush_before_input();
@@ -158,7 +159,8 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     state.own_file = file.map(Rc::new);
     tab_memory::recall_hands(&mut state);
     let state = Shared(Rc::new(storage::recall(state)));
-    Ok(html! { <LessonPage {state} /> })
+    let story = story_chunk::load().await;
+    Ok(story.ok_or_else(|| Failure::Broken(strings::PAGE_NOT_LOADED.into()))?.0(state))
 }
 
 async fn chunk() -> Result<&'static WorkbenchChunk, Failure> {

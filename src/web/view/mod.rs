@@ -20,6 +20,7 @@ mod sandbox;
 mod shortcuts;
 mod stage;
 mod story;
+mod story_chunk;
 mod sweep;
 mod widgets;
 mod workbench;
@@ -27,5 +28,6 @@ mod workbench_chunk;
 mod workbench_entries;
 
 pub use app::start;
+pub use story_chunk::{STORY_CHUNK, StoryChunk};
 pub use workbench_chunk::WorkbenchChunk;
 pub use workbench_entries::WORKBENCH_CHUNK;

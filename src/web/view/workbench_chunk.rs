@@ -43,11 +43,11 @@ pub struct WorkbenchChunk {
     pub(super) lit: fn(&State) -> Vec<u32>,
 }
 
-/// Downloads the chunk. The result is `None` if the download fails.
-pub type Download = fn() -> Pin<Box<dyn Future<Output = Option<&'static WorkbenchChunk>>>>;
+/// Downloads a chunk. The result is `None` if the download fails.
+pub type Download<Chunk> = fn() -> Pin<Box<dyn Future<Output = Option<&'static Chunk>>>>;
 
 thread_local! {
-    pub static DOWNLOAD: Cell<Option<Download>> = const { Cell::new(None) };
+    pub static DOWNLOAD: Cell<Option<Download<WorkbenchChunk>>> = const { Cell::new(None) };
     static LOADED: Cell<Option<&'static WorkbenchChunk>> = const { Cell::new(None) };
 }
 

@@ -1,0 +1,27 @@
+//! The way to the views of a lesson, which load after the main module.
+//!
+//! The start page's playground does not wait for them, and a lesson simulates its run while they arrive.
+
+use std::cell::Cell;
+
+use lockscope_state::State;
+use yew::prelude::*;
+
+use super::lesson_page::LessonPage;
+use super::workbench_chunk::Download;
+use crate::browser::dispatch::Shared;
+
+/// The entry point of the chunk: the page of a lesson that has opened.
+pub struct StoryChunk(pub(super) fn(Shared<State>) -> Html);
+
+/// The build moves all code that only this reaches into a file of its own.
+pub static STORY_CHUNK: StoryChunk = StoryChunk(|state| html! { <LessonPage {state} /> });
+
+thread_local! {
+    pub static DOWNLOAD: Cell<Option<Download<StoryChunk>>> = const { Cell::new(None) };
+}
+
+/// Loads the chunk. After a failure, the next call tries again.
+pub async fn load() -> Option<&'static StoryChunk> {
+    DOWNLOAD.get()?().await
+}
