@@ -165,12 +165,15 @@ function showProblem(words) {
   byId("loading-retry").onclick = () => location.reload();
 }
 
-function explanationOf(error) {
-  if (error instanceof Explained) return error.message;
+function isLostOnTheWay(error) {
   // Firefox reports any interruption of streaming compilation under this name.
   const cutOff = error.name === "AbortError";
-  const lostOnTheWay = cutOff || (error instanceof TypeError && /fetch|network|load|import/i.test(error.message));
-  return lostOnTheWay ? WORDS.notFetched(error.message) : WORDS.notStarted(error.message ?? String(error));
+  return cutOff || (error instanceof TypeError && /fetch|network|load|import/i.test(error.message));
+}
+
+function explanationOf(error) {
+  if (error instanceof Explained) return error.message;
+  return isLostOnTheWay(error) ? WORDS.notFetched(error.message) : WORDS.notStarted(error.message ?? String(error));
 }
 
 // ---- Start ---------------------------------------------------------------------------------------------------------
@@ -195,7 +198,9 @@ async function start(files, laterFiles) {
   } catch (error) {
     // A panic during the start has already been shown, with its own message.
     if (panicked) return;
-    if (canStart) console.error(error);
+    if (!(error instanceof Explained) && !isLostOnTheWay(error)) console.error(error);
+    // Leaving a page cuts its download off, and Back may bring the page back as it was.
+    addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
     showProblem(explanationOf(error));
     byId("loading")?.setAttribute("hidden", "");
     if (window === window.top) byId("loading-retry")?.focus();

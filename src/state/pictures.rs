@@ -62,7 +62,9 @@ impl State {
         let has_outcome = |cluster: Rc<Cluster>| {
             cluster.outcomes().first().is_some_and(|first| Some(*first) <= self.head.event)
         };
-        is_free && self.cluster().is_some_and(has_outcome)
+        // The history has a field for the pause, which must not go when its number ends the harm.
+        let is_retimed = || self.at_end() && self.has_own_numbers();
+        is_free && self.cluster().is_some_and(|cluster| has_outcome(cluster) || is_retimed())
     }
 
     /// Whether the first part that speaks of a client's validity time is still to come.

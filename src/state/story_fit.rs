@@ -94,6 +94,12 @@ impl State {
         values.filter(|(name, value)| live::value(run, name) != Some(*value)).collect()
     }
 
+    /// Whether the run differs from the slide's in nothing but live numbers.
+    #[doc(hidden)]
+    pub fn has_own_numbers(&self) -> bool {
+        !self.changed_numbers(self.slide().variant).is_empty()
+    }
+
     /// Finds the slide that a link leads to.
     pub(super) fn open_story(&mut self, place: &Destination) {
         let mut slides = self.story.script.slides.iter();

@@ -73,9 +73,10 @@ async function findings([within, options, exemptions]) {
   // The scroll shadow is a gradient, and axe-core measures no text on a gradient.
   // It also takes a tool that is scrolled half under a sticky bar for a small one.
   // It knows that the stage cuts off the rest of a run only if the stage can scroll.
+  // It takes the content of a section that is not laid out yet for an overlap.
   const plain = new CSSStyleSheet();
   plain.replaceSync(`.slide { background-image: none !important; } .tool-foot, .history { position: static !important; }
-    .stage-scroll > .picture { margin-block-end: 100vh; }`);
+    .stage-scroll > .picture { margin-block-end: 100vh; } .home section { content-visibility: visible !important; }`);
   document.adoptedStyleSheets.push(plain);
   const { violations, incomplete } = await axe.run(within ?? document, options).finally(() => document.adoptedStyleSheets.pop());
 

@@ -27,7 +27,7 @@ const newsInSight = (tab) => tab.evaluate(() => {
 });
 
 test("a number in the words is typed, keeps the focus under new words, and leads back", page(async ({ open }) => {
-  const tab = await part(open, "expired");
+  const tab = await part(open, "expired&view=diagram");
   const before = await hash(tab);
   await tab.locator("#live-pause").click();
   await enter(tab, "20");
@@ -120,7 +120,7 @@ test("the verdict opens its full sentence", page(async ({ open }) => {
 }));
 
 test("the news stays in sight after a resize and after every step", page(async ({ open }) => {
-  const tab = await part(open, "lost");
+  const tab = await part(open, "lost&view=diagram");
   await tab.setViewportSize({ width: 640, height: 360 });
   await tab.waitForFunction(() => document.querySelector("#stage").scrollTop > 0);
   for (let left = await step(tab); left > 0; left -= 1) {

@@ -118,7 +118,7 @@ test("the workbench is remembered, and a link opens it without changing that", p
 }));
 
 test("a typed pause stays through Space and the list of parts, and leads to the search", page(async ({ open }) => {
-  const tab = await openToday(open, at("break"));
+  const tab = await openToday(open, at("break&view=diagram"));
   await tab.keyboard.press("Tab");
   await tab.keyboard.type("20\n");
   await tab.keyboard.press("Space");

@@ -21,7 +21,7 @@ async function openWaiting({ open, t }, address, options) {
 for (const [size, options] of Object.entries({ window: {}, phone: PHONE })) {
   test(`${size}: words and picture stand before the program, and keep their places`, page(async (visit) => {
     const { tab, release } = await openWaiting(visit, FIRST, options);
-    const marks = [tab.locator("h1:visible"), tab.locator(".slide .prose p").last(), tab.locator("svg text:visible", { hasText: /^Storage$/ })];
+    const marks = [tab.locator("h1:visible"), tab.locator(".slide .prose p").last(), tab.locator(".data-tier .node-name")];
     const look = () => Promise.all(marks.map(async (mark) => ({ text: await mark.textContent(), ...(await mark.boundingBox()) })));
     const before = await look();
     assert.equal(await sideways(tab), 0);

@@ -91,6 +91,7 @@ test("the suggested fault takes the typed length", page(async ({ open }) => {
 
 test("at the end of a run, a fault starts while its client holds the lock, or at a typed time", page(async ({ open }) => {
   const tab = await openBreakIt(open);
+  await tab.getByRole("slider").press("End");
   await tool(tab, "Add a fault").click();
   await dialog(tab).getByRole("combobox", { name: "Who" }).selectOption({ label: "Client B" });
   await button(tab, "Kill").click();

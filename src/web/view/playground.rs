@@ -188,17 +188,12 @@ impl Playground {
                 link.send_message(Message::Loaded(tab, has_arrived));
             });
         }
-        let is_first = self.play.is_none();
         self.notice = None;
         self.play = match self.wanted.take() {
             Some(Wanted::Link(route)) => Play::of_link(&lesson, &route),
             Some(Wanted::Tab(_)) => Play::open(&lesson, tab),
             None => Play::open(&lesson, tab).map(|play| with_early_presses(play, host)),
         };
-        if is_first {
-            // A tab whose system fails here tries again at its press.
-            spawn_local(async move { drop(lessons::load_systems(&lesson).await) });
-        }
     }
 
     fn press(&mut self, context: &Context<Self>, button: &Element) {

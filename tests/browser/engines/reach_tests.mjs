@@ -17,7 +17,7 @@ export const REACH_TESTS = {
     await withHost((request) => !requests.push(request.url), async ({ url }) => {
       await browser.goto(`${url}lessons/break-it.html`);
       await browser.see("#main", "Pause A");
-      assert.equal(requests.filter((request) => request.endsWith(".wasm")).length, 1);
+      assert.equal(requests.filter((request) => request.endsWith("lockscope_bg.wasm")).length, 1);
       await browser.evaluate(() => { location.hash = "#read"; });
       await browser.see("#read .frame .still");
     });

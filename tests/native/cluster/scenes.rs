@@ -138,7 +138,12 @@ fn its_words_tell_who_holds_who_watches_and_why_majorities_meet() {
         ),
         ("break-it", "paused", "11s", &["B holds the lock.", "but that is no longer true."]),
         ("break-it", "paused", "13.3s", &["$110 should be $130 B: 100 + 20 erased A: 100 + 10"]),
-        ("break-it", "fixed", "13.26s", &["only token 42 or higher", "token 41 A: 100 + 10 rejected"]),
+        (
+            "break-it",
+            "fixed",
+            "13.26s",
+            &["only token 42 or higher", "token 41 A: 100 + 10 rejected"],
+        ),
         (
             "zookeeper-recipe",
             "base",

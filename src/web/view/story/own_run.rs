@@ -60,6 +60,9 @@ fn told(props: &StateProps, now: &Remark, earlier: &[Remark]) -> Html {
             if let Some(hint) = state.hint_for_hand() {
                 <p class="prose own-hint">{ isolated(&hint) }</p>
             }
+            if state.has_own_numbers() {
+                { numbers(props) }
+            }
             if !earlier.is_empty() {
                 <ol class="own-remarks" aria-label={strings::EARLIER_REMARKS}>
                     for remark in earlier.iter().rev().take(LISTED + 1).rev() {
