@@ -155,4 +155,9 @@ impl Cluster {
     pub fn wait(&self) -> Option<u32> {
         stops::wait(&self.run)
     }
+
+    /// If the learner's pause did no harm: the event at which time waits for a better one, and its client.
+    pub fn second_chance(&self) -> Option<(u32, ProcId)> {
+        stops::second_chance(&self.run).filter(|_| self.outcomes().is_empty())
+    }
 }

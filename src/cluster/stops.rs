@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Ask, Grant, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Micros, What};
+use lockscope_core::sim::{Event, Micros, ProcId, What};
 
 use crate::hand;
 use crate::moment::Moment;
@@ -34,4 +34,20 @@ pub(crate) fn wait(run: &Run) -> Option<u32> {
         None => event.what == What::End(0),
     });
     Moment::at(run, events.get(written.or(last).unwrap_or(0))?.at).event
+}
+
+/// After a pause that has ended, time waits at the next read that another client's write follows.
+/// A pause there loses that write. Returns the event and the reader.
+pub(crate) fn second_chance(run: &Run) -> Option<(u32, ProcId)> {
+    let last = run.compiled.edits.last()?;
+    if !last.is_stop() || last.at().is_none() || hand::open_edits(run).next().is_some() {
+        return None;
+    }
+    let events = &run.record.events;
+    let ahead = &events[events.iter().rposition(|event| event.what == What::Resume)?..];
+    let read = ahead.iter().position(|event| matches!(event.note(), Some(Testimony::Read(_))))?;
+    let Event { at, node, .. } = ahead[read];
+    let is_others =
+        |event: &Event<_>| event.node != node && matches!(event.note(), Some(Testimony::Write(..)));
+    ahead[read..].iter().any(is_others).then_some((Moment::at(run, at).event?, node))
 }

@@ -38,8 +38,9 @@ impl State {
         (self.story.run_id, self.story.fit) = (self.run_key().id(), Fit::Other);
         // Several switches and cuts may belong to one moment, so they do not start time.
         let starts_time = !matches!(act, Act::SwitchOff(_) | Act::Cut(..) | Act::Hold(_));
-        self.playback.playing =
-            (was_playing || starts_time) && !self.at_end() && !self.waits_for_hand();
+        let waits = self.waits_for_hand()
+            || self.hand_wait().is_some_and(|wait| Some(wait) == self.head.event);
+        self.playback.playing = (was_playing || starts_time) && !self.at_end() && !waits;
         self.done(self.remark().map(in_words).unwrap_or_default());
     }
 
@@ -95,11 +96,20 @@ impl State {
 
     /// Whether time stands because nothing more happens until the learner ends their fault.
     fn waits_for_hand(&self) -> bool {
-        self.hand_wait().is_some_and(|wait| Some(wait) <= self.head.event)
+        self.fault_wait().is_some_and(|wait| Some(wait) <= self.head.event)
     }
 
-    pub(super) fn hand_wait(&self) -> Option<u32> {
+    fn fault_wait(&self) -> Option<u32> {
         self.is_by_hand().then(|| self.show.cluster().wait()).flatten()
+    }
+
+    fn second_chance(&self) -> Option<(u32, ProcId)> {
+        self.is_by_hand().then(|| self.cluster()?.second_chance()).flatten()
+    }
+
+    /// The event at which playing stops for a press.
+    pub(super) fn hand_wait(&self) -> Option<u32> {
+        self.fault_wait().or_else(|| Some(self.second_chance()?.0))
     }
 
     /// Whether the run may have a fault that the learner has yet to end.
@@ -109,6 +119,10 @@ impl State {
 
     /// The press that time waits for.
     pub(super) fn awaited_act(&self) -> Option<(Act, String)> {
+        if let Some((_, node)) = self.second_chance().filter(|(at, _)| Some(*at) == self.head.event)
+        {
+            return Some((Act::Pause(node), strings::pause_client(&self.cluster()?.name(node))));
+        }
         let (run, cluster) = (&self.show.run, self.cluster().filter(|_| self.waits_for_hand())?);
         if let Some(node) = hand::open_pauses(run).first() {
             return Some((Act::Wake(*node), strings::wake(&cluster.name(*node))));

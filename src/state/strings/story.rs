@@ -31,6 +31,10 @@ pub const GO_DEEPER: &str = "Go deeper";
 pub const RECALL: &str = "Test yourself";
 pub const START_OVER: &str = "Start over";
 
+pub fn pause_client(client: &str) -> String {
+    format!("Pause {client}")
+}
+
 pub fn wake(client: &str) -> String {
     format!("Wake {client}")
 }

@@ -64,6 +64,22 @@ fn seek(state: &State, millis: u64) -> State {
 }
 
 #[test]
+fn after_a_pause_that_came_too_early_time_waits_for_a_better_one() {
+    let queue = press(&seek(&open("zookeeper-recipe", "queue"), 450), "Pause A");
+    // This client reads at the very instant at which it wakes.
+    let votes = press(&seek(&open("redlock", "five"), 10), "Pause A");
+    for (case, paused) in [seek(&queue, 750), played(queue), seek(&votes, 310)].iter().enumerate() {
+        let mut state = played(press(paused, "Wake A"));
+        for verb in ["Pause", "Wake"] {
+            let label = state.main_button().label.to_string();
+            assert!(label.starts_with(verb), "case {case}: {label}");
+            state = played(press(&state, &label));
+        }
+        assert!(title(&state).ends_with(" is gone."), "case {case}");
+    }
+}
+
+#[test]
 fn three_presses_lose_a_deposit_and_get_the_stale_write_rejected() {
     for (id, part, times) in
         [("zookeeper-recipe", "queue", [700, 1_100, 1_550]), ("redlock", "five", [100, 200, 1_150])]
