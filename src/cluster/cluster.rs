@@ -4,13 +4,14 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use lockscope_core::judge::{Finding, Testimony};
-use lockscope_core::run::Run;
+use lockscope_core::run::{Edit, Run};
 use lockscope_core::sim::{Discard, EventId, ProcId, World};
 use lockscope_core::systems::Locks;
 use lockscope_diagram::{Element, Ledger};
 
 use crate::markup::{self, Options};
 use crate::moment::Moment;
+use crate::offer::Offer;
 use crate::remarks::{self, Remark};
 use crate::scene::{Reading, Scene};
 use crate::stops;
@@ -88,6 +89,11 @@ impl Cluster {
     pub fn picture(&self, moment: Moment, options: &Options) -> Element {
         let speed = options.is_moving.then(|| self.tempo().fast_forward(moment.at)).flatten();
         markup::cluster(&self.run, &self.tiers, &self.scene(moment), (moment.at, speed), options)
+    }
+
+    /// The button for a deed that adds these edits. `on` is the id of the node that it stands on.
+    pub fn offer(&self, words: &str, on: Option<&str>, added: &[&Edit]) -> Option<Offer> {
+        Offer::of(&self.run, &self.tiers, words, on, added)
     }
 
     /// How things stand at a moment.

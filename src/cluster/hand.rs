@@ -33,6 +33,8 @@ pub enum Act {
     Lose(MsgId),
     /// Opens the menu with a node's rarer faults. It changes no edit by itself.
     Menu(ProcId),
+    /// Does the deed that the lesson offers. It changes no edit by itself.
+    Deed,
 }
 
 impl Act {
@@ -44,6 +46,7 @@ impl Act {
             Act::SwitchOff(node) => ("off", node.0.into(), 0),
             Act::SwitchOn(node) => ("on", node.0.into(), 0),
             Act::Menu(node) => ("menu", node.0.into(), 0),
+            Act::Deed => ("deed", 0, 0),
             Act::Cut(one, other) => ("cut", one.0.into(), other.0),
             Act::Mend(one, other) => ("mend", one.0.into(), other.0),
             Act::Hold(message) => ("hold", message.0, 0),
@@ -65,6 +68,7 @@ impl Act {
             "off" => Act::SwitchOff(node),
             "on" => Act::SwitchOn(node),
             "menu" => Act::Menu(node),
+            "deed" => Act::Deed,
             "cut" => Act::Cut(node, other),
             "mend" => Act::Mend(node, other),
             "hold" => Act::Hold(message),
@@ -82,7 +86,7 @@ impl Act {
         edits: &[String],
         moment: Moment,
     ) -> Option<(Vec<String>, Micros)> {
-        let (at, open) = (just_after(run, moment), run.compiled.plan.until);
+        let (mut at, open) = (just_after(run, moment), run.compiled.plan.until);
         let id = |node: ProcId| Some(&run.names().nodes.get(usize::from(node.0))?.id);
         let message =
             |id: MsgId| Some(run.names().message(run.record.messages.get(id.0 as usize)?));
@@ -100,6 +104,11 @@ impl Act {
             Act::Lose(lost) => {
                 let mut parsed = run.compiled.edits.iter();
                 changed.retain(|_| !parsed.next().is_some_and(|edit| is_delay_of(edit, lost)));
+                // A message that has already arrived is lost in the past.
+                let info = run.record.messages.get(lost.0 as usize)?;
+                if info.delivered.is_some_and(|event| moment.has_seen(event)) {
+                    at = run.record.event(info.sent).at;
+                }
                 format!("drop {}", message(lost)?)
             }
             Act::Wake(node) => {
@@ -111,7 +120,7 @@ impl Act {
                 end(run, &mut changed, at, &|_, edit| is_delay_of(edit, held));
                 String::new()
             }
-            Act::Menu(_) => return None,
+            Act::Menu(_) | Act::Deed => return None,
         };
         changed.extend((!added.is_empty()).then_some(added));
         (changed != edits && changed.len() <= MOST_EDITS && at < open).then_some((changed, at))

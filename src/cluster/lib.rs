@@ -9,6 +9,7 @@
 //! | what a node or a message says | its file in `scene/` |
 //! | how it is drawn | its file in `markup/` |
 //! | what a press does | `hand.rs` |
+//! | where a lesson's deed gets its button | `offer.rs` |
 //! | how fast time passes | `tempo.rs` |
 //! | how a run is told | `remarks/` |
 
@@ -17,6 +18,7 @@ pub mod fix;
 pub mod hand;
 mod markup;
 mod moment;
+mod offer;
 mod remarks;
 pub mod scene;
 mod stops;
@@ -29,6 +31,7 @@ pub use cluster::Cluster;
 pub use hand::Act;
 pub use markup::Options;
 pub use moment::Moment;
+pub use offer::{Offer, Thing};
 pub use remarks::Remark;
 pub use tempo::Tempo;
 pub use tiers::short_name;

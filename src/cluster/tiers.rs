@@ -25,6 +25,8 @@ pub(crate) struct Tiers {
     pub is_crowd: bool,
     /// The clients take numbers, so the lock service shows a queue in place of a key.
     pub has_queue: bool,
+    /// A program makes a write depend on the version that it has read.
+    pub names_versions: bool,
 }
 
 impl Tiers {
@@ -37,6 +39,9 @@ impl Tiers {
         services.retain(|node| !group.iter().skip(1).any(|other| other == node));
         let is_service = |node| names.node(node).kind == NodeKind::Service;
         let is_asked = run.record.messages.iter().any(|message| is_service(message.to));
+        data.retain(|node| {
+            names.homes.contains(node) || run.record.messages.iter().any(|m| m.to == *node)
+        });
         if names.database.is_some() || !run.compiled.scenario.tables.is_empty() {
             let beside = if gateways.is_empty() { &mut data } else { &mut gateways };
             beside.splice(0..0, services.drain(..));
@@ -47,8 +52,17 @@ impl Tiers {
         let mut rows = vec![services, clients, gateways, data];
         rows.retain(|row| !row.is_empty());
         let has_queue = has_queue(run);
-        let mut tiers =
-            Tiers { rows, clients: index, group, wires: Set::new(), is_crowd, has_queue };
+        let mut lines = names.programs.iter().flatten().flatten();
+        let names_versions = lines.any(|line| line.ends_with(" where version"));
+        let mut tiers = Tiers {
+            rows,
+            clients: index,
+            group,
+            wires: Set::new(),
+            is_crowd,
+            has_queue,
+            names_versions,
+        };
         tiers.lay_wires(run);
         tiers
     }
@@ -57,6 +71,17 @@ impl Tiers {
         for message in &run.record.messages {
             if let Some(wire) = self.wire(message.from, message.to) {
                 self.wires.insert(wire);
+            }
+        }
+        // A wire that a fault leaves unused shows what was never sent.
+        let names = run.names();
+        for (client, tasks) in (0..).map(ProcId).zip(&names.programs) {
+            let lines = tasks.iter().flatten().filter(|line| DATA_WORDS.contains(&verb(line)));
+            for cell in lines.filter_map(|line| line.split_whitespace().nth(1)) {
+                let home = names.cells.iter().position(|name| name == cell).map(|i| names.homes[i]);
+                if let Some(wire) = home.and_then(|home| self.wire(client, home)) {
+                    self.wires.insert(wire);
+                }
             }
         }
         // A client that is paused before its first message has its wires all the same.
@@ -144,6 +169,11 @@ fn has_queue(run: &Run) -> bool {
 /// The first word of a program's line.
 pub(crate) fn verb(line: &str) -> &str {
     line.split_whitespace().next().unwrap_or_default()
+}
+
+/// Whether a client asks for a lock, or for a partition.
+pub(crate) fn needs_lock(run: &Run, client: ProcId) -> bool {
+    uses(run, client, &LOCK_WORDS) || uses(run, client, &["try-acquire", "poll"])
 }
 
 /// Whether a client has one of these instructions.

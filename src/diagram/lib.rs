@@ -35,7 +35,7 @@ pub use layout::time_axis::Frozen;
 pub use layout::{layout, layout_both, layout_frozen};
 pub use paint::crop::{Still, blank, still, uncovered};
 pub use paint::header::header;
-pub use paint::legend::help_legend;
+pub use paint::legend::{help_legend, legend_image};
 pub use paint::pointers::{question_mark, ring};
 pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
 pub use paint::shapes::paths;

@@ -326,6 +326,9 @@ pub struct Beat {
     /// The id of a node that the cluster rings.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<String>,
+    /// A variant whose cluster stands beside the beat's own, at the same event.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub beside: Option<String>,
     /// Whether the beat stands below `# Go deeper`, outside the story.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub deeper: bool,
@@ -338,6 +341,9 @@ pub struct Deed {
     pub variant: String,
     /// The label of the main button.
     pub button: String,
+    /// The id of the node on which the cluster offers the deed, in place of what its edit names.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on: Option<String>,
     /// An assertion. Any run that fulfils it completes the deed, as the button does.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub goal: Option<SourceText>,

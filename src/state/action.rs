@@ -137,6 +137,9 @@ pub enum TaskAction {
     Level(Option<Level>),
     /// Puts a task's solution in place of the edits.
     Solve,
+    /// Takes back all of the learner's edits.
+    #[doc(hidden)]
+    Restart,
 }
 
 /// Moves through the debate, or tests a design.
@@ -211,6 +214,9 @@ pub enum PageAction {
     /// Asks for the verdict's explanation, whose code loads with the workbench.
     #[doc(hidden)]
     Explain,
+    /// Makes the history the dense diagram, or the story's again.
+    #[doc(hidden)]
+    EveryMessage(bool),
     /// Opens the workbench at a tab.
     Tab(Tab),
     /// Opens the workbench at a panel, and focuses the panel.

@@ -64,6 +64,7 @@ impl Route {
             part: link.part,
             // The topology belonged to the workbench.
             workbench: link.workbench || link.view.as_deref() == Some("topology"),
+            every_message: link.workbench && link.view.is_none() || perspective.is_some(),
             present: link.present,
             race: link.view.as_deref() == Some(RACE_VIEW),
             view,

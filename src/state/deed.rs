@@ -3,7 +3,7 @@
 use lockscope_core::run::{Edit, Run, When};
 use lockscope_lesson::{Defence, live, unmet};
 
-use super::model::{Fit, Stride};
+use super::model::Fit;
 use super::script::{Content, Slide, first_harm, variant_index};
 use super::{State, own_edits};
 
@@ -83,8 +83,7 @@ impl State {
         if let Some(deed) = done {
             // The words stay while the run plays, as after a press on the main button.
             self.story.fit = before.story.fit;
-            self.story.stride =
-                if self.workbench { Stride::Slide } else { self.stride_to_outcome() };
+            self.story.stride = self.stride();
             self.play_deed(deed, &before.show.run);
             return true;
         }
@@ -132,8 +131,10 @@ impl State {
     pub fn offers_shortest_pause(&self) -> bool {
         let mut so_far = self.story.script.slides[..=self.story.slide].iter();
         let answered = so_far.any(|slide| matches!(slide.content, Content::Feedback(_)));
-        let has_room =
-            !self.workbench && !self.presenter.present && self.slide().content != Content::End;
+        let has_room = !self.workbench
+            && !self.presenter.present
+            && self.tasks.level.is_none()
+            && self.slide().content != Content::End;
         let pauses = [0, 1].map(|index| {
             let variant = self.story.script.slides.get(index)?.variant;
             let run = self.written[variant].as_ref()?;
@@ -181,7 +182,10 @@ impl State {
         let works = |defence: &Defence| {
             let edit = std::slice::from_ref(&defence.edit.text);
             let fixed = lesson.compile(&lesson.variants[variant].name, edit);
-            fixed.is_ok_and(|fixed| first_harm(&Run::of(fixed)).is_none())
+            // A check that turns the true holder away is no fix.
+            fixed.map(Run::of).is_ok_and(|run| {
+                first_harm(&run).is_none() && run.judgement.verdict.legit_rejected == 0
+            })
         };
         let known = &self.story.script.working_defences[variant];
         let index = (*known.get_or_init(|| lesson.defences.iter().position(works)))?;

@@ -138,6 +138,10 @@ impl State {
     /// A start time for a fault, if the node has nothing left to do at the playhead. It is soon after
     /// the node first has a lock. For a server, any client's lock counts.
     pub fn earlier_moment(&self, node: ProcId) -> Option<Micros> {
+        // A client that waits to be woken has no later events, but it has more to do.
+        if !lockscope_cluster::hand::open_pauses(&self.show.run).is_empty() {
+            return None;
+        }
         let (run, world) = (&self.show.run, self.show.world(self.head));
         let is_over = world.has_ended(node) || self.head.event == self.show.last();
         // A restart takes effect even at the end.

@@ -1,11 +1,13 @@
 //! The learner's hand: carries out presses on the cluster, and lets the run go on.
 
-use lockscope_cluster::{Act, Moment, Remark, hand};
+use std::rc::Rc;
+
+use lockscope_cluster::{Act, Moment, Offer, Remark, hand};
 use lockscope_core::run::{Edit, Run, event};
 use lockscope_core::sim::{Event, Micros, ProcId, What};
 use lockscope_narrate::Tone;
 
-use super::model::{DialogKind, Fit, Stride};
+use super::model::{DialogKind, Fit};
 use super::playhead::Playhead;
 use super::script::variant_index;
 use super::{State, strings};
@@ -21,6 +23,9 @@ impl State {
         }
         if self.story_does(act) {
             return self.follow_story(act);
+        }
+        if act == Act::Deed {
+            return;
         }
         // A slide may stand between two events of one instant.
         let moment =
@@ -46,21 +51,34 @@ impl State {
 
     /// Whether the story's next step is this very act: its deed, or the end of its own pause.
     fn story_does(&self, act: Act) -> bool {
-        let is_at_slide = self.shows_slide()
+        self.is_at_slide() && (act == Act::Deed || self.story_act() == Some(act))
+    }
+
+    fn is_at_slide(&self) -> bool {
+        self.shows_slide()
             && self.story.fit != Fit::Other
             && !self.is_travelling()
-            && self.head == self.head_of_slide(self.slide());
-        is_at_slide && self.story_act() == Some(act)
+            && self.head == self.head_of_slide(self.slide())
+    }
+
+    /// The run that the slide's deed leads to.
+    pub(super) fn deeds_run(&self) -> Option<&Rc<Run>> {
+        self.written[variant_index(&self.lesson, &self.deed()?.variant)].as_ref()
+    }
+
+    /// The slide's deed, as a button on the thing that it concerns. A goal has its own means.
+    pub(super) fn offer(&self) -> Option<Offer> {
+        let deed = self.deed().filter(|deed| deed.goal.is_none() && self.is_at_slide())?;
+        let (edits, cluster) = (&self.show.run.compiled.edits, self.cluster()?);
+        let all = self.deeds_run().into_iter().flat_map(|run| &run.compiled.edits);
+        let added = Vec::from_iter(all.filter(|edit| !edits.contains(edit)));
+        cluster.offer(&deed.button, deed.on.as_deref(), &added)
     }
 
     fn story_act(&self) -> Option<Act> {
         let (run, happened) = (&self.show.run, self.head.event.map_or(0, |e| e as usize + 1));
-        if let Some(deed) = self.deed().filter(|deed| deed.goal.is_none()) {
-            let target = self.written[variant_index(&self.lesson, &deed.variant)].as_ref()?;
-            let [.., added] = &target.compiled.edits[..] else { return None };
-            let adds_one = target.compiled.edits.len() == run.compiled.edits.len() + 1;
-            let node = run.names().find(added.target.node()).filter(|_| adds_one)?;
-            return (added.fault.word == "pause").then_some(Act::Pause(node));
+        if self.deed().is_some_and(|deed| deed.goal.is_none()) {
+            return self.offer()?.same_as;
         }
         let next = self.slide_at(self.slide_after(self.story.slide));
         let until = self.event_of_slide(next).filter(|_| next.variant == self.slide().variant)?;
@@ -71,11 +89,7 @@ impl State {
 
     /// Goes on in the story, and shows the press at once.
     fn follow_story(&mut self, act: Act) {
-        self.go_on(if self.deed().is_some() {
-            self.stride_to_outcome()
-        } else {
-            Stride::GuardedSlide
-        });
+        self.go_on(self.stride());
         let is_effect = |event: &Event<_>| match (act, &event.what) {
             (Act::Pause(node), What::Halt(..)) | (Act::Wake(node), What::Resume) => {
                 node == event.node
@@ -104,7 +118,9 @@ impl State {
     }
 
     fn second_chance(&self) -> Option<(u32, ProcId)> {
-        self.is_by_hand().then(|| self.cluster()?.second_chance()).flatten()
+        // In a task, finding the moment is the learner's part.
+        let helps = self.is_by_hand() && self.tasks.level.is_none();
+        helps.then(|| self.cluster()?.second_chance()).flatten()
     }
 
     /// The event at which playing stops for a press.
@@ -115,6 +131,12 @@ impl State {
     /// Whether the run may have a fault that the learner has yet to end.
     fn is_by_hand(&self) -> bool {
         !self.is_lessons(&self.run_key())
+    }
+
+    /// Whether time stands for a press.
+    #[doc(hidden)]
+    pub fn awaits_hand(&self) -> bool {
+        self.awaited_act().is_some()
     }
 
     /// The press that time waits for.

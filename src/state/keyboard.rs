@@ -132,7 +132,7 @@ fn toggle(state: &State) -> Action {
     if state.is_moving() {
         Action::Playback(PlaybackAction::Pause)
     } else if state.shows_slide() && !state.workbench {
-        Action::Story(StoryAction::Play)
+        Action::Story(StoryAction::GoOn)
     } else {
         Action::Playback(PlaybackAction::Play)
     }

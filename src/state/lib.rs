@@ -33,6 +33,8 @@ mod prediction;
 mod presenter;
 pub mod progress;
 pub mod race;
+#[doc(hidden)]
+pub mod race_lanes;
 mod reducer;
 mod sandbox;
 mod saved_document;

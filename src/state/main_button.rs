@@ -1,7 +1,9 @@
 //! The main button: what it says and what it does next.
 
-use super::action::{PlaybackAction, StoryAction};
-use super::model::{Pace, Stride};
+use lockscope_lesson::Level;
+
+use super::action::{PlaybackAction, StoryAction, TaskAction};
+use super::model::Stride;
 use super::script::Content;
 use super::{Action, State};
 use crate::strings;
@@ -25,26 +27,21 @@ pub enum MainEffect {
 }
 
 impl State {
-    /// A deed or an answer plays on to its outcome, unless the parts are turned by hand.
-    pub(super) fn stride_to_outcome(&self) -> Stride {
-        let by_hand = self.presenter.present || self.story.always_waits;
-        if by_hand { Stride::Slide } else { Stride::ToNextStop }
+    /// A teacher means every press. A learner may hurry, and must not pass a question that way.
+    pub(super) fn stride(&self) -> Stride {
+        if self.presenter.present { Stride::Slide } else { Stride::GuardedSlide }
     }
 
-    /// Only *Play* and a deed turn parts by themselves. After *Go on*, the learner sets the pace.
     fn story_action(&self) -> StoryAction {
-        let starts_a_run = self.slide().content == Content::Opening || self.deed().is_some();
-        match self.stride_to_outcome() {
-            Stride::ToNextStop if starts_a_run && !self.is_moving() => StoryAction::Play,
-            Stride::ToNextStop | Stride::GuardedSlide => StoryAction::GoOn,
-            Stride::Slide => StoryAction::Next,
-        }
+        if self.stride() == Stride::Slide { StoryAction::Next } else { StoryAction::GoOn }
     }
 
     /// The main button as it is now.
     pub fn main_button(&self) -> MainButton {
         let (label, action) = if self.playback.playing && !self.is_travelling() {
             (strings::STOP_PLAYING.into(), Action::Playback(PlaybackAction::Pause))
+        } else if self.has_solved() {
+            self.button_after_task()
         } else if let Some((act, label)) = self.awaited_act() {
             (label, Action::Hand(act, self.head.at))
         } else if self.lesson.beats.is_empty() {
@@ -68,14 +65,15 @@ impl State {
 
     fn story_label(&self) -> String {
         let next = self.slide_at(self.slide_after(self.story.slide));
-        if matches!(self.story.pace, Pace::Travel(_) | Pace::Read) {
+        if self.is_travelling() {
             return strings::GO_ON.into();
         }
         if let Some(deed) = self.deed().filter(|_| !self.deed_is_done()) {
             return deed.button.clone();
         }
         match (self.slide().content, next.content) {
-            (Content::Opening, _) => strings::PLAY_STORY.into(),
+            (Content::Opening, Content::Intro) => strings::GO_ON.into(),
+            (Content::Opening | Content::Intro, _) => strings::PLAY_STORY.into(),
             (Content::Question(_), _) => strings::LET_THE_RUN_DECIDE.into(),
             _ if self.story.slide > self.story.script.end => strings::BACK_TO_SUMMARY.into(),
             // The title of a later moment would tell its outcome before the picture does.
@@ -96,8 +94,8 @@ impl State {
         self.head.event >= Some(last)
     }
 
-    /// The learner's own run plays to its outcome. Then the button leads back. In a task it always
-    /// plays, because a press after each attempt must not leave the task.
+    /// The learner's own run plays to its outcome. Then the button leads back. In an unsolved
+    /// task it always plays, because a press after each attempt must not leave the task.
     fn button_beside_story(&self) -> (String, Action) {
         if !self.is_decided() || self.tasks.level.is_some() {
             let has_begun = self.cluster().is_some() && self.head.event.is_some() && !self.at_end();
@@ -109,6 +107,17 @@ impl State {
             _ => strings::RESUME_STORY.into(),
         };
         (label, Action::Story(StoryAction::Resume))
+    }
+
+    fn button_after_task(&self) -> (String, Action) {
+        let has_challenge = self.lesson.task(Level::Challenge).is_some();
+        match self.tasks.level {
+            Some(Level::Help) if has_challenge => (
+                strings::next_slide(strings::level(Some(Level::Challenge))),
+                Action::Task(TaskAction::Level(Some(Level::Challenge))),
+            ),
+            _ => (strings::RESUME_STORY.into(), Action::Story(StoryAction::Resume)),
+        }
     }
 
     fn button_to_next_lesson(&self) -> MainButton {

@@ -205,7 +205,8 @@ pub struct Story {
     pub pace: Pace,
     /// How far the last press takes the story.
     pub stride: Stride,
-    /// The learner wants to turn every slide by hand.
+    /// Every slide waits for a press, so this has no effect. It stays for released programs.
+    #[doc(hidden)]
     pub always_waits: bool,
 }
 
@@ -227,7 +228,8 @@ pub enum Stride {
     Slide,
     /// One slide, and a question then ignores hurried presses.
     GuardedSlide,
-    /// All slides up to the next stop, with time to read each.
+    /// The same as `GuardedSlide`. It stays for released programs.
+    #[doc(hidden)]
     ToNextStop,
 }
 
@@ -238,7 +240,8 @@ pub enum Pace {
     Still,
     /// The run plays up to the slide with this index.
     Travel(usize),
-    /// The run holds while the learner reads.
+    /// The same as `Still`. It stays for released programs.
+    #[doc(hidden)]
     Read,
     /// A question has just appeared. A press that was meant to hurry the story must not skip it.
     Guard,
@@ -431,6 +434,9 @@ pub struct Tools {
     pub tab: Tab,
     /// The panel that last asked for the focus. The counter distinguishes equal requests.
     pub focus: (u32, Option<Panel>),
+    /// The history is the dense diagram.
+    #[doc(hidden)]
+    pub every_message: bool,
 }
 
 /// A tab of the workbench.

@@ -47,6 +47,9 @@ pub struct Destination {
     pub part: Option<String>,
     /// Whether the workbench is open.
     pub workbench: bool,
+    /// Whether the workbench shows the dense diagram.
+    #[doc(hidden)]
+    pub every_message: bool,
     /// Whether the class view is on.
     pub present: bool,
     /// Whether the link asks for the race. `edits` are then the faults of all designs.
@@ -114,11 +117,11 @@ impl State {
         let head = playhead(&show, place);
         notes_on(place, &show, &mut notes);
         let mut state = State {
-            workbench: (place.asks_for_tools() || level.is_some()) && !place.present,
+            workbench: place.asks_for_tools() && !place.present,
             logic: None,
             story: Story::at_start(Script::of(&lesson, &written)),
             answers: Answers::none(&lesson),
-            tools: Tools::default(),
+            tools: Tools { every_message: place.every_message, ..Tools::default() },
             dialog: None,
             playback: Playback {
                 jumps: 0,
@@ -134,7 +137,10 @@ impl State {
                 level,
                 given: given(&lesson, level),
                 solved: vec![false; lesson.tasks.len()],
-                shown_solution: false,
+                // A link cannot say who found the solution that it holds.
+                shown_solution: level.and_then(|level| lesson.task(level)).is_some_and(
+                    |(_, task)| task.solution.iter().all(|edit| edits.contains(&edit.text)),
+                ),
             },
             presenter: Presenter { present: place.present, ..Presenter::default() },
             notices: Notices { notes, spoken: (0, Announcement::Moving), notice: None },
@@ -183,7 +189,7 @@ type LinkText = [Option<Rc<Run>>];
 /// The runs that the beats are written for, by variant.
 fn written(lesson: &Lesson) -> Vec<Option<Rc<Run>>> {
     let is_told = |name: &str| {
-        lesson.beats.iter().any(|b| b.variant == name)
+        lesson.beats.iter().any(|b| b.variant == name || b.beside.as_deref() == Some(name))
             || lesson.predictions.iter().any(|p| p.variant == name)
     };
     let written = lesson.variants.iter().enumerate().map(|(i, v)| {

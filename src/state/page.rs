@@ -16,6 +16,7 @@ impl State {
             PageAction::HideLinkNotes => self.notices.notes.clear(),
             PageAction::Workbench(open) => self.workbench = open,
             PageAction::WorkbenchLoadEnded | PageAction::Explain => {}
+            PageAction::EveryMessage(is_on) => self.tools.every_message = is_on,
             PageAction::Tab(tab) => self.open_tab(tab),
             PageAction::Panel(panel) => {
                 match panel {

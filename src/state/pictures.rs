@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Cluster, Moment, Options};
-use lockscope_lesson::{Beat, PictureKind};
+use lockscope_core::run::Run;
+use lockscope_lesson::{Beat, PictureKind, anchor};
 
 use super::State;
-use super::model::View;
+use super::model::{Fit, Pace, View};
 use super::playhead::Playhead;
-use super::script::{Content, Slide, plain_text};
+use super::script::{Content, Slide, plain_text, variant_index};
 
 impl Playhead {
     /// The same position for the cluster.
@@ -18,16 +19,48 @@ impl Playhead {
     }
 }
 
+/// A run that stands beside the one on screen.
+#[doc(hidden)]
+#[derive(Debug)]
+pub struct SecondRun {
+    /// The variant on screen, and that of this run.
+    pub variants: [usize; 2],
+    /// The run.
+    pub run: Rc<Run>,
+    /// The part's event in this run.
+    last: Moment,
+    /// The same event in the run on screen.
+    with: Option<u32>,
+}
+
+impl SecondRun {
+    /// Both runs share one clock, and each stops at the part's event.
+    pub fn moment(&self, on_screen: Moment) -> Moment {
+        let has_arrived = on_screen.event >= self.with || on_screen.at >= self.last.at;
+        if has_arrived { self.last } else { Moment::at(&self.run, on_screen.at) }
+    }
+}
+
 impl State {
     /// The part on screen, or the one that the learner's own run has replaced.
     fn part(&self) -> Option<&Beat> {
         let Content::Part(beat) = self.slide().content else { return None };
-        Some(&self.lesson.beats[beat])
+        self.tasks.level.is_none().then(|| &self.lesson.beats[beat])
+    }
+
+    /// The only picture that the slide shows. A question keeps that of the part before it.
+    fn named_picture(&self) -> Option<PictureKind> {
+        let mut so_far = self.story.script.slides[..=self.story.slide].iter().rev();
+        let slide = so_far.find(|slide| slide.content.question().is_none())?;
+        let Content::Part(beat) = slide.content else { return None };
+        self.lesson.beats[beat].picture.filter(|_| self.tasks.level.is_none())
     }
 
     /// The picture that the lesson asks for here.
     pub(super) fn lessons_view(&self) -> View {
-        let named = self.part().and_then(|part| part.picture);
+        // The learner does a task by hand.
+        let for_task = self.tasks.level.map(|_| PictureKind::Cluster);
+        let named = for_task.or(self.named_picture());
         match named.unwrap_or(self.lesson.picture) {
             PictureKind::Cluster if !self.shows_full_picture() => View::Cluster,
             PictureKind::Cluster | PictureKind::History => View::Diagram,
@@ -41,7 +74,10 @@ impl State {
 
     /// The learner's choice lasts until the lesson asks for another picture.
     pub(super) fn update_view(&mut self, before: &State) {
-        if self.lessons_view() != before.lessons_view() && self.selection.perspective.is_none() {
+        let asks_anew = self.lessons_view() != before.lessons_view()
+            || self.tasks.level != before.tasks.level
+            || self.shows_full_picture() != before.shows_full_picture();
+        if asks_anew && self.selection.perspective.is_none() {
             self.selection.view = self.lessons_view();
         }
     }
@@ -57,7 +93,8 @@ impl State {
     #[doc(hidden)]
     pub fn shows_both_pictures(&self) -> bool {
         let is_free = self.lessons_view() == View::Cluster
-            && self.part().is_none_or(|part| part.picture.is_none())
+            && self.named_picture().is_none()
+            && self.second_run().is_none()
             && !self.presenter.present;
         let has_outcome = |cluster: Rc<Cluster>| {
             cluster.outcomes().first().is_some_and(|first| Some(*first) <= self.head.event)
@@ -67,12 +104,33 @@ impl State {
         is_free && self.cluster().is_some_and(|cluster| has_outcome(cluster) || is_retimed())
     }
 
-    /// Whether the first part that speaks of a client's validity time is still to come.
-    fn explains_validity_later(&self) -> bool {
-        let explains = |slide: &Slide| matches!(slide.content, Content::Part(beat) if plain_text(&self.lesson.beats[beat].blocks).contains("validity time"));
-        let mut story = self.story.script.slides[..self.story.script.end].iter();
-        self.show.run.names().deployment.is_independent()
-            && story.position(explains) > Some(self.story.slide)
+    /// The run that a part sets beside its own, from the moment that the story plays towards it.
+    #[doc(hidden)]
+    pub fn second_run(&self) -> Option<SecondRun> {
+        let slide = match self.story.pace {
+            Pace::Travel(target) => self.slide_at(target),
+            _ if self.story.fit == Fit::Exact && self.shows_slide() => self.slide(),
+            _ => return None,
+        };
+        let Content::Part(beat) = slide.content else { return None };
+        let beat = &self.lesson.beats[beat];
+        let other = variant_index(&self.lesson, beat.beside.as_ref()?);
+        let run = self.written[other].clone()?;
+        let last = Moment::of_event(&run, anchor(&run, &beat.at.text).ok()?.0);
+        Some(SecondRun { variants: [slide.variant, other], run, last, with: slide.event })
+    }
+
+    /// Whether a clock goes wrong in this run, or in the one that the slide's deed leads to.
+    fn shows_clocks(&self) -> bool {
+        let runs = [Some(&self.show.run), self.deeds_run()].into_iter().flatten();
+        let mut edits = runs.flat_map(|run| &run.compiled.edits);
+        edits.any(|edit| ["clock", "rate", "suspend", "freeze"].contains(&edit.fault.word))
+    }
+
+    /// The index of the story's first part that has these words.
+    fn first_part_with(&self, words: &str) -> Option<usize> {
+        let has_them = |slide: &Slide| matches!(slide.content, Content::Part(beat) if plain_text(&self.lesson.beats[beat].blocks).contains(words));
+        self.story.script.slides[..self.story.script.end].iter().position(has_them)
     }
 
     /// What the page asks of the cluster now.
@@ -81,10 +139,16 @@ impl State {
         let mark = self.part().filter(|_| self.shows_slide()).and_then(|part| part.mark.as_deref());
         Options {
             tokens: self.shows_tokens(),
-            hides_deadlines: self.shows_slide() && self.explains_validity_later(),
+            random_values: self
+                .first_part_with(" value")
+                .is_some_and(|part| part <= self.story.slide),
+            hides_deadlines: self.shows_slide()
+                && self.first_part_with("validity time") > Some(self.story.slide),
             menus: !self.presenter.present,
             marked: mark.and_then(|id| self.show.run.names().find(id)),
             invited: self.invited(),
+            offer: self.offer(),
+            clocks: self.shows_clocks(),
             is_moving: self.playback.playing,
             ..Options::default()
         }

@@ -44,7 +44,7 @@ impl State {
             self.answers.guesses[question] = Some(CommittedAnswer::of(answer));
         }
         self.story.pace = Pace::Still;
-        self.go_on(self.stride_to_outcome());
+        self.go_on(self.stride());
     }
 
     /// The question that waits for an answer.

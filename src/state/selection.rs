@@ -25,13 +25,23 @@ impl State {
             return Some(format!("{AS}{}", self.show.run.names().node(perspective.node).id));
         }
         let view = self.selection.view;
-        // Released addresses call the workbench's picture of one moment the topology.
-        let word = if view == View::Cluster && self.shows_full_picture() {
-            "topology"
-        } else {
-            view.word()
-        };
-        (view != self.lessons_view()).then(|| word.into())
+        if !self.shows_tools() {
+            return (view != self.lessons_view()).then(|| view.word().into());
+        }
+        // Released addresses of the workbench name no view for the dense diagram, and call the
+        // picture of one moment the topology.
+        match view {
+            View::Cluster => Some("topology".into()),
+            View::Diagram => (!self.tools.every_message).then(|| view.word().into()),
+        }
+    }
+
+    /// The message that the selected event sends or delivers, unless it is already lost.
+    #[doc(hidden)]
+    pub fn chosen_message(&self) -> Option<MsgId> {
+        self.show
+            .message_of(self.selection.chosen?)
+            .filter(|_| self.selection.perspective.is_none())
     }
 
     pub(super) fn reduce_select(&mut self, action: SelectAction) {
@@ -91,7 +101,7 @@ impl State {
         if self.selection.perspective.is_some() {
             return self.done(strings::WHY_IS_FOG.into());
         }
-        self.playback.playing = false;
+        (self.playback.playing, self.selection.view) = (false, View::Diagram);
         let why = narrate::why(&self.show.run, EventId(wanted));
         let count = why.steps.len();
         let missing = why.missing.as_ref().map_or("", |m| m.words.as_str());

@@ -86,7 +86,8 @@ pub struct PageSettings {
     pub verbosity: Verbosity,
     /// Whether single-character shortcuts are enabled.
     pub letters: bool,
-    /// Whether the story waits for a press after every part.
+    /// Every part waits for a press, so this has no effect. It stays for released programs.
+    #[doc(hidden)]
     pub wait: bool,
     /// Whether the learner left the workbench open.
     pub workbench: bool,

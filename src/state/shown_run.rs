@@ -24,7 +24,7 @@ use crate::strings;
 pub enum PictureLayout {
     /// The story's picture.
     Story(StoryLayout),
-    /// The workbench's picture.
+    /// The dense diagram with every message.
     Full {
         /// The width in pixels.
         width: i32,
@@ -216,6 +216,18 @@ impl ShownRun {
             return Some(self.headline.clone());
         }
         Some(self.live_verdict.borrow_mut().result(&self.run, EventId(event), head.at))
+    }
+
+    /// The message that an event sends, delivers or consumes, if it arrives.
+    #[doc(hidden)]
+    pub fn message_of(&self, event: u32) -> Option<lockscope_core::sim::MsgId> {
+        let (record, event) = (&self.run.record, EventId(event));
+        let ids = (0..record.messages.len() as u32).map(lockscope_core::sim::MsgId);
+        let mut arrived = ids.filter_map(|id| Some((id, record.message(id).delivered?)));
+        let sent = arrived
+            .clone()
+            .find(|(id, _)| [record.sending(*id), record.message(*id).sent].contains(&event));
+        sent.or_else(|| arrived.find(|(_, delivered)| *delivered == event)).map(|(id, _)| id)
     }
 
     fn list(&self, size: StepSize) -> Cow<'_, [u32]> {

@@ -1,4 +1,4 @@
-//! A slide as plain text: its title, what a screen reader hears, and the time to read it.
+//! A slide as plain text: its title, and what a screen reader hears.
 
 use lockscope_core::sim::EventId;
 use lockscope_lesson::live;
@@ -9,9 +9,6 @@ use super::model::Pace;
 use super::script::{Content, plain_text};
 use crate::strings;
 
-/// The time to find new words on the screen, and to read each of them at 180 a minute.
-const GLANCE_MS: u32 = 500;
-const WORD_MS: u32 = 60_000 / 180;
 /// How long a question ignores the main button after it appears.
 const GUARD_MS: u32 = 1200;
 
@@ -77,12 +74,6 @@ impl State {
 
     /// The time after which the page dispatches [`Read`](super::action::StoryAction::Read).
     pub fn reading_ms(&self) -> Option<u32> {
-        match self.story.pace {
-            Pace::Read => {
-                Some(GLANCE_MS + WORD_MS * self.slide_text().split_whitespace().count() as u32)
-            }
-            Pace::Guard => Some(GUARD_MS),
-            Pace::Still | Pace::Travel(_) => None,
-        }
+        (self.story.pace == Pace::Guard).then_some(GUARD_MS)
     }
 }

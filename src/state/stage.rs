@@ -66,9 +66,15 @@ impl State {
         (show.picture, show.layout) = (Rc::new(picture), Some(wanted));
     }
 
-    /// Whether the stage shows the workbench's picture and tools instead of the story's picture.
-    pub fn shows_full_picture(&self) -> bool {
+    /// Whether the workbench is on screen.
+    #[doc(hidden)]
+    pub fn shows_tools(&self) -> bool {
         self.workbench && !self.presenter.present
+    }
+
+    /// Whether the history is the dense diagram with every message.
+    pub fn shows_full_picture(&self) -> bool {
+        self.shows_tools() && self.tools.every_message
     }
 
     /// The events at the playhead's time that have not happened yet. Their marks stay hidden,

@@ -1,4 +1,4 @@
-//! Moves through the story: plays to the next slide, gives time to read, and stops.
+//! Moves through the story: plays to the next slide, and waits there.
 
 use std::rc::Rc;
 
@@ -23,7 +23,7 @@ impl Story {
             run_id: 0,
             pace: Pace::Still,
             stride: Stride::Slide,
-            always_waits: false,
+            always_waits: true,
         }
     }
 }
@@ -31,16 +31,15 @@ impl Story {
 impl State {
     pub(super) fn reduce_story(&mut self, action: StoryAction) {
         match action {
-            StoryAction::Play => self.go_on(Stride::ToNextStop),
             StoryAction::Next => self.go_on(Stride::Slide),
-            StoryAction::GoOn => self.go_on(Stride::GuardedSlide),
+            StoryAction::GoOn | StoryAction::Play => self.go_on(Stride::GuardedSlide),
             StoryAction::Back => self.go_back(),
-            StoryAction::Read(slide) => self.finish_reading(slide),
+            StoryAction::Read(slide) => self.end_guard(slide),
             StoryAction::Open(content) => self.open_content(content),
             StoryAction::Resume => self.open_slide(self.story.slide),
             StoryAction::Follow(variant) => self.follow_link(variant),
             StoryAction::MovePause(instruction) => self.move_pause(instruction),
-            StoryAction::Wait(waits) => self.story.always_waits = waits,
+            StoryAction::Wait(_) => {}
         }
     }
 
@@ -65,7 +64,7 @@ impl State {
 
     /// Whether the page will go on without a press.
     pub fn is_moving(&self) -> bool {
-        self.playback.playing || self.story.pace == Pace::Read
+        self.playback.playing
     }
 
     /// Whether the playhead has reached the last event.
@@ -95,6 +94,7 @@ impl State {
     /// Whether the picture shows tokens: once the words speak of them, or the storage compares them.
     pub fn shows_tokens(&self) -> bool {
         self.story.slide >= self.story.script.tokens_from
+            || self.tasks.level.is_some() && self.story.script.tokens_from <= self.story.script.end
             || self.show.run.setting_at("resource.check", self.show.run.end).starts_with("token")
     }
 
@@ -200,16 +200,13 @@ impl State {
         self.playback.playing = true;
     }
 
-    /// Shows a slide of the run on screen, and decides whether the story waits there.
+    /// Shows a slide of the run on screen. The story waits there.
     pub(super) fn arrive_at(&mut self, index: usize) {
         let slide = self.slide_at(index);
-        // A skipped question hands its stop to the next slide.
-        let stops = slide.stops || index > 0 && self.skips(index - 1);
         self.jump(self.head_of_slide(slide));
         self.story.pace = match slide.content {
             Content::Question(_) if self.story.stride != Stride::Slide => Pace::Guard,
-            _ if stops || self.story.stride != Stride::ToNextStop => Pace::Still,
-            _ => Pace::Read,
+            _ => Pace::Still,
         };
         self.set_slide(index);
         self.debate.run = 0;
@@ -226,11 +223,9 @@ impl State {
         };
     }
 
-    fn finish_reading(&mut self, slide: usize) {
-        match self.story.pace {
-            Pace::Read if slide == self.story.slide => self.leave_slide(),
-            Pace::Guard if slide == self.story.slide => self.story.pace = Pace::Still,
-            Pace::Read | Pace::Guard | Pace::Still | Pace::Travel(_) => {}
+    fn end_guard(&mut self, slide: usize) {
+        if self.story.pace == Pace::Guard && slide == self.story.slide {
+            self.story.pace = Pace::Still;
         }
     }
 

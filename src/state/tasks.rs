@@ -5,7 +5,7 @@ use lockscope_core::sim::Micros;
 use lockscope_lesson::{Assertion, Lesson, LessonTask, Level, SourceText};
 
 use super::action::TaskAction;
-use super::model::Tab;
+use super::playhead::Playhead;
 use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::strings;
@@ -63,6 +63,7 @@ impl State {
         match action {
             TaskAction::Level(level) => self.turn_to(level),
             TaskAction::Solve => self.solve(),
+            TaskAction::Restart => self.start_task(self.tasks.level),
         }
     }
 
@@ -80,18 +81,22 @@ impl State {
 
     /// Switches to a task or the story, and shows its initial run. Undo restores the previous run.
     pub(crate) fn turn_to(&mut self, level: Option<Level>) {
+        let exists = level.is_none_or(|level| self.lesson.task(level).is_some());
+        if exists && level != self.tasks.level {
+            self.start_task(level);
+            self.workbench &= level.is_none();
+        }
+    }
+
+    fn start_task(&mut self, level: Option<Level>) {
         let lesson = self.lesson.clone();
         let task = level.and_then(|l| lesson.task(l));
-        if level == self.tasks.level || level.is_some() && task.is_none() {
-            return;
-        }
         let variant = task.map_or(0, |(_, t)| start(&lesson, t));
         let words = task.map_or_else(|| strings::BACK_TO_STORY.into(), |(_, t)| t.goal.clone());
         self.edit(variant, own_edits(&lesson, variant), Some(Micros::ZERO), words);
         self.set_level(level);
-        if level.is_some() {
-            self.open_tab(Tab::Change);
-        }
+        self.tasks.shown_solution = false;
+        self.jump(Playhead::default());
     }
 
     /// Whether an assertion holds in the part of the run that the learner has seen.
@@ -124,6 +129,12 @@ impl State {
         self.task().is_some_and(|(_, task)| task.done.iter().all(|line| self.seen_to_hold(line)))
     }
 
+    /// Whether the learner's own run has reached the goal.
+    #[doc(hidden)]
+    pub fn has_solved(&self) -> bool {
+        self.at_goal() && !self.shows_solution()
+    }
+
     /// Says whether the run reaches the task's goal, or else which condition is missing.
     pub fn goal_status(&self) -> String {
         if self.at_goal() {
@@ -141,7 +152,7 @@ impl State {
     /// Marks the task as solved and announces it, the first time the learner reaches the goal.
     pub(crate) fn notice_the_goal(&mut self) {
         let Some(index) = self.task().map(|t| t.0) else { return };
-        if self.tasks.solved.get(index) == Some(&false) && self.at_goal() {
+        if self.tasks.solved.get(index) == Some(&false) && self.has_solved() {
             self.tasks.solved[index] = true;
             self.done(strings::GOAL_REACHED.into());
         }
@@ -154,16 +165,17 @@ impl State {
         let edits = edits.iter().map(|e| e.text.clone()).collect();
         self.edit(variant, edits, Some(Micros::ZERO), strings::SOLUTION_SHOWN.into());
         self.tasks.shown_solution = true;
+        self.jump(Playhead::default());
+        self.playback.playing = !self.workbench;
     }
 
     /// Whether the run on screen is the solution of the task, and not the learner's own work.
     pub fn shows_solution(&self) -> bool {
-        if !self.tasks.shown_solution {
-            return false;
-        }
-        self.task().is_some_and(|(_, task)| {
-            task.solution.iter().map(|e| e.text.as_str()).eq(self.edits.iter().map(String::as_str))
-        })
+        // A further edit does not make a shown solution one's own.
+        let is_shown = |(_, task): (usize, &LessonTask)| {
+            task.solution.iter().all(|edit| self.edits.contains(&edit.text))
+        };
+        self.tasks.shown_solution && self.task().is_some_and(is_shown)
     }
 }
 

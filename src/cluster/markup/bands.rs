@@ -6,7 +6,8 @@ use lockscope_diagram::Element;
 use super::html::{SCISSORS, aloud, button, icon, percent, set, tag, when, words};
 use super::painter::Painter;
 use crate::hand::Act;
-use crate::scene::Flight;
+use crate::offer::{Offer, Thing};
+use crate::scene::{Belief, Flight};
 
 /// Places are in thousandths of the band's width, and ways in thousandths of a wire.
 const WHOLE: i64 = 1_000;
@@ -52,7 +53,39 @@ impl Painter<'_> {
         let shown = shown.filter(|wire| !self.tiers.is_crowd || self.scene.cuts.contains(wire));
         wires.extend(shown.map(|wire| self.wire(*wire)));
         let pills = flights.iter().filter_map(|flight| self.flight(flight, &flights));
-        tag("div", "band", vec![tag("div", "wires", wires), tag("div", "flights", pills.collect())])
+        let layers = vec![tag("div", "wires", wires), tag("div", "flights", pills.collect())];
+        tag("div", "band", layers.into_iter().chain(self.offer(upper)).collect())
+    }
+
+    /// The deed, unless a client's own button does it and stands out instead.
+    pub fn shown_offer(&self) -> Option<&Offer> {
+        let offer = self.options.offer.as_ref()?;
+        let mut running = self.scene.clients.iter().filter(|client| client.belief != Belief::Done);
+        let has_button =
+            running.any(|own| Some(self.press(own.node, &own.condition).act) == offer.same_as);
+        (!has_button || self.tiers.is_crowd).then_some(offer)
+    }
+
+    /// A deed's button stands on its wire, or touches its node from the band beside it.
+    fn offer(&self, upper: usize) -> Option<Element> {
+        let Offer { words: label, on, .. } = self.shown_offer()?;
+        let (row, style, class) = match *on {
+            Thing::Wire(one, other) => {
+                (self.tiers.row(one)?, placed(self.ends((one, other)), WHOLE / 2), "")
+            }
+            Thing::Node(node) => {
+                let row = self.tiers.row(node)?;
+                let (places, place) = (&self.tiers.rows[row], self.tiers.place(node));
+                let x = middle(places.iter().position(|own| *own == place)?, places.len());
+                match row.checked_sub(1) {
+                    Some(above) => (above, placed([x, x], WHOLE), "points-down"),
+                    None => (row, placed([x, x], 0), "points-up"),
+                }
+            }
+        };
+        let press = button("deed", Act::Deed, "deed", label, vec![words("", label)]);
+        (row == upper)
+            .then(|| set(tag("div", &["offer ", class].concat(), vec![press]), "style", &style))
     }
 
     /// Where a wire meets the tier above and the tier below.
@@ -158,7 +191,10 @@ impl Painter<'_> {
         }
         let is_covered =
             |other: &&Flight| is_ahead(other) && (self.way(other).0 - way).abs() < WHOLE / 3;
+        // A held message takes much room, so the next one gets its label after this one has gone.
+        let is_behind_held = flight.is_held && all.iter().any(|f| f.is_held && f.id < flight.id);
         let has_label = !flight.label.is_empty()
+            && !is_behind_held
             && (waits || self.speaks(flight, all) && !all.iter().any(is_covered));
         let way = if self.options.reduced_motion || flight.is_lost { WHOLE / 2 } else { way };
         let style = placed(self.ends(flight.wire), if flight.is_down { way } else { WHOLE - way });
@@ -180,8 +216,15 @@ impl Painter<'_> {
     fn pill(&self, flight: &Flight, is_held: bool) -> Element {
         let (id, label) = (flight.id, &flight.label);
         let (from, to) = if flight.is_down { flight.wire } else { (flight.wire.1, flight.wire.0) };
-        let what = format!("the message “{label}” from {} to {}", self.name(from), self.name(to));
-        let content = vec![words("pill-words", label), self.token(flight.token, false)];
+        let rider =
+            flight.rider.as_ref().map_or_else(String::new, |rider| format!(" with {rider}"));
+        let what =
+            format!("the message “{label}”{rider} from {} to {}", self.name(from), self.name(to));
+        let content = vec![
+            words("pill-words", label),
+            self.token(flight.token, false),
+            self.rider(flight.rider.as_deref()),
+        ];
         let class = format!("pill is-{} {}", flight.role.word(), when(flight.is_lost, "is-lost"));
         let stop = format!("message {}", id.0);
         let parts = if flight.is_lost {

@@ -5,9 +5,12 @@ use lockscope_diagram::Element;
 use super::html::{aloud, icon, nothing, seconds, set, tag, when, words};
 use super::painter::Painter;
 use crate::scene::{Belief, Client};
+use crate::tiers::needs_lock;
 
 /// A card has room for this many steps.
 const STEPS: usize = 5;
+/// A card with a longer step takes more room, if there is any.
+const SHORT_STEP: usize = 24;
 
 impl Painter<'_> {
     pub fn clients(&self) -> Element {
@@ -15,13 +18,12 @@ impl Painter<'_> {
         let one = |client| if self.tiers.is_crowd { self.dot(client) } else { self.card(client) };
         let tier = tag("ul", "tier client-tier", clients.iter().map(one).collect());
         let tier = set(tier, "style", &format!("--places:{}", clients.len()));
-        if !self.tiers.is_crowd {
-            return tier;
-        }
+        let Some(cost) = &self.scene.cost else { return tier };
         let woken = clients.iter().filter(|client| client.is_woken).count();
         let woken = if woken > 0 { words("woken", &format!("{woken} woken")) } else { nothing() };
-        let label = tag("p", "", vec![words("", &format!("{} clients", clients.len())), woken]);
-        tag("div", "crowd", vec![tier, label])
+        let label =
+            vec![words("", &format!("{} clients", clients.len())), woken, words("cost", cost)];
+        tag("div", "crowd", vec![tier, tag("p", "", label)])
     }
 
     fn client_class(&self, client: &Client) -> String {
@@ -31,7 +33,12 @@ impl Painter<'_> {
             Belief::Done => "is-done ",
             Belief::Waits | Belief::Lost | Belief::None | Belief::Idle => "",
         };
-        [belief, &self.node_class(client.node, &client.condition)].concat()
+        [
+            belief,
+            when(client.is_woken, "is-woken "),
+            &self.node_class(client.node, &client.condition),
+        ]
+        .concat()
     }
 
     /// What a client thinks.
@@ -41,13 +48,17 @@ impl Painter<'_> {
             _ if client.condition.is_down => String::new(),
             Belief::True | Belief::Stale => format!("“I have the {noun}”"),
             Belief::Waits if !client.votes.is_empty() => {
-                format!("needs {}", client.votes.len() / 2 + 1)
+                let (yes, needed) = (yes_votes(client), client.votes.len() / 2 + 1);
+                if yes < needed { format!("needs {needed}") } else { "checks the time".into() }
             }
+            Belief::Waits if client.is_woken => "woken".into(),
             Belief::Waits => "waits".into(),
             Belief::Lost => format!("{noun} lost"),
-            Belief::None if self.run.judgement.metrics.attempts == 0 => "runs".into(),
+            Belief::None if let Some(version) = &client.version => format!("has read {version}"),
+            Belief::None if !needs_lock(self.run, client.node) => "runs".into(),
             Belief::None => format!("no {noun}"),
             Belief::Idle => "idle".into(),
+            Belief::Done if client.steps.is_empty() && !self.tiers.is_crowd => "idle".into(),
             Belief::Done => "done".into(),
         }
     }
@@ -63,7 +74,8 @@ impl Painter<'_> {
         if is_done {
             head.extend([nothing(), nothing()]);
         } else {
-            let class = ["hand ", when(self.options.invited == Some(node), "is-invited ")].concat();
+            let is_invited = self.options.invited == Some(node) && self.shown_offer().is_none();
+            let class = ["hand ", when(is_invited, "is-invited ")].concat();
             let content = vec![icon(press.icon), words("", press.verb)];
             head.extend([
                 self.menu_button(node, name),
@@ -78,9 +90,16 @@ impl Painter<'_> {
         let thought =
             set(tag("p", "belief", vec![words("", &thought), aloud(verdict)]), "style", &letters);
         let body = vec![thought, self.votes(client), steps(client)];
-        let class = format!("client-card {}", self.client_class(client));
+        let is_wordy = client.steps.iter().any(|step| step.len() > SHORT_STEP);
+        let class =
+            format!("client-card {}{}", when(is_wordy, "is-wordy "), self.client_class(client));
         let faults = self.faults(node, &client.condition);
-        self.node_box((node, &class), (!is_done).then_some(press.act), [head, body], &faults)
+        self.node_box(
+            (node, &class),
+            (!is_done).then_some(press.act),
+            [head, body],
+            (&faults, &client.condition),
+        )
     }
 
     /// The answers that a client has counted, and the time that it gives itself.
@@ -94,7 +113,7 @@ impl Painter<'_> {
             None => words("tick", ""),
         });
         let ticks = set(tag("span", "vote-ticks", ticks.collect()), "aria-hidden", "true");
-        let yes = client.votes.iter().filter(|vote| **vote == Some(true)).count();
+        let yes = yes_votes(client);
         let count = match client.votes.len() {
             0 => String::new(),
             all => format!("{yes} of {all} "),
@@ -114,11 +133,7 @@ impl Painter<'_> {
 
     fn dot(&self, client: &Client) -> Element {
         let node = client.node;
-        let class = format!(
-            "node client-dot {}{}",
-            self.client_class(client),
-            when(client.is_woken, "is-woken")
-        );
+        let class = format!("node client-dot {}", self.client_class(client));
         let state = [vec![self.thought(client)], self.faults(node, &client.condition)].concat();
         let state = set(aloud(&state.join(", ")), "id", &format!("node-{}", node.0));
         let (press, label) =
@@ -129,6 +144,10 @@ impl Painter<'_> {
         };
         tag("li", &class, vec![dot, state])
     }
+}
+
+fn yes_votes(client: &Client) -> usize {
+    client.votes.iter().filter(|vote| **vote == Some(true)).count()
 }
 
 /// The steps around the current one. The list moves only to keep the next step in sight.

@@ -11,6 +11,7 @@ pub const PAUSE: &str = "M7 5v10M13 5v10";
 pub const PLAY: &str = "M6.5 4.5v11l9-5.5z";
 pub const POWER: &str = "M10 3v7M6.2 5.4a6 6 0 1 0 7.6 0";
 pub const SERVER: &str = "M3.5 4h13v5h-13zM3.5 11h13v5h-13zM6.5 6.5h.1M6.5 13.5h.1";
+pub const DIAL: &str = "M10 2a8 8 0 1 0 .01 0z";
 pub const MORE: &str = "M4.5 10h.1M10 10h.1M15.5 10h.1";
 pub const SCISSORS: &str =
     "M7.5 12.5 14 3M12.5 12.5 6 3M8 14.5a2.2 2.2 0 1 1-.1-.6M16.4 14.5a2.2 2.2 0 1 1-.1-.6";

@@ -129,6 +129,7 @@ fn messages(partition: &Partition) -> Element {
     let (done, open) = partition.messages.split_at(done);
     let mut parts = Vec::from_iter(done.iter().map(|value| message("record is-done", value)));
     parts.push(words("offset", &format!("offset {}", partition.committed)));
-    parts.extend(open.iter().map(|value| message("record", value)));
+    let class = |index| if index == 0 { "record is-next" } else { "record" };
+    parts.extend(open.iter().enumerate().map(|(index, value)| message(class(index), value)));
     tag("div", "partition", parts)
 }

@@ -1,12 +1,12 @@
 //! What the boxes of all nodes share: their faults, and the buttons that cause and end them.
 
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::ProcId;
+use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::Element;
 use lockscope_narrate as narrate;
 
 use super::html::{
-    MORE, PAUSE, PLAY, POWER, button, icon, nothing, seconds, set, tag, when, words,
+    DIAL, MORE, PAUSE, PLAY, POWER, aloud, button, icon, nothing, seconds, set, tag, when, words,
 };
 use super::painter::Painter;
 use crate::hand::Act;
@@ -76,17 +76,35 @@ impl Painter<'_> {
         .concat()
     }
 
+    /// What a node's clock shows. No storage looks at its clock.
+    fn clock(&self, node: ProcId, condition: &Condition) -> Element {
+        let has_clock = self.options.clocks && self.tiers.row(node) <= Some(self.tiers.clients);
+        let Some(clock) = condition.clock.filter(|_| has_clock) else { return nothing() };
+        let shown = clock.read(self.now).0;
+        // The hand goes round once in twenty seconds, so that a jump of one TTL turns it over.
+        let turn = format!("rotate({} 10 10)", shown.rem_euclid(20_000_000) * 18 / 1_000_000);
+        let mut dial = icon(DIAL);
+        dial.children.push(set(set(Element::new("path"), "d", "M10 10V4"), "transform", &turn));
+        let time = [when(shown < 0, "−"), &seconds(Micros(shown.unsigned_abs()))].concat();
+        let class = ["node-clock ", when(shown != self.now.0 as i64, "is-off")].concat();
+        tag("span", &class, vec![dial, aloud("Its clock shows "), words("", &time)])
+    }
+
     /// A node's box. A press anywhere on it does `act`.
     pub fn node_box(
         &self,
         (node, class): (ProcId, &str),
         act: Option<Act>,
         [head, body]: [Vec<Element>; 2],
-        faults: &[String],
+        (faults, condition): (&[String], &Condition),
     ) -> Element {
         let faults =
             if faults.is_empty() { nothing() } else { words("node-faults", &faults.join(" · ")) };
-        let state = tag("div", "node-state", vec![tag("div", "node-body", body), faults]);
+        let state = tag(
+            "div",
+            "node-state",
+            vec![tag("div", "node-body", body), faults, self.clock(node, condition)],
+        );
         let state = set(state, "id", &format!("node-{}", node.0));
         let node_box =
             tag("li", &format!("node {class}"), vec![tag("div", "node-head", head), state]);

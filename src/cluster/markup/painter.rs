@@ -8,6 +8,7 @@ use lockscope_diagram::Element;
 use lockscope_narrate as narrate;
 
 use super::html::{aloud, nothing, percent, seconds, set, tag, words};
+use crate::offer::Offer;
 use crate::scene::{News, Scene, Timer};
 use crate::tiers::Tiers;
 
@@ -16,6 +17,8 @@ use crate::tiers::Tiers;
 pub struct Options {
     /// Tokens are shown. They always are while the storage compares them.
     pub tokens: bool,
+    /// Random values are shown as tokens are, because the words speak of them.
+    pub random_values: bool,
     /// A client does not show its own deadline, because the words have yet to explain it.
     pub hides_deadlines: bool,
     /// Each node has a button for its rarer faults.
@@ -24,6 +27,12 @@ pub struct Options {
     pub marked: Option<ProcId>,
     /// This client's button stands out, because the run waits for it.
     pub invited: Option<ProcId>,
+    /// A deed's button.
+    pub offer: Option<Offer>,
+    /// Each node shows its clock.
+    pub clocks: bool,
+    /// Nothing reacts to a press, so there are no buttons.
+    pub is_only_shown: bool,
     /// Time is running.
     pub is_moving: bool,
     /// Messages stand in the middle of their wire.
@@ -62,6 +71,11 @@ impl Painter<'_> {
         let name = format!("{name} ");
         let name = if is_named { words("token-name", &name) } else { aloud(&name) };
         tag("span", "token", vec![name, words("", &narrate::figure(names, token))])
+    }
+
+    /// A version or a key, in the form of a token.
+    pub fn rider(&self, rider: Option<&str>) -> Element {
+        rider.map_or_else(nothing, |text| words("token", text))
     }
 
     pub fn current<'n>(&self, news: &'n Option<News>) -> Option<&'n str> {

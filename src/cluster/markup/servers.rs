@@ -23,8 +23,10 @@ impl Painter<'_> {
         }
         let mut body = self.locks(server);
         body.extend(self.data(server));
+        body.extend(server.harm.as_ref().map(|harm| words("harm", harm)));
         let outcome = match server.writes.last().map(|write| write.role) {
             _ if server.values.iter().any(|value| value.expected.is_some()) => "is-harmed ",
+            _ if server.harm.is_some() => "is-harmed ",
             Some(Role::Danger) => "is-harmed ",
             Some(Role::Fenced) => "has-rejected ",
             _ => "",
@@ -45,7 +47,7 @@ impl Painter<'_> {
                 String::new()
             },
         ];
-        self.node_box((node, &class.concat()), act, [head, body], &faults)
+        self.node_box((node, &class.concat()), act, [head, body], (&faults, &server.condition))
     }
 
     /// The words beside the name: news, or else the rule that the server follows.
@@ -55,7 +57,11 @@ impl Painter<'_> {
         let mut entries = server.queues.iter().flat_map(|(_, entries)| entries);
         let is_told = entries.any(|entry| entry.gone.is_some());
         let news = self.current(&server.news).filter(|_| !is_told);
+        let running = server.members.iter().filter(|member| !member.condition.is_down).count();
         let (class, text) = match (news, &server.check, &waiting[..]) {
+            _ if 2 * running <= server.members.len() && !server.members.is_empty() => {
+                ("node-aside is-news", "no majority".into())
+            }
             (Some(news), ..) => ("node-aside is-news", news.into()),
             _ if server.condition.is_down && server.check.is_some() => {
                 ("node-aside", String::new())

@@ -45,7 +45,16 @@ impl Painter<'_> {
         let is_plain = is_only && self.run.compiled.scenario.currency.is_some();
         let name = if is_plain { aloud(&name) } else { words("value-name", &name) };
         let class = ["value ", when(value.expected.is_some(), "is-wrong ")].concat();
-        tag("div", &class, vec![name, words("amount", &amount(value.value)), note])
+        tag(
+            "div",
+            &class,
+            vec![
+                name,
+                words("amount", &amount(value.value)),
+                self.rider(value.version.as_deref()),
+                note,
+            ],
+        )
     }
 
     fn table(&self, table: &Table) -> Element {
@@ -81,7 +90,12 @@ impl Painter<'_> {
         tag(
             "li",
             &class,
-            vec![self.token(write.token, false), words("written", &write.text), erased],
+            vec![
+                self.token(write.token, false),
+                self.rider(write.version.as_deref()),
+                words("written", &write.text),
+                erased,
+            ],
         )
     }
 }

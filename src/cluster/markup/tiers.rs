@@ -12,6 +12,7 @@ use crate::tiers::Tiers;
 use crate::traffic::usual_travel;
 
 const NAME: &str = "Cluster. The arrow keys move between its buttons.";
+const SECOND_NAME: &str = "The other run at the same moment";
 
 pub(crate) fn cluster(
     run: &Run,
@@ -22,8 +23,9 @@ pub(crate) fn cluster(
 ) -> Element {
     let check = run.setting_at("resource.check", now);
     let compares = !["none", "version"].contains(&check.as_str());
-    // A random value means nothing to a learner, unless somebody compares it.
-    let shows_tokens = compares || options.tokens && run.names().wording.token != UNORDERED;
+    // A random value means nothing to a learner, unless somebody compares it or speaks of it.
+    let is_random = run.names().wording.token == UNORDERED;
+    let shows_tokens = compares || if is_random { options.random_values } else { options.tokens };
     let painter =
         Painter { run, tiers, scene, now, options, shows_tokens, travel: usual_travel(run) };
     let mut parts = vec![painter.rule()];
@@ -44,6 +46,10 @@ pub(crate) fn cluster(
         when(!options.is_moving, "is-still "),
     ];
     let mut cluster = set(tag("div", &class.concat(), parts), "role", "group");
+    if options.is_only_shown {
+        remove_presses(&mut cluster);
+        return set(cluster, "aria-label", SECOND_NAME);
+    }
     give_tab_stop(&mut cluster, options, scene);
     set(cluster, "aria-label", NAME)
 }
@@ -73,7 +79,20 @@ impl Painter<'_> {
     }
 }
 
-/// Lets Tab reach one button: the one that had the focus, or else a client's.
+/// Keeps a message's label, and drops every other button.
+fn remove_presses(element: &mut Element) {
+    let is_pill = |(name, value): &(&str, String)| *name == "class" && value.starts_with("pill ");
+    element.children.retain(|child| child.tag != "button" || child.attributes.iter().any(is_pill));
+    if element.tag == "button" {
+        element.tag = "span";
+        element.attributes.retain(is_pill);
+    }
+    // The ids would repeat those of the first picture.
+    element.attributes.retain(|(name, _)| !["data-act", "id"].contains(name));
+    element.children.iter_mut().for_each(remove_presses);
+}
+
+/// Lets Tab reach one button: the one that had the focus, or else the deed's or a client's.
 fn give_tab_stop(cluster: &mut Element, options: &Options, scene: &Scene) {
     fn collect<'e>(element: &'e mut Element, buttons: &mut Vec<&'e mut Element>) {
         if element.tag == "button" {
@@ -84,8 +103,12 @@ fn give_tab_stop(cluster: &mut Element, options: &Options, scene: &Scene) {
     let mut buttons = Vec::new();
     collect(cluster, &mut buttons);
     let clients = options.invited.into_iter().chain(scene.clients.iter().map(|client| client.node));
-    let mut wanted =
-        options.focus.iter().cloned().chain(clients.map(|node| format!("node {}", node.0)));
+    let mut wanted = options
+        .focus
+        .iter()
+        .cloned()
+        .chain(["deed".into()])
+        .chain(clients.map(|node| format!("node {}", node.0)));
     let stop = wanted.find_map(|stop| {
         let is_it = |(name, value): &(&str, String)| *name == "data-stop" && *value == stop;
         buttons.iter().position(|button| button.attributes.iter().any(is_it))

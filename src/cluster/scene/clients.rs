@@ -1,22 +1,51 @@
 //! A client's card: what it thinks, its token, and the votes that it has counted.
 
 use lockscope_core::judge::{Ask, Testimony};
-use lockscope_core::sim::{Micros, ProcId, TaskState};
-use lockscope_core::systems::Fact;
+use lockscope_core::sim::{EventId, Micros, ProcId, TaskState, What, World};
+use lockscope_core::systems::{Fact, Locks};
+
+use lockscope_narrate as narrate;
 
 use super::model::{Belief, Client};
 use super::program::steps;
 use super::reading::Reading;
 use crate::tiers::{LOCK_WORDS, verb};
 
+/// From this many clients on, the picture counts what their waiting costs.
+const MANY: usize = 4;
+
 impl Reading<'_> {
     pub(super) fn clients(&self, nodes: &[ProcId]) -> Vec<Client> {
-        let woken = if self.tiers.is_crowd { self.woken() } else { Vec::new() };
+        let woken = if self.are_many() { self.woken() } else { Vec::new() };
         nodes.iter().map(|node| self.client(*node, woken.contains(node))).collect()
     }
 
+    fn are_many(&self) -> bool {
+        self.tiers.rows.get(self.tiers.clients).is_some_and(|row| row.len() >= MANY)
+    }
+
+    /// The notifications that many waiting clients have caused, or else the refusals.
+    pub(super) fn cost(&self) -> Option<String> {
+        if !self.are_many() {
+            return None;
+        }
+        let (mut woken, mut refused) = (0, 0);
+        for note in self.past().filter_map(|(_, event)| event.note()) {
+            woken += u32::from(matches!(note, Testimony::Wake(..)));
+            refused += u32::from(matches!(note, Testimony::Refuse(_, _, Ask::Acquire, _)));
+        }
+        Some(match (woken, refused) {
+            (0, 0) => String::new(),
+            (0, _) => format!("{} so far", narrate::tally(refused, "refused request")),
+            _ => format!("{} so far", narrate::tally(woken, "notification")),
+        })
+    }
+
     fn client(&self, node: ProcId, is_woken: bool) -> Client {
-        let (steps, step) = steps(self.run, self.world, node, !self.tiers.is_crowd);
+        let before_crash = self.before_crash(node);
+        let world = before_crash.as_ref().unwrap_or(self.world);
+        let read = (!self.tiers.is_crowd).then(|| self.cells_read(node));
+        let (steps, step) = steps(self.run, world, node, read.as_deref());
         let belief = self.belief(node, step.map(|step| verb(&steps[step])));
         let held = self.beliefs.iter().rfind(|belief| belief.client == node);
         let (mut votes, mut deadline) = (Vec::new(), None::<Micros>);
@@ -35,12 +64,37 @@ impl Reading<'_> {
             condition: self.condition(node),
             belief,
             token: held.and_then(|belief| belief.token),
+            version: self
+                .version_read(node, None, EventId(self.moment.count() as u32))
+                .filter(|_| belief != Belief::Done),
             steps,
             step,
             votes,
             deadline,
             is_woken,
         }
+    }
+
+    /// The last world in which a crashed client ran. Its card keeps the step that it never finished.
+    fn before_crash(&self, node: ProcId) -> Option<World<Locks>> {
+        if self.tiers.is_crowd || !self.world.is_down(node) {
+            return None;
+        }
+        let mut own = self.past().filter(|(_, event)| event.node == node);
+        let (crash, _) = own.find(|(_, event)| matches!(event.what, What::Crash(_)))?;
+        Some(self.run.world_at(EventId(crash.0.checked_sub(1)?)))
+    }
+
+    /// The cells that a client has read in its latest attempt.
+    fn cells_read(&self, node: ProcId) -> Vec<&str> {
+        let own = self.past().filter(|(_, event)| event.node == node);
+        let notes = own.filter_map(|(_, event)| event.note());
+        let attempt = notes.take_while(|note| !matches!(note, Testimony::Begin(_)));
+        let cells = attempt.filter_map(|note| {
+            let Testimony::Learn(served) = note else { return None };
+            Some(self.run.names().cell(self.run.record.event(*served).note()?.operation()?.cell))
+        });
+        cells.collect()
     }
 
     fn belief(&self, node: ProcId, doing: Option<&str>) -> Belief {

@@ -1,13 +1,13 @@
 //! The messages on the wires, with their labels.
 
-use lockscope_core::judge::{Ask, Testimony, Token};
+use lockscope_core::judge::{Ask, Rejection, Testimony, Token, Unmet};
 use lockscope_core::run::{EditTarget, event};
 use lockscope_core::sim::{MessageInfo, MsgId};
 use lockscope_core::systems::Body;
 use lockscope_diagram::{Role, message_label};
 
 use super::model::Flight;
-use super::reading::{LINGER, Reading};
+use super::reading::{CONFLICT, LINGER, Reading};
 use crate::traffic::Traffic;
 
 impl Reading<'_> {
@@ -38,6 +38,7 @@ impl Reading<'_> {
                 is_down: wire.0 == self.tiers.place(message.from),
                 label,
                 token,
+                rider: is_news.then(|| self.rider(id)).flatten(),
                 role,
                 sent,
                 arrives: arrives.map(|event| record.event(event).at),
@@ -79,10 +80,19 @@ impl Reading<'_> {
             (None, Some(Testimony::Grant { .. } | Testimony::Mint(..))) if words.is_empty() => {
                 ("granted".into(), Role::Hold)
             }
+            (None, Some(Testimony::Accept(..))) if self.answers_commit(id) => {
+                ("committed".into(), Role::Ink)
+            }
             (None, Some(Testimony::Accept(..) | Testimony::Mark(_))) => {
                 ("accepted".into(), Role::Ink)
             }
+            (None, Some(Testimony::Reject(.., Rejection::Unmet(Unmet::Cells)))) => {
+                ("rejected".into(), Role::Ink)
+            }
             (None, Some(Testimony::Reject(..))) => ("rejected".into(), Role::Fenced),
+            (None, Some(Testimony::Own(own))) if own.spec.kind == CONFLICT => {
+                ("key exists".into(), Role::Fenced)
+            }
             (None, Some(Testimony::Refuse(..) | Testimony::Decline(..))) => {
                 ("no".into(), Role::Ink)
             }
@@ -101,18 +111,23 @@ impl Reading<'_> {
 
     /// The plain word for the reply to a step of the queue's recipe, in place of the protocol's.
     fn step_answered(&self, id: MsgId) -> Option<&'static str> {
-        let (record, reply) = (&self.run.record, self.run.record.message(id));
-        let mut earlier = record.messages[..id.0 as usize].iter().rev();
-        let request = earlier.find(|other| (other.from, other.to) == (reply.to, reply.from))?;
-        match record
-            .event(request.sent)
-            .note()
-            .filter(|_| request.body.request == reply.body.request)?
-        {
+        match self.request_of(id)? {
             Testimony::Ask { ask: Ask::List, .. } => Some("the queue"),
             Testimony::Ask { ask: Ask::Watch | Ask::WatchAll, .. } => Some("reply"),
             _ => None,
         }
+    }
+
+    fn answers_commit(&self, id: MsgId) -> bool {
+        matches!(self.request_of(id), Some(Testimony::Own(own)) if own.text.as_deref() == Some("commit"))
+    }
+
+    /// What the client said as it sent the request that this message answers.
+    fn request_of(&self, id: MsgId) -> Option<&Testimony> {
+        let (record, reply) = (&self.run.record, self.run.record.message(id));
+        let mut earlier = record.messages[..id.0 as usize].iter().rev();
+        let request = earlier.find(|other| (other.from, other.to) == (reply.to, reply.from))?;
+        record.event(request.sent).note().filter(|_| request.body.request == reply.body.request)
     }
 
     fn is_twin(&self, one: MsgId, other: MsgId) -> bool {

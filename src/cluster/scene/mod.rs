@@ -8,6 +8,7 @@ mod locks;
 mod model;
 mod program;
 mod reading;
+mod riders;
 mod servers;
 mod storage;
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_core::judge::{CellId, LockId, Token};
-use lockscope_core::sim::{Halt, Micros, MsgId, ProcId};
+use lockscope_core::sim::{Clock, Halt, Micros, MsgId, ProcId};
 use lockscope_core::systems::TableRow;
 use lockscope_diagram::Role;
 
@@ -18,6 +18,8 @@ pub struct Scene {
     pub flights: Vec<Flight>,
     /// The cut wires, each with its upper end first.
     pub cuts: Vec<(ProcId, ProcId)>,
+    /// What waiting has cost so far, where many clients wait: `10 notifications`.
+    pub cost: Option<String>,
 }
 
 /// The faults that a node suffers from.
@@ -31,6 +33,8 @@ pub struct Condition {
     pub halt: Option<(Halt, Micros)>,
     /// The name of a task that is paused alone.
     pub paused_task: Option<String>,
+    /// The clock that is wrong, or else the wall clock. `None` while the node is down.
+    pub clock: Option<Clock>,
     /// Other faults in a few words, such as a wrong clock.
     pub notes: Vec<String>,
 }
@@ -80,6 +84,8 @@ pub struct Server {
     pub tables: Vec<Table>,
     /// What it checks before a write, and whether that is anything at all.
     pub check: Option<(String, bool)>,
+    /// Harm that no wrong value shows: `receipt never done`.
+    pub harm: Option<String>,
     /// The last writes, oldest first.
     pub writes: Vec<Write>,
 }
@@ -159,6 +165,8 @@ pub struct Value {
     pub cell: CellId,
     /// What it holds.
     pub value: i64,
+    /// Its version, where writes name one: `version 1`.
+    pub version: Option<String>,
     /// What it would hold without the harm so far, if that differs.
     pub expected: Option<i64>,
     /// A value that is written and not yet committed, with its writer.
@@ -180,15 +188,17 @@ pub struct Table {
     pub earlier: usize,
 }
 
-/// A write that has reached the storage.
+/// A write that has reached the storage, or another request that it has checked.
 #[derive(Debug)]
 pub struct Write {
     /// `A: 100 + 10`.
     pub text: String,
     /// `Hold` if it was accepted, `Stale` or `Danger` if it should not have been, `Fenced` if it was rejected.
     pub role: Role,
-    /// Its token, if that is why it was rejected.
+    /// Its token, if the storage has compared it.
     pub token: Option<Token>,
+    /// The version that it named, if that is why it was rejected.
+    pub version: Option<String>,
     /// A later write has erased it.
     pub is_erased: bool,
 }
@@ -225,6 +235,8 @@ pub struct Client {
     pub belief: Belief,
     /// The token that it sends.
     pub token: Option<Token>,
+    /// The version that it has read, where writes name one.
+    pub version: Option<String>,
     /// Its steps, without labels and jumps, and with the values that it has read.
     pub steps: Vec<String>,
     /// The index of the current step.
@@ -250,6 +262,8 @@ pub struct Flight {
     pub label: String,
     /// The token that rides on it.
     pub token: Option<Token>,
+    /// The version or the key that rides on it.
+    pub rider: Option<String>,
     /// Its colour.
     pub role: Role,
     /// The time of sending.

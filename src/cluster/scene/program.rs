@@ -7,16 +7,16 @@ use lockscope_narrate::line_of;
 
 use crate::tiers::verb;
 
-/// The lines that only choose the next step.
-const JUMPS: [&str; 7] = ["if", "goto", "loop", "repeat", "end", "break", "let"];
+/// The lines that only choose the next step, or tell the judge what the work is.
+const JUMPS: [&str; 8] = ["if", "goto", "loop", "repeat", "end", "break", "let", "job"];
 
-/// The steps of a client's main program, and the index of the current one. Unless `is_whole`, there
-/// is only the current step.
+/// The steps of a client's main program, and the index of the current one. Without
+/// `cells_read`, there is only the current step.
 pub(super) fn steps(
     run: &Run,
     world: &World<Locks>,
     node: ProcId,
-    is_whole: bool,
+    cells_read: Option<&[&str]>,
 ) -> (Vec<String>, Option<usize>) {
     let names = run.names();
     let program = names.programs.get(usize::from(node.0)).and_then(|tasks| tasks.first());
@@ -33,19 +33,26 @@ pub(super) fn steps(
     let (mut steps, mut current) = (Vec::new(), None);
     for (index, line) in program.iter().map(|line| line.trim()).enumerate() {
         let word = verb(line);
-        let is_step = !word.is_empty() && !word.ends_with(':') && !JUMPS.contains(&word);
+        let is_step = !word.is_empty()
+            && !word.ends_with(':')
+            && !word.starts_with('#')
+            && !JUMPS.contains(&word);
         let is_current = is_step && current.is_none() && now.is_some_and(|now| now <= index);
-        if !is_step || !(is_whole || is_current) {
+        if !is_step || !(cells_read.is_some() || is_current) {
             continue;
         }
         if is_current {
             current = Some(steps.len());
         }
         let is_past = now.is_some_and(|now| index < now) || world.has_ended(node);
-        let read = read_into(line).filter(|_| is_past);
+        // A jump may have skipped the line.
+        let cell = line.split_whitespace().nth(1).unwrap_or_default();
+        let has_run = word == "poll" || cells_read.is_some_and(|cells| cells.contains(&cell));
+        let read = read_into(line).filter(|_| is_past && has_run);
         let read = read.and_then(|local| locals.iter().find(|(name, _)| *name == local));
         known.extend(read.map(|(name, value)| (name.as_str(), **value)));
         steps.push(match (read, names.cells.len()) {
+            (Some((_, value)), _) if word == "poll" => format!("poll {value}"),
             (Some((_, value)), 1) => format!("read {value}"),
             (Some((name, value)), _) => format!("read {name} = {value}"),
             (None, cells) => with_values(line, &known, cells == 1),
@@ -56,7 +63,7 @@ pub(super) fn steps(
 
 /// The local that a line reads into.
 fn read_into(line: &str) -> Option<&str> {
-    let mut words = line.strip_prefix("read ")?.split_whitespace();
+    let mut words = line.strip_prefix("read ").or(line.strip_prefix("poll "))?.split_whitespace();
     let cell = words.next()?;
     if words.next() == Some("as") { words.next() } else { Some(cell) }
 }
@@ -66,6 +73,8 @@ fn with_values(line: &str, known: &[(&str, i64)], has_one_cell: bool) -> String 
     let Some((target, value)) = line.split_once(" = ").filter(|_| verb(line) == "write") else {
         return line.into();
     };
+    // The version rides on the message.
+    let value = value.trim_end_matches(" where version");
     let mut text = if has_one_cell { "write".into() } else { format!("{target} =") };
     let mut is_condition = false;
     for word in value.split_whitespace() {

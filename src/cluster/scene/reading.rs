@@ -3,7 +3,7 @@
 use lockscope_core::judge::{Interval, IntervalKind, LockId, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{
-    ClockKind, CrashKind, Event, EventId, Micros, ProcId, Ratio, What, World,
+    Clock, ClockKind, CrashKind, Event, EventId, Micros, ProcId, Ratio, What, World,
 };
 use lockscope_core::systems::{Fact, Locks};
 use lockscope_diagram::Ledger;
@@ -16,6 +16,9 @@ use crate::traffic::Traffic;
 
 /// How long the picture remembers an expiry or a refusal.
 pub(super) const LINGER: Micros = Micros::from_millis(1200);
+
+/// The kind of the event in which a table refuses a second row with one key.
+pub(super) const CONFLICT: &str = "conflict";
 
 /// A run at one event.
 pub(crate) struct Reading<'r> {
@@ -50,7 +53,7 @@ impl<'r> Reading<'r> {
     }
 
     pub fn scene(&self) -> Scene {
-        let mut scene = Scene { flights: self.flights(), ..Scene::default() };
+        let mut scene = Scene { flights: self.flights(), cost: self.cost(), ..Scene::default() };
         for (index, row) in self.tiers.rows.iter().enumerate() {
             if index == self.tiers.clients {
                 scene.clients = self.clients(row);
@@ -117,7 +120,12 @@ impl<'r> Reading<'r> {
         });
         let mut notes = Vec::from_iter(self.wrong_clock(node));
         notes.extend(self.unseen_cuts(node));
-        Condition { halt, paused_task: paused_task.cloned(), notes, ..Condition::default() }
+        let clocks = [ClockKind::Wall, ClockKind::Mono].map(|kind| *world.clocks(node).get(kind));
+        let is_wrong = |clock: &&Clock| {
+            clock.is_stopped() || clock.read(world.now()).0 != world.now().0 as i64
+        };
+        let clock = Some(*clocks.iter().find(is_wrong).unwrap_or(&clocks[0]));
+        Condition { halt, paused_task: paused_task.cloned(), clock, notes, ..Condition::default() }
     }
 
     fn wrong_clock(&self, node: ProcId) -> Option<String> {
@@ -144,7 +152,12 @@ impl<'r> Reading<'r> {
             let wire = self.tiers.wire(node, other);
             wire.is_some_and(|wire| self.tiers.wires.contains(&wire) && self.is_cut(wire))
         };
-        let apart = others.filter(|other| self.is_apart(node, *other) && !shows(*other));
+        // Of two servers in one box, the lonelier one names the cut between them.
+        let group = &self.tiers.group;
+        let cuts = |own| group.iter().filter(|other| self.is_apart(own, **other)).count();
+        let names_it = |other| group.contains(&other) && (cuts(other), node) > (cuts(node), other);
+        let apart = others
+            .filter(|other| self.is_apart(node, *other) && !shows(*other) && !names_it(*other));
         let member = |other| self.run.names().member(other).map(String::from);
         let names = Vec::from_iter(apart.map(|other| member(other).unwrap_or(self.name(other))));
         match names.len() {

@@ -3,11 +3,11 @@
 use lockscope_core::judge::{Ask, ServerRole, Testimony, TruthEnd};
 use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, event};
-use lockscope_core::sim::ProcId;
+use lockscope_core::sim::{Micros, ProcId, What};
 use lockscope_core::systems::{Fact, Piece};
 
 use super::model::{Member, News, Server};
-use super::reading::Reading;
+use super::reading::{CONFLICT, Reading};
 
 impl Reading<'_> {
     pub(super) fn server(&self, place: ProcId) -> Server {
@@ -19,7 +19,9 @@ impl Reading<'_> {
             informed = self.best_informed(&server.members);
         } else {
             server.condition = self.condition(place);
-            server.role = self.role(place).filter(|_| !server.condition.is_down);
+            // A replica learns its role only as it starts.
+            let has_role = !server.condition.is_down && self.moment.at > Micros::ZERO;
+            server.role = self.role(place).filter(|_| has_role);
         }
         let is_service = self.run.names().node(place).kind == NodeKind::Service;
         if is_service {
@@ -65,8 +67,15 @@ impl Reading<'_> {
         let is_independent = names.deployment.is_independent();
         self.recent().filter(|event| self.tiers.place(event.node) == place).find_map(|event| {
             let who = || Some(self.name(event::client(&self.run.record, event)?));
+            if matches!(event.what, What::Restart) && !self.tiers.group.contains(&place) {
+                return Some(News::at(event, "restarted".into()));
+            }
             let text = match event.note()? {
+                Testimony::Evict(_) if is_independent => "key evicted".into(),
                 Testimony::Decline(.., Ask::Acquire) => format!("refused {}", who()?),
+                Testimony::Own(own) if own.spec.kind == CONFLICT => {
+                    "key exists: no second row".into()
+                }
                 Testimony::Free(_, why) if !is_independent => {
                     let (who, noun) = (who()?, names.wording.lock);
                     match why {

@@ -1,6 +1,6 @@
 //! The data of a server: its values and tables, what it checks, and its last writes.
 
-use lockscope_core::judge::{CellId, Finding, Operation, Rejection, Testimony};
+use lockscope_core::judge::{CellId, Finding, Operation, Rejection, Testimony, Unmet};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
 use lockscope_core::systems::Fact;
@@ -13,6 +13,7 @@ use crate::tiers::verb;
 
 /// The storage lists this many writes.
 const LISTED: usize = 2;
+const ONLY_NEWEST: &str = "only on the newest version";
 
 impl Reading<'_> {
     pub(super) fn read_data(&self, server: &mut Server) {
@@ -22,7 +23,15 @@ impl Reading<'_> {
             match *fact {
                 Fact::Cell { cell, value } => {
                     let (expected, uncommitted, locked_by) = (self.expected(cell), None, None);
-                    server.values.push(Value { cell, value, expected, uncommitted, locked_by });
+                    let version = self.version(cell);
+                    server.values.push(Value {
+                        cell,
+                        value,
+                        version,
+                        expected,
+                        uncommitted,
+                        locked_by,
+                    });
                 }
                 Fact::Uncommitted { cell, value, client } => {
                     if let Some(own) = values.find(|own| own.cell == cell) {
@@ -47,6 +56,36 @@ impl Reading<'_> {
         if server.check.is_some() || !server.values.is_empty() {
             server.writes = self.writes(node);
         }
+        if server.values.iter().all(|value| value.expected.is_none()) {
+            server.harm = self.harm(node);
+        }
+    }
+
+    /// The first harm so far, at the server where it happened. Harm without such a server stands
+    /// at the first one with data, and missed work at the last.
+    fn harm(&self, node: ProcId) -> Option<String> {
+        let all = self.run.judgement.findings.iter();
+        let mut seen =
+            all.filter(|finding| finding.is_harm() && self.moment.has_seen(finding.event()));
+        // Work that is done twice says more than the half-finished attempt before it.
+        let twice = seen.clone().find(|finding| matches!(finding, Finding::Duplicate { .. }));
+        let first = twice.or(seen.next())?;
+        let (data, names) = (self.tiers.rows.last()?, self.run.names());
+        let job = |job: &u16| names.jobs.get(usize::from(*job)).map_or("work", String::as_str);
+        let here = Some(self.run.record.event(first.event()).node).filter(|at| data.contains(at));
+        let (place, words) = match first {
+            Finding::Missed { job: name, .. } => {
+                (data.last().copied(), format!("{} never done", job(name)))
+            }
+            Finding::Duplicate { job: name, .. } => (here, format!("{} done twice", job(name))),
+            Finding::Torn { .. } => (None, "half finished".into()),
+            Finding::LostCommit { .. } => (None, "commit lost".into()),
+            Finding::InvariantBroken { .. } | Finding::FinalBroken { .. } => {
+                (None, "wrong data".into())
+            }
+            _ => return None,
+        };
+        (place.or(data.first().copied()) == Some(node)).then_some(words)
     }
 
     /// What a cell should hold, if its latest write left it wrong.
@@ -71,15 +110,23 @@ impl Reading<'_> {
         let is_gateway = names.node(node).kind == NodeKind::Gateway;
         let (check, token) = (check.as_str(), names.wording.token);
         if is_gateway != (check == "gateway") || check == "none" {
+            if !is_gateway && self.tiers.names_versions {
+                return (ONLY_NEWEST.into(), true);
+            }
             let mut lines = names.programs.iter().flatten().flatten();
+            let has_lock = self.run.judgement.metrics.attempts > 0;
+            // Several services without a lock are about something else than their checks.
+            if !has_lock && self.tiers.rows.last().is_some_and(|row| row.len() > 1) {
+                return (String::new(), false);
+            }
             if !is_gateway && lines.any(|line| line.contains(" where ") || verb(line) == "insert") {
-                return ("checks no lock".into(), false);
+                return (if has_lock { "checks no lock" } else { "" }.into(), false);
             }
             let verb = if is_gateway { "forwards" } else { "accepts" };
             return (format!("{verb} every write"), false);
         }
         let words = match (check, mark) {
-            ("version", _) => "only on the newest version".into(),
+            ("version", _) => ONLY_NEWEST.into(),
             ("session", _) => "asks who holds the lock".into(),
             ("claim" | "last-claim", Some(mark)) => format!("only {token} {mark}"),
             ("token-once", Some(mark)) => format!("only above {token} {mark}"),
@@ -92,18 +139,42 @@ impl Reading<'_> {
     fn writes(&self, node: ProcId) -> Vec<Write> {
         let findings = &self.run.judgement.findings;
         let findings = &findings[..findings.partition_point(|f| self.moment.has_seen(f.event()))];
+        let compares_tokens =
+            self.run.setting_at("resource.check", self.moment.at).starts_with("token");
+        let checked = |text, token, is_rejected| {
+            let role = if is_rejected { Role::Fenced } else { Role::Hold };
+            Some(Write { text, role, token, version: None, is_erased: false })
+        };
         let here = self.past().filter(|(_, event)| event.node == node);
         let all = here.filter_map(|(id, event)| match event.note()? {
             Testimony::Accept(op, write, ..) => {
                 let erases =
                     |f: &Finding| matches!(f, Finding::LostUpdate { lost, .. } if *lost == id);
                 let (text, role) = (self.write_text(op, write), role_of_write(findings, id));
-                Some(Write { text, role, token: None, is_erased: findings.iter().any(erases) })
+                let token = op.token.filter(|_| compares_tokens);
+                Some(Write {
+                    text,
+                    role,
+                    token,
+                    version: None,
+                    is_erased: findings.iter().any(erases),
+                })
             }
             Testimony::Reject(op, Some((write, _)), why) => {
                 let token = op.token.filter(|_| matches!(why, Rejection::Lower(_)));
                 let text = format!("{} rejected", self.write_text(op, write));
-                Some(Write { text, role: Role::Fenced, token, is_erased: false })
+                let version = self.version_read(op.section.client, Some(op.cell), id);
+                // A program's own condition may as well be the failure as the protection.
+                let is_own = matches!(why, Rejection::Unmet(Unmet::Cells));
+                let role = if is_own { Role::Ink } else { Role::Fenced };
+                Some(Write { text, role, token, version, is_erased: false })
+            }
+            Testimony::Reject(op, None, _) if !op.claims => {
+                checked(format!("{}: read rejected", self.name(op.section.client)), op.token, true)
+            }
+            Testimony::Hand(_, token, why) => {
+                let fate = if why.is_some() { "rejected" } else { "accepted" };
+                checked(format!("by hand: {fate}"), Some(*token), why.is_some())
             }
             _ => None,
         });

@@ -63,12 +63,12 @@ const LEGEND: &[LegendEntry] = &[
         samples: &[],
     },
     LegendEntry {
-        help: Some(("Hatched bar, in the workbench", "The client thinks it holds the lock.")),
+        help: Some(("Hatched bar, with every message", "The client thinks it holds the lock.")),
         samples: &[(Swatch::Belief(Role::Hold), "thinks it holds the lock")],
     },
     LegendEntry {
         help: Some((
-            "Solid bar, in the workbench",
+            "Solid bar, with every message",
             "The lock service lists the client as the holder.",
         )),
         samples: &[(Swatch::Truth, "holds the lock")],
@@ -187,10 +187,19 @@ impl LegendEntry {
     }
 }
 
-/// Draws the legend for the marks that the picture uses. Also returns its height.
-pub(super) fn legend(run: &Run, picture: &Picture) -> (Vec<Primitive>, i32) {
+/// The legend for the marks that a picture uses, as an image of this width. It uses the hatch
+/// patterns that the page defines.
+#[doc(hidden)]
+pub fn legend_image(run: &Run, picture: &Picture, width: i32) -> Element {
+    let (drawn, height) = legend(run, picture, width, 0);
+    let svg = Element::new("svg").with("viewBox", format!("0 0 {width} {height}"));
+    svg.with("aria-hidden", true).holding(drawn.iter().map(Primitive::element))
+}
+
+/// Draws the legend for the marks that the picture uses, from `top` down. Also returns its height.
+pub(super) fn legend(run: &Run, picture: &Picture, right: i32, top: i32) -> (Vec<Primitive>, i32) {
     let mut drawn = Vec::new();
-    let (mut x, mut y) = (16, picture.height + 8);
+    let (mut x, mut y) = (16, top + 8);
     let samples = LEGEND.iter().flat_map(|entry| entry.samples);
     for (swatch, caption) in samples.filter(|(_, caption)| !caption.is_empty()) {
         let per_client = caption.contains("{client}");
@@ -206,7 +215,7 @@ pub(super) fn legend(run: &Run, picture: &Picture) -> (Vec<Primitive>, i32) {
             };
             let wide = swatch.width();
             let room = wide + 6 + width(&words, SIZE, false, false) + 22;
-            if x + room > picture.width && x > 16 {
+            if x + room > right && x > 16 {
                 (x, y) = (16, y + ROW);
             }
             drawn.extend(swatch.drawn(Point { x, y }, whose));
@@ -215,7 +224,7 @@ pub(super) fn legend(run: &Run, picture: &Picture) -> (Vec<Primitive>, i32) {
             x += room;
         }
     }
-    let high = if drawn.is_empty() { 0 } else { y + ROW - picture.height };
+    let high = if drawn.is_empty() { 0 } else { y + ROW - top };
     (drawn, high)
 }
 

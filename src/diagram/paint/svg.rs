@@ -22,7 +22,7 @@ pub fn svg_in_theme(run: &Run, picture: &Picture, dark: bool) -> String {
 
 /// The picture as an SVG file with its own styles, light and dark, and a legend of its patterns.
 pub fn svg(run: &Run, picture: &Picture) -> String {
-    let (legend, legend_height) = legend(run, picture);
+    let (legend, legend_height) = legend(run, picture, picture.width, picture.height);
     let height = picture.height + legend_height;
     let (wide, high) = match picture.scale {
         Scale::Page => (picture.width, height),

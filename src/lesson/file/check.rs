@@ -104,6 +104,9 @@ impl Checked {
             self.deed(lesson, beat, run);
             self.live_numbers(&beat.blocks, beat, run);
         }
+        for beat in lesson.beats.iter().filter(|b| b.beside.as_ref() == Some(&variant.name)) {
+            self.count(&beat.at, beat_stands(beat, None, run));
+        }
         if let Some(first) = lesson.beats.first().filter(|beat| beat.variant == variant.name) {
             self.live_numbers(&lesson.intro, first, run);
         }

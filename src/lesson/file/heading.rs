@@ -7,8 +7,8 @@ use super::toml_reader::{is_id, one_of, short};
 use crate::model::{BASE, Beat, Deed, PictureKind};
 use crate::position::SourceText;
 
-const KEYS: [&str; 9] =
-    ["at", "variant", "do", "button", "goal", "hint", "sweep", "picture", "mark"];
+const KEYS: [&str; 11] =
+    ["at", "variant", "do", "button", "on", "goal", "hint", "sweep", "picture", "mark", "beside"];
 const WANTED: &str = "expected `{#id at=\"EVENT\"}` at the end of the heading";
 
 /// A beat, with the byte offsets of its attributes. A missing attribute has that of the heading.
@@ -21,6 +21,8 @@ pub struct BeatDraft {
     pub do_byte: usize,
     pub goal_byte: usize,
     pub mark_byte: usize,
+    pub on_byte: usize,
+    pub beside_byte: usize,
 }
 
 /// An attribute's value and its byte offset, if the heading has it.
@@ -29,7 +31,7 @@ type Attribute<'t> = Option<(&'t str, usize)>;
 /// Reads the heading in this range of the file as a beat without title and text.
 pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft> {
     let heading_byte = heading.start;
-    let (id, [at, variant, leads_to, button, goal, hint, sweep, shown, mark]) =
+    let (id, [at, variant, leads_to, button, on, goal, hint, sweep, shown, mark, beside]) =
         attributes(source, heading)?;
     let (Some((id, id_byte)), Some((at, at_byte))) = (id, at) else {
         source.wrong(heading_byte, format!("found no anchor, {WANTED}"));
@@ -45,15 +47,27 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
         at: SourceText { text: at.into(), place: source.place(at_byte) },
         variant: variant.map_or(BASE, |(name, _)| name).into(),
         blocks: Vec::new(),
-        deed: deed(source, [leads_to, button, goal, hint]),
+        deed: deed(source, [leads_to, button, on, goal, hint]),
         sweep: sweep.map(|(id, _)| id.into()),
         picture: picture(source, shown),
         mark: mark.map(|(id, _)| id.into()),
+        beside: beside.map(|(name, _)| name.into()),
         deeper: false,
     };
-    let [variant_byte, do_byte, goal_byte, mark_byte] =
-        [variant, leads_to, goal, mark].map(|found| found.map_or(heading_byte, |(_, byte)| byte));
-    Some(BeatDraft { beat, heading_byte, at_byte, variant_byte, do_byte, goal_byte, mark_byte })
+    let [variant_byte, do_byte, goal_byte, mark_byte, on_byte, beside_byte] =
+        [variant, leads_to, goal, mark, on, beside]
+            .map(|found| found.map_or(heading_byte, |(_, byte)| byte));
+    Some(BeatDraft {
+        beat,
+        heading_byte,
+        at_byte,
+        variant_byte,
+        do_byte,
+        goal_byte,
+        mark_byte,
+        on_byte,
+        beside_byte,
+    })
 }
 
 fn picture(source: &mut Source<'_>, attribute: Attribute<'_>) -> Option<PictureKind> {
@@ -68,13 +82,13 @@ fn picture(source: &mut Source<'_>, attribute: Attribute<'_>) -> Option<PictureK
 
 fn deed(
     source: &mut Source<'_>,
-    [leads_to, button, goal, hint]: [Attribute<'_>; 4],
+    [leads_to, button, on, goal, hint]: [Attribute<'_>; 5],
 ) -> Option<Deed> {
     if let (None, Some((_, byte))) = (goal, hint) {
         source.wrong(byte, "found a hint without a goal, expected `goal=\"ASSERTION\"`");
     }
     let Some((variant, byte)) = leads_to else {
-        let (_, byte) = button.or(goal)?;
+        let (_, byte) = button.or(on).or(goal)?;
         source.wrong(byte, "found a deed that leads to no run, expected `do=\"VARIANT\"`");
         return None;
     };
@@ -84,7 +98,13 @@ fn deed(
     };
     let goal = goal.map(|(text, byte)| SourceText { text: text.into(), place: source.place(byte) });
     let hint = hint.map(|(words, _)| words.into());
-    Some(Deed { variant: variant.into(), button: button.into(), goal, hint })
+    Some(Deed {
+        variant: variant.into(),
+        button: button.into(),
+        on: on.map(|(id, _)| id.into()),
+        goal,
+        hint,
+    })
 }
 
 /// The id, and the values in the order of [`KEYS`].

@@ -37,22 +37,18 @@ impl Checker<'_, '_, '_> {
             self.variant(lesson, variant, &names);
             self.linked(lesson, variant);
             self.labels(lesson, variant, &names);
-            for draft in words.beats.iter().filter(|d| d.beat.variant == variant.name) {
-                let at = &draft.beat.at.text;
-                self.attribute(EventRef::parse(at, &names).map(|_| ()), at, draft.at_byte);
-                if let Some(goal) = draft.beat.deed.as_ref().and_then(|deed| deed.goal.as_ref()) {
-                    self.attribute(condition(&goal.text, &names), &goal.text, draft.goal_byte);
-                }
-                if let Some(message) =
-                    draft.beat.mark.as_ref().and_then(|id| unknown_node(&names, id))
-                {
-                    self.source.wrong(draft.mark_byte, message);
-                }
+            for draft in &words.beats {
+                self.heading(draft, &variant.name, &names);
             }
         }
         for draft in &words.beats {
             if let Some(message) = unknown_variant(lesson, &draft.beat.variant) {
                 self.source.wrong(draft.variant_byte, message);
+            }
+            if let Some(message) =
+                draft.beat.beside.as_ref().and_then(|v| unknown_variant(lesson, v))
+            {
+                self.source.wrong(draft.beside_byte, message);
             }
             self.deed(lesson, draft);
         }
@@ -93,6 +89,28 @@ impl Checker<'_, '_, '_> {
                 words,
                 self.base + find(self.tree, &["say"]).0.start,
             );
+        }
+    }
+
+    /// Checks the events and nodes that a part's heading names in this variant.
+    fn heading(&mut self, draft: &BeatDraft, variant: &str, names: &Names) {
+        let (beat, deed) = (&draft.beat, draft.beat.deed.as_ref());
+        let is_own = beat.variant == variant;
+        if is_own || beat.beside.as_deref() == Some(variant) {
+            let at = &beat.at.text;
+            self.attribute(EventRef::parse(at, names).map(|_| ()), at, draft.at_byte);
+        }
+        if !is_own {
+            return;
+        }
+        if let Some(goal) = deed.and_then(|deed| deed.goal.as_ref()) {
+            self.attribute(condition(&goal.text, names), &goal.text, draft.goal_byte);
+        }
+        let on = deed.and_then(|deed| deed.on.as_ref());
+        for (id, byte) in [(beat.mark.as_ref(), draft.mark_byte), (on, draft.on_byte)] {
+            if let Some(message) = id.and_then(|id| unknown_node(names, id)) {
+                self.source.wrong(byte, message);
+            }
         }
     }
 

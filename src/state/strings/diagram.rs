@@ -9,6 +9,14 @@ pub const SELECTED: &str = "selected";
 pub const DIAGRAM: &str = "Diagram";
 pub const CLUSTER: &str = "Cluster";
 pub const HISTORY: &str = "History";
+#[doc(hidden)]
+pub const LOSE_MESSAGE: &str = "Lose this message";
+#[doc(hidden)]
+pub const EVERY_MESSAGE: &str = "Show every message";
+#[doc(hidden)]
+pub const LEGEND: &str = "Legend";
+#[doc(hidden)]
+pub const ENLARGE_TOOLS: &str = "More room for the tools";
 pub const SHOWS_DIAGRAM: &str = "The page now shows the history. Time runs downward.";
 pub const SHOWS_CLUSTER: &str =
     "The page now shows the cluster: all nodes and links at this moment.";

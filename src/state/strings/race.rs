@@ -10,8 +10,31 @@ pub const RACE_AGAIN: &str = "Race again";
 pub const RACE_MENU_HINT: &str =
     "You can also open a design, add faults in its workbench, and press “Race all designs”.";
 pub const SCOREBOARD: &str = "Scoreboard";
+#[doc(hidden)]
 pub const RACE_LEGEND: &str = "What the columns mean";
 pub const RACE_STORY: &str = "How each design works";
 pub const RACE_PRINT: &str = "Print";
 pub const RACE_NOT_COPIED: &str =
     "The browser blocked copying. Copy the link from the address bar instead.";
+#[doc(hidden)]
+pub const RACE_START: &str = "Start the race";
+#[doc(hidden)]
+pub const RACE_SKIP: &str = "Skip to the finish";
+#[doc(hidden)]
+pub const RACE_WATCH_AGAIN: &str = "Watch it again";
+#[doc(hidden)]
+pub const RACE_FIGURES: &str = "All figures";
+#[doc(hidden)]
+pub const LANE_CORRECT: &str = "Correct.";
+#[doc(hidden)]
+pub const LANE_INCOMPLETE: &str = "No harm, but work is left undone.";
+
+#[doc(hidden)]
+pub fn bet_question(cell: &str, expected: &str) -> String {
+    format!("Your bet: which designs bring the {cell} to {expected} without harm?")
+}
+
+#[doc(hidden)]
+pub fn bet_result(right: usize, all: usize) -> String {
+    format!("Your bet was right for {right} of {all} designs.")
+}

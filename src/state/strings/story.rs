@@ -11,6 +11,8 @@ pub const MAIN_KEY: &str = "Space";
 pub const RESUME_STORY: &str = "Back to the story";
 pub const BACK_TO_SUMMARY: &str = "Back to the summary";
 pub const RESULT: &str = "Result";
+#[doc(hidden)]
+pub const OPEN_HELP: &str = "Help";
 pub const ALL_PARTS: &str = "All parts";
 
 pub const YOUR_OWN_RUN: &str = "Your own run";
@@ -60,7 +62,12 @@ pub fn back_to_value(value: &str) -> String {
 }
 
 pub fn part_of(part: usize, all: usize) -> String {
-    format!("Part {part} of {all}. {ALL_PARTS}")
+    format!("{}. {ALL_PARTS}", part_number(part, all))
+}
+
+#[doc(hidden)]
+pub fn part_number(part: usize, all: usize) -> String {
+    format!("Part {part} of {all}")
 }
 
 pub fn titled(title: &str, body: &str) -> String {

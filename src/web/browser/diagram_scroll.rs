@@ -68,7 +68,7 @@ impl Viewport {
         let beside = ((stage.width - (news.right - news.left)) / 2).clamp(0, BESIDE);
         let x = now.x.max(news.right + beside - stage.width).min(news.left - beside);
         // The selection bar covers the foot of the stage.
-        let covered = state.shows_full_picture() && state.selection.chosen.is_some();
+        let covered = state.shows_tools() && state.selection.chosen.is_some();
         let height = if covered { stage.height * 2 / 3 } else { stage.height };
         let least = state.least_offset(news, height);
         let most = news.top - picture.header_height;

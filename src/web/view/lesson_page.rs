@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::header::lesson_header;
 use super::page_effects::{
-    use_address, use_focus, use_handout, use_live_region, use_preferences, use_reading_time,
+    use_address, use_focus, use_handout, use_live_region, use_preferences, use_question_guard,
 };
 use super::shortcuts::use_shortcuts;
 use super::stage::current::stage;
@@ -50,13 +50,13 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let (chunk, waits) = (workbench_chunk::loaded(), !store.waiting.is_empty());
     use_focus(state);
     use_preferences(props);
-    use_reading_time(props);
+    use_question_guard(props);
     use_shortcuts(props);
     let (said, handout) = (use_live_region(props), use_handout(state));
     let layout = match (state.presenter.present, state.workbench) {
         (true, _) => Some("present"),
         (false, true) => Some("with-workbench"),
-        (false, false) => None,
+        (false, false) => state.tasks.level.map(|_| "with-goal"),
     };
     html! {
         <div class={classes!("lesson", layout)}>
@@ -76,6 +76,9 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
             >
                 { words(props) }
                 { story_controls(props) }
+                if let Some(chunk) = chunk.filter(|_| layout == Some("with-goal")) {
+                    { (chunk.goal)(state) }
+                }
                 { stage(props, &nodes, player.clone()) }
                 { news(props, &nodes) }
                 if let Some(chunk) = chunk {
@@ -114,7 +117,8 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
 /// The strip under the picture. It has the switch, so that a fix and its result share the screen.
 fn news(props: &StateProps, nodes: &Nodes) -> Html {
     let StateProps { state, to } = props;
-    let offered = state.offered_defence().filter(|_| !state.workbench);
+    let offered =
+        state.offered_defence().filter(|_| !state.workbench && state.tasks.level.is_none());
     let switch = |index, defence: &Defence| {
         let onclick = on_click(to, Action::Edit(EditAction::Defend(index)));
         let check = defence.edit.text.strip_prefix("set resource.check ");

@@ -16,6 +16,7 @@ mod open_file;
 mod page_effects;
 mod playground;
 mod race_page;
+mod race_track;
 mod sandbox;
 mod shortcuts;
 mod stage;

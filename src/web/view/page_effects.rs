@@ -53,20 +53,14 @@ pub fn use_focus(state: &State) {
     use_effect_with((shown, around), |_| browser::keep_focus("main"));
 }
 
-/// Applies the setting for waiting. Remembers the workbench switch, hands and a finished lesson.
+/// Remembers the workbench switch, hands and a finished lesson.
 #[hook]
 pub fn use_preferences(props: &StateProps) {
-    let (state, to) = (&props.state, props.to.clone());
-    use_effect_with((browser::settings().wait, state.story.always_waits), move |(wanted, now)| {
-        if wanted != now {
-            to.dispatch(Action::Story(StoryAction::Wait(*wanted)));
-        }
-    });
-    // A link or a task that opens the workbench does not change the learner's choice.
-    let for_task = state.tasks.level.is_some();
+    let state = &props.state;
+    // A link that opens the workbench does not change the learner's choice.
     let last = use_mut_ref(|| state.workbench);
     use_effect_with(state.workbench, move |open| {
-        if last.replace(*open) != *open && !for_task {
+        if last.replace(*open) != *open {
             browser::change_settings(PageSettings { workbench: *open, ..browser::settings() });
         }
     });
@@ -77,9 +71,9 @@ pub fn use_preferences(props: &StateProps) {
     use_effect_with(finished, |finished| finished.iter().for_each(|id| browser::mark_done(id)));
 }
 
-/// Tells the story when the time to read a slide is over.
+/// Tells the story when a new question stops ignoring the main button.
 #[hook]
-pub fn use_reading_time(props: &StateProps) {
+pub fn use_question_guard(props: &StateProps) {
     let to = props.to.clone();
     use_effect_with((props.state.story.slide, props.state.reading_ms()), move |&(slide, ms)| {
         let read = move || to.dispatch(Action::Story(StoryAction::Read(slide)));

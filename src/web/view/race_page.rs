@@ -1,17 +1,21 @@
-//! The race page: a choice of faults, the scoreboard, and the designs side by side.
+//! The race page: a choice of faults, the race, and then its pictures and its scoreboard.
+
+use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
 use lockscope_core::search::HarmCounts;
 use lockscope_documents::{patterns, race_legend, scoreboard};
 use lockscope_lesson::{RaceSearch, Standings};
-use lockscope_narrate::isolated;
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::race::{OpenRace, typed_faults};
+use lockscope_state::race_lanes::RaceLane;
 use lockscope_state::strings;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::course_frame::course_frame;
 use super::header::header;
+use super::race_track::{RacePhase, RaceTrack};
 use crate::browser;
 use crate::browser::dispatch::Shared;
 use crate::browser::site::url_of;
@@ -31,16 +35,20 @@ pub fn RacePage(props: &RacePageProps) -> Html {
     let (faults, notice, field) = (use_state(|| open.faults()), use_state(|| ""), use_node_ref());
     let raced = use_memo((*faults).clone(), |faults| {
         let standings = Standings::of(&open.lesson, &open.race, faults);
-        (node(&sheet.pictures(&standings)), standings)
+        let lanes = standings.entries.iter().map(|entry| RaceLane::of(&open.race, entry));
+        (node(&sheet.pictures(&standings)), Shared(Rc::new(Vec::from_iter(lanes))), standings)
     });
-    let ((pictures, standings), counts) = (&*raced, use_counts(open));
+    let ((pictures, lanes, standings), counts) = (&*raced, use_counts(open));
+    // A link that names its faults was made to show their result.
+    let is_linked = open.place.edits.is_some();
+    let phase = use_state_eq(|| if is_linked { RacePhase::Over } else { RacePhase::Betting });
+    use_finish(open, *phase);
     use_page(open, &faults, &field);
     let (chosen, told, opened) = (faults.setter(), notice.setter(), open.clone());
+    let set_phase = phase.setter();
     let choose = Callback::from(move |faults: Vec<String>| {
         browser::replace_route_soon(opened.sheet().address(&faults));
-        if !opened.place.own_file {
-            browser::mark_done(&opened.lesson.id);
-        }
+        set_phase.set(RacePhase::Betting);
         told.set("");
         chosen.set(faults);
     });
@@ -63,22 +71,58 @@ pub fn RacePage(props: &RacePageProps) -> Html {
                 { scripts(open, &faults, &choose) }
                 { own_faults(&field, choose) }
                 { problems(open, standings) }
-                <p role="status" class="race-words">
-                    <strong>{ isolated(&scoreboard::summary(&open.race, standings)) }</strong>
-                    { " " }
-                    { isolated(&open.words(&faults, standings)) }
-                </p>
-                { node(&sheet.scoreboard(strings::SCOREBOARD, standings, &counts)) }
-                <details class="screen">
-                    <summary>{ strings::RACE_LEGEND }</summary>
-                    { node(&race_legend()) }
-                </details>
-                { pictures.clone() }
-                <div class="paper">{ node(&race_legend()) }</div>
+                <RaceTrack
+                    lanes={lanes.clone()}
+                    question={question(open, standings)}
+                    phase={phase.clone()}
+                />
+                { results(open, (&faults, standings, &counts), pictures, *phase == RacePhase::Over) }
                 { next_lesson(open) }
             </main>
         </div>
     }
+}
+
+fn question(open: &OpenRace, standings: &Standings) -> String {
+    let first = standings.entries.first();
+    let expected = first.map(|entry| narrate::amount(&entry.run, open.race.expected));
+    strings::bet_question(&open.race.cell, &expected.unwrap_or_default())
+}
+
+/// What the race has shown. Paper has it at any time.
+fn results(
+    open: &OpenRace,
+    (faults, standings, counts): (&[String], &Standings, &[HarmCounts]),
+    pictures: &Html,
+    is_over: bool,
+) -> Html {
+    let words = html! {
+        <>
+            <strong>{ isolated(&scoreboard::summary(&open.race, standings)) }</strong>
+            { " " }
+            { isolated(&open.words(faults, standings)) }
+        </>
+    };
+    html! {
+        <>
+            <p role="status" class="race-words screen">if is_over { { words.clone() } }</p>
+            <div class={classes!("race-results", (!is_over).then_some("is-withheld"))}>
+                <p class="race-words paper">{ words }</p>
+                { pictures.clone() }
+                <h2>{ strings::RACE_FIGURES }</h2>
+                { node(&open.sheet().scoreboard(strings::SCOREBOARD, standings, counts)) }
+                { node(&race_legend()) }
+            </div>
+        </>
+    }
+}
+
+/// A race that has reached its finish counts as a finished lesson.
+#[hook]
+fn use_finish(open: &OpenRace, phase: RacePhase) {
+    let finished =
+        (phase == RacePhase::Over && !open.place.own_file).then(|| open.lesson.id.clone());
+    use_effect_with(finished, |finished| finished.iter().for_each(|id| browser::mark_done(id)));
 }
 
 /// Sets the title and the focus, and keeps the chosen faults in the field.
@@ -145,7 +189,11 @@ fn sharing(open: &OpenRace, route: &str, tell: Callback<&'static str>) -> Html {
                     { strings::COPY_FRAME }
                 </button>
             }
-            <button type="button" class="quietly" onclick={print}>
+            <button
+                type="button"
+                class="quietly"
+                onclick={print}
+            >
                 { strings::RACE_PRINT }
             </button>
         </>

@@ -32,6 +32,9 @@ pub struct WorkbenchChunk {
     pub(super) handout: fn(&State) -> Html,
     /// A task, the sandbox or a node's perspective, in place of the story's words.
     pub(super) words: fn(&StateProps) -> Html,
+    /// A task's goal, above the picture.
+    pub(super) goal: fn(&State) -> Html,
+    pub(super) legend: fn(&State) -> Html,
     /// A node's perspective, in place of the diagram.
     pub(super) perspective: fn(&StateProps) -> Html,
     /// A part's sweep, in place of the diagram.

@@ -17,8 +17,8 @@ use super::stage::perspective_stage::PerspectiveStage;
 use super::stage::{drag, selection};
 use super::sweep::stage::SweepStage;
 use super::workbench::branches::StorageWarning;
-use super::workbench::tabs::Workbench;
-use super::workbench::tasks::task;
+use super::workbench::tabs::{Workbench, legend};
+use super::workbench::tasks::{goal_banner, task};
 use super::workbench_chunk::WorkbenchChunk;
 use crate::browser::dispatch::{Shared, StateProps};
 
@@ -39,6 +39,8 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     },
     handout,
     words,
+    goal: goal_banner,
+    legend,
     perspective: |props| {
         html! { <PerspectiveStage ..props.clone() /> }
     },

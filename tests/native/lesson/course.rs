@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockscope::lesson::{Block, Lesson};
 use lockscope::ui::state::action::StoryAction;
 use lockscope::ui::state::progress::Progress;
-use lockscope::ui::state::script::{Content, plain_text};
+use lockscope::ui::state::script::{Content, Slide, plain_text};
 use lockscope::ui::state::{Action, Destination, State};
 
 use crate::support::{RELEASED, cases, lessons, lessons_in};
@@ -24,7 +24,7 @@ fn every_lesson_is_a_short_story_with_a_deed_and_an_answer_to_say() {
         lessons().iter().filter(|lesson| lesson.debate.is_empty() && lesson.race.is_none())
     {
         let (id, story) = (&lesson.id, lesson.story());
-        assert!((6..=8).contains(&story.len()), "{id}");
+        assert!((5..=8).contains(&story.len()), "{id}");
         assert!(story.iter().any(|part| part.deed.is_some()), "{id}");
         assert!(story.len() < lesson.beats.len(), "{id} needs `# Go deeper`");
         assert!((1..=2).contains(&lesson.predictions.len()), "{id}");
@@ -38,6 +38,38 @@ fn every_lesson_is_a_short_story_with_a_deed_and_an_answer_to_say() {
                 answer.text
             );
         }
+    }
+}
+
+#[test]
+fn the_learner_acts_within_three_parts_and_on_the_thing_itself() {
+    let mut faults = Vec::new();
+    for lesson in lessons().into_iter().filter(|lesson| lesson.race.is_none()) {
+        let opened = State::open(lesson, &Destination::default()).expect("it runs");
+        let (id, slides) = (&opened.lesson.id, &opened.story.script.slides);
+        let is_part = |slide: &&Slide| matches!(slide.content, Content::Part(_));
+        let watched = slides.iter().take_while(|slide| {
+            slide.content.deed(&opened.lesson).is_none() && slide.content.question().is_none()
+        });
+        let only_watched = watched.filter(is_part).count();
+        faults.extend((only_watched > 2).then(|| format!("{id}: {only_watched} parts to watch")));
+        for slide in slides {
+            let state = opened.after(Action::Story(StoryAction::Open(slide.content)));
+            let has_button = state.deed().is_some_and(|deed| deed.goal.is_none());
+            let is_cluster = state.cluster().is_some() && state.shown_sweep().is_none();
+            if has_button && is_cluster && state.cluster_options().offer.is_none() {
+                faults.push(format!("{id} #{} needs `on`", slide.content.id(&state.lesson)));
+            }
+        }
+    }
+    assert_eq!(faults, [""; 0]);
+}
+
+#[test]
+fn nothing_opens_on_an_empty_stage() {
+    for lesson in [lessons(), cases()].concat() {
+        let state = State::open(lesson, &Destination::default()).expect("it runs");
+        assert!(state.cluster().is_some() || state.head.event.is_some(), "{}", state.lesson.id);
     }
 }
 

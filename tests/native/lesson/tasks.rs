@@ -20,7 +20,7 @@ const OTHER_WAYS: &[Attempt] = &[
     (4, 2, Challenge, "set lock.release compare; delay client-b>resource#2 by 6s"),
     (5, 1, Help, "delay client-a>resource#2 by 12s"),
     (5, 1, Challenge, "at 1s cut client-a resource for 12s"),
-    (6, 2, Challenge, "set resource.check token; at 2s send storage 99"),
+    (6, 2, Challenge, "set resource.check token; at 1s cut client-a>storage for 4s"),
     (
         7,
         2,
@@ -37,7 +37,7 @@ const OTHER_WAYS: &[Attempt] = &[
     ),
     (9, 2, Challenge, "at 13s cut client-a resource for 5s"),
     (10, 1, Challenge, "at 4.9s pause client-a for 12s; at 24s crash client-a; set lease.ttl 17s"),
-    (11, 1, Challenge, "set acquire.retry 500ms; set acquire.jitter 3s"),
+    (11, 1, Challenge, "set lock.ttl 30s; at 400ms pause client-01 for 20s"),
     (12, 2, Challenge, "at 1.6s crash client-b; at 3s restart client-b"),
     (13, 2, Challenge, "set lock.watch predecessor; at 1s pause client-04 for 9s"),
     (14, 1, Challenge, "at 500ms cut client-a>etcd-a"),
@@ -53,7 +53,8 @@ const OTHER_WAYS: &[Attempt] = &[
     (17, 1, Challenge, "at 1.42s cut client-a postgres for 3s"),
     (18, 1, Challenge, "suspend client-a before write#1 for 2.5s"),
     (18, 2, Challenge, "suspend client-a before write#1 for 2.5s"),
-    (19, 1, Challenge, "drop relay>postgres#2"),
+    (19, 1, Help, "at 1s crash client-a; at 3s restart client-a"),
+    (19, 1, Challenge, "at 900ms power-off postgres; at 2s restart postgres"),
     (
         20,
         1,
@@ -67,14 +68,24 @@ const OTHER_WAYS: &[Attempt] = &[
         "at 0s cut {client-a}|{redis-d redis-e}; at 0s cut {client-b}|{redis-a redis-b}; \
          at 2.5s kill redis-c; at 3s restart redis-c; set redis.restart_delay 31s",
     ),
-    (23, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; set zookeeper.tick 1s"),
+    (
+        23,
+        1,
+        Challenge,
+        "set resource.check token; at 6s cut client-a storage; at 25s heal client-a storage",
+    ),
+    (24, 1, Help, "at 2.6s pause relay for 2s; at 3s crash relay; at 6s restart relay"),
+    (24, 1, Challenge, "at 2.8s power-off postgres; at 4s restart postgres"),
+    (25, 1, Help, "set resource.check token; at 4.5s pause worker-a for 14s"),
+    (25, 1, Challenge, "set resource.check token; at 5.22s pause worker-a for 16s"),
+    (26, 1, Help, "at 1s power-off client-a; at 5s restart client-a"),
+    (26, 1, Challenge, "delay bank>client-a#1 by 5s"),
 ];
 
 const CHEATS: &[Attempt] = &[
     (1, 1, Challenge, "at 1s pause client-a for 1ms; delay client-a>resource#2 by 6s"),
     (1, 2, Challenge, "pause client-a before write#1 for 12s"),
     (1, 2, Challenge, "pause client-a before write#1 for 3s; set lease.ttl 2s"),
-    (1, 2, Challenge, "pause client-a before write#1 for 8.95s; set link.delay 60ms"),
     (2, 2, Challenge, "pause client-a before release#1 for 12s"),
     (3, 2, Challenge, "pause client-a before write#1 for 12s"),
     (4, 2, Challenge, "set lock.release compare; set lock.ttl 1s"),
@@ -111,10 +122,13 @@ const CHEATS: &[Attempt] = &[
     (17, 1, Challenge, "at 1.48s kill client-a; at 2s restart client-a"),
     (18, 1, Help, "delay client-b>resource#1 by 1.5s"),
     (18, 2, Challenge, "set resource.check claim"),
-    (19, 1, Challenge, "kill relay before update#1; at 3s restart relay"),
+    (19, 1, Challenge, "at 2s crash client-a; at 3s restart client-a"),
     (20, 1, Challenge, "set resource.check token; at 1.5s power-off client-a"),
     (22, 1, Challenge, "at 2.5s kill redis-c; at 3s restart redis-c"),
     (23, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; at 5s crash client-a"),
+    (24, 1, Challenge, "at 3s crash relay; at 4s restart relay"),
+    (25, 1, Challenge, "kill worker-a before commit#1"),
+    (26, 1, Challenge, "at 1s power-off bank"),
 ];
 
 fn line(text: &str) -> SourceText {

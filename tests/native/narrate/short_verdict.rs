@@ -8,8 +8,15 @@ use lockscope::ui::state::shown_run::ShownRun;
 
 use crate::support::{cases, lessons, nth_event, race};
 
-const KINDS_OF_HARM: [&str; 5] =
-    ["Lost update", "Half-finished update", "Inconsistent data", "Wrong data", "Duplicate work"];
+const KINDS_OF_HARM: [&str; 7] = [
+    "Lost update",
+    "Half-finished update",
+    "Inconsistent data",
+    "Wrong data",
+    "Duplicate work",
+    "Missed work",
+    "Commit lost",
+];
 
 fn verdict_at(show: &ShownRun, event: u32) -> Option<String> {
     let headline = show.verdict(show.head(Some(event)))?;

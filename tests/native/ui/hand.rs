@@ -1,5 +1,6 @@
 //! The learner's hand in a lesson: pausing, waking, the fix, the words and the link.
 
+use lockscope::diagram::{Mark, Shape};
 use lockscope::sim::Micros;
 use lockscope::ui::state::action::{
     EditAction, PageAction, PlaybackAction, SelectAction, StoryAction,
@@ -166,7 +167,65 @@ fn a_lesson_chooses_its_picture_and_the_learner_and_old_links_choose_another() {
     assert!(cluster.shows_both_pictures() && !open("break-it", "expired").shows_both_pictures());
     assert_eq!(shown(&choose(&cluster, View::Diagram)), View::Diagram);
     assert_eq!(shown(&choose(&race(), View::Cluster)), View::Cluster);
-    assert_eq!(shown(&cluster.after(Action::Page(PageAction::Workbench(true)))), View::Diagram);
     let Route::Lesson { place, .. } = Route::parse("#/lesson/a?view=topology") else { panic!() };
     assert_eq!((place.view, place.workbench), (View::Cluster, true));
+}
+
+#[test]
+fn every_offer_and_its_ordinary_press_do_what_the_main_button_does() {
+    for lesson in lessons() {
+        for part in lesson.story().iter().filter(|part| part.deed.is_some()) {
+            let state = open(&lesson.id, &part.id);
+            let Some(offer) = state.cluster_options().offer else { continue };
+            let MainEffect::Do(main) = state.main_button().effect else { panic!("{}", part.id) };
+            let wanted = arrived(state.after(main));
+            let picture =
+                state.show.cluster().picture(state.head.moment(), &state.cluster_options());
+            let acts = [Some(Act::Deed), offer.same_as];
+            let shown = buttons(&picture).into_iter().filter(|(_, act)| acts.contains(&Some(*act)));
+            let done = shown.map(|(_, act)| arrived(state.after(Action::Hand(act, state.head.at))));
+            let reached = Vec::from_iter(done.map(|done| Route::of(&done)));
+            assert!(!reached.is_empty(), "{} #{}", lesson.id, part.id);
+            assert!(
+                reached.iter().all(|route| *route == Route::of(&wanted)),
+                "{} #{}",
+                lesson.id,
+                part.id
+            );
+        }
+    }
+}
+
+#[test]
+fn the_workbench_keeps_the_picture_and_a_link_keeps_the_choice() {
+    let tools = open("break-it", "expired").after(Action::Page(PageAction::Workbench(true)));
+    let calm = tools.after(Action::Select(SelectAction::View(View::Diagram)));
+    let dense = tools.after(Action::Page(PageAction::EveryMessage(true)));
+    let picture = |state: &State| (state.selection.view, state.shows_full_picture());
+    for (state, wanted) in [
+        (tools, (View::Cluster, false)),
+        (calm, (View::Diagram, false)),
+        (dense, (View::Diagram, true)),
+    ] {
+        let Route::Lesson { place, .. } = Route::parse(&Route::of(&state)) else {
+            panic!("no lesson")
+        };
+        let linked = State::open((*state.lesson).clone(), &place).expect("it opens");
+        assert_eq!([picture(&state), picture(&linked)], [wanted; 2]);
+    }
+}
+
+#[test]
+fn each_arrow_of_the_history_can_be_lost() {
+    let state = open("break-it", "lost").after(Action::Select(SelectAction::View(View::Diagram)));
+    let is_arrow =
+        |mark: &&Mark| matches!(mark.shape, Shape::Message { .. }) && mark.from < state.head.at;
+    let arrows = Vec::from_iter(state.show.picture.marks.iter().filter(is_arrow));
+    assert!(arrows.len() > 3);
+    for arrow in arrows {
+        let chosen = state.after(Action::Select(SelectAction::Event(arrow.event.0)));
+        let id = chosen.chosen_message().expect("an arrow is a message");
+        let lost = chosen.after(Action::Hand(Act::Lose(id), chosen.head.at));
+        assert!(lost.show.run.record.message(id).lost.is_some() && lost.head.at <= arrow.from);
+    }
 }

@@ -167,7 +167,7 @@ fn two_tabs_on_one_storage_lose_nothing() {
         [
             Action::Edit(EditAction::Add("at 5s crash client-b".into())),
             Action::Task(TaskAction::Level(Some(Level::Help))),
-            Action::Task(TaskAction::Solve),
+            Action::Edit(EditAction::Add("pause client-a before write#1 for 12s".into())),
             Action::Playback(PlaybackAction::End),
         ],
     );

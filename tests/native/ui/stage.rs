@@ -42,7 +42,9 @@ fn the_picture_stays_when_the_height_changes_a_little() {
     assert!(stays(resized(&state, 390, 360)));
     assert!(!stays(resized(&state, 390, 800)));
     assert!(!stays(resized(&state, 400, 420)));
-    assert!(!stays(state.after(Action::Page(PageAction::Workbench(true)))));
+    let tools = state.after(Action::Page(PageAction::Workbench(true)));
+    assert!(!stays(tools.after(Action::Page(PageAction::EveryMessage(true)))));
+    assert!(stays(tools));
 }
 
 #[test]

@@ -28,10 +28,16 @@ fn slide(state: &State) -> String {
     state.slide().content.id(&state.lesson)
 }
 
-/// Lets the story play until it stops by itself.
-fn played(mut state: State) -> State {
-    while state.story.pace != Pace::Still {
-        state = arrived(state.after(Action::Story(StoryAction::Read(state.story.slide))));
+/// Lets the story play to its next slide, and a question's guard pass.
+fn played(state: State) -> State {
+    let state = arrived(state);
+    state.after(Action::Story(StoryAction::Read(state.story.slide)))
+}
+
+/// Presses the main button until the story shows this slide.
+fn pressed_to(mut state: State, wanted: &str) -> State {
+    while slide(&state) != wanted {
+        state = pressed(&state);
     }
     state
 }
@@ -51,10 +57,13 @@ fn with_pause(state: &State, length: &str) -> State {
 }
 
 #[test]
-fn a_deed_plays_on_to_its_outcome_and_any_other_press_turns_one_part() {
+fn each_press_turns_one_part_and_the_story_waits_there() {
     let mut state = newest("break-it");
     for (button, stop) in [
-        ("Pause A for 12 s", "question.1"),
+        ("Pause A for 12 s", "break"),
+        ("Go on", "expired"),
+        ("Go on", "b-deposits"),
+        ("Next: A question", "question.1"),
         ("Let the run decide", "answer.1"),
         ("Next: $20 is gone", "lost"),
         ("Next: Who can stop it?", "mend"),
@@ -65,7 +74,11 @@ fn a_deed_plays_on_to_its_outcome_and_any_other_press_turns_one_part() {
         assert_eq!(state.main_button().label, button);
         state = pressed(&state);
         assert_eq!(slide(&state), stop);
-        assert_eq!(state.shows_tokens(), !stop.ends_with(".1") && stop != "lost", "{stop}");
+        assert!(!state.is_moving() && state.reading_ms().is_none(), "{stop}");
+        assert_eq!(
+            state.shows_tokens(),
+            ["mend", "rejected", "again", "story.end"].contains(&stop)
+        );
     }
     assert_eq!(state.made(), 0, "the story's runs are not the learner's work");
 }
@@ -134,7 +147,7 @@ fn the_time_line_does_not_pass_a_question_and_going_back_keeps_the_words() {
 
 #[test]
 fn the_switch_does_what_the_button_does_and_takes_it_back() {
-    let asked = pressed(&newest("break-it"));
+    let asked = pressed_to(newest("break-it"), "question.1");
     assert!(asked.offered_defence().is_none());
     let harmed = pressed(&asked);
     assert!(harmed.offered_defence().is_some());
@@ -148,12 +161,12 @@ fn the_switch_does_what_the_button_does_and_takes_it_back() {
 fn the_story_offers_no_switch_that_leaves_the_harm() {
     let mut lesson = (*newest("break-it").lesson).clone();
     lesson.defences[0].edit.text = "set lease.ttl 11s".into();
-    assert!(pressed(&pressed(&opened(lesson))).offered_defence().is_none());
+    assert!(pressed_to(opened(lesson), "answer.1").offered_defence().is_none());
 }
 
 #[test]
 fn a_wrong_answer_gets_its_own_explanation() {
-    let asked = pressed(&newest("break-it"));
+    let asked = pressed_to(newest("break-it"), "question.1");
     let question = &asked.lesson.predictions[0];
     for (index, answer) in question.answers.iter().enumerate() {
         let feedback = asked.after(Action::Answer(AnswerAction::Guess(index))).feedback(0);
@@ -166,7 +179,7 @@ fn a_longer_pause_keeps_the_story_but_not_its_question() {
     let longer = with_pause(&next_slide(&newest("break-it")), "20s");
     assert_eq!((slide(&longer).as_str(), longer.story.fit), ("break", Fit::Retimed));
     assert_eq!(next_slide(&next_slide(&longer)).skipped_question(), Some(Content::Question(0)));
-    let harmed = played(longer.after(Action::Story(StoryAction::Play)));
+    let harmed = pressed(&pressed_to(longer.clone(), "b-deposits"));
     assert_eq!(slide(&harmed), "lost");
     let mended = pressed(&pressed(&harmed));
     assert_eq!((slide(&mended).as_str(), &mended.edits[0]), ("rejected", &longer.edits[0]));
@@ -207,7 +220,7 @@ fn a_goal_accepts_any_way_and_says_what_is_missing() {
 fn a_class_turns_each_part_by_hand_and_its_hands_stay() {
     let class = newest("break-it").after(Action::Present(PresentAction::Enter));
     assert_eq!(slide(&pressed(&class)), "break");
-    let asked = played(class.after(Action::Story(StoryAction::Play)));
+    let asked = pressed_to(class, "question.1");
     let voted =
         asked.after(Action::Answer(AnswerAction::Hands { answer: 2, round: 1, count: Some(12) }));
     let again = pressed(&voted).after(Action::Story(StoryAction::Back));

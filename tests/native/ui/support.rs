@@ -63,7 +63,7 @@ pub fn guessed(state: State, answer: usize) -> State {
     arrived(after(state, [open, Action::Answer(AnswerAction::Guess(answer))]))
 }
 
-/// Opens [`race_lesson`] in the workbench, where the playhead passes questions.
+/// Opens [`race_lesson`] in the workbench with every message, where the playhead passes questions.
 pub fn race_in_workbench() -> State {
-    race().after(Action::Page(PageAction::Workbench(true)))
+    after(race(), [PageAction::Workbench(true), PageAction::EveryMessage(true)].map(Action::Page))
 }

@@ -30,17 +30,45 @@ fn only_a_change_fulfils_a_task() {
             // Watching to the end is not enough.
             let watched = state.after(Action::Playback(PlaybackAction::End));
             assert!(!watched.at_goal() && !watched.tasks.solved[index], "{file} {level:?}");
-            // The solution loads at once, but counts only after the learner has watched it.
+            // The solution loads at once, and never counts as the learner's own.
             let solved = watched.after(Action::Task(TaskAction::Solve));
             assert!(solved.shows_solution() && !solved.at_goal(), "{file} {level:?}");
             let seen = solved.after(Action::Playback(PlaybackAction::End));
-            assert!(seen.at_goal() && seen.tasks.solved[index], "{file} {level:?}");
+            assert!(seen.at_goal() && !seen.tasks.solved[index], "{file} {level:?}");
+            // Its link does not make it the learner's own either.
+            let Route::Lesson { place, .. } = Route::parse(&Route::of(&seen)) else {
+                panic!("{file}")
+            };
+            let linked = State::open(lesson.clone(), &place).expect(file);
+            assert!(linked.at_goal() && !linked.has_solved(), "{file} {level:?}");
+            let edits = task.solution.iter().map(|edit| edit.text.clone()).collect();
+            let own = state.after(Action::Edit(EditAction::Open(state.variant, edits, 0)));
+            let own = own.after(Action::Playback(PlaybackAction::End));
+            assert!(own.has_solved() && own.tasks.solved[index], "{file} {level:?}");
             // One undo restores the previous edits.
             let back = seen.after(Action::Edit(EditAction::Undo));
             assert_eq!(back.edits, state.edits, "{file} {level:?}");
-            assert!(!back.at_goal() && back.tasks.solved[index], "{file} {level:?}");
+            assert!(!back.at_goal() && !back.tasks.solved[index], "{file} {level:?}");
         }
     }
+}
+
+#[test]
+fn a_task_opens_on_the_cluster_and_no_single_switch_solves_it() {
+    let mut easy = Vec::new();
+    for lesson in lessons() {
+        for level in lesson.tasks.iter().map(|task| task.level) {
+            let state = opened(lesson.clone()).after(Action::Task(TaskAction::Level(Some(level))));
+            assert!(state.cluster().is_some() && !state.workbench, "{}", lesson.id);
+            for (index, defence) in state.defences() {
+                let switched = state.after(Action::Edit(EditAction::Defend(index)));
+                if switched.after(Action::Playback(PlaybackAction::End)).at_goal() {
+                    easy.push(format!("{} {level:?}: {}", lesson.id, defence.title));
+                }
+            }
+        }
+    }
+    assert_eq!(easy, [""; 0]);
 }
 
 #[test]
@@ -70,7 +98,10 @@ fn steps_are_given_open_or_done_as_far_as_the_run_was_seen() {
 fn a_goal_is_said_once() {
     let state = after(
         open(RACE),
-        [Action::Task(TaskAction::Level(Some(Level::Challenge))), Action::Task(TaskAction::Solve)],
+        [
+            Action::Task(TaskAction::Level(Some(Level::Challenge))),
+            Action::Edit(EditAction::Add("delay client-a>resource#2 by 12s".into())),
+        ],
     );
     let reached = state.after(Action::Playback(PlaybackAction::End));
     let words = |state: &State| format!("{:?}", state.notices.spoken.1);

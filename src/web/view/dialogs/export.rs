@@ -2,7 +2,7 @@
 
 use lockscope_diagram as diagram;
 use lockscope_narrate as narrate;
-use lockscope_state::address::Route;
+use lockscope_state::address::{Route, is_local};
 use lockscope_state::{State, strings};
 use yew::prelude::*;
 
@@ -116,7 +116,9 @@ fn class_links(state: &State) -> Html {
 
 /// The link, and the confirmation after copying it.
 fn link(state: &State) -> (String, &'static str) {
-    (site::url_of(&Route::of(state)), strings::COPIED)
+    let url = site::url_of(&Route::of(state));
+    let copied = if is_local(&url) { strings::LINK_IS_LOCAL } else { strings::COPIED };
+    (url, copied)
 }
 
 /// The frame for a course page, and the confirmation. The story starts at its beginning.

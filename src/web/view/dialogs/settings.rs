@@ -29,7 +29,6 @@ pub fn settings(now: PageSettings, change: &SettingChange, on_close: Callback<()
             { row(strings::MOTION, "motion", strings::MOTIONS, now.motion.word()) }
             { row(strings::VERBOSITY, "telling", strings::VERBOSITIES, now.verbosity.word()) }
             { switch(change, strings::LETTERS, "letters", now.letters) }
-            { switch(change, strings::WAIT_AFTER_PARTS, "wait", now.wait) }
             <p role="status" class="quiet">
                 if browser::forgets() {
                     { strings::FORGETS }

@@ -1,8 +1,11 @@
 //! The stage with the cluster in front. The history joins it at a harm or a rejection.
 
-use lockscope_cluster::{Act, Moment, Options};
+use std::rc::Rc;
+
+use lockscope_cluster::{Act, Cluster, Moment, Options};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
+use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::{Action, State};
 use web_sys::Element;
 use yew::prelude::*;
@@ -103,12 +106,38 @@ fn MovingCluster(props: &MovingProps) -> Html {
     let on_act = use_callback((to.clone(), props.player.clone()), |act: Act, (to, player)| {
         to.dispatch(Action::Hand(act, player.now()));
     });
+    let moment = Moment { event: state.head.event, at };
+    let second = state.second_run();
+    let other = use_memo(second.as_ref().map(|second| Shared(second.run.clone())), |run| {
+        run.as_ref().map(|run| Shared(Rc::new(Cluster::of(run.0.clone()))))
+    });
+    let title = |side: usize| {
+        let second = second.as_ref()?;
+        let variant = &state.lesson.variants[second.variants[side]];
+        let at = [moment, second.moment(moment)][side].at;
+        let time = narrate::moment(Micros(at.0 / 10_000 * 10_000));
+        Some(
+            html! { <p class="run-title">{ isolated(&variant.title) }{ " " }<span>{ time }</span></p> },
+        )
+    };
+    let options = &props.options;
     html! {
-        <ClusterView
-            cluster={Shared(state.show.cluster())}
-            moment={Moment { event: state.head.event, at }}
-            options={props.options.clone()}
-            {on_act}
-        />
+            <>
+                if let Some(title) = title(0) {
+     { title }
     }
+                <ClusterView cluster={Shared(state.show.cluster())} {moment} options={options.clone()} {on_act} />
+                if let Some(title) = title(1) {
+     { title }
+    }
+                if let Some((second, cluster)) = second.as_ref().zip(other.as_ref().clone()) {
+                    <ClusterView
+                        {cluster}
+                        moment={second.moment(moment)}
+                        options={Options { is_only_shown: true, offer: None, ..options.clone() }}
+                        on_act={Callback::noop()}
+                    />
+                }
+            </>
+        }
 }

@@ -11,7 +11,7 @@ use crate::view::workbench_chunk;
 /// The stage: the cluster, the history, a part's sweep, or one node's perspective.
 pub fn stage(props: &StateProps, nodes: &Nodes, player: Shared<Player>) -> Html {
     let StateProps { state, to } = props;
-    let in_perspective = state.selection.perspective.is_some() && state.shows_full_picture();
+    let in_perspective = state.selection.perspective.is_some() && state.shows_tools();
     match workbench_chunk::loaded() {
         Some(chunk) if state.shown_sweep().is_some() => (chunk.sweep)(props),
         Some(chunk) if in_perspective => (chunk.perspective)(props),

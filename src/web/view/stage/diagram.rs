@@ -25,9 +25,9 @@ use crate::browser::use_box;
 use crate::view::live_number::number_field;
 use crate::view::workbench_chunk::{self, WorkbenchChunk};
 
-/// The workbench's code, while the stage shows the workbench's picture.
+/// The code that lets the learner select a mark. Without the workbench, only a message reacts.
 fn tools(state: &State) -> Option<&'static WorkbenchChunk> {
-    workbench_chunk::loaded().filter(|_| state.shows_full_picture())
+    workbench_chunk::loaded().filter(|_| !state.presenter.present)
 }
 
 /// Selects a node and opens the fault menu for it.
@@ -92,7 +92,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         picture={Shared(picture.clone())}
                         {at}
                         pending={state.pending_events()}
-                        selected={is_full.then_some(state.program)}
+                        selected={(is_stage && state.shows_tools()).then_some(state.program)}
                         {on_lane}
                     />
                     if let Some(pointed) = props.beside {
@@ -100,7 +100,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     }
                 </div>
                 <div class="durations">{ for fields }</div>
-                if let Some(chunk) = tools(state) {
+                if let Some(chunk) = tools(state).filter(|_| is_full) {
                     { (chunk.drag_handles)(&page, &props.player, &open) }
                 }
                 { layers(props, stretch, news) }
@@ -133,16 +133,20 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
     let held = state.editing.drag.as_ref().map_or(0, Drag::height);
     let height = state.picture_bottom(news).max(held) - top;
     let pointed = || Vec::from_iter(props.beside.and_then(|pointed| pointed.event));
-    let lit = Rc::new(tools(state).map_or_else(pointed, |chunk| (chunk.lit)(state)));
+    let lighting = tools(state).filter(|_| state.selection.chosen.is_some() || is_full);
+    let lit = Rc::new(lighting.map_or_else(pointed, |chunk| (chunk.lit)(state)));
     let at = state.head.event.map(|_| state.head.at);
-    let dims = is_full && matches!(state.selection.asked, Some(Explanation::Event(_)));
-    let (onclick, name) = if let Some(chunk) = tools(state) {
-        let name = strings::diagram_name(state.show.step(state.head), state.show.stops.len());
-        ((chunk.on_diagram)(state, &props.to, props.nodes.viewport.scale.get()), name)
+    let dims = state.shows_tools() && matches!(state.selection.asked, Some(Explanation::Event(_)));
+    let scale = props.nodes.viewport.scale.get();
+    let onclick = tools(state).map(|chunk| (chunk.on_diagram)(state, &props.to, scale));
+    let name = if is_full {
+        strings::diagram_name(state.show.step(state.head), state.show.stops.len())
     } else {
+        // The last event alone may say nothing of a harm just before it.
         let newest =
             state.head.event.map(|e| state.event_told(e).unwrap_or_else(|| state.situation()));
-        (Callback::noop(), strings::story_picture_name(newest.as_deref()))
+        let verdict = state.short_verdict().map_or_else(String::new, |words| format!(" {words}."));
+        strings::story_picture_name(newest.as_deref()) + &verdict
     };
     html! {
         <svg
@@ -273,7 +277,7 @@ struct HeadersProps {
     at: Option<Micros>,
     /// The events at the current time that have not happened yet.
     pending: Range<u32>,
-    /// The selected lane. The story has none, and no buttons.
+    /// The selected lane. Without the workbench there is none, and there are no buttons.
     selected: Option<ProcId>,
     on_lane: Callback<ProcId>,
 }

@@ -1,5 +1,6 @@
 //! Selects an event: clicks on marks, the selection bar and the corner button.
 
+use lockscope_cluster::Act;
 use lockscope_core::sim::EventId;
 use lockscope_diagram::{Mark, Point, hit};
 use lockscope_narrate::{self as narrate, isolated};
@@ -11,7 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::browser::dispatch::{Dispatcher, Shared};
+use crate::browser::dispatch::{Dispatcher, Shared, on_click};
 use crate::view::evidence::badges;
 use crate::view::widgets::icon;
 
@@ -20,9 +21,13 @@ const REACH: i32 = 14;
 
 /// A click handler that dispatches a selection action.
 pub fn on_select(to: &Dispatcher, see: SelectAction) -> Callback<MouseEvent> {
+    act_and_keep_focus(to, Action::Select(see))
+}
+
+fn act_and_keep_focus(to: &Dispatcher, action: Action) -> Callback<MouseEvent> {
     let to = to.clone();
     Callback::from(move |_| {
-        to.dispatch(Action::Select(see.clone()));
+        to.dispatch(action.clone());
         browser::keep_focus("stage");
     })
 }
@@ -57,7 +62,8 @@ pub fn on_diagram(state: &Shared<State>, to: &Dispatcher, scale: i32) -> Callbac
         let Some(at) = place(&event, scale, picture.header_height) else { return };
         let (now, past) = (state.head.at, picture.y_of(state.head.at));
         let shown = picture.marks.iter().filter(|m| m.from <= now && m.bounds.top <= past);
-        selects(&to, shown, at, |event| Some(event.0));
+        let reacts = |event: &u32| state.shows_tools() || state.show.message_of(*event).is_some();
+        selects(&to, shown, at, |event| Some(event.0).filter(reacts));
     })
 }
 
@@ -81,18 +87,15 @@ pub fn corner(to: &Dispatcher) -> Html {
 
 /// The selection bar below the diagram.
 pub fn chosen(state: &State, to: &Dispatcher) -> Html {
-    let Some(event) = state.selection.chosen else { return html! {} };
+    let message = state.chosen_message();
+    let chosen = state.selection.chosen.filter(|_| state.shows_tools() || message.is_some());
+    let Some(event) = chosen else { return html! {} };
     let words = state.event_told(event).unwrap_or_default();
     let at = state.show.time(event);
     let in_perspective = state.selection.perspective.is_some();
     let asked =
         matches!(&state.selection.asked, Some(Explanation::Event(why)) if why.event.0 == event);
-    let go = {
-        let to = to.clone();
-        Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(event))))
-        })
-    };
+    let go = on_click(to, Action::Playback(PlaybackAction::GoTo(Some(event))));
     html! {
         <section class="chosen" aria-label={strings::SELECTED_EVENT}>
             <p>
@@ -107,6 +110,11 @@ pub fn chosen(state: &State, to: &Dispatcher) -> Html {
                 }
             </p>
             <div class="acts">
+                if let Some(id) = message {
+                    <button type="button" class="plain" onclick={act_and_keep_focus(to, Action::Hand(Act::Lose(id), state.head.at))}>
+                        { strings::LOSE_MESSAGE }
+                    </button>
+                }
                 if !in_perspective {
                     <button
                         type="button"

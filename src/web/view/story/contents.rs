@@ -1,15 +1,14 @@
-//! The progress bar above the words. A press on it lists the parts of the story.
+//! The row above the words: the list of parts with its progress bar, and the way to the help.
 
 use lockscope_narrate::isolated;
-use lockscope_state::action::{PlaybackAction, StoryAction};
+use lockscope_state::action::{PageAction, PlaybackAction, StoryAction};
+use lockscope_state::model::DialogKind;
 use lockscope_state::script::Content;
-use lockscope_state::settings::PageSettings;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
-use crate::browser;
-use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
-use crate::view::widgets::{close_popover, toggle};
+use crate::browser::dispatch::{StateProps, on_click};
+use crate::view::widgets::close_popover;
 
 /// The bar and its list.
 pub fn contents(StateProps { state, to }: &StateProps) -> Html {
@@ -33,7 +32,7 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
         }
     });
     html! {
-        <div>
+        <div class="words-head">
             <button
                 type="button"
                 class="progress"
@@ -42,28 +41,22 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
                 aria-label={strings::part_of(reached, listed.len())}
                 onclick={on_click(to, Action::Playback(PlaybackAction::Pause))}
             >
+                <b>{ strings::part_number(reached, listed.len()) }</b>
                 for place in 0..listed.len() {
                     <span class={(place < reached).then_some("reached")} />
                 }
             </button>
             <nav popover="auto" id="contents" aria-label={strings::ALL_PARTS}>
                 <ol>{ for entries }</ol>
-                if !state.presenter.present {
-                    { wait_switch(state.story.always_waits, to) }
-                }
                 { close_popover("contents".into()) }
             </nav>
+            if !state.presenter.present {
+                <button type="button" class="quietly" aria-haspopup="dialog" title={strings::HELP} onclick={on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Help))))}>
+                    { strings::OPEN_HELP }
+                </button>
+            }
         </div>
     }
-}
-
-/// The setting stands here too, because a reader who was overtaken looks here first.
-fn wait_switch(waits: bool, to: &Dispatcher) -> Html {
-    let onclick = on_click(to, Action::Story(StoryAction::Wait(!waits))).reform(move |event| {
-        browser::change_settings(PageSettings { wait: !waits, ..browser::settings() });
-        event
-    });
-    toggle(strings::WAIT_AFTER_PARTS, waits, onclick)
 }
 
 fn is_listed(content: Content) -> bool {

@@ -46,10 +46,6 @@ pub fn story_controls(props: &StateProps) -> Html {
     // The main button ends the learner's pause, and this one lets it last.
     let is_waiting =
         matches!(state.main_button().effect, MainEffect::Do(Action::Hand(..))) && !state.at_end();
-    let can_play = state.presenter.present
-        && state.shows_slide()
-        && state.asked().is_none()
-        && state.story.slide < state.story.script.end;
     html! {
         <div class="story-controls">
             if state.presenter.present {
@@ -59,12 +55,10 @@ pub fn story_controls(props: &StateProps) -> Html {
             if state.can_go_back() {
                 { small("back", BACK, strings::PART_BACK, Action::Story(StoryAction::Back)) }
             }
-            if state.is_travelling() || state.story.pace == Pace::Read {
+            if state.is_travelling() {
                 { small("play", STOP, strings::STOP_PLAYING, pause) }
             } else if is_waiting {
                 { small("play", PLAY, strings::PLAY_ON, Action::Playback(PlaybackAction::Play)) }
-            } else if can_play {
-                { small("play", PLAY, strings::PLAY_STORY, Action::Story(StoryAction::Play)) }
             }
             { main_button(props) }
             <kbd aria-hidden="true">{ strings::MAIN_KEY }</kbd>
@@ -85,7 +79,6 @@ fn main_button(props: &StateProps) -> Html {
     // Here the button is only the way out: the learner is meant to answer or to try.
     let is_way_out = state.asked().is_some() && !state.presenter.present
         || state.deed().is_some_and(|deed| deed.goal.is_some()) && !state.deed_is_done();
-    let reading = state.reading_ms().filter(|_| state.story.pace == Pace::Read);
     html! {
         <button
             type="button"
@@ -95,14 +88,6 @@ fn main_button(props: &StateProps) -> Html {
             aria-disabled={(state.story.pace == Pace::Guard).then_some("true")}
         >
             { isolated(&state.main_button().label) }
-            if let Some(ms) = reading {
-                // The key starts the animation again on each slide.
-                <span
-                    key={state.story.slide}
-                    class="reading"
-                    style={format!("animation-duration:{ms}ms")}
-                />
-            }
         </button>
     }
 }

@@ -23,15 +23,9 @@ pub fn prediction(question: usize, decided: bool, props: &StateProps) -> Html {
         <div id="predict" class={classes!("prediction", decided.then_some("decided"))}>
             <p class="given">{ isolated(given) }</p>
             <h1 id="question" tabindex="-1">{ isolated(asked) }</h1>
-            if state.presenter.present {
-                { vote::legend(question, decided, props) }
-            }
-            <ol class="answers">
-                { for answers }
-            </ol>
-            if decided {
-                <p class="feedback">{ isolated(&state.feedback(question)) }</p>
-            }
+            if state.presenter.present { { vote::legend(question, decided, props) } }
+            <ol class="answers">{ for answers }</ol>
+            if decided { <p class="feedback">{ isolated(&state.feedback(question)) }</p> }
         </div>
     }
 }
@@ -53,7 +47,7 @@ fn answer(row: &Row, props: &StateProps) -> Html {
     let class = classes!("answer", mark);
     let words = html! {
         <>
-            <span class="answer-key">{ row.place + 1 }</span>
+            <span class="answer-key">{ row.place + 1 }<span class="aloud">{ "." }</span></span>
             <span>
                 { isolated(&state.lesson.predictions[row.question].answers[row.index].text) }
                 if let Some(tag) = strings::answer_tag(guessed, row.happened) {
@@ -69,11 +63,7 @@ fn answer(row: &Row, props: &StateProps) -> Html {
         (false, true) => html! {},
         (false, false) => {
             let onclick = on_click(&props.to, Action::Answer(AnswerAction::Guess(row.index)));
-            return html! {
-                <li>
-                    <button type="button" {class} {onclick}>{ words }</button>
-                </li>
-            };
+            return html! { <li><button type="button" {class} {onclick}>{ words }</button></li> };
         }
     };
     html! { <li {class}>{ words }{ hands }</li> }

@@ -51,6 +51,9 @@ pub fn words(props: &StateProps) -> Html {
                     { shortest_pause_button(props) }
                 }
             </section>
+            if let Some(chunk) = workbench_chunk::loaded().filter(|_| state.shows_full_picture() && state.cluster().is_none()) {
+                { (chunk.legend)(state) }
+            }
             { edition_note(state) }
         </div>
     }

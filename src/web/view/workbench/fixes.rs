@@ -58,6 +58,18 @@ pub fn fixes(StateProps { state, to }: &StateProps) -> Html {
     }
 }
 
+/// The switches and the TTL alone, for a task.
+pub fn switches(StateProps { state, to }: &StateProps) -> Html {
+    html! {
+        <>
+            for (index, defence) in state.defences() {
+                { toggle(&defence.title, state.edits.contains(&defence.edit.text), on_click(to, Action::Edit(EditAction::Defend(index)))) }
+            }
+            <Ttl {state} {to} />
+        </>
+    }
+}
+
 #[component]
 fn Ttl(props: &StateProps) -> Html {
     let (ttl, input) = (props.state.ttl(), use_node_ref());

@@ -20,10 +20,15 @@ use super::typed_edits::TypedEdits;
 use crate::browser;
 use crate::browser::animation::Player;
 use crate::browser::dispatch::{Shared, StateProps, on_click};
+use crate::browser::svg_nodes::node;
 use crate::view::dialogs::exhaustive::{self, SearchDriver, use_search_driver};
 use crate::view::dialogs::frame::opener;
 use crate::view::sandbox::panel::sandbox_in_workbench;
 use crate::view::sweep;
+use crate::view::widgets::{icon, toggle};
+
+const UP: &str = "M5 12.5l5-5 5 5";
+const LEGEND_WIDTH: i32 = 320;
 
 /// Each tab with its element id and its name.
 const TABS: [(Tab, &str, &str); 4] = [
@@ -60,10 +65,12 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     });
     let (open, tab) = (state.workbench, state.tools.tab);
     let place = TABS.iter().position(|t| t.0 == tab).unwrap_or(0);
+    let is_large = use_state(|| false);
+    let class = classes!("workbench", is_large.then_some("is-large"));
     html! {
-        <aside class="workbench" id="workbench" aria-label={strings::TOOLS} hidden={!open}>
+        <aside {class} id="workbench" aria-label={strings::TOOLS} hidden={!open}>
             if open {
-                { tabs(page, place) }
+                <div class="tool-head">{ tabs(page, place) }{ sheet_handle(&is_large) }</div>
             }
             <div class="tool-scroll" ref={scroller}>
                 <div
@@ -84,12 +91,49 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                         { history(page) }
                     }
                     if open {
+                        { picture_tools(page) }
                         { playback_tools(page) }
                     }
                 </div>
             </div>
         </aside>
     }
+}
+
+/// Pulls a phone's sheet over the picture, and back.
+fn sheet_handle(is_large: &UseStateHandle<bool>) -> Html {
+    let size = is_large.clone();
+    html! {
+        <button
+            type="button"
+            class="square sheet-handle"
+            aria-label={strings::ENLARGE_TOOLS}
+            aria-pressed={is_large.to_string()}
+            onclick={move |_| size.set(!*size)}
+        >
+            { icon(UP) }
+        </button>
+    }
+}
+
+/// The switch for the dense diagram.
+fn picture_tools(StateProps { state, to }: &StateProps) -> Html {
+    let is_dense = state.tools.every_message;
+    let switch = on_click(to, Action::Page(PageAction::EveryMessage(!is_dense)));
+    html! {
+        <div class="picture-tools">
+            { toggle(strings::EVERY_MESSAGE, is_dense, switch) }
+            if is_dense {
+                { opener(to, DialogKind::Help, strings::LEGEND) }
+            }
+        </div>
+    }
+}
+
+/// What the marks of the dense diagram mean. A screen reader has the legend of the help.
+pub fn legend(state: &State) -> Html {
+    let image = lockscope_diagram::legend_image(&state.show.run, &state.show.picture, LEGEND_WIDTH);
+    html! { <div class="dense-legend">{ node(&image) }</div> }
 }
 
 fn focus(state: &State, panel: Panel) {

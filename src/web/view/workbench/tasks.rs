@@ -1,14 +1,17 @@
-//! The task views: the current task, the buttons that open tasks, and sending a token by hand.
+//! The task views: the goal, the means and the help, the buttons that open tasks, and sending a token by hand.
 
 use lockscope_lesson::LessonTask;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, TaskAction};
+use lockscope_state::model::DialogKind;
 use lockscope_state::tasks::StepStatus;
-use lockscope_state::{Action, strings};
+use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
+use super::fixes::switches;
 use crate::browser;
-use crate::browser::dispatch::StateProps;
+use crate::browser::dispatch::{StateProps, on_click};
+use crate::view::dialogs::frame::opener;
 use crate::view::widgets::icon;
 
 const TICK: &str = "M4 10.5l4 4 8-9";
@@ -36,16 +39,74 @@ fn hint(words: Option<&String>) -> Html {
     }
 }
 
-/// The task card: the goal, the status of each step, and optional help.
+/// The words of a task: the means besides the cluster, the status of each step, and optional help.
 pub fn task(props: &StateProps) -> Html {
     let state = &props.state;
     let Some((_, task)) = state.task() else { return html! {} };
     html! {
         <section class="task" aria-labelledby="task-title">
             <h1 id="task-title" tabindex="-1">{ strings::level(state.tasks.level) }</h1>
-            { goal(props, task) }
+            if state.workbench || state.presenter.present {
+                { goal(state, task) }
+            }
+            if !state.workbench {
+                { means(props) }
+            }
+            { steps(state, task) }
             { guidance(props, task) }
         </section>
+    }
+}
+
+/// The goal above the picture. It shows the success too, because the verdict may well be red.
+pub fn goal_banner(state: &State) -> Html {
+    let Some((_, task)) = state.task() else { return html! {} };
+    let is_solved = state.has_solved();
+    let class = classes!("goal-banner", is_solved.then_some("is-solved"));
+    html! {
+        <section {class} aria-label={strings::level(state.tasks.level)}>
+            if is_solved {
+                <p class="solved">{ icon(TICK) }{ strings::SOLVED }</p>
+            }
+            <p class="goal">{ isolated(&task.goal) }</p>
+            if !is_solved {
+                <p class="reached">{ isolated(&progress(state)) }</p>
+            }
+        </section>
+    }
+}
+
+/// What the learner can do now, or what their run has come to.
+fn progress(state: &State) -> String {
+    let is_over = state.head.event >= Some(state.show.finished);
+    let remark = state.remarks().pop().map(|remark| remark.title);
+    match (state.hint_for_hand().filter(|_| state.awaits_hand()), remark) {
+        _ if state.shows_solution() => strings::SOLUTION_SHOWN.into(),
+        (Some(hint), remark) => format!("{} {hint}", remark.unwrap_or_default()),
+        _ if is_over => state.goal_status(),
+        (None, remark) => remark.unwrap_or_else(|| strings::USE_YOUR_HAND.into()),
+    }
+}
+
+/// What the cluster has no button for.
+fn means(props: &StateProps) -> Html {
+    let StateProps { state, to } = props;
+    let button = |words: &'static str, action| {
+        html! { <button type="button" class="plain" onclick={on_click(to, action)}>{ words }</button> }
+    };
+    html! {
+        <div class="means">
+            { switches(props) }
+            { by_hand(props) }
+            <p class="acts">
+                { opener(to, DialogKind::Fault(None), strings::CHANGE_THE_RUN) }
+                if state.shows_solution() && !state.editing.past.is_empty() {
+                    { button(strings::BACK_TO_OWN_RUN, Action::Edit(EditAction::Undo)) }
+                } else {
+                    { button(strings::START_TASK_AGAIN, Action::Task(TaskAction::Restart)) }
+                }
+            </p>
+        </div>
     }
 }
 
@@ -54,9 +115,10 @@ pub fn task_in_brief(props: &StateProps) -> Html {
     let Some((_, task)) = props.state.task() else { return html! {} };
     html! {
         <div class="panel task-brief" id="task-brief" tabindex="-1">
-            { goal(props, task) }
+            { goal(&props.state, task) }
             <details>
                 <summary>{ strings::STEPS_AND_HINTS }</summary>
+                { steps(&props.state, task) }
                 { guidance(props, task) }
             </details>
         </div>
@@ -69,29 +131,38 @@ fn focus_task() {
     browser::focus_soon("task-title");
 }
 
-fn goal(props: &StateProps, task: &LessonTask) -> Html {
+fn goal(state: &State, task: &LessonTask) -> Html {
+    let is_shown = state.shows_solution();
+    let status = if is_shown { strings::SOLUTION_SHOWN.into() } else { state.goal_status() };
     html! {
         <>
             <p class="goal">{ isolated(&task.goal) }</p>
-            <p class="reached">{ sign(props.state.at_goal(), &props.state.goal_status()) }</p>
+            <p class="reached">{ sign(state.has_solved(), &status) }</p>
         </>
     }
 }
 
-/// The steps, the hints, the solution and the way back.
-fn guidance(props: &StateProps, task: &LessonTask) -> Html {
-    let state = &props.state;
+fn steps(state: &State, task: &LessonTask) -> Html {
     let steps = task.steps.iter().enumerate().map(|(i, step)| {
         let status = state.status(i);
-        let word = status.label();
         html! {
             <li>
-                { sign(status != StepStatus::Open, word) }
+                { sign(status != StepStatus::Open, status.label()) }
                 <span>{ isolated(&step.text) }</span>
-                { hint(step.hint.as_ref()) }
+                { hint(step.hint.as_ref().filter(|_| status == StepStatus::Open)) }
             </li>
         }
     });
+    html! {
+        if !task.steps.is_empty() {
+            <ol class="steps">{ for steps }</ol>
+        }
+    }
+}
+
+/// The hint, the solution and the way back.
+fn guidance(props: &StateProps, task: &LessonTask) -> Html {
+    let state = &props.state;
     // Both buttons disappear when pressed, so each passes the focus on.
     let to = props.to.clone();
     let solve = Callback::from(move |_: MouseEvent| {
@@ -106,13 +177,7 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
     let open = !state.at_goal();
     html! {
         <>
-            if !task.steps.is_empty() {
-                <ol class="steps">{ for steps }</ol>
-            }
             { hint(task.hint.as_ref()) }
-            if open && state.shows_solution() {
-                <p class="note">{ strings::SOLUTION_SHOWN }</p>
-            }
             <p class="pair">
                 if open && !state.shows_solution() {
                     <button type="button" class="link" onclick={solve}>
