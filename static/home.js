@@ -1,9 +1,10 @@
 // The start page's script. It switches the views, shows the reader's progress and restores their place.
+// It also filters the cases, and loads the search when somebody uses its field.
 // boot.js follows the address, and reports each change as a `route` event.
 
 import { loadAhead } from "./loader.js";
 import { saveForOffline } from "./offline.js";
-import { ROOT, built, lessonOf, urlOf } from "./site.js";
+import { ROOT, built, fileUrl, lessonOf, urlOf } from "./site.js";
 
 /** A site that is already saved says so within this time. */
 const SAVED_SITE_ANSWERS_MS = 1000;
@@ -12,11 +13,20 @@ const WORDS = {
   done: "Done",
   saving: "Saving for offline use…",
   offline: "Ready offline",
+  system: "System",
+  allSystems: "All",
+  otherSystem: "Other",
+  cases: (count) => `${count} ${count === 1 ? "case" : "cases"}`,
+  searchLoads: "Loading the search…",
+  searchFailed: "The search could not be loaded. Check the connection, and reload the page.",
   goOn: (title) => `Go on with “${title}”`,
   unknown: (what, name) => `There is no ${what} “${name}” here. The link may be cut off. Here are the lessons.`,
 };
 
 const LESSONS = "#/";
+const CASES = "#/cases";
+const SEARCH = "#/search";
+const SETTINGS_KEY = "lockscope.settings";
 const LAST_LESSON_KEY = "lockscope.last-lesson";
 const LAST_PART_KEY = "lockscope.last-part";
 const PATH_KEY = "lockscope.path";
@@ -28,6 +38,8 @@ const startButton = home.querySelector(".start-button");
 /** The views by their URL fragment. */
 const views = new Map([...home.querySelectorAll(".home-view")].map((view) => [view.id ? `#${view.id}` : LESSONS, view]));
 const lessonCards = [...views.get(LESSONS).querySelectorAll(".card-link[data-lesson]")];
+
+const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
 /** Storage may be blocked or full. The page then works as on a first visit. */
 function tryStorage(access) {
@@ -55,8 +67,7 @@ function showProgress() {
   for (const card of home.querySelectorAll(".card-link[data-lesson]")) {
     card.querySelector(".card-done")?.remove();
     if (!isDone(card)) continue;
-    const mark = Object.assign(document.createElement("span"), { className: "card-done", textContent: WORDS.done });
-    card.querySelector(".card-facts").append(mark);
+    card.querySelector(".card-facts").append(element("span", { className: "card-done", textContent: WORDS.done }));
   }
   if (!startButton) return;
   const card = cardToGoOnWith();
@@ -70,7 +81,10 @@ function showProgress() {
 
 /** A link to a round of the playground belongs to the view of the lessons. */
 const isRound = () => "playground" in built && /^#\/play(\?|$)/.test(location.hash);
-const fragment = () => (isRound() ? LESSONS : location.hash || LESSONS);
+/** The address without the query of the cases or of the search. */
+const fragment = () => (isRound() ? LESSONS : location.hash.replace(/^(#\/(?:cases|search))\?.*/, "$1") || LESSONS);
+const parameter = (name) => new URLSearchParams(location.hash.replace(/^[^?]*/, "")).get(name) ?? "";
+const withParameter = (view, name, value) => (value ? `${view}?${new URLSearchParams({ [name]: value })}` : view);
 const linksOf = (view) => [...view.querySelectorAll("a")];
 
 /** The fragment of the last `route` event. */
@@ -98,10 +112,106 @@ function restorePlace(view, isFirstRoute) {
   const place = isRound() ? { top: 0 } : places[routed];
   // A frame must not take the focus from the page around it.
   if (!isFirstRoute || window === window.top) {
-    (linksOf(view)[place?.link] ?? view.querySelector("h1")).focus({ preventScroll: true });
+    const target = linksOf(view)[place?.link] ?? (routed === SEARCH ? field : view.querySelector("h1"));
+    target.closest("details")?.setAttribute("open", "");
+    target.focus({ preventScroll: true });
   }
   // After a reload, the browser restores the position.
   if (place || !isFirstRoute) scrollTo(0, place?.top ?? 0);
+}
+
+// ---- The filter of the cases ---------------------------------------------------------------------------------------
+
+const caseCards = [...views.get(CASES).querySelectorAll("[data-system]")];
+const systemOf = (card) => card.dataset.system || WORDS.otherSystem;
+const casesOf = (system) => caseCards.filter((card) => !system || systemOf(card) === system);
+const rankOf = (system) => (system === WORDS.otherSystem ? 0 : casesOf(system).length);
+const systems = [...new Set(caseCards.map(systemOf))].sort((a, b) => rankOf(b) - rankOf(a));
+const caseCount = element("span", { className: "aloud", role: "status" });
+const systemButtons = ["", ...systems].map((value) => element("button", {
+  type: "button",
+  className: "plain",
+  value,
+  textContent: `${value || WORDS.allSystems} (${casesOf(value).length})`,
+  onclick() {
+    history.replaceState(null, "", withParameter(CASES, "system", value));
+    filterCases();
+    caseCount.textContent = WORDS.cases(casesOf(value).length);
+  },
+}));
+
+/** Shows the cases of the system in the address. An unknown system shows all. */
+function filterCases() {
+  const system = systems.find((one) => one === parameter("system")) ?? "";
+  const shown = casesOf(system);
+  for (const button of systemButtons) button.ariaPressed = button.value === system;
+  for (const card of caseCards) card.hidden = !shown.includes(card);
+  for (const cause of views.get(CASES).querySelectorAll("section")) cause.hidden = !shown.some((card) => cause.contains(card));
+}
+
+function addFilter() {
+  const filter = element("div", { className: "acts filter", role: "group", ariaLabel: WORDS.system });
+  filter.append(...systemButtons, caseCount);
+  if (systems.length > 1) views.get(CASES).querySelector("hgroup").after(filter);
+}
+
+// ---- The search's field --------------------------------------------------------------------------------------------
+
+const field = home.querySelector("#search input");
+const searchStatus = home.querySelector("#search-status");
+/** The function that shows the hits, once the search has begun to load. */
+let search;
+/** Whether the search's address follows another view's in the history. */
+let cameFromView = false;
+
+/** Shows the hits for the words in the address. */
+async function showHits() {
+  const files = field.parentElement.dataset;
+  if (!search) searchStatus.textContent = WORDS.searchLoads;
+  search ??= import(fileUrl(files.script)).then(({ loadSearch }) => loadSearch(files, views.get(SEARCH), field));
+  try {
+    (await search)(parameter("q"));
+  } catch {
+    search = undefined;
+    searchStatus.textContent = WORDS.searchFailed;
+  }
+}
+
+/** A search is one step in the history, however many letters it has. */
+function searchForField() {
+  const address = withParameter(SEARCH, "q", field.value);
+  cameFromView ||= routed !== SEARCH;
+  try {
+    history[routed === SEARCH ? "replaceState" : "pushState"](null, "", address);
+  } catch {
+    // Safari limits how often a page changes its history.
+    location.replace(address);
+  }
+  delete places[SEARCH];
+  onRoute();
+}
+
+async function onFieldKey(event) {
+  if (event.isComposing) return;
+  if (event.key === "Escape" && routed === SEARCH) {
+    event.preventDefault();
+    if (cameFromView) history.back();
+    else location.hash = LESSONS;
+  } else if (["Enter", "ArrowDown"].includes(event.key)) {
+    event.preventDefault();
+    if (routed !== SEARCH) searchForField();
+    await showHits();
+    views.get(SEARCH).querySelector("a")?.focus();
+  }
+}
+
+function onSlash(event) {
+  if (event.key !== "/" || event.ctrlKey || event.metaKey || event.target === field || !home.isConnected) return;
+  // The reader may have switched single-key shortcuts off in a lesson.
+  if (tryStorage(() => localStorage.getItem(SETTINGS_KEY))?.includes("letters=off")) return;
+  event.preventDefault();
+  field.focus();
+  field.select();
 }
 
 // ---- Views ---------------------------------------------------------------------------------------------------------
@@ -134,7 +244,7 @@ async function prepareLessons() {
   say(isSaved ? WORDS.offline : "");
 }
 
-function onRoute() {
+async function onRoute() {
   const isFirstRoute = routed === undefined;
   routed = fragment();
   if (!home.isConnected) return;
@@ -142,8 +252,19 @@ function onRoute() {
   showView(view);
   explainUnknownAddress(lessonOf(routed)?.id);
   showProgress();
-  restorePlace(view, isFirstRoute);
   prepared ??= prepareLessons();
+  const words = routed === SEARCH ? parameter("q") : "";
+  // Setting the same words again would end an input method's composition.
+  if (field.value !== words) field.value = words;
+  if (routed === CASES) filterCases();
+  if (routed === SEARCH) {
+    // The reader's place is among the hits. Somebody who types keeps the focus.
+    const isTyping = document.activeElement === field;
+    await showHits();
+    if (routed !== SEARCH) return;
+    if (isTyping) return scrollTo(0, 0);
+  }
+  restorePlace(view, isFirstRoute);
 }
 
 /** Tells the lesson page the reader's path, so that "Next lesson" follows it. Each line has an id and a title. */
@@ -158,6 +279,8 @@ function onClick({ target }) {
   if (!link) return;
   if (link.getAttribute("href") === routed) scrollTo(0, 0);
   rememberPlace(link);
+  // An example leads to new hits, and the reader goes on with the first one.
+  if (link.hash.startsWith(`${SEARCH}?`)) places[SEARCH] = { top: 0, link: 0 };
   rememberPath();
 }
 
@@ -166,7 +289,12 @@ for (const view of views.values()) view.removeAttribute("id");
 // A theme or the class view in the address holds for the lessons too.
 for (const link of location.search ? home.querySelectorAll("a[data-lesson]") : []) link.search = location.search;
 showView(views.get(fragment()) ?? views.get(LESSONS));
+addFilter();
 
+field.addEventListener("input", searchForField);
+field.addEventListener("click", () => routed === SEARCH || searchForField());
+field.addEventListener("keydown", onFieldKey);
+addEventListener("keydown", onSlash);
 addEventListener("route", onRoute);
 home.addEventListener("click", onClick);
 addEventListener("scroll", () => rememberPlace(), { passive: true });

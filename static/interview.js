@@ -9,8 +9,10 @@ const WORDS = {
   start: "Ask me a question",
   again: (count) => `Repeat ${count} ${count === 1 ? "question" : "questions"}`,
   due: "Due today",
-  later: ({ streak }, days) => `${streak > 0 ? "Complete" : "Weak"}, again ${when(days)}`,
-  result: (said, all, days) => `You said ${said} of ${all} points. That question comes again ${when(days)}.`,
+  complete: (days) => `Complete, again ${when(days)}`,
+  weak: (said, all) => `${Number.isInteger(said) ? `${said} of ${all} points` : "Weak"}, repeat now`,
+  repeatWeak: (count) => `Repeat ${count} weak ${count === 1 ? "answer" : "answers"} now`,
+  result: (said, all, days) => `You ticked ${said} of ${all} points. That question comes again ${said < all ? "until you tick them all" : when(days)}.`,
   notKept: "This browser saves nothing, so it will forget that.",
   finished: "No more questions are due today.",
   stopClock: "Stop the clock",
@@ -44,7 +46,10 @@ const KEY = "lockscope.interview";
 /** The days until a question comes again: after a weak answer, then after one, two and more complete ones. */
 const DAYS = [1, 3, 7, 21];
 
-/** @typedef {{ streak: number, due: string }} Review The complete answers in a row, and a day such as 2026-03-01. */
+/**
+ * The complete answers in a row, a day such as 2026-03-01, and the ticks of the last answer. Release 0.2.0 kept no ticks.
+ * @typedef {{ streak: number, due: string, said?: number }} Review
+ */
 
 /** The day so many days from now, by the reader's calendar. */
 function dayIn(days) {
@@ -71,13 +76,13 @@ const reviews = () => new Map([...saved(), ...unsaved]);
 const daysUntil = ({ due }) => Math.round((Date.parse(due) - Date.parse(dayIn(0))) / 86_400_000);
 
 /** Records an answer. Returns the days until the question comes again, and whether the browser has kept that. */
-function record(id, isComplete) {
+function record(id, said, isComplete) {
   const all = reviews();
   const before = all.get(id);
   // A complete answer before the question is due shows only that the model answer is still fresh.
   const isEarly = isComplete && before && daysUntil(before) > 0;
   const streak = isComplete ? (before?.streak ?? 0) + 1 : 0;
-  const review = isEarly ? { ...before, streak: Math.max(before.streak, 1) } : { streak, due: dayIn(DAYS[Math.min(streak, DAYS.length - 1)]) };
+  const review = isEarly ? { ...before, said, streak: Math.max(before.streak, 1) } : { streak, said, due: dayIn(DAYS[Math.min(streak, DAYS.length - 1)]) };
   try {
     localStorage.setItem(KEY, JSON.stringify(Object.fromEntries(all.set(id, review))));
     unsaved.clear();
@@ -89,16 +94,22 @@ function record(id, isComplete) {
 
 // ---- The order of the questions ------------------------------------------------------------------------------------
 
-/** The questions that are due, and those that were never answered. */
+/** The questions that are due, those that were never answered, and those whose last answer was weak. */
 function waiting() {
   const known = reviews();
   const due = questions.filter(({ id }) => known.has(id) && daysUntil(known.get(id)) <= 0);
-  return { due, fresh: questions.filter(({ id }) => !known.has(id)) };
+  const weak = questions.filter(({ id }) => known.get(id)?.streak === 0);
+  return { due, fresh: questions.filter(({ id }) => !known.has(id)), weak };
 }
 
-function nextQuestion() {
-  const { due, fresh } = waiting();
-  return due[0] ?? fresh[0];
+/** Whether the last answer repeated a weak one before its day. The reader then wants the other weak ones first. */
+let isRepeating = false;
+
+/** The interview may be tomorrow morning, so weak answers come again today. They take turns, beginning after `last`. */
+function nextQuestion(last) {
+  const { due, fresh, weak } = waiting();
+  const nextWeak = weak.find((one) => questions.indexOf(one) > questions.indexOf(last)) ?? weak.find((one) => one !== last);
+  return (last && isRepeating ? nextWeak : undefined) ?? due[0] ?? fresh[0] ?? nextWeak;
 }
 
 /** The result of the last question. The next screen shows it once. */
@@ -107,24 +118,32 @@ let result = "";
 /** The question that the typed answer, the clock and the ticks belong to. */
 let begun;
 
+/** The steps of that question that the reader has seen. */
+const seen = new Set();
+
 const ticksOf = (question) => question.querySelectorAll("input:checked").length;
+const pointsOf = (question) => question.querySelectorAll("input").length;
 
 /** Records the ticks of the question, which is then over. */
 function grade(question) {
-  const [said, all] = [ticksOf(question), question.querySelectorAll("input").length];
-  const { days, isKept } = record(question.id, said === all);
+  const [said, all] = [ticksOf(question), pointsOf(question)];
+  const { due, weak } = waiting();
+  isRepeating = weak.includes(question) && !due.includes(question);
+  const { days, isKept } = record(question.id, said, said === all);
   result = [WORDS.result(said, all, days), !isKept && WORDS.notKept, !nextQuestion() && WORDS.finished].filter(Boolean).join(" ");
   begun = undefined;
 }
 
 function finish(question) {
   grade(question);
-  location.hash = nextQuestion()?.id ?? "";
+  location.hash = nextQuestion(question)?.id ?? "";
 }
 
-/** Ticks count on every way out of a question. */
+/** Ticks count on every way out of a question. So does a first answer without ticks, but not a mere look at the model answer. */
 function leave() {
-  if (begun && ticksOf(begun) > 0) grade(begun);
+  if (!begun) return;
+  const isFirstAnswer = seen.has(comparing) && seen.size > 1 && !reviews().has(begun.id);
+  if (ticksOf(begun) > 0 || isFirstAnswer) grade(begun);
 }
 
 // ---- The screens ---------------------------------------------------------------------------------------------------
@@ -133,6 +152,7 @@ function begin(question) {
   if (begun === question) return;
   leave();
   begun = question;
+  seen.clear();
   ownAnswer.value = "";
   for (const point of question?.querySelectorAll("input") ?? []) point.checked = false;
   for (const followUp of question?.querySelectorAll("details") ?? []) followUp.open = false;
@@ -140,19 +160,25 @@ function begin(question) {
   showSeconds();
 }
 
+function statusOf(review, question) {
+  if (daysUntil(review) <= 0) return WORDS.due;
+  return review.streak > 0 ? WORDS.complete(daysUntil(review)) : WORDS.weak(review.said, pointsOf(question));
+}
+
 function overview() {
   const known = reviews();
   room.querySelectorAll(".question-list span").forEach((status, index) => {
     const review = known.get(questions[index].id);
-    if (review) status.textContent = daysUntil(review) <= 0 ? WORDS.due : WORDS.later(review, daysUntil(review));
+    if (review) status.textContent = statusOf(review, questions[index]);
   });
-  const [start, next, { due }] = [byId("overview").querySelector(".start-button"), nextQuestion(), waiting()];
-  start.hidden = !next;
-  start.href = `#${next?.id ?? ""}`;
-  start.textContent = due.length > 0 ? WORDS.again(due.length) : WORDS.start;
-  // The interview may be tomorrow morning.
-  const weak = questions.find(({ id }) => known.get(id)?.streak === 0 && daysUntil(known.get(id)) > 0);
-  Object.assign(byId("repeat-now"), { hidden: !weak, href: `#${weak?.id ?? ""}` });
+  const { due, fresh, weak } = waiting();
+  const start = byId("overview").querySelector(".start-button");
+  const [next, onlyWeak] = [nextQuestion(), due.length + fresh.length === 0];
+  const repeatWeak = WORDS.repeatWeak(weak.length);
+  Object.assign(start, { hidden: !next, href: `#${next?.id ?? ""}`, textContent: onlyWeak ? repeatWeak : WORDS.start });
+  if (due.length > 0) start.textContent = WORDS.again(due.length);
+  const hidden = onlyWeak || weak.every((question) => due.includes(question));
+  Object.assign(byId("repeat-now"), { hidden, href: `#${weak[0]?.id ?? ""}`, textContent: repeatWeak });
   return byId("overview");
 }
 
@@ -190,7 +216,9 @@ function show() {
   begin(question);
   runClock(false);
   room.querySelector("iframe")?.remove();
-  const screen = question ? (new Map([["run", showing], ["answer", comparing]]).get(step) ?? answering)(question) : overview();
+  const showStep = new Map([["run", showing], ["answer", comparing]]).get(step) ?? answering;
+  seen.add(showStep);
+  const screen = question ? showStep(question) : overview();
   for (const section of room.children) section.hidden = section !== screen;
   for (const note of screen.querySelectorAll("[role=status]")) Object.assign(note, { textContent: result, hidden: !result });
   result = "";

@@ -5,6 +5,7 @@ use lockscope_lesson::Lesson;
 
 use super::files::{Files, integrity, versioned};
 use super::folder::Folder;
+use super::style_sheet;
 use crate::pages::{self, Course, Tool};
 
 /// The file that arranges a folder's lessons.
@@ -25,13 +26,15 @@ pub fn add(
     playground: Option<&Element>,
     files: &mut Files,
 ) -> Result<(), String> {
+    // The shared rules come later, so that the playground's win.
+    let mut sheet = files.remove(style_sheet::HOME).unwrap_or_default();
+    sheet.extend(files.get("style.css").into_iter().flatten());
     let template = String::from_utf8_lossy(files.get(PAGE).map_or(&[], Vec::as_slice));
     let or = |own: &Option<String>, usual| escape(own.as_deref().unwrap_or(usual));
     let about = "Lockscope shows why a distributed lock is not a mutex: a deterministic simulation \
         that you break and fix.";
-    let sheet = String::from_utf8_lossy(files.get("style.css").map_or(&[], Vec::as_slice));
     // A browser makes the same replacement before it compares the hash.
-    let style = sheet.replace("\r\n", "\n");
+    let style = String::from_utf8_lossy(&sheet).replace("\r\n", "\n");
     let parts = [
         ("style hash", integrity(style.as_bytes())),
         ("style", style),
@@ -41,9 +44,17 @@ pub fn add(
         ("preview title", or(&course.title, "Lockscope: break a distributed lock")),
         ("description", or(&course.lead, about)),
     ];
-    let html = fill(&template, &parts, files)?;
+    let html = fill(&without_comments(&template), &parts, files)?;
     files.insert(PAGE.into(), html.into_bytes());
     Ok(())
+}
+
+/// The template's comments would delay the first paint. The build's mark has no space, so it stays.
+fn without_comments(template: &str) -> String {
+    let mut pieces = template.split("<!-- ");
+    let first = pieces.next();
+    let rest = pieces.map(|piece| piece.split_once("-->").map_or(piece, |(_, after)| after));
+    first.into_iter().chain(rest).collect()
 }
 
 /// Replaces each `{{name}}` of the template with that part, or with that file's address. An unknown name is an error.

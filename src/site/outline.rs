@@ -8,7 +8,7 @@ use crate::base::Base;
 use crate::boot_tags::Release;
 use crate::files::Files;
 use crate::folder::Folder;
-use crate::pages::Course;
+use crate::pages::{Course, SEARCH_INDEX, search_index};
 use crate::playground::{self, Playground};
 use crate::program::Program;
 use crate::scripts::{self, Imports};
@@ -54,12 +54,16 @@ impl Outline {
         }
         let tools = tools::add(&folders, &lessons, &mut files, &mut unwritten)?;
         let playground = playground::add(&folders, &mut files)?;
-        let still = playground.as_ref().map(|playground| &playground.still);
-        index_page::add(&course, &lessons, &tools.all, still, &mut files)?;
         let place = folder.shown(index_page::COURSE);
         let unknown =
             |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.");
         let warnings = course.unknown_lessons(&lessons).into_iter().map(unknown).collect();
+        // The borrowed causes may name cases that this site lacks, which deserves no warning.
+        course.borrow_finding_aids(index_page::course(built_in)?);
+        let index = search_index(&course, &lessons, tools.interview.as_ref());
+        files.insert(SEARCH_INDEX.into(), index.into());
+        let still = playground.as_ref().map(|playground| &playground.still);
+        index_page::add(&course, &lessons, &tools.all, still, &mut files)?;
         let layout = Layout { course, tools, playground, imports };
         Ok(Outline { files, unwritten, lessons, warnings, layout })
     }

@@ -1,13 +1,18 @@
 //! Joins the files of `static/style/` into `style.css`, and fills in its colours.
 //! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench's chunk.
+//! `home.css` stays apart, because a lesson should not download the start page's rules.
 
 use lockscope_diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
 
 use crate::files::Files;
 
+/// The rules that only the start page has. That page takes them out of the site's files.
+pub const HOME: &str = "home.css";
+
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
     join_folder("style/workbench/", "workbench.css", files)?;
+    join_folder("style/home.css", HOME, files)?;
     join_folder("style/", "style.css", files)
 }
 
@@ -66,15 +71,17 @@ fn custom_properties(palette: &Palette) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{DARK, Files, LIGHT, PRINT, Role, coloured, join};
+    use super::{DARK, Files, HOME, LIGHT, PRINT, Role, coloured, join};
 
     #[test]
     fn parts_are_joined_in_cascade_order_and_not_published() {
         let order = ["tokens", "base", "controls", "added", "story", "documents"];
         let mut files = Files::from(order.map(|name| (format!("style/{name}.css"), name.into())));
         files.insert("style/workbench/dialogs.css".into(), "later".into());
+        files.insert("style/home.css".into(), "apart".into());
         join(&mut files).unwrap();
-        assert_eq!((files.len(), &files["workbench.css"][..]), (2, &b"later\n"[..]));
+        assert_eq!((files.len(), &files["workbench.css"][..]), (3, &b"later\n"[..]));
+        assert_eq!(files[HOME], b"apart\n");
         assert!(String::from_utf8_lossy(&files["style.css"]).lines().eq(order));
     }
 

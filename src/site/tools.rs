@@ -20,6 +20,8 @@ pub const STYLE: &str = "tools.css";
 pub struct Tools {
     /// Each tool, for the start page.
     pub all: Vec<Tool>,
+    /// The interview room's questions, for the search.
+    pub interview: Option<Interview>,
     /// The sandbox's lesson.
     pub sandbox: Option<Lesson>,
 }
@@ -39,7 +41,9 @@ pub fn add(
             file.blamed(tools::advisor_page(&file.content, &file.lessons, shell))
         });
     }
-    if let Some(file) = ToolFile::read(folders, "interview.toml", lessons, Interview::parse)? {
+    let room = ToolFile::read(folders, "interview.toml", lessons, Interview::parse)?;
+    let interview = room.as_ref().map(|file| file.content.clone());
+    if let Some(file) = room {
         all.push(Tool::Interview);
         let room = file.clone();
         unwritten.add(Tool::Interview.page(), move |shell| {
@@ -56,7 +60,7 @@ pub fn add(
         files.insert(format!("lessons/{SANDBOX}.json"), lesson::pack(&sandbox).into());
         unwritten.add(Tool::Sandbox.page(), move |shell| Ok(tools::sandbox_page(&sandbox, shell)));
     }
-    Ok(Tools { all, sandbox })
+    Ok(Tools { all, interview, sandbox })
 }
 
 /// The page of the interview room's answers.

@@ -500,11 +500,20 @@ const WITH_TOOLS = [
     const { tab } = device;
     await device.turn("More");
     await device.press(tool(tab, "Settings"));
-    await device.toggle(dialog(tab).getByRole("switch", { name: "Wait after every part" }));
-    await dialog(tab).getByRole("switch", { name: "Wait after every part", checked: true }).waitFor();
+    await device.toggle(dialog(tab).getByRole("switch", { name: "Single-letter keys" }));
+    await dialog(tab).getByRole("switch", { name: "Single-letter keys", checked: false }).waitFor();
     await device.close();
     await device.toggle(tab.getByRole("switch", { name: "Workbench" }));
     await workbench(tab).waitFor({ state: "hidden" });
+  }],
+
+  ["every message is hidden and shown again", "lease-expiration?event=29", async (device) => {
+    const { tab } = device;
+    const grip = tab.locator(".grip").first();
+    await device.toggle(tab.getByRole("switch", { name: "Show every message", checked: true }));
+    await grip.waitFor({ state: "detached" });
+    await device.toggle(tab.getByRole("switch", { name: "Show every message" }));
+    await grip.waitFor();
   }],
 
   ["a run is played, stepped and scrubbed", "lease-expiration?event=29", async (device) => {
@@ -554,6 +563,13 @@ const IN_THE_STORY = [
     await device.press(button(tab, "Stop"));
     while (await button(tab, "Back").count()) await device.press(button(tab, "Back"));
     assert.equal(await hash(tab), healthy);
+  }],
+
+  ["a deed is done on the thing itself", "outbox", async (device) => {
+    const { tab } = device;
+    const healthy = await hash(tab);
+    await device.press(tab.locator(".cluster .deed"));
+    await changes(tab, healthy);
   }],
 
   ["a number in the words is changed", "break-it?edition=2&part=expired", async (device) => {
@@ -610,12 +626,9 @@ const IN_THE_STORY = [
 
   ["a task is opened, its solution shown, and the story resumed", "lease-expiration?edition=1&part=story.end", async (device) => {
     const { tab } = device;
-    const toggle = tab.getByRole("switch", { name: "Workbench" });
     await device.press(button(words(tab), "Exercise"));
-    // On a phone the workbench covers the words.
-    if (await toggle.isChecked()) await device.toggle(toggle);
     await device.press(button(words(tab), "Show a solution"));
-    await words(tab).getByText(/A solution is on screen/).waitFor();
+    await tab.locator(".goal-banner").getByText(/does not count as your own/).waitFor();
     await device.press(button(words(tab), "Back to the story"));
     await device.press(button(words(tab), "Challenge"));
     await tab.getByRole("heading", { name: "Challenge" }).waitFor();
@@ -624,9 +637,9 @@ const IN_THE_STORY = [
   ["a reported case is opened from the list, with its source", "break-it", async (device) => {
     const { tab } = device;
     await device.press(tab.getByRole("link", { name: "Lockscope" }));
-    await device.press(tab.getByRole("link", { name: "Reported" }));
+    await device.press(tab.getByRole("link", { name: "Cases", exact: true }));
     await device.press(tab.getByRole("link", { name: /^A slow client loses its lock/ }));
-    await device.press(button(tab, "Play"));
+    await device.press(button(tab, "Go on"));
     await words(tab).getByRole("link", { name: "bman654/clodex#8" }).waitFor();
   }],
 ];

@@ -130,3 +130,13 @@ test("the history joins at a harm, marks the same node, and is one press away", 
   await button(tab, "Show the cluster").click();
   await cluster(tab).waitFor();
 }));
+
+test("two presses lose the very arrow that the learner points at", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/break-it?edition=2&part=b-deposits&view=diagram");
+  await button(tab, "Share").click();
+  await tab.keyboard.press("Escape");
+  const arrow = await tab.locator("#stage [data-event]", { hasText: /100\s\+\s20/ }).first().locator("text").first().boundingBox();
+  await tab.mouse.click(arrow.x + arrow.width / 2, arrow.y + arrow.height / 2);
+  await button(tab, "Lose this message").click();
+  await words(tab).getByText("A message from B to the storage is lost").first().waitFor(PLAYING);
+}));

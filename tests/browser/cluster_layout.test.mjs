@@ -18,7 +18,7 @@ const STORIES = ALL_CASES ? LESSON_IDS : ["break-it", "zookeeper-recipe", "redlo
 const PARTS = [
   "one-redis?part=failover", "what-a-fence-does-not-do?part=gateway", "herd?part=herd", "herd?run=fifty&event=4000", "etcd?part=lease",
   "redlock-under-fire?part=clock", "postgresql?part=in-turn", "postgresql?part=skip-locked", "without-a-lock?part=outbox",
-  "without-a-lock?part=zombie", "leaders-and-cron?part=kubernetes",
+  "without-a-lock?part=zombie", "leaders-and-cron?part=kubernetes", "outbox?part=picked", "partitioned-queue?part=together", "saga?part=log",
 ];
 
 /** Runs in the page. Names each flaw of the cluster on screen. */

@@ -38,10 +38,10 @@ test("a client is paused from its lane, the past stays, and undo brings the old 
   const tab = await openTools(open, RACE);
   await pressKeys(tab, "ArrowRight", "ArrowRight", "ArrowRight");
   const [past, base] = [await log(tab), await hash(tab)];
-  await stage(tab).getByRole("button", { name: /^Client A: / }).click();
+  await stage(tab).getByRole("button", { name: /^A: / }).click();
   await dialog(tab).getByRole("spinbutton", { name: "Seconds" }).fill("20");
   await button(tab, "Pause now").click();
-  assert.match(await tab.locator(":focus").getAttribute("aria-label"), /^Client A: /);
+  assert.match(await tab.locator(":focus").getAttribute("aria-label"), /^A: /);
   const after = await log(tab);
   assert.deepEqual(after.slice(0, past.length), past);
   assert.match(after.at(-1), /pause/i);

@@ -10,6 +10,7 @@ const { url } = TODAY;
 
 const SIZES = [{ width: 1280, height: 800 }, { width: 390, height: 844 }, { width: 640, height: 360 }, { width: 320, height: 640 }];
 const TITLE = "Break a distributed lock";
+const CASES = "Cases from real software";
 const FIRST_VISIT = "Start the first lesson";
 
 const link = (tab, name) => tab.getByRole("link", { name });
@@ -116,9 +117,9 @@ test("each door opens its path, and the class path opens for the projector", pag
 
 test("cases and material for teachers have views of their own", page(async ({ open }) => {
   const tab = await open("#/cases", { url });
-  await viewIs(tab, "Reported");
-  assert.equal(await tab.title(), "Reported · Lockscope");
-  assert.equal(await tab.locator("nav [aria-current=page]").innerText(), "Reported");
+  await viewIs(tab, CASES);
+  assert.equal(await tab.title(), `${CASES} · Lockscope`);
+  assert.equal(await tab.locator("nav [aria-current=page]").innerText(), "Cases");
   await cards(tab).last().scrollIntoViewIfNeeded();
   await navigate(tab, "Teachers");
   await viewIs(tab, "For teachers");
@@ -133,7 +134,7 @@ test("cases and material for teachers have views of their own", page(async ({ op
 
 test("without JavaScript the views switch and the cards lead to static pages", page(async ({ open }) => {
   const tab = await open("", { url, javaScriptEnabled: false, started: false });
-  for (const [name, title] of [["Reported", "Reported"], ["Lessons", TITLE]]) {
+  for (const [name, title] of [["Cases", CASES], ["Lessons", TITLE]]) {
     await navigate(tab, name);
     await viewIs(tab, title);
     for (const href of await hrefs(cards(tab))) assert.match(href, /^lessons\/[a-z0-9-]+\.html$/);
@@ -158,7 +159,7 @@ test("with blocked storage the page works as on a first visit", page(async ({ op
 }));
 
 test("no view has accessibility findings or scrolls sideways, in light and dark", page(async ({ open }) => {
-  const views = { "": TITLE, "path/class": "Ten minutes in class", cases: "Reported", teachers: "For teachers" };
+  const views = { "": TITLE, "path/class": "Ten minutes in class", cases: CASES, teachers: "For teachers" };
   for (const [colorScheme, viewport] of [["light", SIZES[0]], ["dark", SIZES.at(-1)]]) {
     const tab = await open("", { url, colorScheme, viewport });
     await finish(tab, "break-it");

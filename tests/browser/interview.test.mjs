@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, sideways } from "./lesson_page.mjs";
-import { page } from "./lib.mjs";
+import { drawn, page } from "./lib.mjs";
 import { openToday } from "./story.mjs";
 
 const link = (tab, name) => tab.getByRole("link", { name });
@@ -30,7 +30,7 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
   await run.getByRole("button", { name: "Add a fault" }).click();
   await run.getByRole("button", { name: /^Pause Client A just before its write/ }).click();
   await run.locator("#stage").press("End");
-  await run.locator("#words").getByText("This run reaches the goal.").waitFor();
+  await run.getByText("Solved", { exact: true }).waitFor();
 
   await link(tab, "Model answer").click();
   await tab.getByRole("paragraph").getByText("Slow looks like <dead>.").waitFor();
@@ -38,7 +38,7 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
   await tab.getByText(/blocks all other clients/).waitFor();
   await tab.getByRole("checkbox").first().check();
   await link(tab, "All questions").click();
-  await tab.getByText("Weak, again tomorrow").waitFor();
+  await tab.getByText(/^1 of \d points, repeat now$/).waitFor();
   assert.equal(await tab.evaluate(() => localStorage.getItem("lockscope.last-lesson")), null);
 }));
 
@@ -56,17 +56,36 @@ test("a weak answer comes again the next day, and a complete one later", page(as
   await tab.evaluate(() => localStorage.setItem("lockscope.interview", '{"ttl":7,"mutex":{"due":"soon"}}'));
   await on("01-31");
   await grade(tab, "fencing", 2);
-  await tab.getByText("You said 2 of 3 points. That question comes again tomorrow.").waitFor();
+  await tab.getByText("You ticked 2 of 3 points. That question comes again until you tick them all.").waitFor();
   await grade(tab, "pause", 3);
   await tab.getByText(/comes again in 3 days/).waitFor();
   await link(tab, "All questions").click();
-  await link(tab, "Repeat a weak answer now").click();
+  await link(tab, "Repeat 1 weak answer now").click();
   await tab.getByRole("heading", { name: /^What is a fencing token/ }).waitFor();
   await on("02-01");
   await link(tab, "Repeat 1 question").click();
   await tab.getByRole("heading", { name: /^What is a fencing token/ }).waitFor();
   await on("02-03");
   await link(tab, "Repeat 2 questions").waitFor();
+}));
+
+test("an answer without a tick is marked, and weak answers take turns on the same day", page(async ({ open }) => {
+  const tab = await openRoom(open, "");
+  const visit = async (...hashes) => {
+    for (const hash of hashes) await tab.goto(new URL(`#${hash}`, tab.url()).href).then(() => drawn(tab));
+  };
+  const status = (id) => tab.locator(`.question-list [href="#${id}"] + span`).innerText();
+  // Release 0.2.0 stored these.
+  const released = { pause: { streak: 0, due: "2999-01-01" }, ttl: { streak: 2, due: "2999-01-01" } };
+  await tab.evaluate((all) => localStorage.setItem("lockscope.interview", JSON.stringify(all)), released);
+  await visit("redis/answer", "", "fencing", "fencing/answer", "", "ttl", "ttl/answer", "");
+  assert.deepEqual([await status("redis"), await status("fencing"), await status("pause")], ["", "0 of 3 points, repeat now", "Weak, repeat now"]);
+  const { pause, ttl } = JSON.parse(await tab.evaluate(() => localStorage.getItem("lockscope.interview")));
+  assert.deepEqual({ pause, ttl }, released);
+
+  await link(tab, "Repeat 2 weak answers now").waitFor();
+  await grade(tab, "pause", 9);
+  await tab.waitForURL(/#fencing$/);
 }));
 
 test("each screen is accessible, and the cheat sheet fits one page", page(async ({ open }) => {

@@ -9,15 +9,27 @@ import { TODAY } from "./story.mjs";
 
 const { url } = TODAY;
 
+async function finish(tab) {
+  await button(tab, "Start the race").click();
+  await button(tab, "Skip to the finish").click();
+}
+
 test("a newcomer races the designs, changes the faults and opens a run", page(async ({ open }) => {
   const tab = await open("", { url, ...PHONE, colorScheme: "dark" });
   const fenced = tab.getByRole("row", { name: /^Lease \+ fencing/ });
   await tab.getByRole("link", { name: /Race the designs/ }).click();
   await tab.locator("#race").waitFor();
-  await fenced.getByText("130, correct").waitFor();
   await focusIs(tab, "race");
+  assert.equal(await fenced.count(), 0, "nothing gives the answer away");
+  await tab.getByRole("checkbox", { name: "Lease + fencing" }).check();
+  await button(tab, "Start the race").click();
+  await tab.locator(".race-news", { hasText: "A is paused" }).first().waitFor();
+  await tab.getByRole("status").getByText("Your bet was right for 4 of 7 designs.").waitFor();
+  await fenced.getByText("130, correct").waitFor();
+  assert.deepEqual(await tab.locator(".race-lane.correct > b").allInnerTexts(), Array(4).fill("$130"));
 
   await button(tab, "A crashes after writing").press("Enter");
+  await finish(tab);
   await tab.getByRole("status").getByText("1 of 7 designs ends at 130").waitFor();
   await fenced.getByText(/^0 of \d+$/).waitFor();
   await fenced.getByRole("link").click();
@@ -29,6 +41,7 @@ test("a newcomer races the designs, changes the faults and opens a run", page(as
   await tab.getByRole("textbox").fill("at 0s power-off lock-service\nnonsense");
   await button(tab, "Race again").click();
   await tab.getByRole("alert").getByText("cannot use “nonsense”").waitFor();
+  await finish(tab);
   await tab.getByText("does not apply to the design “PostgreSQL advisory lock”").waitFor();
   assert.ok(await tab.evaluate(() => document.documentElement.scrollWidth <= document.documentElement.clientWidth));
   // axe-core cannot judge the contrast of columns that are scrolled out of sight.

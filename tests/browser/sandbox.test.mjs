@@ -31,7 +31,7 @@ test("an incident is built by hand, saved, shared and exported", page(async ({ o
   await button(client(tab, "A"), "Move up: Keep renewing, every").focus();
   for (let presses = 0; presses < 3; presses += 1) await tab.keyboard.press("Enter");
   assert.match(await verdict(tab).innerText(), /^Safe/);
-  await tab.locator(".stage-head").getByRole("button", { name: /Client A/ }).click();
+  await tab.locator(".stage-head").getByRole("button", { name: /^A: / }).click();
   await dialog(tab).getByRole("button", { name: /^Pause Client A just before its write/ }).click();
   assert.match(await verdict(tab).innerText(), /^Lost update/);
   await accessible(tab);

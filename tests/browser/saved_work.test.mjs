@@ -43,7 +43,7 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   const answer = tab.locator("#predict button").first();
   for (let turn = 0; turn < 20 && !(await answer.isVisible()); turn += 1) await tab.keyboard.press("PageDown");
   await answer.click();
-  await tab.locator(".reading").waitFor({ state: "attached" });
+  await tab.locator("#lesson:not([data-slide^=question])").waitFor();
   while (!(await slide(tab)).startsWith("answer.")) await nextSlide(tab);
   const feedback = await tab.locator(".feedback").innerText();
   await passes(tab, 300);
@@ -74,7 +74,7 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   assert.equal(await again.locator(".feedback").innerText(), feedback);
 
   await tab.getByRole("button", { name: "Exercise" }).click();
-  await tab.getByRole("button", { name: "Show a solution" }).click();
+  await addEdits(tab, "pause client-a before write#1 for 13s");
   await tab.locator("#lesson").focus();
   await tab.keyboard.press("End");
   await tab.locator(".words").getByText("This run reaches the goal.").waitFor();

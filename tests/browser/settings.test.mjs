@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, button, dialog, openLesson, pressKeys, stage, verdict } from "./lesson_page.mjs";
 import { page, shot } from "./lib.mjs";
-import { main, reaches } from "./story.mjs";
 import { changeSettings, openTools } from "./workbench.mjs";
 
 test("settings are remembered, and the address's colours win without being kept", page(async ({ open }) => {
@@ -14,7 +13,7 @@ test("settings are remembered, and the address's colours win without being kept"
   await changeSettings(tab, async (sheet) => {
     await sheet.getByRole("combobox", { name: "Colours" }).selectOption({ label: "Dark" });
     await sheet.getByRole("combobox", { name: "Motion" }).selectOption({ label: "Reduced" });
-    await sheet.getByRole("switch", { name: "Wait after every part" }).click();
+    await sheet.getByRole("switch", { name: "Single-letter keys" }).click();
     await shot(tab, "settings");
   });
   const dark = await theme();
@@ -23,7 +22,7 @@ test("settings are remembered, and the address's colours win without being kept"
   await stage(tab).waitFor();
   assert.equal(await theme(), dark);
   await changeSettings(tab, async (sheet) => {
-    assert.equal(await sheet.getByRole("switch", { name: "Wait after every part" }).getAttribute("aria-checked"), "true");
+    assert.equal(await sheet.getByRole("switch", { name: "Single-letter keys" }).getAttribute("aria-checked"), "false");
   });
 
   const kept = await tab.evaluate(() => JSON.stringify(localStorage));
@@ -35,12 +34,13 @@ test("settings are remembered, and the address's colours win without being kept"
   assert.equal(await tab.evaluate(() => JSON.stringify(localStorage)), kept);
 }));
 
-test("the story can wait after every part", page(async ({ open }) => {
-  const tab = await openLesson(open, `${RACE}?part=granted`);
-  await changeSettings(tab, (sheet) => sheet.getByRole("switch", { name: "Wait after every part" }).click());
-  await main(tab).click();
-  await reaches(tab, "paused");
-  assert.equal(await button(tab, "Stop").count(), 0);
+test("keys and help are one press from a lesson, also without the single-letter keys", page(async ({ open }) => {
+  const tab = await openLesson(open, RACE);
+  for (const isOn of [true, false]) {
+    await button(tab, "Help").click();
+    await dialog(tab).getByRole("switch", { name: "Single-letter keys", checked: isOn }).click();
+    await tab.keyboard.press("Escape");
+  }
 }));
 
 for (const [what, spoil] of [

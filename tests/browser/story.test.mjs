@@ -9,7 +9,7 @@ import { SIZES, main, nextSlide, openToday, reaches, slide, words } from "./stor
 const FIRST = "#/lesson/break-it";
 const at = (part, lesson = FIRST) => `${lesson}?edition=2&part=${part}`;
 
-test("three presses corrupt the data and one more stops it", { concurrency: true }, async (t) => {
+test("the main button corrupts the data, and one switch stops it", { concurrency: true }, async (t) => {
   const sizes = { ...SIZES, zoomed: { ...SIZES.zoomed, reducedMotion: "reduce" } };
   await Promise.all(Object.entries(sizes).map(([size, options]) => t.test(size, page(async ({ open }) => {
     const press = (control) => (options.hasTouch ? control.tap() : control.click());
@@ -17,6 +17,10 @@ test("three presses corrupt the data and one more stops it", { concurrency: true
     await press(tab.getByRole("link", { name: "Start the first lesson" }));
     await press(button(tab, "Pause A for 12 s"));
     const place = await main(tab).boundingBox();
+    for (const id of ["break", "expired", "b-deposits"]) {
+      await reaches(tab, id);
+      await press(main(tab));
+    }
     await reaches(tab, "question.1");
     await press(tab.getByRole("button", { name: /The write is rejected/ }));
     await reaches(tab, "answer.1");
@@ -60,9 +64,8 @@ test("Stop holds the story, Back and the list of parts lead through it, and it c
   const tab = await openToday(open, FIRST);
   const healthy = await hash(tab);
   await main(tab).click();
-  await tab.locator(".reading").waitFor({ state: "attached" });
   await button(tab, "Stop").click();
-  assert.equal(await tab.locator(".reading").count(), 0);
+  await reaches(tab, "break");
   const before = await step(tab);
   await button(tab, "One event back").click();
   assert.ok(await step(tab) < before);

@@ -69,7 +69,7 @@ test("an old address leads to the lesson's page, and Back leaves it", page(async
   assert.match(below(tab.url()), /^lessons\/redlock\.html#/);
   assert.equal(await hash(tab), await hash(await openToday(open, "lessons/redlock.html#part=majority")));
   await tab.goBack();
-  await tab.getByRole("heading", { level: 1, name: "Reported" }).waitFor();
+  await tab.getByRole("heading", { level: 1, name: "Cases from real software" }).waitFor();
 }));
 
 test("a place in the text opens the text, and starts no program", page(async ({ open, trouble }) => {

@@ -3,45 +3,50 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { PHONE, button } from "./lesson_page.mjs";
+import { PHONE, button, hash, openLesson, pressKeys } from "./lesson_page.mjs";
 import { focusIs, page, passes, shot } from "./lib.mjs";
-import { inSight, openTools, showTools, tool } from "./workbench.mjs";
+import { main, words } from "./story.mjs";
+import { addEdits, inSight, openTools, showTools, tool, workbench } from "./workbench.mjs";
 
 const BREAK = "#/lesson/break-it";
 const RACE = "#/lesson/lease-expiration";
 const FENCE = "#/lesson/fencing-tokens";
+/** A run plays for some real seconds before it waits. */
+const PLAYING = { timeout: 60_000 };
 
 const card = (tab) => tab.locator(".task");
+const banner = (tab) => tab.locator(".goal-banner");
+const solved = (tab) => banner(tab).getByText("Solved", { exact: true });
 
-test("a challenge is one click away, is decided by the run, and survives a reload", page(async ({ open }) => {
+test("a challenge is done on the cluster, is decided by the run, and survives a reload", page(async ({ open }) => {
   const tab = await openTools(open, RACE);
   await button(tab, "Challenge").click();
-  await card(tab).locator(".goal", { hasText: "Corrupt the balance and pause nobody." }).waitFor();
-  await card(tab).getByText(/^Not reached yet\. \w/).waitFor();
+  await banner(tab).getByText("Corrupt the balance and pause nobody.").waitFor();
+  assert.equal(await workbench(tab).isVisible(), false);
   await accessible(tab);
   await shot(tab, "lesson-challenge");
 
-  await tab.locator("#edit").fill("delay client-a>resource#2 by 12s");
-  await button(tab, "Add").click();
-  await tab.locator("#stage").focus();
-  await tab.keyboard.press("End");
-  await card(tab).getByText("This run reaches the goal.").waitFor();
-  await tab.locator("#said").getByText(/You have reached the goal/).waitFor({ state: "attached" });
+  const write = tab.getByRole("button", { name: /^Hold back the message “write .* from A/ });
+  while (!(await write.count())) await pressKeys(tab, "ArrowRight");
+  await write.press("Enter");
+  await pressKeys(tab, ".", ".");
+  await main(tab).click();
+  await main(tab).getByText("Deliver the message").click(PLAYING);
+  await solved(tab).waitFor(PLAYING);
+  await accessible(tab);
+  await shot(tab, "lesson-solved");
 
-  await passes(tab, 200);
+  await passes(tab, 500);
   await tab.reload();
-  await card(tab).locator(".goal", { hasText: "Corrupt the balance and pause nobody." }).waitFor();
-  await card(tab).getByText("This run reaches the goal.").waitFor();
+  await solved(tab).waitFor();
   await tab.waitForURL(/level=challenge/);
-
-  await button(card(tab), "Back to the story").click();
+  await main(tab).getByText("Back to the story").click();
   await card(tab).waitFor({ state: "detached" });
 }));
 
-test("help ticks each step as the run does it, and a solution is one undo from the own run", page(async ({ open }) => {
-  const tab = await openTools(open, BREAK);
-  await button(tab, "Exercise").click();
-  const steps = card(tab).locator(".steps > li");
+test("help ticks each step as the run does it, and a shown solution is not one's own", page(async ({ open }) => {
+  const tab = await openLesson(open, `${BREAK}?level=help`);
+  const [steps, own] = [card(tab).locator(".steps > li"), await hash(tab)];
   const signs = () => steps.evaluateAll((all) => all.map((li) => li.querySelector(".sign").innerText.trim()));
   assert.deepEqual(await signs(), ["Done for you:", "To do:", "To do:", "To do:"]);
   await steps.nth(1).getByText("A hint").click();
@@ -49,22 +54,20 @@ test("help ticks each step as the run does it, and a solution is one undo from t
 
   await button(tab, "Show a solution").click();
   await focusIs(tab, "task-title");
-  assert.deepEqual(await signs(), ["Done for you:", "To do:", "To do:", "To do:"], "nothing has been seen yet");
-  await tab.locator("#stage").focus();
-  await tab.keyboard.press("End");
-  await card(tab).getByText("This run reaches the goal.").waitFor();
+  await pressKeys(tab, "End");
   assert.deepEqual(await signs(), ["Done for you:", "Done:", "Done:", "Done:"]);
+  assert.match(await banner(tab).innerText(), /does not count as your own/);
+  assert.equal(await solved(tab).count(), 0);
   await shot(tab, "lesson-help");
-  await accessible(tab);
 
-  await tool(tab, "Undo").click();
-  await card(tab).getByText("You reached the goal earlier, but not in this run.").waitFor();
-  assert.equal(await tab.locator(".edits li").count(), 0);
+  await button(words(tab), "Back to my run").click();
+  assert.equal(await hash(tab), own);
 }));
 
 test("tokens are sent by hand, and the resource lets pass what is not lower", page(async ({ open }) => {
   const tab = await openTools(open, FENCE);
   await tool(tab, "Exercise").click();
+  await showTools(tab);
   const token = tab.getByLabel("Send a token by hand");
   for (const number of ["41", "43", "42"]) {
     await token.fill(number);
@@ -82,9 +85,12 @@ test("tokens are sent by hand, and the resource lets pass what is not lower", pa
   await card(tab).getByText("You reached the goal earlier, but not in this run.").waitFor();
 }));
 
-test("on a phone the goal and its status stand at the top of the workbench", page(async ({ open }) => {
-  const tab = await openTools(open, RACE, "Change", PHONE);
-  await tool(tab, "Challenge").tap();
+test("on a phone the goal stands above the cluster, and at the top of the workbench", page(async ({ open }) => {
+  const tab = await openLesson(open, `${RACE}?level=challenge`, PHONE);
+  for (const part of [banner(tab), tab.locator(".cluster")]) assert.ok(await inSight(part));
+  await accessible(tab);
+  await addEdits(tab, "at 1s kill client-b");
+  await tab.locator(".task-brief .goal").scrollIntoViewIfNeeded();
   for (const part of [".goal", ".reached"]) assert.ok(await inSight(tab.locator(`.task-brief ${part}`)), part);
   await accessible(tab);
 }));

@@ -29,7 +29,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     await accessible(tab);
     await button(tab, "Watch this run: 8.901 s").click();
     assert.match((await editsOf(tab)).join(), /for (8901ms|8\.901s)$/);
-    await workbench(tab).getByRole("switch").click();
+    await workbench(tab).getByRole("switch", { name: "Reject stale writes" }).click();
     await tool(tab, SHORTEST).click();
     assert.match(await dialog(tab).innerText(), /^Without the fix, 8\.901 s corrupts.*With the fix, .* found no harm/s);
   }));

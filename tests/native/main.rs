@@ -116,6 +116,7 @@ mod ui {
 mod architecture;
 mod cli;
 mod documents;
+mod finding;
 mod fuzz;
 mod playground;
 mod released;

@@ -3,7 +3,7 @@
 use lockscope::documents::{Course, start_page};
 use lockscope::lesson::Lesson;
 
-use crate::support::{lessons, released};
+use crate::support::{cases, lessons, released};
 
 const COURSE: &str = include_str!("../../lessons/course.toml");
 
@@ -30,7 +30,8 @@ fn page(course: &str, lessons: &[Lesson]) -> String {
 
 #[test]
 fn the_course_names_only_lessons_that_exist() {
-    assert_eq!(Course::parse(COURSE).unwrap().unknown_lessons(&lessons()), [""; 0]);
+    let all = [lessons(), cases()].concat();
+    assert_eq!(Course::parse(COURSE).unwrap().unknown_lessons(&all), [""; 0]);
 }
 
 #[test]

@@ -1,7 +1,9 @@
-//! The format of `course.toml`, which arranges a site's lessons in groups and learning paths.
+//! The format of `course.toml`, which arranges a site's lessons and cases, and helps to find them.
+
+use std::collections::BTreeMap;
 
 use lockscope_lesson::{self as lesson, Lesson};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 /// How the start page presents the lessons. The default lists them all under one heading.
 #[derive(Default, Debug, Deserialize)]
@@ -19,6 +21,10 @@ pub struct Course {
     pub(super) start: Option<Start>,
     pub(super) groups: Vec<Group>,
     pub(super) paths: Vec<LearningPath>,
+    pub(super) causes: Vec<Cause>,
+    /// By the part of a case's thread before `#`.
+    pub(super) software: BTreeMap<String, Software>,
+    pub(super) search: SearchWords,
 }
 
 /// A page beside the lessons.
@@ -92,6 +98,33 @@ pub(super) struct LearningPath {
     pub groups: Vec<Group>,
 }
 
+/// Cases that go wrong for the same reason.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Cause {
+    pub title: String,
+    pub cases: Vec<String>,
+}
+
+/// What a report is about.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Software {
+    pub name: String,
+    /// The system that the software runs on, by which a reader filters the cases.
+    pub system: Option<String>,
+}
+
+/// The words that people type into the search.
+#[derive(Default, Debug, Deserialize, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct SearchWords {
+    /// What an empty search offers.
+    examples: Vec<String>,
+    /// For a word that people type: the lessons' words for it, the closest first.
+    synonyms: BTreeMap<String, Vec<String>>,
+}
+
 impl Course {
     /// Parses the text of a course file.
     pub fn parse(text: &str) -> Result<Course, String> {
@@ -137,11 +170,47 @@ impl Course {
         self.groups.extend(other.groups);
     }
 
+    /// Adds the causes, software and search words of another course. This course's own come first.
+    pub(crate) fn borrow_finding_aids(&mut self, other: Course) {
+        for cause in other.causes {
+            match self.causes.iter_mut().find(|own| own.title == cause.title) {
+                Some(own) => own.cases.extend(cause.cases),
+                None => self.causes.push(cause),
+            }
+        }
+        for (project, software) in other.software {
+            self.software.entry(project).or_insert(software);
+        }
+        for (typed, words) in other.search.synonyms {
+            self.search.synonyms.entry(typed).or_insert(words);
+        }
+        if self.search.examples.is_empty() {
+            self.search.examples = other.search.examples;
+        }
+    }
+
+    /// What a case is about. Without an entry, its thread and its scenario tell.
+    pub(super) fn software_of(&self, case: &Lesson) -> Option<Software> {
+        let thread = &case.report.as_ref()?.thread;
+        let project = thread.split('#').next().unwrap_or(thread);
+        if let Some(software) = self.software.get(project) {
+            return Some(software.clone());
+        }
+        let name = project.rsplit('/').next().filter(|_| !thread.contains("://"));
+        // A scenario spells a system in lower case, and may shorten it. The filter lists it once.
+        let simulated = &case.scenario.system;
+        let mut listed = self.software.values().filter_map(|software| software.system.as_ref());
+        let system = listed.find(|system| system.to_lowercase().starts_with(simulated));
+        let system = Some(system.unwrap_or(simulated).clone());
+        Some(Software { name: name.unwrap_or_default().into(), system })
+    }
+
     /// The ids that name none of `lessons`, sorted. The start page leaves them out.
     pub fn unknown_lessons(&self, lessons: &[Lesson]) -> Vec<&str> {
         let groups = self.groups.iter().chain(self.paths.iter().flat_map(|path| &path.groups));
         let mut ids: Vec<&str> = groups
             .flat_map(|group| &group.lessons)
+            .chain(self.causes.iter().flat_map(|cause| &cause.cases))
             .chain(self.start.as_ref().map(|start| &start.lesson))
             .map(String::as_str)
             .filter(|id| lessons.iter().all(|lesson| lesson.id != *id))
@@ -149,6 +218,17 @@ impl Course {
         ids.sort_unstable();
         ids.dedup();
         ids
+    }
+}
+
+impl Software {
+    /// The name, and the system if the name does not say it.
+    pub(super) fn label(&self) -> String {
+        match &self.system {
+            Some(system) if self.name.is_empty() => system.clone(),
+            Some(system) if *system != self.name => format!("{} · {system}", self.name),
+            _ => self.name.clone(),
+        }
     }
 }
 

@@ -17,7 +17,7 @@ use lockscope_documents::{real_server, scoreboard};
 use lockscope_lesson::{Lesson, RaceSearch, Standings};
 
 use super::opening::{Opening, first_screen, trouble_note};
-use super::static_page::{Shell, document, header, page};
+use super::static_page::{Shell, document, header_with_search, page};
 use super::teacher::TEACHER;
 
 const RECALL: &str = "Answer first, then look";
@@ -34,7 +34,7 @@ pub fn lesson_page(lesson: &Lesson, first: Option<&Opening<'_>>, shell: &Shell<'
     if lesson.newest_edition.is_some() {
         return page(shell, &lesson.title, &lesson.hook, text(lesson, None));
     }
-    let text = tag("div", "", [header(shell), text(lesson, Some(trouble_note()))]);
+    let text = tag("div", "", [header_with_search(shell), text(lesson, Some(trouble_note()))]);
     let static_part = tag("div", "static-part", [patterns()])
         .holding(first.map(|first| first_screen(lesson, first, shell)))
         .holding([text.with("id", "read")]);

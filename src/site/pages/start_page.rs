@@ -14,8 +14,9 @@ use super::teacher::TEACHER;
 
 const TITLE: &str = "Break a distributed lock";
 const LEAD: &str = "Pause a client or cut a link. Does the lock still protect the data?";
-const CASES_LEAD: &str = "Each case turns a public report about real software into a run that you \
-    can change. Some reports describe an incident. Other reports ask a question or point out a bug.";
+const CASES: &str = "Cases from real software";
+const CASES_LEAD: &str = "Each case retells a public bug report, incident or question as a run \
+    that you can change. The cases are grouped by cause.";
 const TEACHERS_LEAD: &str = "Each lesson comes with a projector view, a teacher’s script and a \
     printable hand-out. In a lesson, “Share” copies it for a course page.";
 const PLAYGROUND: &str = "Playground";
@@ -42,7 +43,7 @@ pub fn start_page_with(
     let hero = hero(course, &lessons, playground);
     let mut views = vec![lessons_view(hero, course, &paths, &lessons, tools)];
     views.extend(paths.iter().map(|path| path_view(path, &lessons, tools)));
-    views.extend([cases_view(&cases), teachers_view(&lessons, &cases)]);
+    views.extend([cases_view(course, &cases), teachers_view(&lessons, &cases)]);
     views.iter().map(html).collect()
 }
 
@@ -50,7 +51,7 @@ pub fn start_page_with(
 pub fn navigation(lessons: &[Lesson], tools: &[Tool]) -> String {
     let links = [
         (true, "Lessons", "#/"),
-        (lessons.iter().any(|lesson| lesson.report.is_some()), "Reported", "#/cases"),
+        (lessons.iter().any(|lesson| lesson.report.is_some()), "Cases", "#/cases"),
         (tools.contains(&Tool::Sandbox), "Sandbox", Tool::Sandbox.page()),
         (true, "Teachers", "#/teachers"),
     ];
@@ -131,13 +132,33 @@ fn path_view(path: &LearningPath, lessons: &[&Lesson], tools: &[Tool]) -> Elemen
     view(&format!("/path/{}", path.id), &path.title, &lead).holding(groups)
 }
 
-fn cases_view(cases: &[&Lesson]) -> Element {
-    let cards = cases.iter().filter_map(|case| {
-        let report = case.report.as_ref()?;
-        Some(card(lesson_link(case, false), &case.title, &report.symptom, report.thread.clone()))
-    });
+/// A case stands under the first cause that names it. `static/home.js` adds the filter.
+fn cases_view(course: &Course, cases: &[&Lesson]) -> Element {
     let lead = if cases.is_empty() { "This site has no reported cases." } else { CASES_LEAD };
-    view("/cases", "Reported", lead).holding([tag("ul", "cards", cards)])
+    let mut view = view("/cases", CASES, lead);
+    let card = |case: &Lesson| case_card(course, case);
+    let mut rest = cases.to_vec();
+    for cause in &course.causes {
+        let named = cause.cases.iter().filter_map(|id| {
+            let index = rest.iter().position(|case| case.id == *id)?;
+            Some(rest.remove(index))
+        });
+        view.children.extend(section(&cause.title, "cards", named.filter_map(card)));
+    }
+    let rest_title = if rest.len() == cases.len() { "All cases" } else { "Other causes" };
+    view.holding(section(rest_title, "cards", rest.into_iter().filter_map(card)))
+}
+
+fn case_card(course: &Course, case: &Lesson) -> Option<Element> {
+    let (report, software) = (case.report.as_ref()?, course.software_of(case)?);
+    let words = [
+        said("span", "card-title", &case.title),
+        said("b", "", software.label()),
+        said("span", "card-hook", &report.symptom),
+        said("span", "card-facts", &report.thread),
+    ];
+    let link = lesson_link(case, false).with("class", "card-link").holding(words);
+    Some(tag("li", "", [link]).with("data-system", software.system.unwrap_or_default()))
 }
 
 fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson]) -> Element {

@@ -27,7 +27,7 @@ pub struct Shell<'s> {
 
 /// A page with a header above `main`.
 pub(super) fn page(shell: &Shell<'_>, title: &str, about: &str, main: Element) -> String {
-    document(shell, title, about, [header(shell), patterns(), main])
+    document(shell, title, about, [header_with_search(shell), patterns(), main])
 }
 
 /// The logo, as a link to the start page.
@@ -38,6 +38,12 @@ pub(super) fn header(shell: &Shell<'_>) -> Element {
     let logo = logo.with("viewBox", "0 0 24 24").with("width", 24).with("height", 24);
     let brand = [logo.with("aria-hidden", "true"), said("span", "", "Lockscope")];
     tag("header", "top", [tag("a", "brand", brand).with("href", shell.home)])
+}
+
+/// The header of a page that no program takes over.
+pub(super) fn header_with_search(shell: &Shell<'_>) -> Element {
+    let search = said("a", "to-search", "Search").with("href", format!("{}#/search", shell.home));
+    header(shell).holding([search])
 }
 
 /// A page with this body. `title` and `about` also make the preview of a link to it.

@@ -91,9 +91,9 @@ export const MAIN_TESTS = {
       await browser.click("#main");
       await reaches(browser, id);
     };
-    // Without `wait` the story turns by itself, and a click could come one part late. The next test keeps the motion.
+    // Without motion each part comes at once. The next test keeps the motion.
     await browser.goto(visit.site);
-    await browser.evaluate(() => localStorage.setItem("lockscope.settings", "1 wait=on motion=reduced"));
+    await browser.evaluate(() => localStorage.setItem("lockscope.settings", "1 motion=reduced"));
     await openLesson(visit, "break-it");
     for (const id of ["break", "expired", "b-deposits", "question.1"]) await goOnTo(id);
     await browser.click("#words button", "The write is rejected");
@@ -184,6 +184,8 @@ export const MAIN_TESTS = {
     const faults = ["kill client-a before work#2", "at 5s restart client-a"];
     await browser.goto(`${site}#/lesson/race-the-designs`);
     await browser.click("#race button", "A crashes after writing");
+    await browser.click("#race button", "Start the race");
+    await browser.click("#race button", "Skip to the finish");
     await browser.see("#race [role=status]", "1 of 7 designs ends at 130");
     await browser.click(".scoreboard a", "Lease + fencing");
     await showsRun(browser, file, "--variant", "fenced", "--own-edits", "drop", ...faults.flatMap((fault) => ["--edit", fault]));

@@ -6,15 +6,15 @@ use serde::Deserialize;
 use super::lesson_run::lesson_named;
 
 /// The interview room's content.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Interview {
-    pub(super) questions: Vec<Question>,
+    pub(in crate::pages) questions: Vec<Question>,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Question {
+pub(in crate::pages) struct Question {
     /// The name in links and in the candidate's saved results.
     pub id: String,
     /// The lesson whose exercise the candidate solves.
@@ -29,9 +29,9 @@ pub(super) struct Question {
     pub follow_ups: Vec<FollowUp>,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct FollowUp {
+pub(in crate::pages) struct FollowUp {
     pub text: String,
     pub answer: String,
 }

@@ -13,7 +13,7 @@ use super::lesson_run::lesson_named;
 use crate::pages::static_page::{Shell, page};
 
 const TITLE: &str = "Interview room";
-const ABOUT: &str = "Answer a question aloud, show it in a run, and compare with a model answer. A weak answer comes back tomorrow.";
+const ABOUT: &str = "Answer a question aloud, show it in a run, and compare with a model answer. A weak answer comes back until it is complete.";
 const SHEET: &str = "Distributed locks on one page";
 const SHEET_ABOUT: &str = "Print this page (Ctrl+P or ⌘P) for the way to the interview.";
 
@@ -40,7 +40,7 @@ fn overview(interview: &Interview) -> Element {
     });
     let start = said("a", "start-button needs-script", "Start").with("href", "#");
     let again =
-        said("a", "", "Repeat a weak answer now").with("id", "repeat-now").with("hidden", "");
+        said("a", "", "Repeat weak answers now").with("id", "repeat-now").with("hidden", "");
     let sheet = said("a", "", "Cheat sheet to print").with("href", "cheat-sheet.html");
     let ways = tag("p", "onward", [start, again, sheet]);
     tag(

@@ -1,0 +1,115 @@
+//! Collects the words of lessons, cases and interview questions. `static/matching.js` searches them.
+
+use lockscope_lesson::{Block, Lesson};
+use lockscope_state::script::Content;
+use serde::Serialize;
+
+use super::course::{Course, SearchWords, Tool};
+use super::tools::Interview;
+
+/// The index's file in the site.
+pub(crate) const SEARCH_INDEX: &str = "search.json";
+
+const SUMMARY: &str = "Summary";
+const MODEL_ANSWER: &str = "Model answer";
+
+#[derive(Serialize)]
+struct Index<'c> {
+    #[serde(flatten)]
+    words: &'c SearchWords,
+    pages: Vec<Page>,
+}
+
+/// What a search lists once.
+#[derive(Serialize)]
+struct Page {
+    /// `lesson`, `case` or `question`.
+    kind: &'static str,
+    title: String,
+    file: String,
+    /// The software that a case is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    about: Option<String>,
+    /// The first one is the opening, whose heading is the page's title.
+    passages: Vec<Passage>,
+}
+
+/// Words that have an address of their own.
+#[derive(Serialize)]
+struct Passage {
+    heading: String,
+    /// The fragment of the address, without `#`.
+    at: String,
+    text: String,
+    /// `deeper` or `source`, for words outside the story.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    aside: Option<&'static str>,
+}
+
+impl Passage {
+    fn new(heading: &str, at: String, texts: impl IntoIterator<Item = String>) -> Passage {
+        let text = Vec::from_iter(texts).join(" ");
+        let text = Vec::from_iter(text.split_whitespace()).join(" ");
+        Passage { heading: heading.into(), at, text, aside: None }
+    }
+}
+
+/// The index as JSON. `lessons` are the newest editions.
+pub(crate) fn search_index(
+    course: &Course,
+    lessons: &[Lesson],
+    interview: Option<&Interview>,
+) -> String {
+    let lessons = lessons.iter().map(|lesson| Page {
+        kind: if lesson.report.is_some() { "case" } else { "lesson" },
+        title: lesson.title.clone(),
+        file: format!("lessons/{}.html", lesson.id),
+        about: course.software_of(lesson).map(|software| software.label()),
+        passages: passages(lesson),
+    });
+    let pages = lessons.chain(interview.into_iter().flat_map(questions)).collect();
+    // Only texts and lists go in, so this cannot fail.
+    serde_json::to_string(&Index { words: &course.search, pages }).unwrap_or_default()
+}
+
+/// Predictions stay out, because a hit would give their answers away.
+fn passages(lesson: &Lesson) -> Vec<Passage> {
+    let slide = |content: Content| format!("part={}", content.id(lesson));
+    let prose = |blocks: &[Block]| Vec::from_iter(blocks.iter().map(Block::plain_text));
+    let report = lesson.report.iter().map(|report| report.symptom.clone());
+    let thread = lesson.report.iter().map(|report| report.thread.clone());
+    let opening = report.chain([lesson.hook.clone()]).chain(prose(&lesson.intro)).chain(thread);
+    let mut all = vec![Passage::new(&lesson.title, String::new(), opening)];
+    all.extend(lesson.beats.iter().enumerate().map(|(index, beat)| Passage {
+        aside: beat.deeper.then_some("deeper"),
+        ..Passage::new(&beat.title, slide(Content::Part(index)), prose(&beat.blocks))
+    }));
+    all.extend(lesson.debate.iter().enumerate().map(|(index, point)| {
+        Passage::new(&point.title, slide(Content::Point(index)), [point.claim.clone()])
+    }));
+    let summary = lesson.ask.iter().chain([&lesson.say]).cloned().chain(prose(&lesson.remember));
+    all.push(Passage::new(SUMMARY, slide(Content::End), summary));
+    all.extend(lesson.evidence.iter().map(|source| {
+        let words = [source.says.clone(), source.place.clone()];
+        let passage = Passage::new("", format!("evidence-{}", source.id), words);
+        Passage { aside: Some("source"), ..passage }
+    }));
+    all
+}
+
+fn questions(interview: &Interview) -> impl Iterator<Item = Page> {
+    interview.questions.iter().map(|question| {
+        let follow_ups = question.follow_ups.iter().flat_map(|next| [&next.text, &next.answer]);
+        let answer = [&question.answer, &question.weak].into_iter().chain(follow_ups).cloned();
+        Page {
+            kind: "question",
+            title: question.text.clone(),
+            file: Tool::Interview.page().into(),
+            about: None,
+            passages: vec![
+                Passage::new(&question.text, question.id.clone(), []),
+                Passage::new(MODEL_ANSWER, format!("{}/answer", question.id), answer),
+            ],
+        }
+    })
+}

@@ -1,0 +1,141 @@
+// The search, and the filter of the cases, with today's lessons.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { PHONE, sideways } from "./lesson_page.mjs";
+import { DIST, page, running, serveDist, shot } from "./lib.mjs";
+import { CASE_IDS, openToday, reaches } from "./story.mjs";
+
+const RENEWING = "lessons/renewal-is-not-ownership.html";
+
+const field = (tab) => tab.getByRole("searchbox");
+const status = (tab) => tab.locator("#search-status");
+const hits = (tab) => tab.locator(".hit:visible");
+const hitFor = (tab, file) => hits(tab).and(tab.locator(`[href^="${file}"]`));
+const hasFocus = (target) => target.and(target.page().locator(":focus")).waitFor();
+
+async function search(tab, words) {
+  await field(tab).fill(words);
+  await status(tab).getByText(`“${words}”`).waitFor();
+}
+
+test("three presses lead from the first screen to the watchdog, and Back leads to the hit", page(async ({ open, trouble }) => {
+  for (const options of [{ viewport: { width: 1280, height: 720 }, colorScheme: "dark" }, PHONE]) {
+    trouble.requests.length = 0;
+    const tab = await openToday(open, "", options);
+    const { y, width } = await field(tab).boundingBox();
+    assert.ok(y < 48 && width >= 64);
+    assert.deepEqual(trouble.requests.filter((url) => /\/(search|matching)\./.test(url)), []);
+
+    await field(tab).click();
+    await tab.getByRole("link", { name: "watchdog", exact: true }).click();
+    await hasFocus(hitFor(tab, RENEWING));
+    assert.ok(await hits(tab).filter({ hasText: "Redisson" }).count() >= 2);
+    await accessible(tab);
+    assert.ok((await sideways(tab)) <= 0);
+    await shot(tab, `search-${width}`);
+    const [, part] = (await hitFor(tab, RENEWING).getAttribute("href")).split("#part=");
+    await hitFor(tab, RENEWING).click();
+    await reaches(tab, part);
+    await tab.goBack();
+    await hasFocus(hitFor(tab, RENEWING));
+    assert.equal(await field(tab).inputValue(), "watchdog");
+  }
+}));
+
+test("the keyboard reaches the search, walks through its hits and leaves it", page(async ({ open }) => {
+  const tab = await openToday(open, "#/teachers");
+  await tab.keyboard.press("/");
+  await tab.keyboard.type("redisson");
+  await tab.keyboard.press("Enter");
+  await hasFocus(hits(tab).first());
+  await tab.keyboard.press("ArrowDown");
+  await hasFocus(hits(tab).nth(1));
+  await tab.keyboard.press("/");
+  await tab.keyboard.press("Escape");
+  await hasFocus(tab.getByRole("heading", { name: "For teachers" }));
+  assert.equal(await field(tab).inputValue(), "");
+}));
+
+test("people's words find their lessons, and each hit shows why", page(async ({ open }) => {
+  const tab = await openToday(open, "cheat-sheet.html", { started: false });
+  await tab.getByRole("banner").getByRole("link", { name: "Search" }).click();
+  await hasFocus(field(tab));
+  for (const [words, file] of [
+    ["SETNX", "lessons/one-redis.html#part="],
+    ["SETNX", "interview.html#redis"],
+    ["GC pause", "interview.html#pause"],
+    ["What is a watchdog?", RENEWING],
+    ["watchd", RENEWING],
+    ["thundering herd", "lessons/herd.html"],
+    ["k8s", "lessons/renewal-without-a-timeout.html"],
+  ]) {
+    await search(tab, words);
+    assert.ok(await hitFor(tab, file).count() > 0, words);
+    assert.equal(await hits(tab).filter({ hasNot: tab.locator("mark") }).count(), 0, words);
+  }
+  await hits(tab).getByText("Matches “Kubernetes” for “k8s”").first().waitFor();
+  await tab.getByRole("link", { name: "Lessons", exact: true }).click();
+  await tab.locator("#playground").waitFor();
+}));
+
+test("typed text stays text, and no hit offers other words", page(async ({ open }) => {
+  const tab = await openToday(open, "#/search?q=%E0%A4%A");
+  for (const words of ["<img src=x> lease", "(*[\\", "constructor __proto__", "看门狗 😀", "qqqq"]) {
+    await search(tab, words);
+    assert.equal(await tab.locator("#hits img, #search-status *").count(), 0);
+  }
+  assert.match(await status(tab).innerText(), /^Nothing found/);
+  await tab.getByRole("link", { name: "GC pause" }).waitFor();
+  await accessible(tab);
+}));
+
+test("a missing index is explained, and the search needs no WebAssembly", page(async ({ open, trouble, t }) => {
+  let isMissing = true;
+  const server = await serveDist({ site: DIST, intercept: ({ url }, response) => isMissing && url.includes("search.json") && response.writeHead(404).end() });
+  t.after(server.close);
+  const tab = await open("", { url: server.url });
+  await tab.addInitScript(() => { delete globalThis.WebAssembly; });
+  await tab.reload();
+  await field(tab).fill("watch");
+  await status(tab).getByText("could not be loaded").waitFor();
+  trouble.errors.length = 0;
+  isMissing = false;
+  await search(tab, "watchdog");
+  await hitFor(tab, RENEWING).waitFor();
+}));
+
+test("the first search works without a network", page(async ({ open, t }) => {
+  let isDown = false;
+  const server = await serveDist({ site: DIST, intercept: ({ socket }) => isDown && socket.destroy() });
+  t.after(server.close);
+  const tab = await open("", { url: server.url, serviceWorkers: "allow" });
+  await tab.getByText("Ready offline", { exact: true }).waitFor({ timeout: 120_000 });
+  isDown = true;
+  await tab.reload();
+  await search(tab, "watchdog");
+  await hitFor(tab, RENEWING).click();
+  await tab.locator("#lesson").waitFor();
+}));
+
+test("the cases can be filtered by system, and Back keeps the filter", page(async ({ open }) => {
+  const tab = await openToday(open, "#/cases?system=unknown");
+  const cards = tab.locator(".card-link:visible");
+  const causes = () => tab.getByRole("heading", { level: 2 }).count();
+  const zooKeeper = tab.getByRole("group", { name: "System" }).getByRole("button", { name: /^ZooKeeper/ });
+  const allCauses = await causes();
+  assert.equal(await cards.count(), CASE_IDS.length);
+  await zooKeeper.press("Enter");
+  const count = await cards.count();
+  assert.equal(await zooKeeper.innerText(), `ZooKeeper (${count})`);
+  assert.equal(await cards.filter({ hasText: "ZooKeeper" }).count(), count);
+  assert.ok(await causes() < allCauses);
+  await tab.getByRole("status").getByText(`${count} cases`).waitFor();
+  await cards.last().click();
+  await tab.locator("#lesson").waitFor();
+  await tab.goBack();
+  await running(tab);
+  await hasFocus(cards.last());
+  assert.deepEqual([await cards.count(), await zooKeeper.getAttribute("aria-pressed")], [count, "true"]);
+}));
