@@ -1,9 +1,9 @@
 //! Where the nodes stand: the lock above, the clients between, the data below.
 
 use lockscope_core::judge::Testimony;
-use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::run::{Names, NodeKind, Run};
 use lockscope_core::sim::{EventId, ProcId, Set};
-use lockscope_core::systems::Fact;
+use lockscope_core::systems::{Fact, UNORDERED};
 
 /// More clients than this are a crowd, and get a dot each.
 const MOST_CARDS: usize = 5;
@@ -147,6 +147,11 @@ pub fn short_name(run: &Run, node: ProcId) -> String {
         Some((_, own)) if own.len() == 1 => own.into(),
         _ => node.label.clone(),
     }
+}
+
+/// The short word for a system's token.
+pub(crate) fn token_name(names: &Names) -> &'static str {
+    if names.wording.token == UNORDERED { "value" } else { names.wording.token }
 }
 
 /// The servers that agree on one log. A single server is no group.

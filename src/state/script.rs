@@ -75,7 +75,8 @@ impl Script {
         let end = slides.len();
         slides.push(Slide::stop(Content::End, writer.summary_variant().unwrap_or(last)));
         slides.extend(writer.parts(true));
-        let tokens_from = slides.iter().position(|s| writer.speaks_of_tokens(s)).unwrap_or(end + 1);
+        let tokens_from =
+            slides.iter().position(|s| writer.speaks_of_tokens(s)).unwrap_or(slides.len());
         let working_defences = vec![OnceCell::new(); lesson.variants.len()];
         Script { slides, end, tokens_from, working_defences }
     }

@@ -32,13 +32,14 @@ function flaws() {
     && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 3;
   const [stage] = all(".cluster-scroll");
   if (!stage) return document.querySelector(".sweep") ? [] : ["there is no cluster"];
-  const found = all(".node, .flight, .majority-rule, .node-faults").filter((part) => !within(box(part), box(stage)))
+  const found = all(".node, .flight, .majority-rule, .node-faults, .node-clock, .harm, .deed").filter((part) => !within(box(part), box(stage)))
     .map((part) => `${name(part)} leaves the stage`);
   // A long step or record name may end in an ellipsis.
-  const texts = all(".cluster span:not(.aloud, .watched, .entry-name *, .client-steps *, :has(*))").filter((text) => text.textContent.trim());
+  const texts = all(".cluster span:not(.aloud, .watched, .entry-name *, .client-steps *, :has(*))")
+    .filter((text) => text.textContent.trim() && getComputedStyle(text).clipPath === "none");
   for (const text of texts) {
     const frame = text.closest(".key, .entry, .belief, .hand, .rows, .node");
-    const isOutside = frame && !text.closest(".node-faults, .watch") && !within(box(text), box(frame));
+    const isOutside = frame && !text.closest(".node-faults, .node-clock, .harm, .watch") && !within(box(text), box(frame));
     if (isOutside || text.scrollWidth > text.clientWidth + 1 && text.clientWidth > 0) found.push(`${name(text)} is cut off`);
   }
   for (const parts of [texts, all(".node")]) {

@@ -9,6 +9,8 @@ use crate::tiers::needs_lock;
 
 /// A card has room for this many steps.
 const STEPS: usize = 5;
+/// This many of them may belong to further tasks.
+const TASKS: usize = 2;
 /// A card with a longer step takes more room, if there is any.
 const SHORT_STEP: usize = 24;
 
@@ -18,12 +20,19 @@ impl Painter<'_> {
         let one = |client| if self.tiers.is_crowd { self.dot(client) } else { self.card(client) };
         let tier = tag("ul", "tier client-tier", clients.iter().map(one).collect());
         let tier = set(tier, "style", &format!("--places:{}", clients.len()));
-        let Some(cost) = &self.scene.cost else { return tier };
+        if self.tiers.is_crowd { tag("div", "crowd", vec![tier, self.counts()]) } else { tier }
+    }
+
+    /// How many clients were just woken, and what their waiting has cost.
+    pub fn counts(&self) -> Element {
+        let (clients, Some(cost)) = (&self.scene.clients, &self.scene.cost) else {
+            return nothing();
+        };
         let woken = clients.iter().filter(|client| client.is_woken).count();
         let woken = if woken > 0 { words("woken", &format!("{woken} woken")) } else { nothing() };
         let label =
             vec![words("", &format!("{} clients", clients.len())), woken, words("cost", cost)];
-        tag("div", "crowd", vec![tier, tag("p", "", label)])
+        tag("p", "wait-counts", label)
     }
 
     fn client_class(&self, client: &Client) -> String {
@@ -43,9 +52,12 @@ impl Painter<'_> {
 
     /// What a client thinks.
     fn thought(&self, client: &Client) -> String {
-        let noun = self.run.names().wording.lock;
+        let names = self.run.names();
+        let (noun, lock) = (names.wording.lock, client.lock.filter(|_| names.locks.len() > 1));
+        let lock = lock.map(|lock| names.lock(lock)).filter(|name| *name != noun);
         match client.belief {
             _ if client.condition.is_down => String::new(),
+            Belief::True | Belief::Stale if let Some(lock) = lock => format!("“I have {lock}”"),
             Belief::True | Belief::Stale => format!("“I have the {noun}”"),
             Belief::Waits if !client.votes.is_empty() => {
                 let (yes, needed) = (yes_votes(client), client.votes.len() / 2 + 1);
@@ -59,6 +71,7 @@ impl Painter<'_> {
             Belief::None => format!("no {noun}"),
             Belief::Idle => "idle".into(),
             Belief::Done if client.steps.is_empty() && !self.tiers.is_crowd => "idle".into(),
+            Belief::Done if client.skipped_write => "stopped, no write".into(),
             Belief::Done => "done".into(),
         }
     }
@@ -151,17 +164,20 @@ fn yes_votes(client: &Client) -> usize {
 }
 
 /// The steps around the current one. The list moves only to keep the next step in sight.
+/// Further tasks follow, with one step each.
 fn steps(client: &Client) -> Element {
-    let last_start = client.steps.len().saturating_sub(STEPS);
+    let tasks = client.tasks.iter().take(TASKS);
+    let room = STEPS - tasks.len();
+    let last_start = client.steps.len().saturating_sub(room);
     let is_over = client.belief == Belief::Done;
-    let start = client
-        .step
-        .map_or(usize::from(is_over) * last_start, |step| step.saturating_sub(STEPS - 2));
-    let shown = client.steps.iter().enumerate().skip(start.min(last_start)).take(STEPS);
+    let start =
+        client.step.map_or(usize::from(is_over) * last_start, |step| step.saturating_sub(room - 2));
+    let shown = client.steps.iter().enumerate().skip(start.min(last_start)).take(room);
     let items = shown.map(|(index, step)| match client.step == Some(index) {
         true => tag("li", "is-current", vec![aloud("Current step: "), words("", step)]),
         // A screen reader hears only the current step.
         false => set(tag("li", "", vec![nothing(), words("", step)]), "aria-hidden", "true"),
     });
-    tag("ol", "client-steps", items.collect())
+    let tasks = tasks.map(|task| tag("li", "is-task", vec![nothing(), words("", task)]));
+    tag("ol", "client-steps", items.chain(tasks).collect())
 }

@@ -42,7 +42,14 @@ impl Painter<'_> {
             (None, None) => ("key", key.vacancy.into(), nothing()),
         };
         let version = key.version.map(|version| words("countdown", &format!("version {version}")));
-        let [left, bar] = self.countdown(key.timer, "");
+        // The clients time a record with a version themselves, and a database's lock has no TTL to miss.
+        let lacks_ttl = key.holder.is_some()
+            && key.version.is_none()
+            && self.tiers.row(server.node) < Some(self.tiers.clients);
+        let [left, bar] = match key.timer {
+            None if lacks_ttl => [words("countdown", "no TTL"), nothing()],
+            timer => self.countdown(timer, ""),
+        };
         let line = vec![
             if key.holds { icon(PADLOCK) } else { nothing() },
             self.lock_name(key.lock),
@@ -90,10 +97,10 @@ impl Painter<'_> {
         if self.tiers.is_crowd {
             return tag("li", &class.concat(), vec![aloud(&who)]);
         }
-        let noun = names.wording.lock;
+        let (noun, number) = (names.wording.lock, entry.number.to_string());
         let title = vec![
             aloud("Number "),
-            words("entry-number", &entry.number.to_string()),
+            words(&["entry-number ", when(number.len() > 4, "is-long")].concat(), &number),
             words("owner", &who),
             if entry.holds { icon(PADLOCK) } else { nothing() },
             aloud(&if entry.holds { format!(" holds the {noun}. ") } else { ". ".into() }),

@@ -5,6 +5,7 @@
 
 mod bands;
 mod clients;
+mod flights;
 mod html;
 mod locks;
 mod nodes;

@@ -85,7 +85,9 @@ impl Painter<'_> {
         let turn = format!("rotate({} 10 10)", shown.rem_euclid(20_000_000) * 18 / 1_000_000);
         let mut dial = icon(DIAL);
         dial.children.push(set(set(Element::new("path"), "d", "M10 10V4"), "transform", &turn));
-        let time = [when(shown < 0, "−"), &seconds(Micros(shown.unsigned_abs()))].concat();
+        // Unlike a countdown, a clock rounds down.
+        let time = seconds(Micros(shown.unsigned_abs() / 100_000 * 100_000));
+        let time = [when(shown < 0, "−"), &time].concat();
         let class = ["node-clock ", when(shown != self.now.0 as i64, "is-off")].concat();
         tag("span", &class, vec![dial, aloud("Its clock shows "), words("", &time)])
     }
@@ -98,8 +100,11 @@ impl Painter<'_> {
         [head, body]: [Vec<Element>; 2],
         (faults, condition): (&[String], &Condition),
     ) -> Element {
-        let faults =
-            if faults.is_empty() { nothing() } else { words("node-faults", &faults.join(" · ")) };
+        let faults = match (faults, &condition.past) {
+            ([], None) => nothing(),
+            ([], Some(past)) => words("node-faults is-past", past),
+            _ => words("node-faults", &faults.join(" · ")),
+        };
         let state = tag(
             "div",
             "node-state",

@@ -3,14 +3,13 @@
 use lockscope_core::judge::{LockId, Token};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Micros, ProcId};
-use lockscope_core::systems::UNORDERED;
 use lockscope_diagram::Element;
 use lockscope_narrate as narrate;
 
 use super::html::{aloud, nothing, percent, seconds, set, tag, words};
 use crate::offer::Offer;
 use crate::scene::{News, Scene, Timer};
-use crate::tiers::Tiers;
+use crate::tiers::{Tiers, token_name};
 
 /// What a page asks of the picture.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -67,8 +66,7 @@ impl Painter<'_> {
     pub fn token(&self, token: Option<Token>, is_named: bool) -> Element {
         let Some(token) = token.filter(|_| self.shows_tokens) else { return nothing() };
         let names = self.run.names();
-        let name = if names.wording.token == UNORDERED { "value" } else { names.wording.token };
-        let name = format!("{name} ");
+        let name = format!("{} ", token_name(names));
         let name = if is_named { words("token-name", &name) } else { aloud(&name) };
         tag("span", "token", vec![name, words("", &narrate::figure(names, token))])
     }
@@ -87,6 +85,8 @@ impl Painter<'_> {
         let Some(Timer { until, span }) = timer else { return [nothing(), nothing()] };
         let Some(until) = until else { return [words("countdown", "clock stopped"), nothing()] };
         let left = until.since(self.now);
+        // A key may outlast its TTL by a millisecond, which would round up to a tenth of a second.
+        let left = if left.since(span) <= Micros::from_millis(1) { left.min(span) } else { left };
         let text = vec![words("countdown-name", what), words("", &seconds(left)), aloud(" left")];
         if span == Micros::ZERO {
             return [tag("span", "countdown", text), nothing()];

@@ -28,7 +28,9 @@ pub(crate) fn cluster(
     let shows_tokens = compares || if is_random { options.random_values } else { options.tokens };
     let painter =
         Painter { run, tiers, scene, now, options, shows_tokens, travel: usual_travel(run) };
-    let mut parts = vec![painter.rule()];
+    // Below a row of cards, the counts would part the cards from their wires.
+    let counts = if tiers.is_crowd { nothing() } else { painter.counts() };
+    let mut parts = vec![counts, painter.rule()];
     for index in 0..tiers.rows.len() {
         if index > 0 {
             parts.push(painter.band(index - 1));

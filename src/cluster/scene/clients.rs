@@ -3,11 +3,10 @@
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::sim::{EventId, Micros, ProcId, TaskState, What, World};
 use lockscope_core::systems::{Fact, Locks};
-
 use lockscope_narrate as narrate;
 
-use super::model::{Belief, Client};
-use super::program::steps;
+use super::model::{Belief, Client, Condition};
+use super::program::{other_tasks, steps};
 use super::reading::Reading;
 use crate::tiers::{LOCK_WORDS, verb};
 
@@ -47,7 +46,8 @@ impl Reading<'_> {
         let read = (!self.tiers.is_crowd).then(|| self.cells_read(node));
         let (steps, step) = steps(self.run, world, node, read.as_deref());
         let belief = self.belief(node, step.map(|step| verb(&steps[step])));
-        let held = self.beliefs.iter().rfind(|belief| belief.client == node);
+        let beliefs = self.beliefs.iter().filter(|belief| belief.client == node);
+        let held = beliefs.clone().next_back();
         let (mut votes, mut deadline) = (Vec::new(), None::<Micros>);
         for fact in self.facts(node).iter().filter(|_| !self.world.is_down(node)) {
             match fact {
@@ -61,7 +61,11 @@ impl Reading<'_> {
         Client {
             node,
             name: self.name(node),
-            condition: self.condition(node),
+            condition: Condition { past: self.past_fault(node), ..self.condition(node) },
+            lock: held.map(|belief| belief.lock).filter(|_| beliefs.count() == 1),
+            skipped_write: belief == Belief::Done
+                && steps.iter().any(|step| verb(step) == "write")
+                && !self.own_past(node).any(|e| matches!(e.note(), Some(Testimony::Write(..)))),
             belief,
             token: held.and_then(|belief| belief.token),
             version: self
@@ -69,10 +73,32 @@ impl Reading<'_> {
                 .filter(|_| belief != Belief::Done),
             steps,
             step,
+            tasks: other_tasks(self.run, self.world, node),
             votes,
             deadline,
             is_woken,
         }
+    }
+
+    /// The pause or crash that a client has come back from since it last got a lock.
+    fn past_fault(&self, node: ProcId) -> Option<String> {
+        if self.tiers.is_crowd {
+            return None;
+        }
+        let mut since =
+            self.own_past(node).take_while(|e| !matches!(e.note(), Some(Testimony::Believe(..))));
+        let end = since.find(|event| matches!(event.what, What::Resume | What::Restart))?;
+        if matches!(end.what, What::Restart) {
+            return Some("restarted".into());
+        }
+        let stop = since.take_while(|event| !matches!(event.what, What::Resume | What::Restart));
+        let halts = stop.filter_map(|event| match event.what {
+            What::Halt(how, _) => Some((how, end.at.since(event.at))),
+            _ => None,
+        });
+        let (how, length) = halts.last()?;
+        let length = Micros(length.0.next_multiple_of(100_000));
+        Some(format!("was {} {}", narrate::stopped(how), narrate::span(length)))
     }
 
     /// The last world in which a crashed client ran. Its card keeps the step that it never finished.
@@ -87,8 +113,7 @@ impl Reading<'_> {
 
     /// The cells that a client has read in its latest attempt.
     fn cells_read(&self, node: ProcId) -> Vec<&str> {
-        let own = self.past().filter(|(_, event)| event.node == node);
-        let notes = own.filter_map(|(_, event)| event.note());
+        let notes = self.own_past(node).filter_map(|event| event.note());
         let attempt = notes.take_while(|note| !matches!(note, Testimony::Begin(_)));
         let cells = attempt.filter_map(|note| {
             let Testimony::Learn(served) = note else { return None };
@@ -114,8 +139,7 @@ impl Reading<'_> {
 
     /// Whether a client's last news of a lock was its loss.
     fn has_lost(&self, node: ProcId) -> bool {
-        let mut own = self.past().filter(|(_, event)| event.node == node);
-        let last = own.find_map(|(_, event)| match event.note()? {
+        let last = self.own_past(node).find_map(|event| match event.note()? {
             Testimony::Doubt(_, why) => Some(why.is_loss()),
             Testimony::Ask { ask: Ask::Acquire, .. } => Some(false),
             _ => None,

@@ -13,7 +13,15 @@ use crate::traffic::Traffic;
 impl Reading<'_> {
     pub(super) fn flights(&self) -> Vec<Flight> {
         let record = &self.run.record;
-        let sent = record.messages.partition_point(|message| self.moment.has_seen(message.sent));
+        let mut sent =
+            record.messages.partition_point(|message| self.moment.has_seen(message.sent));
+        // A request to several servers leaves for all of them at once.
+        while (1..record.messages.len()).contains(&sent)
+            && self.tiers.row(record.messages[sent].from) == Some(self.tiers.clients)
+            && self.is_twin(MsgId(sent as u32 - 1), MsgId(sent as u32))
+        {
+            sent += 1;
+        }
         let mut flights = Vec::new();
         for (index, message) in record.messages[..sent].iter().enumerate() {
             let has_ended =

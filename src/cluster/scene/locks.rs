@@ -91,10 +91,17 @@ impl Reading<'_> {
                 _ => {}
             }
         }
-        // The world may lag behind an expiry that the learner has already seen.
+        // The world may lag behind an expiry or a deletion that the learner has already seen.
+        let record = &self.run.record;
+        let mut unsettled = self.past().take_while(|(id, _)| id.0 >= self.world.events());
+        let is_freed = unsettled.any(|(id, event)| {
+            matches!(event.note(), Some(Testimony::Free(..)))
+                && (event.node, event::lock(record, id, event)) == (place, Some(lock))
+        });
         let expired = self.expired(lock, place);
         keys.retain(|key| {
-            key.holds || is_independent || expired.is_none_or(|e| Some(e.0) != key.holder)
+            let is_gone = is_freed || expired.is_some_and(|e| Some(e.0) == key.holder);
+            key.holds || is_independent || !is_gone
         });
         if keys.is_empty() {
             let vacancy = match facts {

@@ -37,6 +37,8 @@ pub struct Condition {
     pub clock: Option<Clock>,
     /// Other faults in a few words, such as a wrong clock.
     pub notes: Vec<String>,
+    /// A client's fault that has ended, and still explains what it does: `was paused 12 s`.
+    pub past: Option<String>,
 }
 
 /// A countdown.
@@ -233,6 +235,10 @@ pub struct Client {
     pub condition: Condition,
     /// What it thinks.
     pub belief: Belief,
+    /// The lock that it thinks it holds, if that is exactly one.
+    pub lock: Option<LockId>,
+    /// Its program has a write, and has ended without sending any.
+    pub skipped_write: bool,
     /// The token that it sends.
     pub token: Option<Token>,
     /// The version that it has read, where writes name one.
@@ -241,6 +247,8 @@ pub struct Client {
     pub steps: Vec<String>,
     /// The index of the current step.
     pub step: Option<usize>,
+    /// The current step of each further task that runs, with its name.
+    pub tasks: Vec<String>,
     /// The answers of independent servers to its last request.
     pub votes: Vec<Option<bool>>,
     /// The deadline that it has computed for itself.

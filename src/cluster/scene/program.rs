@@ -21,11 +21,7 @@ pub(super) fn steps(
     let names = run.names();
     let program = names.programs.get(usize::from(node.0)).and_then(|tasks| tasks.first());
     let program = program.map_or(&[][..], Vec::as_slice);
-    let now = match world.task(node, 0) {
-        _ if world.is_down(node) => None,
-        Some((TaskState::Idle | TaskState::Ended, _)) | None => None,
-        Some((state, next)) => line_of(state, next),
-    };
+    let now = current_line(world, node, 0);
     let locals = names.locals.get(usize::from(node.0)).into_iter().flatten();
     let locals = Vec::from_iter(locals.zip(world.locals(node)));
     // The locals that the steps before the current one have read.
@@ -59,6 +55,25 @@ pub(super) fn steps(
         });
     }
     (steps, current)
+}
+
+/// What each further task of a client is doing: `heartbeat: sleep 3s`.
+pub(super) fn other_tasks(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<String> {
+    let (names, index) = (run.names(), usize::from(node.0));
+    let tasks = names.tasks.get(index).into_iter().flatten().enumerate().skip(1);
+    let running = tasks.filter_map(|(task, name)| {
+        let program = names.programs.get(index)?.get(task)?;
+        Some(format!("{name}: {}", program.get(current_line(world, node, task)?)?.trim()))
+    });
+    running.collect()
+}
+
+fn current_line(world: &World<Locks>, node: ProcId, task: usize) -> Option<usize> {
+    match world.task(node, task)? {
+        _ if world.is_down(node) => None,
+        (TaskState::Idle | TaskState::Ended, _) => None,
+        (state, next) => line_of(state, next),
+    }
 }
 
 /// The local that a line reads into.

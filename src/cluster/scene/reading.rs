@@ -19,6 +19,8 @@ pub(super) const LINGER: Micros = Micros::from_millis(1200);
 
 /// The kind of the event in which a table refuses a second row with one key.
 pub(super) const CONFLICT: &str = "conflict";
+/// The kind of the event in which a database undoes a transaction.
+pub(super) const ROLLBACK: &str = "rollback";
 
 /// A run at one event.
 pub(crate) struct Reading<'r> {
@@ -79,6 +81,14 @@ impl<'r> Reading<'r> {
         events.map(|(index, event)| (EventId(index as u32), event))
     }
 
+    /// A node's own events that have happened, newest first.
+    pub(super) fn own_past(
+        &self,
+        node: ProcId,
+    ) -> impl Iterator<Item = &'r Event<Testimony>> + use<'r> {
+        self.past().map(|(_, event)| event).filter(move |event| event.node == node)
+    }
+
     /// The events that the picture still remembers, newest first.
     pub(super) fn recent(&self) -> impl Iterator<Item = &'r Event<Testimony>> + use<'r> {
         let since = self.moment.at.since(LINGER);
@@ -101,8 +111,7 @@ impl<'r> Reading<'r> {
     pub(super) fn condition(&self, node: ProcId) -> Condition {
         let world = self.world;
         if world.is_down(node) {
-            let mut own = self.past().map(|(_, event)| event).filter(|event| event.node == node);
-            let crash = own.find(|event| matches!(event.what, What::Crash(_)));
+            let crash = self.own_past(node).find(|event| matches!(event.what, What::Crash(_)));
             let is_shut_down =
                 crash.is_some_and(|e| matches!(e.what, What::Crash(CrashKind::Clean)));
             return Condition { is_down: true, is_shut_down, ..Condition::default() };

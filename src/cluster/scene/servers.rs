@@ -1,13 +1,13 @@
 //! A server's box: its name, its faults, and what has just happened to it.
 
-use lockscope_core::judge::{Ask, ServerRole, Testimony, TruthEnd};
+use lockscope_core::judge::{Ask, Reason, ServerRole, Testimony, TruthEnd};
 use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, event};
 use lockscope_core::sim::{Micros, ProcId, What};
 use lockscope_core::systems::{Fact, Piece};
 
 use super::model::{Member, News, Server};
-use super::reading::{CONFLICT, Reading};
+use super::reading::{CONFLICT, ROLLBACK, Reading};
 
 impl Reading<'_> {
     pub(super) fn server(&self, place: ProcId) -> Server {
@@ -25,7 +25,7 @@ impl Reading<'_> {
         }
         let is_service = self.run.names().node(place).kind == NodeKind::Service;
         if is_service {
-            server.news = self.news(place);
+            server.news = self.news(place).or_else(|| self.refusal(place));
             self.read_locks(&mut server, informed.filter(|node| !self.world.is_down(*node)));
         }
         self.read_data(&mut server);
@@ -62,6 +62,20 @@ impl Reading<'_> {
         })
     }
 
+    /// The request for the lock that the server has just refused, unless the lock has changed since.
+    fn refusal(&self, place: ProcId) -> Option<News> {
+        use Testimony::{Decline, Free, Grant, Keep, Refuse};
+        let mut here = self.recent().filter(|event| event.node == place && !self.tiers.is_crowd);
+        let last = here.find_map(|event| match event.note()? {
+            Decline(_, client, Ask::Acquire) | Refuse(_, client, Ask::Acquire, _) => {
+                Some(Some(News::at(event, format!("refused {}", self.name(*client)))))
+            }
+            Grant { .. } | Keep { .. } | Free(..) => Some(None),
+            _ => None,
+        });
+        last.flatten()
+    }
+
     fn news(&self, place: ProcId) -> Option<News> {
         let names = self.run.names();
         let is_independent = names.deployment.is_independent();
@@ -72,9 +86,22 @@ impl Reading<'_> {
             }
             let text = match event.note()? {
                 Testimony::Evict(_) if is_independent => "key evicted".into(),
-                Testimony::Decline(.., Ask::Acquire) => format!("refused {}", who()?),
+                Testimony::Lapse { client, .. } if self.tiers.has_queue => {
+                    format!("{}’s {} expired", self.name(*client), names.wording.untimed_grant)
+                }
                 Testimony::Own(own) if own.spec.kind == CONFLICT => {
                     "key exists: no second row".into()
+                }
+                Testimony::Own(own) if own.spec.kind == ROLLBACK => {
+                    format!("{}’s transaction undone", who()?)
+                }
+                Testimony::Refuse(_, _, Ask::Release, Reason::Held(holder)) => {
+                    format!(
+                        "{} may not delete {}’s {}",
+                        who()?,
+                        self.name(*holder),
+                        names.wording.lock
+                    )
                 }
                 Testimony::Free(_, why) if !is_independent => {
                     let (who, noun) = (who()?, names.wording.lock);
@@ -86,7 +113,7 @@ impl Reading<'_> {
                         _ if is_deleted_by_hand(self.run, event) => {
                             format!("{who}’s {noun} deleted by hand")
                         }
-                        TruthEnd::Forgotten => format!("forgot {who}’s {noun}"),
+                        TruthEnd::Forgotten => format!("{who}’s {noun} is lost"),
                         _ => return None,
                     }
                 }

@@ -9,7 +9,7 @@ use lockscope_narrate as narrate;
 
 use super::model::{Server, Table, Value, Write};
 use super::reading::Reading;
-use crate::tiers::verb;
+use crate::tiers::{token_name, verb};
 
 /// The storage lists this many writes.
 const LISTED: usize = 2;
@@ -108,7 +108,7 @@ impl Reading<'_> {
             _ => None,
         });
         let is_gateway = names.node(node).kind == NodeKind::Gateway;
-        let (check, token) = (check.as_str(), names.wording.token);
+        let (check, token) = (check.as_str(), token_name(names));
         if is_gateway != (check == "gateway") || check == "none" {
             if !is_gateway && self.tiers.names_versions {
                 return (ONLY_NEWEST.into(), true);
@@ -141,10 +141,8 @@ impl Reading<'_> {
         let findings = &findings[..findings.partition_point(|f| self.moment.has_seen(f.event()))];
         let compares_tokens =
             self.run.setting_at("resource.check", self.moment.at).starts_with("token");
-        let checked = |text, token, is_rejected| {
-            let role = if is_rejected { Role::Fenced } else { Role::Hold };
-            Some(Write { text, role, token, version: None, is_erased: false })
-        };
+        let checked =
+            |text, token, role| Some(Write { text, role, token, version: None, is_erased: false });
         let here = self.past().filter(|(_, event)| event.node == node);
         let all = here.filter_map(|(id, event)| match event.note()? {
             Testimony::Accept(op, write, ..) => {
@@ -162,19 +160,25 @@ impl Reading<'_> {
             }
             Testimony::Reject(op, Some((write, _)), why) => {
                 let token = op.token.filter(|_| matches!(why, Rejection::Lower(_)));
-                let text = format!("{} rejected", self.write_text(op, write));
+                let text = format!("{} rejected{}", self.write_text(op, write), reason(*why));
                 let version = self.version_read(op.section.client, Some(op.cell), id);
                 // A program's own condition may as well be the failure as the protection.
                 let is_own = matches!(why, Rejection::Unmet(Unmet::Cells));
-                let role = if is_own { Role::Ink } else { Role::Fenced };
+                let role = if is_own { Role::Ink } else { role_of_rejection(findings, id) };
                 Some(Write { text, role, token, version, is_erased: false })
             }
-            Testimony::Reject(op, None, _) if !op.claims => {
-                checked(format!("{}: read rejected", self.name(op.section.client)), op.token, true)
-            }
+            Testimony::Reject(op, None, _) if !op.claims => checked(
+                format!("{}: read rejected", self.name(op.section.client)),
+                op.token,
+                role_of_rejection(findings, id),
+            ),
             Testimony::Hand(_, token, why) => {
-                let fate = if why.is_some() { "rejected" } else { "accepted" };
-                checked(format!("by hand: {fate}"), Some(*token), why.is_some())
+                let (fate, role) = if why.is_some() {
+                    ("rejected", Role::Fenced)
+                } else {
+                    ("accepted", Role::Hold)
+                };
+                checked(format!("by hand: {fate}"), Some(*token), role)
             }
             _ => None,
         });
@@ -192,6 +196,25 @@ impl Reading<'_> {
             _ => format!("{who}: {} = {sum}", names.cell(op.cell)),
         }
     }
+}
+
+/// Why a write was rejected, where no token or version beside it says so.
+fn reason(why: Rejection) -> &'static str {
+    match why {
+        Rejection::Unmet(Unmet::Fresh) => ": exists already",
+        Rejection::Unmet(Unmet::Cells) => ": condition false",
+        Rejection::NoSession => ": session ended",
+        Rejection::NotHolder => ": not the holder",
+        Rejection::Missing => ": no token",
+        Rejection::Again(_) => ": token used",
+        _ => "",
+    }
+}
+
+/// A check that turns the true holder away has protected nothing.
+fn role_of_rejection(findings: &[Finding], id: EventId) -> Role {
+    let is_holders = |f: &Finding| f.event() == id && matches!(f, Finding::LegitRejected { .. });
+    if findings.iter().any(is_holders) { Role::Stale } else { Role::Fenced }
 }
 
 fn role_of_write(findings: &[Finding], id: EventId) -> Role {

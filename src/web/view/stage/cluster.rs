@@ -32,7 +32,10 @@ pub struct ClusterStageProps {
 pub fn ClusterStage(props: &ClusterStageProps) -> Html {
     let StateProps { state, to } = &props.page;
     let (stage, pointed) = (use_node_ref(), use_state_eq(Pointed::default));
-    let clients = state.show.run.names().of_kind(NodeKind::Client).count().max(2) as i32;
+    let names = state.show.run.names();
+    // A row of independent servers is as wide as three clients.
+    let least = if names.deployment.is_independent() { 3 } else { 2 };
+    let clients = names.of_kind(NodeKind::Client).count().max(least) as i32;
     let has_room = props.nodes.viewport.to_picture(use_width(&stage))
         >= ROOM_FOR_BOTH + clients * ROOM_FOR_CLIENT;
     let shows_both = has_room && state.shows_both_pictures();
@@ -122,22 +125,23 @@ fn MovingCluster(props: &MovingProps) -> Html {
     };
     let options = &props.options;
     html! {
-            <>
-                if let Some(title) = title(0) {
-     { title }
+        <>
+            { title(0).unwrap_or_default() }
+            <ClusterView
+                cluster={Shared(state.show.cluster())}
+                {moment}
+                options={options.clone()}
+                {on_act}
+            />
+            { title(1).unwrap_or_default() }
+            if let Some((second, cluster)) = second.as_ref().zip(other.as_ref().clone()) {
+                <ClusterView
+                    {cluster}
+                    moment={second.moment(moment)}
+                    options={Options { is_only_shown: true, offer: None, ..options.clone() }}
+                    on_act={Callback::noop()}
+                />
+            }
+        </>
     }
-                <ClusterView cluster={Shared(state.show.cluster())} {moment} options={options.clone()} {on_act} />
-                if let Some(title) = title(1) {
-     { title }
-    }
-                if let Some((second, cluster)) = second.as_ref().zip(other.as_ref().clone()) {
-                    <ClusterView
-                        {cluster}
-                        moment={second.moment(moment)}
-                        options={Options { is_only_shown: true, offer: None, ..options.clone() }}
-                        on_act={Callback::noop()}
-                    />
-                }
-            </>
-        }
 }

@@ -1,0 +1,155 @@
+//! The messages in a band: where each stands, and which have room for a label.
+
+use lockscope_core::sim::Micros;
+use lockscope_diagram::Element;
+
+use super::bands::{WHOLE, along, deed_button, placed};
+use super::html::{aloud, button, set, tag, when, words};
+use super::painter::Painter;
+use crate::hand::Act;
+use crate::offer::Thing;
+use crate::scene::Flight;
+
+/// A phone has room for this many labels side by side.
+const MOST_PILLS: usize = 3;
+/// A slower message waits in the middle of its wire.
+const LATE: Micros = Micros::from_millis(500);
+
+/// A message with its place in the band.
+struct Shown<'f> {
+    flight: &'f Flight,
+    place: [i64; 2],
+    has_label: bool,
+    /// It has the buttons *Deliver* and *Lose*.
+    is_held: bool,
+}
+
+impl Shown<'_> {
+    /// Whether this label leaves no room for the other one. A held message comes first, then the older one.
+    fn covers(&self, other: &Shown) -> bool {
+        let rank = |shown: &Shown| (!shown.is_held, shown.flight.id);
+        let [across, down] = [0, 1].map(|axis| (self.place[axis] - other.place[axis]).abs());
+        let reach = match (self.is_held, other.is_held) {
+            (true, true) => WHOLE,
+            (true, false) => WHOLE / 3,
+            _ => WHOLE / 8,
+        };
+        self.has_label && rank(self) < rank(other) && across <= reach && down < WHOLE / 3
+    }
+}
+
+impl Painter<'_> {
+    /// The messages, and whether one has the deed's button because the deed concerns its wire.
+    pub fn flights(&self, all: &[&Flight]) -> (Vec<Element>, bool) {
+        let shown = Vec::from_iter(all.iter().filter_map(|flight| self.shown(flight, all)));
+        let (mut elements, mut has_deed) = (Vec::new(), false);
+        for own in &shown {
+            let Flight { id, wire, label, .. } = own.flight;
+            let has_label = own.has_label && !shown.iter().any(|other| other.covers(own));
+            let mut element = match has_label {
+                true => self.pill(own.flight, own.is_held),
+                false => {
+                    let class = ["flight packet ", when(label.is_empty(), "is-routine")].concat();
+                    tag("i", &class, Vec::new())
+                }
+            };
+            let offer = self.options.offer.as_ref().filter(|_| has_label && !has_deed);
+            if let Some(offer) = offer.filter(|offer| offer.on == Thing::Wire(wire.0, wire.1)) {
+                element.children.push(deed_button(&offer.words));
+                has_deed = true;
+            }
+            let element = set(element, "style", &placed(own.place));
+            elements.push(set(element, "data-key", &format!("{} {has_label}", id.0)));
+        }
+        (elements, has_deed)
+    }
+
+    /// How far a message has come, and whether it waits there.
+    fn way(&self, flight: &Flight) -> (i64, bool) {
+        let (usual, gone) = (self.travel.0.max(1), self.now.since(flight.sent).0);
+        let whole = flight.arrives.map(|arrives| arrives.since(flight.sent).0.max(1));
+        let share = |part: u64, whole: u64| (part.min(whole) * WHOLE as u64 / whole) as i64;
+        let way = match whole {
+            Some(whole) if whole <= usual + LATE.0 && !flight.is_held => {
+                return (share(gone, whole), false);
+            }
+            Some(whole) if gone + usual / 2 > whole => {
+                WHOLE - share(whole.saturating_sub(gone), usual)
+            }
+            _ => share(gone, usual).min(WHOLE / 2),
+        };
+        (way, way == WHOLE / 2 || flight.is_held && way < WHOLE / 2)
+    }
+
+    /// Of the messages that say the same at the same time, only the middle one has the label.
+    fn speaks(&self, flight: &Flight, all: &[&Flight]) -> bool {
+        let client = |f: &Flight| {
+            if self.tiers.row(f.wire.0) == Some(self.tiers.clients) { f.wire.0 } else { f.wire.1 }
+        };
+        let is_alike = |other: &&&Flight| {
+            (other.is_down, other.sent, &other.label)
+                == (flight.is_down, flight.sent, &flight.label)
+                && (self.scene.clients.len() > MOST_PILLS || client(other) == client(flight))
+                && !self.way(other).1
+        };
+        let alike = Vec::from_iter(all.iter().filter(is_alike));
+        alike.get(alike.len() / 2).is_some_and(|middle| middle.id == flight.id)
+    }
+
+    fn shown<'f>(&self, flight: &'f Flight, all: &[&Flight]) -> Option<Shown<'f>> {
+        let (way, waits) = self.way(flight);
+        let is_cut = self.scene.cuts.contains(&flight.wire);
+        // Whatever waits behind the first message on its way would only cover it.
+        let is_ahead = |other: &&Flight| {
+            (other.wire, other.is_down) == (flight.wire, flight.is_down)
+                && other.id < flight.id
+                && !other.is_lost
+                && (flight.label.is_empty() || !other.label.is_empty())
+        };
+        // Independent servers get every message, so their cut wires would all be crowded.
+        let is_one_of_many = is_cut
+            && self.tiers.row(flight.wire.0) < Some(self.tiers.clients)
+            && self.run.names().deployment.is_independent();
+        if waits && !flight.is_lost && (is_one_of_many || all.iter().any(is_ahead)) {
+            return None;
+        }
+        // The learner's next press is for a message that they hold, so it must not move.
+        let is_in_hand = flight.is_held && flight.arrives.is_none();
+        let stands = self.options.reduced_motion || flight.is_lost || is_in_hand;
+        let way = if stands { WHOLE / 2 } else { way };
+        Some(Shown {
+            flight,
+            place: along(self.ends(flight.wire), if flight.is_down { way } else { WHOLE - way }),
+            has_label: !flight.label.is_empty() && (waits || self.speaks(flight, all)),
+            is_held: waits && flight.is_held,
+        })
+    }
+
+    fn pill(&self, flight: &Flight, is_held: bool) -> Element {
+        let (id, label) = (flight.id, &flight.label);
+        let (from, to) = if flight.is_down { flight.wire } else { (flight.wire.1, flight.wire.0) };
+        let rider =
+            flight.rider.as_ref().map_or_else(String::new, |rider| format!(" with {rider}"));
+        let what =
+            format!("the message “{label}”{rider} from {} to {}", self.name(from), self.name(to));
+        let content = vec![
+            words("pill-words", label),
+            self.token(flight.token, false),
+            self.rider(flight.rider.as_deref()),
+        ];
+        let class = format!("pill is-{} {}", flight.role.word(), when(flight.is_lost, "is-lost"));
+        let stop = format!("message {}", id.0);
+        let parts = if flight.is_lost {
+            vec![tag("span", &class, content), words("pill-fate", "lost"), aloud(&what)]
+        } else if is_held {
+            let choice = |act, stop: &str, verb: &str| {
+                button("pill-choice", act, stop, &format!("{verb} {what}"), vec![words("", verb)])
+            };
+            let lose = choice(Act::Lose(id), &format!("loss {}", id.0), "Lose");
+            vec![tag("span", &class, content), choice(Act::Deliver(id), &stop, "Deliver"), lose]
+        } else {
+            vec![button(&class, Act::Hold(id), &stop, &format!("Hold back {what}"), content)]
+        };
+        tag("div", "flight", parts)
+    }
+}
