@@ -18,7 +18,7 @@
 
 use std::fmt;
 
-use lockscope_core::judge::Testimony;
+use lockscope_core::judge::{Judge, Judgement, Testimony};
 use lockscope_core::run::{self, Names, Run, event};
 use lockscope_core::search::{CrashSearch, ExhaustiveSearch, SearchGoal};
 use lockscope_core::sim::{
@@ -233,6 +233,17 @@ impl Assertion {
         }
     }
 
+    /// Whether a condition on the figures was false at the start, and is true in this part of the run.
+    #[doc(hidden)]
+    pub fn has_become_true(&self, run: &Run, so_far: &Judgement) -> bool {
+        let AssertionForm::Holds(expr) = &self.0 else { return false };
+        let is_true = |judgement: &Judgement| {
+            let values = values_in(judgement, run.names()).into_iter();
+            expr.eval(&Vec::from_iter(values.map(|value| value.unwrap_or(0)))) != 0
+        };
+        is_true(so_far) && !is_true(&Judge::new(run.compiled.setup.clone()).close(Micros::ZERO))
+    }
+
     /// Whether testing the assertion takes an exhaustive search, which simulates many runs.
     pub fn is_search(&self) -> bool {
         matches!(
@@ -393,9 +404,13 @@ fn variables(names: &Names) -> impl Iterator<Item = &str> {
 
 /// The values of the [`variables`]. `None` for a figure that does not arise in this run.
 pub(super) fn values(run: &Run) -> Vec<Option<i64>> {
-    let figures = figures(&run.judgement).into_iter();
+    values_in(&run.judgement, run.names())
+}
+
+fn values_in(judgement: &Judgement, names: &Names) -> Vec<Option<i64>> {
+    let figures = figures(judgement).into_iter();
     let figures = figures.map(|f| f.map(|n| i64::try_from(n).unwrap_or(i64::MAX)));
-    figures.chain(cells_at_end(run).into_iter().map(Some)).collect()
+    figures.chain(judgement.values.iter().take(names.cells.len()).copied().map(Some)).collect()
 }
 
 pub(super) fn holds(expr: &Expr, run: &Run) -> Result<(), String> {

@@ -42,7 +42,8 @@ impl Cue {
     pub(crate) fn hold_millis(self) -> Option<f64> {
         match self {
             Cue::Replay => Some(2000.0),
-            Cue::Rejection(_) | Cue::Counted | Cue::NewRound | Cue::BrokenLink => Some(4000.0),
+            Cue::Rejection(_) => Some(7000.0),
+            Cue::Counted | Cue::NewRound | Cue::BrokenLink => Some(4000.0),
             Cue::Pause(_) | Cue::Wake(_) | Cue::Harm | Cue::Link => None,
         }
     }

@@ -54,14 +54,14 @@ pub enum PlaybackAction {
 /// Moves through the story.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StoryAction {
-    /// Plays on through the slides, up to the next stop.
+    /// The same as `GoOn`. It stays for released programs.
     Play,
     /// Plays to the next slide and waits there.
     Next,
     /// Like `Next`, but hurried presses do not pass a question.
     GoOn,
     Back,
-    /// The time to read the slide with this index is over.
+    /// The question with this index has been on screen long enough to take presses.
     Read(usize),
     Open(Content),
     /// Returns from a task or an own run to the slide that it replaced.

@@ -1,5 +1,6 @@
 //! Deeds: what a part of the story asks the learner to do, and whether it is done.
 
+use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Edit, Run, When};
 use lockscope_lesson::{Defence, live, unmet};
 
@@ -182,9 +183,12 @@ impl State {
         let works = |defence: &Defence| {
             let edit = std::slice::from_ref(&defence.edit.text);
             let fixed = lesson.compile(&lesson.variants[variant].name, edit);
-            // A check that turns the true holder away is no fix.
+            // A check that turns the true holder away is no fix, and neither is one that accepts nothing.
             fixed.map(Run::of).is_ok_and(|run| {
-                first_harm(&run).is_none() && run.judgement.verdict.legit_rejected == 0
+                let mut notes = run.record.events.iter().filter_map(|event| event.note());
+                notes.any(|note| matches!(note, Testimony::Accept(..)))
+                    && first_harm(&run).is_none()
+                    && run.judgement.verdict.legit_rejected == 0
             })
         };
         let known = &self.story.script.working_defences[variant];

@@ -5,7 +5,7 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use lockscope_cluster::Cluster;
-use lockscope_core::judge::{Finding, IntervalKind};
+use lockscope_core::judge::{Finding, IntervalKind, Judgement};
 use lockscope_core::run::event::{self, Weight};
 use lockscope_core::run::{self, NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, What, World, sort, sort_by_key};
@@ -216,6 +216,12 @@ impl ShownRun {
             return Some(self.headline.clone());
         }
         Some(self.live_verdict.borrow_mut().result(&self.run, EventId(event), head.at))
+    }
+
+    /// What the judge has found up to a time.
+    pub(crate) fn judgement_at(&self, at: Micros) -> Option<Judgement> {
+        let last = EventId(self.head_at(at).event?);
+        Some(self.live_verdict.borrow_mut().judge(&self.run, last, at))
     }
 
     /// The message that an event sends, delivers or consumes, if it arrives.

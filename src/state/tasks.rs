@@ -105,8 +105,12 @@ impl State {
         let Some(claim) = holds(&show.run, line) else { return false };
         match claim.comes_true(&show.run) {
             Some(event) => show.time(event.0) <= self.playback.seen,
-            // The learner knows the metrics after seeing the deciding event.
-            None if claim.is_figure() => show.time(show.decided) <= self.playback.seen,
+            // The learner knows a figure after seeing it come true, or after the deciding event.
+            None if claim.is_figure() => {
+                let so_far = || show.judgement_at(self.playback.seen);
+                show.time(show.decided) <= self.playback.seen
+                    || so_far().is_some_and(|so_far| claim.has_become_true(&show.run, &so_far))
+            }
             None => true,
         }
     }

@@ -39,7 +39,7 @@ test("nothing starts by itself, and nothing is drawn while time stands", page(as
   assert.equal(await step(tab), 0);
   assert.equal(await tab.evaluate(() => globalThis.framesAsked), 0);
 
-  await button(tab, "Go on").click();
+  await tab.getByRole("button", { name: "Go on" }).click();
   await main(tab).click();
   await tab.waitForFunction(() => globalThis.framesAsked > 3, null, { polling: 50 });
   while ((await slide(tab)) !== "question.1") await nextSlide(tab);

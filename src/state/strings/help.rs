@@ -1,6 +1,15 @@
 //! Texts for the help dialog: its headings and the keys.
 
 pub const HELP: &str = "Keys and help";
+#[doc(hidden)]
+pub const PRESSES_TITLE: &str = "In the cluster, press";
+#[doc(hidden)]
+pub const PRESSES: &[(&str, &str)] = &[
+    ("A client", "to pause it, or to wake it"),
+    ("A server", "to switch it off or on"),
+    ("A wire", "to cut it, or to mend it"),
+    ("A message", "to hold it back, and then deliver or lose it"),
+];
 /// The keyboard shortcuts and their descriptions.
 pub const KEYS: &[(&str, &str)] = &[
     ("Space", "press the main button"),

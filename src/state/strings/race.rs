@@ -25,7 +25,7 @@ pub const RACE_WATCH_AGAIN: &str = "Watch it again";
 #[doc(hidden)]
 pub const RACE_FIGURES: &str = "All figures";
 #[doc(hidden)]
-pub const LANE_CORRECT: &str = "Correct.";
+pub const LANE_CORRECT: &str = "Nothing is lost.";
 #[doc(hidden)]
 pub const LANE_INCOMPLETE: &str = "No harm, but work is left undone.";
 
@@ -35,6 +35,7 @@ pub fn bet_question(cell: &str, expected: &str) -> String {
 }
 
 #[doc(hidden)]
-pub fn bet_result(right: usize, all: usize) -> String {
-    format!("Your bet was right for {right} of {all} designs.")
+pub fn bet_result(won: usize, picked: usize, others: usize) -> String {
+    let result = format!("Your bet: {won} of {picked} got there.");
+    if others == 0 { result } else { format!("{result} Of the others, {others} did.") }
 }

@@ -61,6 +61,7 @@ pub fn back_to_value(value: &str) -> String {
     format!("Back to {value}")
 }
 
+#[doc(hidden)]
 pub fn part_of(part: usize, all: usize) -> String {
     format!("{}. {ALL_PARTS}", part_number(part, all))
 }

@@ -59,9 +59,9 @@ pub fn RaceTrack(props: &RaceTrackProps) -> Html {
         RacePhase::Betting => (strings::RACE_START, RacePhase::Running),
         RacePhase::Over => (strings::RACE_WATCH_AGAIN, RacePhase::Running),
     };
-    let is_right =
-        |(lane, is_picked): (&RaceLane, &bool)| (lane.finish == Finish::Correct) == *is_picked;
-    let right = lanes.iter().zip(bet.iter()).filter(|pair| is_right(*pair)).count();
+    let winners = lanes.iter().zip(bet.iter()).filter(|(lane, _)| lane.finish == Finish::Correct);
+    let won = winners.clone().filter(|(_, is_picked)| **is_picked).count();
+    let picked = bet.iter().filter(|is_picked| **is_picked).count();
     let set_phase = props.phase.setter();
     html! {
         <div class="race-track screen">
@@ -75,11 +75,9 @@ pub fn RaceTrack(props: &RaceTrackProps) -> Html {
                         { narrate::moment(Micros(now.0 / 100_000 * 100_000)) }
                     </span>
                 }
-                <strong
-                    role="status"
-                >
-                    if phase == RacePhase::Over && bet.contains(&true) {
-                        { strings::bet_result(right, lanes.len()) }
+                <strong role="status">
+                    if phase == RacePhase::Over && picked > 0 {
+                        { strings::bet_result(won, picked, winners.count() - won) }
                     }
                 </strong>
             </p>

@@ -315,3 +315,15 @@ fn a_client_whose_program_is_over_can_be_broken_no_more() {
         assert_eq!(broken.show.run.unused_edits, [ended.edits.len()], "it would change nothing");
     }
 }
+
+#[test]
+fn a_step_is_done_as_soon_as_its_figure_comes_true() {
+    let lesson = lessons().into_iter().find(|l| l.id == "why-a-mutex-does-not-stretch").unwrap();
+    let state = opened(lesson).after(Action::Task(TaskAction::Level(Some(Level::Help))));
+    let state =
+        state.after(Action::Edit(EditAction::Add("at 700ms pause client-a for 20s".into())));
+    let at = |secs| state.after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(secs))));
+    assert_eq!([at(5).status(1), at(5).status(2)], [StepStatus::Open; 2]);
+    // A is still paused, so the verdict is open.
+    assert_eq!([at(15).status(1), at(15).status(2)], [StepStatus::Done; 2]);
+}

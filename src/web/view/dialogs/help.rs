@@ -8,7 +8,7 @@ use super::frame::Dialog;
 use super::settings::{SettingChange, switch};
 use crate::browser::svg_nodes::node;
 
-/// The help dialog: keyboard shortcuts and the diagram's legend.
+/// The help dialog: presses, keyboard shortcuts and the diagram's legend.
 pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Html {
     let list = |pairs: &[(&'static str, &'static str)]| {
         html! {
@@ -25,6 +25,8 @@ pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Ht
     html! {
         <Dialog title={strings::HELP} class="help" {on_close}>
             { switch(change, strings::LETTERS, "letters", letters) }
+            <h3>{ strings::PRESSES_TITLE }</h3>
+            { list(strings::PRESSES) }
             <h3>{ strings::KEYS_TITLE }</h3>
             { list(strings::KEYS) }
             <p class="quiet">{ strings::KEYS_NOTE }</p>

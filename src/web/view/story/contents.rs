@@ -1,7 +1,7 @@
 //! The row above the words: the list of parts with its progress bar, and the way to the help.
 
 use lockscope_narrate::isolated;
-use lockscope_state::action::{PageAction, PlaybackAction, StoryAction};
+use lockscope_state::action::{PageAction, PlaybackAction, StoryAction, TaskAction};
 use lockscope_state::model::DialogKind;
 use lockscope_state::script::Content;
 use lockscope_state::{Action, strings};
@@ -16,21 +16,21 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
     let slides = script.slides[..=script.end].iter().map(|slide| slide.content).enumerate();
     let listed: Vec<_> = slides.filter(|(_, content)| is_listed(*content)).collect();
     let reached = listed.partition_point(|(index, _)| *index <= state.story.slide);
-    let entries = listed.iter().enumerate().map(|(place, (_, content))| {
+    let parts = listed.iter().enumerate().map(|(place, (_, content))| {
         let onclick = on_click(to, Action::Story(StoryAction::Open(*content)));
-        html! {
-            <li>
-                <button
-                    type="button"
-                    popovertarget="contents"
-                    aria-current={(place + 1 == reached).then_some("step")}
-                    {onclick}
-                >
-                    { isolated(&state.slide_title(*content)) }
-                </button>
-            </li>
-        }
+        let is_current = place + 1 == reached && state.tasks.level.is_none();
+        entry(&state.slide_title(*content), is_current, onclick)
     });
+    let tasks = state.lesson.tasks.iter().map(|task| Some(task.level)).map(|level| {
+        let onclick = on_click(to, Action::Task(TaskAction::Level(level)));
+        entry(strings::level(level), level == state.tasks.level, onclick)
+    });
+    let place = match state.tasks.level {
+        None if state.story.slide <= script.end => strings::part_number(reached, listed.len()),
+        None => strings::GO_DEEPER.into(),
+        level => strings::level(level).into(),
+    };
+    let open_help = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Help))));
     html! {
         <div class="words-head">
             <button
@@ -38,24 +38,42 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
                 class="progress"
                 popovertarget="contents"
                 title={strings::ALL_PARTS}
-                aria-label={strings::part_of(reached, listed.len())}
+                aria-label={format!("{place}. {}", strings::ALL_PARTS)}
                 onclick={on_click(to, Action::Playback(PlaybackAction::Pause))}
             >
-                <b>{ strings::part_number(reached, listed.len()) }</b>
+                <b>{ &place }</b>
                 for place in 0..listed.len() {
                     <span class={(place < reached).then_some("reached")} />
                 }
             </button>
             <nav popover="auto" id="contents" aria-label={strings::ALL_PARTS}>
-                <ol>{ for entries }</ol>
+                <ol>{ for parts }</ol>
+                <ul>{ for tasks }</ul>
                 { close_popover("contents".into()) }
             </nav>
             if !state.presenter.present {
-                <button type="button" class="quietly" aria-haspopup="dialog" title={strings::HELP} onclick={on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Help))))}>
+                <button
+                    type="button"
+                    class="quietly"
+                    aria-haspopup="dialog"
+                    title={strings::HELP}
+                    onclick={open_help}
+                >
                     { strings::OPEN_HELP }
                 </button>
             }
         </div>
+    }
+}
+
+fn entry(title: &str, is_current: bool, onclick: Callback<MouseEvent>) -> Html {
+    let current = is_current.then_some("step");
+    html! {
+        <li>
+            <button type="button" popovertarget="contents" aria-current={current} {onclick}>
+                { isolated(title) }
+            </button>
+        </li>
     }
 }
 

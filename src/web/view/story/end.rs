@@ -46,6 +46,7 @@ pub fn story_end(props: &StateProps) -> Html {
                 <h1>{ strings::SUMMARY }</h1>
                 { say }
             }
+            { task_links(props) }
             if !lesson.remember.is_empty() {
                 <details open=true>
                     <summary>{ strings::REMEMBER }</summary>
@@ -60,7 +61,6 @@ pub fn story_end(props: &StateProps) -> Html {
             }
             <div class="ways-on">
                 { shortest_pause_button(props) }
-                { task_links(props) }
                 { link(&script.slides[0], strings::START_OVER) }
             </div>
         </div>

@@ -35,12 +35,13 @@ pub fn words(props: &StateProps) -> Html {
         own_run(props)
     };
     let class = classes!("slide", state.editing.tuning.then_some("tuning"));
+    let needs_legend = state.shows_full_picture() && state.cluster().is_none();
     html! {
         <div class="words">
             { contents(props) }
-            // The key gives each slide a new element, which starts scrolled to its top.
+            // The key gives each slide and task a new element, which starts scrolled to its top.
             <section
-                key={state.story.slide}
+                key={format!("{} {}", state.story.slide, strings::level(state.tasks.level))}
                 {class}
                 id="words"
                 tabindex="0"
@@ -51,7 +52,7 @@ pub fn words(props: &StateProps) -> Html {
                     { shortest_pause_button(props) }
                 }
             </section>
-            if let Some(chunk) = workbench_chunk::loaded().filter(|_| state.shows_full_picture() && state.cluster().is_none()) {
+            if let Some(chunk) = workbench_chunk::loaded().filter(|_| needs_legend) {
                 { (chunk.legend)(state) }
             }
             { edition_note(state) }

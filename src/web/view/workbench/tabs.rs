@@ -65,7 +65,10 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     });
     let (open, tab) = (state.workbench, state.tools.tab);
     let place = TABS.iter().position(|t| t.0 == tab).unwrap_or(0);
-    let is_large = use_state(|| false);
+    let is_large = use_state_eq(|| false);
+    // A large sheet would hide the picture that the learner has just asked for.
+    let set_large = is_large.setter();
+    use_effect_with(state.tools.every_message, move |_| set_large.set(false));
     let class = classes!("workbench", is_large.then_some("is-large"));
     html! {
         <aside {class} id="workbench" aria-label={strings::TOOLS} hidden={!open}>
@@ -73,6 +76,9 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                 <div class="tool-head">{ tabs(page, place) }{ sheet_handle(&is_large) }</div>
             }
             <div class="tool-scroll" ref={scroller}>
+                if open {
+                    { picture_tools(page) }
+                }
                 <div
                     class="tool-panel"
                     id="tool-panel"
@@ -91,7 +97,6 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                         { history(page) }
                     }
                     if open {
-                        { picture_tools(page) }
                         { playback_tools(page) }
                     }
                 </div>
