@@ -102,3 +102,14 @@ fn a_rejection_by_random_values_is_luck() {
     assert!(said.contains("random values without an order"), "{said}");
     assert!(said.contains("Client 01 and Client 03 ended without making their writes."), "{said}");
 }
+
+#[test]
+fn a_write_before_the_job_line_does_not_perform_the_job() {
+    let crashed = || {
+        Case::new(&[("taken", 0), ("x", 0)])
+            .client("first", "0s", "write taken = 1; job run; work 2s; write x = 1")
+            .edits("at 1s kill first")
+    };
+    crashed().expect("verdict Missed work");
+    crashed().client("second", "3s", "job run; write x = 1").expect("verdict Safe");
+}

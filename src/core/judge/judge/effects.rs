@@ -33,8 +33,10 @@ impl Judge {
         tally.is_owed |= task.taken.is_none();
         let state = self.sections.state(section);
         (state.performs, state.did_job) = (Some(work), false);
-        let wrote = state.writes.values().any(|w| w.is_applied && w.target == Targets::CELLS);
-        if !writes || wrote {
+        if writes {
+            // Whoever completes the job mends this section, if it stops before its next write.
+            state.serves[0] = Some(work);
+        } else {
             self.progress.worked(section.client, at);
             self.perform(id, section, false);
         }
