@@ -305,6 +305,12 @@ impl Narrator<'_> {
         let name = |id| self.client(id).map_or("a client".into(), |client| self.name(client));
         let (who, other, row) =
             (name(event), name(missed), self.row_of(missed).unwrap_or_default());
+        if self.waited_in_vain(event, missed) {
+            return format!(
+                "{who} waited for a row and then found none, although {other} had written {row}. \
+                 {who} acted on that answer, so the data is inconsistent."
+            );
+        }
         format!(
             "{who} acted on what it had read before {other} wrote {row}. Neither saw the other's \
              write, so the data is inconsistent."

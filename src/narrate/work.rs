@@ -45,6 +45,16 @@ impl<'r> Narrator<'r> {
         })
     }
 
+    /// Whether the client of `event` ended a wait without a row, after the change that it missed.
+    pub fn waited_in_vain(&self, event: EventId, missed: EventId) -> bool {
+        let table = self.own_event(missed).map(|own| &own.text);
+        let of_kind = |id, kind| self.own_event(EventId(id)).filter(|own| own.spec.kind == kind);
+        (missed.0..event.0).any(|id| {
+            let answer = of_kind(id, "proceed").and(of_kind(id + 1, "no-row"));
+            answer.is_some_and(|own| own.client == self.client(event) && Some(&own.text) == table)
+        })
+    }
+
     /// The first piece of work that took effect again: the event, the work, and how often it has.
     pub fn duplicated(&self) -> Option<(EventId, Work, usize)> {
         let mut all = self.findings_so_far().filter_map(|f| match *f {

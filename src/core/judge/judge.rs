@@ -8,6 +8,7 @@ mod progress;
 mod queue;
 mod resource;
 mod rows;
+mod unseen_rows;
 
 use super::corruption::History;
 use super::data::{Data, Measure};

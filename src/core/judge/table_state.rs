@@ -5,7 +5,8 @@ use std::rc::Rc;
 use super::ids::{CellId, RowId, Section};
 use super::report::{RowChange, RowWrite};
 use super::row_reads::RowReads;
-use crate::sim::{ConnId, EventId, MsgId, ProcId, Set};
+use super::work::Work;
+use crate::sim::{ConnId, EventId, Micros, MsgId, ProcId, Set};
 
 /// A write that a failover can undo, with what it replaced.
 #[derive(Clone, Debug)]
@@ -26,6 +27,27 @@ pub(super) struct Reservation {
     pub stopped: Option<EventId>,
 }
 
+/// A job looked for its row before the insert had committed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct EarlyLookup {
+    pub work: Work,
+    pub client: ProcId,
+    pub row: RowId,
+    pub inserter: Section,
+    pub committed: Option<Micros>,
+}
+
+/// A row that a transaction committed while another client's statement waited for that transaction.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct LateRow {
+    pub row: RowId,
+    pub event: EventId,
+    pub writer: Section,
+    pub waiter: ProcId,
+    /// The statement's section, once the statement has matched nothing although this row matches.
+    pub missed_by: Option<Section>,
+}
+
 #[derive(Clone, Default, Debug)]
 pub(super) struct TableState {
     /// The tables' first rows are in the ledger.
@@ -33,6 +55,8 @@ pub(super) struct TableState {
     pub reads: RowReads,
     pub restarted: Set<ProcId>,
     pub uncommitted: Vec<(ConnId, EventId, RowChange)>,
+    pub early_lookups: Vec<EarlyLookup>,
+    pub late_rows: Vec<LateRow>,
     pub reservations: Vec<Reservation>,
     /// The statements that have overtaken an earlier one, each with its row and its event.
     pub latest: Vec<(Rc<RowWrite>, Option<i64>, EventId)>,

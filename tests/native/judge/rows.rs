@@ -236,3 +236,41 @@ fn a_task_with_its_own_connection_can_wait_for_its_client() {
     let holds = holds.client("client", "0s", "sleep 1h").task("client", "work", "acquire");
     holds.edits("at 1s kill client").expect("free client at 1.05s");
 }
+
+#[test]
+fn a_job_that_gives_up_before_its_row_commits_is_missed() {
+    let case = |ending: &str, worker: &str| {
+        let web = format!("begin; insert into jobs set id = 1; work 2s; {ending}");
+        tables().client("web", "0s", &web).client("worker", "1s", worker)
+    };
+    let update = "update jobs set state = 1 where id == 1";
+    let look = format!("select state from jobs where id == 1; if not ok goto out; {update}; out:");
+    case("commit", &format!("job run; {look}")).expect("verdict Missed work");
+    case("commit", &format!("job run; {update}")).expect("verdict Missed work");
+    case("rollback", &format!("job run; {look}")).expect("verdict Safe");
+    for healthy in [
+        format!("repeat 2; job run; {look}; sleep 20s; end"),
+        format!("job run; {look}; sleep 2s; select state from jobs where id == 1"),
+        format!("job run; {look}; insert into jobs set id = 1 on conflict do nothing"),
+        format!("job run every 10s; {look}"),
+        "job run; update jobs set state = 1 where state == 0".into(),
+    ] {
+        case("commit", &healthy).expect("verdict Safe");
+    }
+}
+
+#[test]
+fn a_write_that_waits_misses_the_row_that_replaces_its_own() {
+    let case = |first: &str, second: &str| {
+        let program = |rest| format!("begin; delete from jobs; {rest}; work 1s; commit");
+        let case = tables().row("jobs", &[]).client("client-a", "0s", &program(first));
+        case.client("client-b", "500ms", &program(second))
+    };
+    let (replace, pay) = ("insert into jobs set id = 1", "insert into payments");
+    case(replace, pay).expect("corruption == 1; verdict Inconsistent data");
+    let said = headline(&case(replace, pay).run()).rest;
+    assert!(said.starts_with("Client B waited for a row and then found none"), "{said}");
+    case("", pay).expect("verdict Safe");
+    case(replace, "").expect("verdict Safe");
+    case(replace, &format!("{pay}; delete from jobs")).expect("verdict Safe");
+}

@@ -88,7 +88,8 @@ impl Judge {
             let mut workers = self.setup.feeds.iter().filter(|feed| feed.job == work.job);
             let is_spare =
                 tally.is_unpicked && !workers.any(|feed| self.disturbed.contains(&feed.client));
-            if tally.is_undone() && (tally.is_passed || !is_ahead && !is_spare) {
+            let is_dropped = tally.performers.is_empty() && self.is_dropped(*work, end);
+            if is_dropped || tally.is_undone() && (tally.is_passed || !is_ahead && !is_spare) {
                 missed.push(*work);
             }
         }

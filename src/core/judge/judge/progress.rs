@@ -67,7 +67,7 @@ impl Judge {
     }
 
     /// A client that works in a loop may be silent for one round longer.
-    fn patience_with(&self, client: ProcId) -> Micros {
+    pub(super) fn patience_with(&self, client: ProcId) -> Micros {
         PATIENCE.plus(self.setup.rests.get(&client).copied().unwrap_or_default())
     }
 
@@ -130,7 +130,7 @@ impl Judge {
         Some(if is_outage { Stall::Outage } else { Stall::Waits })
     }
 
-    fn is_gone(&self, client: ProcId) -> bool {
+    pub(super) fn is_gone(&self, client: ProcId) -> bool {
         self.dead.get(&client).copied().unwrap_or(false)
     }
 

@@ -29,7 +29,10 @@ impl Judge {
             self.tables.reads.forget(*client);
         }
         match report {
-            Report::Sends(attempt) => self.sends(*attempt, heard.msg),
+            Report::Sends(attempt) => {
+                self.note_new_write(attempt.section);
+                self.sends(*attempt, heard.msg);
+            }
             Report::Finds(query, row) => self.find(heard.id, query, row.as_deref()),
             Report::Changes(change, transaction) => {
                 let RowWrite { query, inserts, .. } = &*change.write;
@@ -87,7 +90,10 @@ impl Judge {
         self.tables.reads.read(query, row);
         self.pick(id, query, row.map(|row| row[0]));
         self.tasks.of(query.section).has_failed = false;
-        if row.is_none() {
+        if let Some(row) = row {
+            self.note_found_row(query.section, RowId { table: query.table, id: row[0] });
+        } else {
+            self.note_early_lookup(query);
             self.deciders.insert(query.section.client);
         }
     }
@@ -151,7 +157,8 @@ impl Judge {
         }
         for (_, change) in &changes {
             let section = change.write.attempt.section;
-            if let Some((cycle, culprit)) = self.tables.reads.cycle(section) {
+            let half_seen = self.half_seen_commit(section);
+            if let Some((cycle, culprit)) = self.tables.reads.cycle(section).or(half_seen) {
                 self.out.verdict.corruption += 1;
                 self.out.findings.push(Finding::Corruption { event: heard.id, culprit, cycle });
             }
@@ -179,6 +186,7 @@ impl Judge {
             self.lost_update(heard.id, lost);
         }
         self.tables.reads.change(change, changed | computed, made);
+        self.note_committed_row(heard.at, made, section, id);
         let existed = old.is_some();
         self.journal.push((heard.node, section, Applied::Row(id, old)));
         self.queue_row(id, change.values.as_deref(), Some(section));
@@ -286,6 +294,8 @@ impl Judge {
         self.remember(write, None, heard.id);
         if !write.inserts {
             self.tables.reads.read(&write.query, None);
+            self.note_early_lookup(&write.query);
+            self.note_missed_rows(&write.query);
         }
         // A worker that fails to reserve its row leaves that row's work to another.
         let task = self.tasks.of(section);

@@ -1,0 +1,102 @@
+//! Judges statements that find nothing only because their snapshot lacks a row.
+//!
+//! Under Read Committed, a statement sees the rows that were committed when it began, however long
+//! it waits afterwards.
+
+use super::Judge;
+use crate::judge::data::matches;
+use crate::judge::ids::{RowId, Section};
+use crate::judge::report::RowQuery;
+use crate::judge::table_state::{EarlyLookup, LateRow};
+use crate::judge::work::{Subject, Work};
+use crate::sim::{EventId, Micros};
+
+impl Judge {
+    /// Notes the uncommitted inserts that a job's statement would have found.
+    pub(super) fn note_early_lookup(&mut self, query: &RowQuery) {
+        let Some(work) = self.tasks.of(query.section).named else { return };
+        // A job that polls for any row, or in each period, does not expect one to exist.
+        if query.tested & 1 == 0 || matches!(work.subject, Subject::Period(_)) {
+            return;
+        }
+        for (_, _, change) in &self.tables.uncommitted {
+            let row = RowId { table: change.write.query.table, id: change.id };
+            if row.table == query.table
+                && !self.data.rows.contains_key(&row)
+                && change.values.as_ref().is_some_and(|new| matches(query.filter.as_ref(), new))
+            {
+                let (client, inserter) = (query.section.client, change.write.attempt.section);
+                let lookup = EarlyLookup { work, client, row, inserter, committed: None };
+                self.tables.early_lookups.push(lookup);
+            }
+        }
+    }
+
+    /// A job that finds the row after all has not dropped it.
+    pub(super) fn note_found_row(&mut self, section: Section, row: RowId) {
+        let job = self.tasks.of(section).named.map(|work| work.job);
+        self.tables.early_lookups.retain(|early| (Some(early.work.job), early.row) != (job, row));
+    }
+
+    /// A task that writes again goes on with its job, and its statement gets a new snapshot.
+    pub(super) fn note_new_write(&mut self, section: Section) {
+        let named = self.tasks.of(section).named;
+        self.tables.early_lookups.retain(|early| Some(early.work) != named);
+        self.tables
+            .late_rows
+            .retain(|late| late.waiter != section.client || late.missed_by.is_some());
+    }
+
+    /// A change is committed. Whoever writes a row again has dealt with it.
+    pub(super) fn note_committed_row(
+        &mut self,
+        at: Micros,
+        event: EventId,
+        writer: Section,
+        row: RowId,
+    ) {
+        self.tables.early_lookups.retain_mut(|early| {
+            if early.inserter == writer {
+                early.committed = Some(at);
+            }
+            early.inserter == writer || early.row != row
+        });
+        self.tables.late_rows.retain(|late| late.row != row);
+        for wait in &self.progress.row_waits {
+            if wait.conn.is_some() && wait.blockers.contains(&writer.client) {
+                let waiter = wait.client;
+                self.tables.late_rows.push(LateRow { row, event, writer, waiter, missed_by: None });
+            }
+        }
+    }
+
+    /// Notes the late rows that a write should have matched, although it matched nothing.
+    pub(super) fn note_missed_rows(&mut self, query: &RowQuery) {
+        for late in &mut self.tables.late_rows {
+            let row = self.data.rows.get(&late.row);
+            if (late.waiter, late.row.table) == (query.section.client, query.table)
+                && row.is_some_and(|row| matches(query.filter.as_ref(), row))
+            {
+                late.missed_by = Some(query.section);
+            }
+        }
+    }
+
+    /// A section that saw one change of a transaction and missed another comes both after and
+    /// before it. Returns the two sections, and the missed change.
+    pub(super) fn half_seen_commit(&mut self, section: Section) -> Option<(Vec<Section>, EventId)> {
+        let late = *self.tables.late_rows.iter().find(|late| late.missed_by == Some(section))?;
+        self.tables.late_rows.retain(|late| late.missed_by != Some(section));
+        Some((vec![section, late.writer], late.event))
+    }
+
+    /// Whether a job gave up on a row that exists now. A living client gets time to look again.
+    pub(super) fn is_dropped(&self, work: Work, end: Micros) -> bool {
+        self.tables.early_lookups.iter().any(|early| {
+            let is_over = |at| {
+                self.is_gone(early.client) || end.since(at) >= self.patience_with(early.client)
+            };
+            early.work == work && early.committed.is_some_and(is_over)
+        })
+    }
+}
