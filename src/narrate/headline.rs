@@ -68,7 +68,11 @@ impl Narrator<'_> {
             Ending::RejectedByLuck | Ending::Rejected => {
                 paragraph(&[self.fenced(), unharmed(), self.luck(), self.unmade()])
             }
-            Ending::NeverApplied => paragraph(&[self.unmade(), unharmed()]),
+            Ending::NeverApplied => {
+                let cause =
+                    self.judged.unmade.iter().find_map(|unmade| self.was_rejected(unmade.1));
+                paragraph(&[cause, self.unmade(), unharmed()])
+            }
             Ending::NearMiss => self.near_miss(&self.judged.verdict),
             _ => self.calm(&self.judged.verdict),
         };
@@ -170,6 +174,15 @@ impl Narrator<'_> {
         format!("{} accepted {}.", self.actor(event), self.named(event))
     }
 
+    /// Gives the reason, if the event is a rejection.
+    fn was_rejected(&self, event: EventId) -> Option<String> {
+        let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
+            return None;
+        };
+        let (resource, operation) = (self.actor(event), self.named(event));
+        Some(format!("{resource} rejected {operation} because {}.", self.reason(op, *why)))
+    }
+
     fn corruption(&self) -> Option<String> {
         let (event, culprit) = self.find(|f| match f {
             Finding::Corruption { event, culprit, .. } => Some((*event, *culprit)),
@@ -256,12 +269,11 @@ impl Narrator<'_> {
             Finding::LegitRejected { event } => Some(*event),
             _ => None,
         })?;
-        let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
+        let Testimony::Reject(op, ..) = self.run.record.event(event).note()? else {
             return None;
         };
-        let (resource, operation) = (self.actor(event), self.named(event));
         Some(paragraph(&[
-            Some(format!("{resource} rejected {operation} because {}.", self.reason(op, *why))),
+            self.was_rejected(event),
             Some(format!(
                 "{} held {} at the time.",
                 self.name(op.section.client),

@@ -194,7 +194,7 @@ impl Narrator<'_> {
             () if v.stale_accepted > 0 => Ending::Harmless,
             () if v.stale_rejected > 0 && self.is_lucky() => Ending::RejectedByLuck,
             () if v.stale_rejected > 0 => Ending::Rejected,
-            () if self.has_vanished_write() => Ending::NeverApplied,
+            () if !self.judged.unmade.is_empty() => Ending::NeverApplied,
             () if near_misses != [0; 5] || self.assumed_grant().is_some() => Ending::NearMiss,
             () => Ending::Safe,
         }
@@ -205,14 +205,6 @@ impl Narrator<'_> {
         let mut notes = self.events.iter().map(|event| event.note());
         self.run.names().wording.token == UNORDERED
             && notes.any(|note| matches!(note, Some(Testimony::Reject(_, _, Rejection::Lower(_)))))
-    }
-
-    /// Whether a client ended after a write that no check rejected, but that was never applied.
-    fn has_vanished_write(&self) -> bool {
-        self.judged.unmade.iter().any(|(_, event)| {
-            let note = self.run.record.event(*event).note();
-            !matches!(note, Some(Testimony::Reject(_, _, why)) if *why != Rejection::NoSession)
-        })
     }
 
     /// Whether every client had crashed and none had started again when the run ended.

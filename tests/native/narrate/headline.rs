@@ -180,3 +180,12 @@ fn a_promise_that_its_holder_gave_up_is_no_lease_that_ended() {
         "{said}"
     );
 }
+
+#[test]
+fn a_client_that_ends_after_a_rejected_write_is_not_safe() {
+    let case = |program| Case::new(&[("x", 0)]).client("client-a", "0s", program);
+    let verdict = narrate::headline(&case("write x = 1").set("resource.check", "token").run());
+    assert_eq!(verdict.word, "Write never applied.");
+    assert!(verdict.rest.contains("came without a token"), "{}", verdict.rest);
+    case("write x = 1 where x == 5").expect("verdict Safe");
+}
