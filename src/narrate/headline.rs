@@ -1,6 +1,6 @@
 //! The headline: a run's result, then a few sentences that explain it.
 
-use lockscope_core::judge::{Finding, Judgement, Mode, Section, Testimony, Verdict};
+use lockscope_core::judge::{Finding, Judgement, Mode, Section, Stall, Testimony, Verdict};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, EventId, Micros, ProcId, sort};
 
@@ -54,7 +54,7 @@ impl Narrator<'_> {
                 let who = self
                     .who_is_stalled(ending)
                     .map(|who| format!("The data was not harmed, but {who}."));
-                paragraph(&[who, kept, cause, self.unmade()])
+                paragraph(&[who, self.last_rejection(), kept, cause, self.unmade()])
             }
             Ending::HolderRejected => {
                 let stale = self.stale_and_accepted().or_else(|| self.fenced());
@@ -181,6 +181,17 @@ impl Narrator<'_> {
         };
         let (resource, operation) = (self.actor(event), self.named(event));
         Some(format!("{resource} rejected {operation} because {}.", self.reason(op, *why)))
+    }
+
+    /// Describes the last rejection of a client that retries in vain, unless a write followed it.
+    fn last_rejection(&self) -> Option<String> {
+        let last = self.events.iter().rposition(|event| match event.note() {
+            Some(Testimony::Reject(op, ..)) => {
+                self.judged.stalled.contains(&(op.section.client, Stall::InVain))
+            }
+            note => matches!(note, Some(Testimony::Accept(..))),
+        })?;
+        self.was_rejected(EventId(last as u32))
     }
 
     fn corruption(&self) -> Option<String> {

@@ -27,6 +27,17 @@ impl RowWait {
     }
 }
 
+/// A client's rejected writes since the last effect of any client.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Rejections {
+    pub client: ProcId,
+    pub count: u32,
+    pub first: Micros,
+    pub last: Micros,
+    /// The writes only failed their own condition.
+    are_declined: bool,
+}
+
 /// The attempts and the work of a run so far.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Progress {
@@ -38,6 +49,7 @@ pub(super) struct Progress {
     /// Whether any client has ever held a lock.
     any: bool,
     pub row_waits: Vec<RowWait>,
+    pub rejections: Vec<Rejections>,
     /// The clients whose last transaction was rolled back to end a deadlock.
     pub victims: Set<ProcId>,
     /// When each client last had an effect.
@@ -93,6 +105,28 @@ impl Progress {
     pub fn worked(&mut self, client: ProcId, at: Micros) {
         self.row_waits.retain(|wait| wait.client != client || wait.conn.is_some());
         self.effects.insert(client, at);
+        self.rejections.clear();
+    }
+
+    /// Records a rejected write.
+    pub fn rejected(&mut self, client: ProcId, at: Micros, is_declined: bool) {
+        if let Some(own) = self.rejections.iter_mut().find(|own| own.client == client) {
+            (own.count, own.last) = (own.count + 1, at);
+            own.are_declined &= is_declined;
+        } else {
+            self.rejections.push(Rejections {
+                client,
+                count: 1,
+                first: at,
+                last: at,
+                are_declined: is_declined,
+            });
+        }
+    }
+
+    /// A client that reads again after a failed condition is polling.
+    pub fn has_read(&mut self, client: ProcId) {
+        self.rejections.retain(|own| own.client != client || !own.are_declined);
     }
 
     /// When a client last had an effect. With `or_computed`, the end of its `work` counts too.

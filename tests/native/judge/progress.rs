@@ -181,3 +181,33 @@ fn a_holder_that_never_looks_again_leaves_its_lock_unused() {
     let case = Case::new(&[]).system("zookeeper").client("client-a", "0s", "enter; sleep 18s");
     case.client("client-b", "1s", "acquire; work 1s; release").expect("orphan_us > 15000000");
 }
+
+#[test]
+fn clients_whose_writes_are_all_rejected_make_no_progress() {
+    let program = "again:; acquire; read x; work 1s; write x = x + 1; if rejected goto again";
+    let case = Case::new(&[("x", 0)]).set("lease.ttl", "500ms").set("resource.check", "token");
+    let case = case.set("resource.reads", "token").client("client-a", "0s", program);
+    let case = case.client("client-b", "500ms", program);
+    case.expect("stalled == 2; verdict No progress");
+    assert!(headline(&case.run()).rest.contains("rejected"));
+    case.edits("at 30s kill client-b").expect("stalled == 0; x == 1");
+}
+
+#[test]
+fn a_failing_condition_is_a_stall_only_if_it_rests_on_an_old_read() {
+    let case = |round: &str, other: &str| {
+        let leader = format!("acquire; read x as seen; loop; sleep 2s; {round}; end");
+        let case = Case::new(&[("x", 0)]).system("kubernetes").client("leader", "0s", &leader);
+        case.client("other", "1s", other)
+    };
+    let outdated = "write x = seen + 1 where x == seen";
+    case(outdated, "write x = 5").expect("verdict No progress");
+    case(outdated, "loop; write x = 5; sleep 25s; end").expect("stalled == 0");
+    for poll in [
+        "write x = 2 where x == 1",
+        "read x as seen; write x = seen - 1 where x > 5",
+        "write x = seen + 5 where x < seen + 5",
+    ] {
+        case(poll, "write x = 5").expect("stalled == 0; verdict Safe");
+    }
+}

@@ -2,7 +2,7 @@
 
 use super::Judge;
 use crate::judge::ids::LockId;
-use crate::judge::stalls::ROUNDS;
+use crate::judge::stalls::{ROUNDS, Rejections};
 use crate::judge::terms::Ask;
 use crate::judge::verdict::Stall;
 use crate::sim::{Micros, ProcId, Table};
@@ -36,6 +36,7 @@ impl Judge {
         }
         self.close_row_waits(end, &mut stalled);
         self.close_stuck_work(end, &mut stalled);
+        self.close_rejections(end, &mut stalled);
         let leaders = &self.setup.leaders;
         if self.is_unserved && leaders.iter().all(|client| self.disturbed.contains(client)) {
             let living = leaders
@@ -62,6 +63,23 @@ impl Judge {
             let is_long = end.since(since) >= self.patience_with(*client);
             if is_open && waits && is_long && !self.progress.is_busy(*client, end) {
                 stalled.insert(*client, Stall::Outage);
+            }
+        }
+    }
+
+    /// Finds the clients whose writes keep being rejected while no other client works.
+    fn close_rejections(&self, end: Micros, stalled: &mut Table<ProcId, Stall>) {
+        let all = &self.progress.rejections;
+        let is_rejected = |client| all.iter().any(|own| own.client == client);
+        if self.setup.writers.iter().any(|&other| !is_rejected(other) && self.works(other, end)) {
+            return;
+        }
+        for &Rejections { client, count, first, last, .. } in all {
+            let still_tries =
+                end.since(last) < self.patience_with(client) || self.progress.is_busy(client, end);
+            if count >= ROUNDS && last.since(first) >= PATIENCE && still_tries && self.runs(client)
+            {
+                stalled.insert(client, Stall::InVain);
             }
         }
     }

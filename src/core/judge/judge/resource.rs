@@ -86,6 +86,7 @@ impl Judge {
             return;
         };
         self.memory.read(&op, version);
+        self.progress.has_read(op.section.client);
         self.tasks.of(op.section).has_failed = false;
         let mut cycle = None;
         if !self.history.has(op.section) {
@@ -190,6 +191,12 @@ impl Judge {
         self.overtakers.iter().filter(|other| own(other)).find(waited).map(|other| other.event)
     }
 
+    /// Whether a write would change a cell on the basis of a read of that cell. Any other write
+    /// that fails its condition may be an idle poll.
+    fn is_update(&self, op: &Operation, write: &Write) -> bool {
+        write.from.has(op.cell) && self.data.cells.get(usize::from(op.cell.0)) != Some(&write.value)
+    }
+
     pub(super) fn reject(
         &mut self,
         id: EventId,
@@ -206,7 +213,11 @@ impl Judge {
             Rejection::Unmet(Unmet::Cells) => write.map_or(Cells::default(), |w| w.0.tests),
             _ => Cells::default(),
         };
-        if let Rejection::Unmet(Unmet::Cells | Unmet::Fresh) = why {
+        let is_declined = matches!(why, Rejection::Unmet(Unmet::Cells | Unmet::Fresh));
+        if write.is_some_and(|write| !is_declined || self.is_update(op, &write.0)) {
+            self.progress.rejected(op.section.client, at, is_declined);
+        }
+        if is_declined {
             self.declined(op.section);
             let is_earlier = |other: &Operation| {
                 other.section.client == op.section.client && other.section < op.section
