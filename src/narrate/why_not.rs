@@ -228,13 +228,17 @@ impl Narrator<'_> {
             1 => ("holds", "is", "the holder releases it", "the lease expires"),
             _ => ("hold", "are", "all holders release it", "their leases expire"),
         };
-        let by_time = by_clock.is_some() || holders.iter().any(|i| self.term(i.grant).is_some());
+        let wording = self.run.names().wording;
+        // Such a grant has no duration of its own, but it ends with its client's lease.
+        let is_leased = wording.untimed_grant == wording.timed_grant;
+        let by_time =
+            is_leased || by_clock.is_some() || holders.iter().any(|i| self.term(i.grant).is_some());
         let is_down = holders.iter().all(|i| self.is_down(i.client, last));
         let is_session = |what: &What<Testimony>| matches!(what, What::Note(Testimony::Session(_)));
         let has_session = |i: &&Interval| self.previous(i.client, last, is_session).is_some();
         let has_exited =
             |i: &&Interval| self.previous(i.client, last, |w| *w == What::End(0)).is_some();
-        let by_session = self.run.names().wording.held_by_session;
+        let by_session = wording.held_by_session;
         let end = match (is_down, by_time) {
             (_, false) if by_session && (is_down || holders.iter().all(has_exited)) => {
                 "stays taken until the session that holds it ends".into()

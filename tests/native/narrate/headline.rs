@@ -189,3 +189,18 @@ fn a_client_that_ends_after_a_rejected_write_is_not_safe() {
     assert!(verdict.rest.contains("came without a token"), "{}", verdict.rest);
     case("write x = 1 where x == 5").expect("verdict Safe");
 }
+
+#[test]
+fn a_dead_holders_etcd_lock_ends_with_its_lease() {
+    let case = Case::new(&[]).system("etcd").client("client-a", "0s", "acquire; work 1h");
+    let case = case.client("client-b", "1s", "acquire").edits("at 900ms kill client-a");
+    let said = narrate::headline(&case.until("30s").run()).rest;
+    assert!(said.contains("The lock becomes free when the lease expires."), "{said}");
+}
+
+#[test]
+fn the_log_says_when_a_row_lock_ends() {
+    let case = Case::new(&[("x", 0)]).system("postgres");
+    let said = narrate::log(&case.client("client-a", "0s", "begin; lock-row x; commit").run());
+    assert!(said.contains("locks the “x” row until Client A's transaction ends."), "{said}");
+}

@@ -89,7 +89,7 @@ pub(super) const LOCK_ROW: EventSpec = EventSpec {
     kind: "lock-row",
     about: "A transaction locks the row of a cell.",
     weight: Step,
-    says: "{node} locks the “{text}” row for {client}.",
+    says: "{node} locks the “{text}” row until {client}'s transaction ends.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Hold, "row locked"),
 };
 
