@@ -201,7 +201,11 @@ impl ExprParser<'_, '_, '_> {
             return other(self.scanner).map(Expr::Var);
         }
         let place = self.names.iter().position(|n| n == token.text).ok_or_else(|| {
-            let known = instead(token.text, "names", self.names.iter().map(String::as_str));
+            // Only a program can be without names, before it sets its first local.
+            let known = match self.names.iter().all(String::is_empty) {
+                true => format!("; set it first, for example with `let {} = 0`", token.text),
+                false => instead(token.text, "names", self.names.iter().map(String::as_str)),
+            };
             self.scanner.wrong(token, format!("there is no `{}` here{known}", token.text))
         })?;
         self.scanner.take(wanted)?;

@@ -1,6 +1,7 @@
 //! Tests of pieces of work: their subjects, missed work, and what the verdict says about both.
 
 use lockscope::narrate::headline;
+use lockscope::sim::{Expr, Scanner};
 
 use crate::support::Case;
 
@@ -112,4 +113,10 @@ fn a_write_before_the_job_line_does_not_perform_the_job() {
     };
     crashed().expect("verdict Missed work");
     crashed().client("second", "3s", "job run; write x = 1").expect("verdict Safe");
+}
+
+#[test]
+fn a_subject_that_was_never_set_gets_a_hint() {
+    let error = Expr::parse(&mut Scanner::new("next"), &[]).unwrap_err();
+    assert!(error.message.ends_with("set it first, for example with `let next = 0`"));
 }
