@@ -1,6 +1,6 @@
 //! The headline: a run's result, then a few sentences that explain it.
 
-use lockscope_core::judge::{Finding, Judgement, Mode, Section, Testimony, Verdict};
+use lockscope_core::judge::{Finding, Judgement, Mode, Section, Stall, Testimony, Verdict};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, EventId, Micros, ProcId, sort};
 
@@ -54,7 +54,7 @@ impl Narrator<'_> {
                 let who = self
                     .who_is_stalled(ending)
                     .map(|who| format!("The data was not harmed, but {who}."));
-                paragraph(&[who, kept, cause, self.unmade()])
+                paragraph(&[who, self.last_rejection(), kept, cause, self.unmade()])
             }
             Ending::HolderRejected => {
                 let stale = self.stale_and_accepted().or_else(|| self.fenced());
@@ -68,7 +68,11 @@ impl Narrator<'_> {
             Ending::RejectedByLuck | Ending::Rejected => {
                 paragraph(&[self.fenced(), unharmed(), self.luck(), self.unmade()])
             }
-            Ending::NeverApplied => paragraph(&[self.unmade(), unharmed()]),
+            Ending::NeverApplied => {
+                let cause =
+                    self.judged.unmade.iter().find_map(|unmade| self.was_rejected(unmade.1));
+                paragraph(&[cause, self.unmade(), unharmed()])
+            }
             Ending::NearMiss => self.near_miss(&self.judged.verdict),
             _ => self.calm(&self.judged.verdict),
         };
@@ -170,6 +174,26 @@ impl Narrator<'_> {
         format!("{} accepted {}.", self.actor(event), self.named(event))
     }
 
+    /// Gives the reason, if the event is a rejection.
+    fn was_rejected(&self, event: EventId) -> Option<String> {
+        let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
+            return None;
+        };
+        let (resource, operation) = (self.actor(event), self.named(event));
+        Some(format!("{resource} rejected {operation} because {}.", self.reason(op, *why)))
+    }
+
+    /// Describes the last rejection of a client that retries in vain, unless a write followed it.
+    fn last_rejection(&self) -> Option<String> {
+        let last = self.events.iter().rposition(|event| match event.note() {
+            Some(Testimony::Reject(op, ..)) => {
+                self.judged.stalled.contains(&(op.section.client, Stall::InVain))
+            }
+            note => matches!(note, Some(Testimony::Accept(..))),
+        })?;
+        self.was_rejected(EventId(last as u32))
+    }
+
     fn corruption(&self) -> Option<String> {
         let (event, culprit) = self.find(|f| match f {
             Finding::Corruption { event, culprit, .. } => Some((*event, *culprit)),
@@ -256,12 +280,11 @@ impl Narrator<'_> {
             Finding::LegitRejected { event } => Some(*event),
             _ => None,
         })?;
-        let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
+        let Testimony::Reject(op, ..) = self.run.record.event(event).note()? else {
             return None;
         };
-        let (resource, operation) = (self.actor(event), self.named(event));
         Some(paragraph(&[
-            Some(format!("{resource} rejected {operation} because {}.", self.reason(op, *why))),
+            self.was_rejected(event),
             Some(format!(
                 "{} held {} at the time.",
                 self.name(op.section.client),

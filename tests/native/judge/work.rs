@@ -1,6 +1,7 @@
 //! Tests of pieces of work: their subjects, missed work, and what the verdict says about both.
 
 use lockscope::narrate::headline;
+use lockscope::sim::{Expr, Scanner};
 
 use crate::support::Case;
 
@@ -101,4 +102,21 @@ fn a_rejection_by_random_values_is_luck() {
     let said = explanation(&case);
     assert!(said.contains("random values without an order"), "{said}");
     assert!(said.contains("Client 01 and Client 03 ended without making their writes."), "{said}");
+}
+
+#[test]
+fn a_write_before_the_job_line_does_not_perform_the_job() {
+    let crashed = || {
+        Case::new(&[("taken", 0), ("x", 0)])
+            .client("first", "0s", "write taken = 1; job run; work 2s; write x = 1")
+            .edits("at 1s kill first")
+    };
+    crashed().expect("verdict Missed work");
+    crashed().client("second", "3s", "job run; write x = 1").expect("verdict Safe");
+}
+
+#[test]
+fn a_subject_that_was_never_set_gets_a_hint() {
+    let error = Expr::parse(&mut Scanner::new("next"), &[]).unwrap_err();
+    assert!(error.message.ends_with("set it first, for example with `let next = 0`"));
 }

@@ -180,3 +180,27 @@ fn a_promise_that_its_holder_gave_up_is_no_lease_that_ended() {
         "{said}"
     );
 }
+
+#[test]
+fn a_client_that_ends_after_a_rejected_write_is_not_safe() {
+    let case = |program| Case::new(&[("x", 0)]).client("client-a", "0s", program);
+    let verdict = narrate::headline(&case("write x = 1").set("resource.check", "token").run());
+    assert_eq!(verdict.word, "Write never applied.");
+    assert!(verdict.rest.contains("came without a token"), "{}", verdict.rest);
+    case("write x = 1 where x == 5").expect("verdict Safe");
+}
+
+#[test]
+fn a_dead_holders_etcd_lock_ends_with_its_lease() {
+    let case = Case::new(&[]).system("etcd").client("client-a", "0s", "acquire; work 1h");
+    let case = case.client("client-b", "1s", "acquire").edits("at 900ms kill client-a");
+    let said = narrate::headline(&case.until("30s").run()).rest;
+    assert!(said.contains("The lock becomes free when the lease expires."), "{said}");
+}
+
+#[test]
+fn the_log_says_when_a_row_lock_ends() {
+    let case = Case::new(&[("x", 0)]).system("postgres");
+    let said = narrate::log(&case.client("client-a", "0s", "begin; lock-row x; commit").run());
+    assert!(said.contains("locks the “x” row until Client A's transaction ends."), "{said}");
+}
