@@ -151,6 +151,7 @@ function leave() {
 function begin(question) {
   if (begun === question) return;
   leave();
+  room.querySelector("iframe")?.remove();
   begun = question;
   seen.clear();
   ownAnswer.value = "";
@@ -192,6 +193,8 @@ function answering(question) {
 function showing(question) {
   byId("to-answer").href = `#${question.id}/answer`;
   byId("asked").textContent = question.querySelector("h1").textContent;
+  // The way back from the model answer leads to the run as it was left.
+  if (room.querySelector("iframe")) return byId("showing");
   const frame = Object.assign(document.createElement("iframe"), { src: question.dataset.run, title: WORDS.frame, name: "whole-window" });
   // This page's style sheet hides the lesson's ways out of the exercise.
   frame.addEventListener("load", () => {
@@ -215,7 +218,6 @@ function show() {
   const question = questions.find((one) => one.id === id);
   begin(question);
   runClock(false);
-  room.querySelector("iframe")?.remove();
   const showStep = new Map([["run", showing], ["answer", comparing]]).get(step) ?? answering;
   seen.add(showStep);
   const screen = question ? showStep(question) : overview();

@@ -6,7 +6,7 @@ import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, sideways, step, verdict } from "./lesson_page.mjs";
 import { ALL_CASES, drawn, focusIs, go, page, sample, shot } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, main, nextSlide, openToday, reaches, slide, storyAddress, words } from "./story.mjs";
-import { addEdits, showTools, tool, workbench } from "./workbench.mjs";
+import { addEdits, showEveryMessage, showTools, tool, workbench } from "./workbench.mjs";
 
 /** These lessons and this case have the kinds of markup that the others repeat. */
 const OTHERS = ALL_CASES
@@ -281,7 +281,7 @@ test("forced colours keep every word, shape and pattern", page(async ({ open }) 
   const unpainted = () => tab.locator(".picture :is(path, text, rect)").evaluateAll((all) =>
     all.map((shape) => getComputedStyle(shape)).filter(({ fill, stroke }) => fill === "none" && stroke === "none").length);
   for (const view of ["story", "workbench"]) {
-    if (view === "workbench") await showTools(tab);
+    if (view === "workbench") await showTools(tab).then(() => showEveryMessage(tab));
     await tab.emulateMedia({ forcedColors: "active" });
     await accessible(tab);
     await shot(tab, `forced-colours-${view}`);

@@ -555,12 +555,12 @@ const IN_THE_STORY = [
     await reaches(tab, "rejected");
   }],
 
-  ["a deed is done, stopped and taken back", "break-it", async (device) => {
+  ["a deed is done and taken back", "break-it", async (device) => {
     const { tab } = device;
     const healthy = await hash(tab);
     await device.press(button(tab, "Pause A for 12 s"));
     await changes(tab, healthy);
-    await device.press(button(tab, "Stop"));
+    await tab.locator("#lesson:not([data-playing])").waitFor();
     while (await button(tab, "Back").count()) await device.press(button(tab, "Back"));
     assert.equal(await hash(tab), healthy);
   }],

@@ -58,9 +58,11 @@ test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({
   const tab = await openFast(open, "redlock", { reducedMotion: "reduce" });
   await main(tab).focus();
   await tab.keyboard.press("Tab");
-  assert.equal(await focused(tab), "Pause A");
+  assert.equal(await focused(tab), "Switch off two nodes", "the deed comes first");
+  await tab.keyboard.press("ArrowDown");
+  assert.match(await focused(tab), / A$/);
   const step = await tab.locator(".stage").getAttribute("data-step");
-  for (const [key, name] of [["ArrowUp", /^Cut the link/], ["Home", /Redis 1$/], ["End", /Storage$/], ["ArrowUp", /and Storage$/]]) {
+  for (const [key, name] of [["ArrowDown", /^Cut the link/], ["Home", /Redis 1$/], ["End", /Storage$/], ["ArrowUp", /and Storage$/]]) {
     await tab.keyboard.press(key);
     assert.match(await focused(tab), name);
   }

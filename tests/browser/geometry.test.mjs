@@ -32,12 +32,12 @@ function outOfSight() {
   return scrollWidth > innerWidth || scrollHeight > innerHeight ? [...lost, "the page can scroll"] : lost;
 }
 
-/** Runs in the page. Counts the visible controls and words, and the cluster's words apart. Figures are no words. */
+/** Runs in the page. Counts the visible controls outside the picture, the words, and the cluster's words apart. Figures are no words. */
 function firstSight() {
   const seen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".aloud");
   const controls = [...document.querySelectorAll("a[href], button, input, select, textarea, summary, [role=slider]")];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  const count = { controls: controls.filter((control) => seen(control) && !control.closest(".cluster")).length, words: 0, clusterWords: 0 };
+  const count = { controls: controls.filter((control) => seen(control) && !control.closest(".stage")).length, words: 0, clusterWords: 0 };
   while (walker.nextNode()) {
     const { parentElement, data } = walker.currentNode;
     const words = data.replace(/\d\s?m?s\b/g, "").split(/\s+/).filter((word) => /\p{L}/u.test(word));

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, heard, sideways } from "./lesson_page.mjs";
 import { below, focusIs, page, shot } from "./lib.mjs";
-import { openTools } from "./workbench.mjs";
+import { openTools, showEveryMessage } from "./workbench.mjs";
 
 const RACE = "#/lesson/lease-expiration?run=fixed&event=200";
 
@@ -50,6 +50,7 @@ test("by keys alone: why a write was rejected, each step of the answer, and back
 
 test("by touch alone: a tap on the picture selects it everywhere, and asks why", page(async ({ open }) => {
   const tab = await inspect(open, "#/lesson/lease-expiration?event=45", PHONE);
+  await showEveryMessage(tab);
   const box = await tab.locator(".picture text", { hasText: /expires/ }).first().boundingBox();
   await tab.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
   const chosen = tab.locator(".chosen");
@@ -107,7 +108,7 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; Es
   await same.getByRole("img", { name: /^What Client A has seen/ }).waitFor();
   await tab.keyboard.press("Escape");
   await hears(tab, "You can see all nodes again");
-  await tab.locator(".picture [data-event]").first().waitFor();
+  await tab.locator(".picture [data-event] text").first().waitFor();
   await focusIs(tab, "main");
 }));
 
@@ -143,6 +144,7 @@ test("the cluster is one key away, also in the workbench, and an old link to the
 
 test("what a real server answered is one click away from the answer", page(async ({ open }) => {
   const tab = await inspect(open, "#/lesson/one-redis?event=30");
+  await showEveryMessage(tab);
   const box = await tab.locator(".picture text", { hasText: "OK" }).first().boundingBox();
   await tab.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   const badge = tab.locator(".chosen .badge").first();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, button, dialog, hash, heard, openLesson, pressKeys, stage, step } from "./lesson_page.mjs";
 import { below, drawn, focusIs, page } from "./lib.mjs";
-import { changeSettings, editsOf, openTools, showTools, tool } from "./workbench.mjs";
+import { changeSettings, editsOf, openTools, showTools, tool, showEveryMessage } from "./workbench.mjs";
 
 test("a lesson listens to keys as soon as it is open", page(async ({ open }) => {
   const tab = await openLesson(open, RACE);
@@ -39,7 +39,7 @@ test("a lane is selected by keys, is seen and said, and P, X and C act on it", p
   const before = await hash(tab);
   await pressKeys(tab, "ArrowRight", "ArrowRight", "]");
   assert.equal(await heard(tab), "Client B is selected.");
-  assert.match(await tab.locator(".lane.selected").getAttribute("aria-label"), /^Client B: .*selected$/);
+  assert.match(await tab.locator(".lane.selected").getAttribute("aria-label"), /^B: .*selected$/);
   assert.equal(await tab.locator("#program").getAttribute("aria-label"), "Client B’s program");
 
   await pressKeys(tab, "p");
@@ -158,6 +158,7 @@ test("keys work wherever the focus is, but in fields and dialogs, and arrows scr
   await tab.keyboard.type("kgp");
   assert.equal(await tab.locator("#edit").inputValue(), "kgp");
   assert.equal(await dialog(tab).count(), 0);
+  await showEveryMessage(tab);
   await pressKeys(tab, "ArrowDown");
   await tab.waitForFunction(() => document.querySelector("#stage").scrollTop > 0);
   assert.equal(await step(tab), 0);

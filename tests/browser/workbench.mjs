@@ -20,6 +20,12 @@ export async function openTools(open, address, name, options) {
   return tab;
 }
 
+/** Turns the history into the dense diagram. The workbench must be open. */
+export async function showEveryMessage(tab) {
+  const off = tab.getByRole("switch", { name: "Show every message", checked: false });
+  if (await off.count()) await off.click();
+}
+
 /** Opens the settings, calls `change` with their dialog, and closes them. */
 export async function changeSettings(tab, change) {
   await showTools(tab, "More");

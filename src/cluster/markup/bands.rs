@@ -57,9 +57,15 @@ impl Painter<'_> {
         let shown = self.tiers.wires.iter().filter(|wire| is_here(wire));
         let shown = shown.filter(|wire| !self.tiers.is_crowd || self.scene.cuts.contains(wire));
         wires.extend(shown.map(|wire| self.wire(*wire)));
-        let (messages, has_deed) = self.flights(&flights);
+        let offer = self.shown_offer().zip(self.deed_place(upper));
+        let beside_node = offer.filter(|(offer, _)| matches!(offer.on, Thing::Node(_)));
+        let beside_node = beside_node.map(|(_, (place, _))| place);
+        let (messages, has_deed) = self.flights(&flights, beside_node);
         let mut layers = vec![tag("div", "wires", wires), tag("div", "flights", messages)];
-        layers.extend(self.offer(upper).filter(|_| !has_deed));
+        if let Some((offer, (place, class))) = offer.filter(|_| !has_deed) {
+            let deed = tag("div", &["offer ", class].concat(), vec![deed_button(&offer.words)]);
+            layers.push(set(deed, "style", &placed(place)));
+        }
         tag("div", "band", layers)
     }
 
@@ -73,25 +79,23 @@ impl Painter<'_> {
     }
 
     /// A deed's button stands on its wire, or touches its node from the band beside it.
-    fn offer(&self, upper: usize) -> Option<Element> {
-        let Offer { words: label, on, .. } = self.shown_offer()?;
-        let (row, style, class) = match *on {
+    /// Returns its place and its class, if that is in this band.
+    fn deed_place(&self, upper: usize) -> Option<([i64; 2], &'static str)> {
+        let (row, place, class) = match self.options.offer.as_ref()?.on {
             Thing::Wire(one, other) => {
-                (self.tiers.row(one)?, placed(along(self.ends((one, other)), WHOLE / 2)), "")
+                (self.tiers.row(one)?, along(self.ends((one, other)), WHOLE / 2), "")
             }
             Thing::Node(node) => {
                 let row = self.tiers.row(node)?;
                 let (places, place) = (&self.tiers.rows[row], self.tiers.place(node));
                 let x = middle(places.iter().position(|own| *own == place)?, places.len());
                 match row.checked_sub(1) {
-                    Some(above) => (above, placed([x, WHOLE]), "points-down"),
-                    None => (row, placed([x, 0]), "points-up"),
+                    Some(above) => (above, [x, WHOLE], "points-down"),
+                    None => (row, [x, 0], "points-up"),
                 }
             }
         };
-        let press = deed_button(label);
-        (row == upper)
-            .then(|| set(tag("div", &["offer ", class].concat(), vec![press]), "style", &style))
+        (row == upper).then_some((place, class))
     }
 
     /// Where a wire meets the tier above and the tier below.

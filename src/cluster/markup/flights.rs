@@ -40,12 +40,17 @@ impl Shown<'_> {
 
 impl Painter<'_> {
     /// The messages, and whether one has the deed's button because the deed concerns its wire.
-    pub fn flights(&self, all: &[&Flight]) -> (Vec<Element>, bool) {
+    /// `taken` is the place of a deed's button that touches a node.
+    pub fn flights(&self, all: &[&Flight], taken: Option<[i64; 2]>) -> (Vec<Element>, bool) {
         let shown = Vec::from_iter(all.iter().filter_map(|flight| self.shown(flight, all)));
         let (mut elements, mut has_deed) = (Vec::new(), false);
         for own in &shown {
             let Flight { id, wire, label, .. } = own.flight;
-            let has_label = own.has_label && !shown.iter().any(|other| other.covers(own));
+            let is_under_deed = taken.is_some_and(|[x, y]| {
+                (own.place[0] - x).abs() < WHOLE / 3 && (own.place[1] - y).abs() <= WHOLE / 2
+            });
+            let has_label =
+                own.has_label && !is_under_deed && !shown.iter().any(|other| other.covers(own));
             let mut element = match has_label {
                 true => self.pill(own.flight, own.is_held),
                 false => {
@@ -81,7 +86,7 @@ impl Painter<'_> {
         (way, way == WHOLE / 2 || flight.is_held && way < WHOLE / 2)
     }
 
-    /// Of the messages that say the same at the same time, only the middle one has the label.
+    /// Of the messages that say the same at the same time, only one has the label.
     fn speaks(&self, flight: &Flight, all: &[&Flight]) -> bool {
         let client = |f: &Flight| {
             if self.tiers.row(f.wire.0) == Some(self.tiers.clients) { f.wire.0 } else { f.wire.1 }
@@ -93,7 +98,9 @@ impl Painter<'_> {
                 && !self.way(other).1
         };
         let alike = Vec::from_iter(all.iter().filter(is_alike));
-        alike.get(alike.len() / 2).is_some_and(|middle| middle.id == flight.id)
+        // Above a crowd, the middle is the place of a deed's button.
+        let speaker = alike.len() / if self.tiers.is_crowd { 8 } else { 2 };
+        alike.get(speaker).is_some_and(|speaker| speaker.id == flight.id)
     }
 
     fn shown<'f>(&self, flight: &'f Flight, all: &[&Flight]) -> Option<Shown<'f>> {

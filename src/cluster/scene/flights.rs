@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Ask, Rejection, Testimony, Token, Unmet};
 use lockscope_core::run::{EditTarget, event};
-use lockscope_core::sim::{MessageInfo, MsgId};
+use lockscope_core::sim::{MessageInfo, MsgId, What};
 use lockscope_core::systems::Body;
 use lockscope_diagram::{Role, message_label};
 
@@ -13,15 +13,8 @@ use crate::traffic::Traffic;
 impl Reading<'_> {
     pub(super) fn flights(&self) -> Vec<Flight> {
         let record = &self.run.record;
-        let mut sent =
-            record.messages.partition_point(|message| self.moment.has_seen(message.sent));
-        // A request to several servers leaves for all of them at once.
-        while (1..record.messages.len()).contains(&sent)
-            && self.tiers.row(record.messages[sent].from) == Some(self.tiers.clients)
-            && self.is_twin(MsgId(sent as u32 - 1), MsgId(sent as u32))
-        {
-            sent += 1;
-        }
+        let seen = self.moment.count() + self.leaving();
+        let sent = record.messages.partition_point(|message| (message.sent.0 as usize) < seen);
         let mut flights = Vec::new();
         for (index, message) in record.messages[..sent].iter().enumerate() {
             let has_ended =
@@ -55,6 +48,16 @@ impl Reading<'_> {
             });
         }
         flights
+    }
+
+    /// The number of events that only send what the last event has decided: its reply, or the same
+    /// request to further servers. No step stops at them, so they belong to that event's picture.
+    fn leaving(&self) -> usize {
+        let (past, ahead) = self.run.record.events.split_at(self.moment.count());
+        let Some(last) = past.last().filter(|last| last.note().is_some()) else { return 0 };
+        let same_step =
+            ahead.iter().take_while(|next| (next.node, next.at) == (last.node, last.at));
+        same_step.take_while(|next| matches!(next.what, What::Send(_, None))).count()
     }
 
     fn is_held(&self, message: &MessageInfo<Body>) -> bool {

@@ -157,6 +157,9 @@ impl Canvas<'_> {
         let [right_cost, left_cost] =
             if prefers_left { [2 * OTHER_SIDE, 0] } else { [0, OTHER_SIDE] };
         let grouped = self.picture.lane(note.node).is_some_and(|lane| lane.grouped);
+        // On its left, a server's label would lie across the other servers.
+        let left_cost =
+            left_cost + if grouped && !self.plot.is_client(note.node) { ACROSS } else { 0 };
         let right = self.group_edge(note.node) + if grouped { clear.max(13) } else { clear };
         [
             (Anchor::Start, right, right_cost),

@@ -19,6 +19,7 @@ const PHRASES: &[(&str, &str, &str)] = &[
     ("read", "", "send a read"),
     ("learn", "", "finish a read"),
     ("write", "", "send a write"),
+    ("conflict", "", "find that its key exists"),
     ("end", "", "finish"),
     ("wake-up", "", "be notified"),
     ("stand", "", "change its role"),

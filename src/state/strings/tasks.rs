@@ -10,6 +10,8 @@ pub const SOLUTION_SHOWN: &str = "This is the lesson’s solution. It does not c
 #[doc(hidden)]
 pub const BACK_TO_OWN_RUN: &str = "Back to my run";
 #[doc(hidden)]
+pub const GOAL_TITLE: &str = "Goal";
+#[doc(hidden)]
 pub const SOLVED: &str = "Solved";
 #[doc(hidden)]
 pub const USE_YOUR_HAND: &str = "Play the run, and press a client, a server, a wire or a message.";

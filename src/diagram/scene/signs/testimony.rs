@@ -85,7 +85,10 @@ pub(super) fn of_testimony(
             make(SignKind::Notice, Role::Danger, &[&words[0], &words[1]])
         }
         Testimony::Grant { .. } if findings.double.contains(&id) => {
-            make(SignKind::Notice, Role::Danger, &["granted twice"])
+            // The server that completes a majority need not be the one that granted twice.
+            let is_majority = run.names().deployment.is_independent();
+            let words = if is_majority { "second majority" } else { "granted twice" };
+            make(SignKind::Notice, Role::Danger, &[words])
         }
         Testimony::Grant { asked: false, .. } => {
             make(SignKind::Notice, Role::Stale, &["set again,", "unrequested"])

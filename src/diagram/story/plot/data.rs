@@ -32,6 +32,9 @@ impl Plot<'_> {
                     self.draw(self.reply(id), refusal);
                 }
                 Testimony::Told(_, Outcome::Rejected) => self.draw(self.trigger(id), refusal),
+                Testimony::Told(_, Outcome::Closed) => {
+                    self.say(id, Subject::Moment, &["connection closed", "closed"]);
+                }
                 Testimony::Told(_, outcome) if outcome.unknown() => {
                     self.say(id, Subject::Moment, &["gets no reply", "no reply"]);
                 }
@@ -41,17 +44,24 @@ impl Plot<'_> {
         }
     }
 
-    /// `X: `, where there are several cells.
+    /// `X: `, where there are several cells, or where an `insert` makes the cell's name a key.
     fn cell_prefix(&self, cell: CellId) -> String {
         let names = self.run.names();
-        if names.cells.len() > 1 { format!("{}: ", names.cell(cell)) } else { String::new() }
+        let mut lines = names.programs.iter().flatten().flatten();
+        let is_key =
+            |line: &String| line.split_whitespace().take(2).eq(["insert", names.cell(cell)]);
+        if names.cells.len() > 1 || lines.any(is_key) {
+            format!("{}: ", names.cell(cell))
+        } else {
+            String::new()
+        }
     }
 
     /// Only the answer to a read has news, so the request is left out unless its token matters.
     fn read(&mut self, id: EventId, served: EventId) {
         let answer = self.run.record.event(served);
         let Some(Testimony::Serve(op, _, read)) = answer.note() else { return };
-        if op.token.is_some() && self.fences_a_write(served) {
+        if op.token.is_some() && self.fences_next(served) {
             self.draw(self.trigger(served), Arrow { token: op.token, ..Arrow::ROUTINE });
         }
         self.draw(self.reply(served), Arrow::ROUTINE);
@@ -60,15 +70,15 @@ impl Plot<'_> {
         self.say(id, Subject::Arrow(answer.node), &[&full, &format!("reads\u{a0}{read}")]);
     }
 
-    /// Whether the first write after this read is rejected because of the read's token.
-    fn fences_a_write(&self, served: EventId) -> bool {
+    /// Whether the first request after this read is rejected because of the read's token.
+    fn fences_next(&self, served: EventId) -> bool {
         let events = &self.run.record.events[served.0 as usize..];
         let mut notes = events.iter().filter_map(|event| event.note());
         let token = notes.next().and_then(Testimony::token);
         let next = notes.find(|note| {
             matches!(note, Testimony::Accept(..) | Testimony::Reject(..) | Testimony::Serve(..))
         });
-        matches!(next, Some(Testimony::Reject(op, Some(_), _)) if op.token < token)
+        matches!(next, Some(Testimony::Reject(op, ..)) if op.token < token)
     }
 
     fn write(&mut self, id: EventId, op: &Operation, write: &Write) {
@@ -127,7 +137,12 @@ impl Plot<'_> {
         let (full, brief) = (value(self.run, "", op.cell, write.value), write.value.to_string());
         let sign = |kind, words: &[&str]| Note::new(self.run, id, Subject::Sign(kind), words);
         let stale = found.iter().any(|f| matches!(f, Finding::StaleAccepted { .. }));
-        let stale = stale.then(|| sign(SignKind::StaleAccepted, &["stale write"]));
+        let words = if self.run.judgement.verdict.harmed() {
+            "stale write"
+        } else {
+            "stale write,\nno harm"
+        };
+        let stale = stale.then(|| sign(SignKind::StaleAccepted, &[words]));
         let Some(mut note) = harm.or(stale.map(|note| note.stressed(Role::Stale))) else {
             return sign(SignKind::Accepted, &[&full, &brief]).stressed(Role::Hold);
         };

@@ -235,7 +235,8 @@ impl Plot<'_> {
             let quickest = broadcast.out.iter().copied().min_by_key(arrival).unwrap_or(first);
             // One arrow stands for all, so it must not be the one to a server that is down.
             self.arrows.swap(first.0 as usize, quickest.0 as usize);
-            requests.insert(record.message(first).sent, quickest);
+            let reply = broadcast.back.iter().copied().min_by_key(arrival);
+            requests.insert(record.message(first).sent, (quickest, reply));
         }
         let mut repeats: Table<ProcId, usize> = Table::new();
         for count in vote_counts(self.run) {
@@ -248,7 +249,10 @@ impl Plot<'_> {
             *seen = if renews == count.left.is_some() { *seen + 1 } else { 0 };
             let told = self.told.contains(&count.event) || self.told.contains(&count.asked);
             if *seen <= REPEATS && !self.crowd || told {
-                self.draw(requests.get(&count.asked).copied(), Arrow::ROUTINE);
+                let (request, reply) = requests.get(&count.asked).copied().unzip();
+                self.draw(request, Arrow::ROUTINE);
+                // If a timeout ends the round, the first reply stands for those that were counted.
+                self.draw(self.trigger(count.event).or(reply.flatten()), Arrow::ROUTINE);
                 self.vote_count(&count, renews);
             }
         }
@@ -256,8 +260,6 @@ impl Plot<'_> {
 
     fn vote_count(&mut self, count: &VoteCount, renews: bool) {
         let record = &self.run.record;
-        let answer = self.trigger(count.event);
-        self.draw(answer, Arrow::ROUTINE);
         let [yes, _, of] = count.ballot.counts();
         let late = if count.ballot.carried() && count.left.is_none() { ",\ntoo late" } else { "" };
         let verb = if renews { "extended" } else { "granted" };

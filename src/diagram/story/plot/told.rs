@@ -151,6 +151,7 @@ fn deed(note: &Testimony) -> Option<&'static str> {
         },
         Testimony::Check(_, true) => "checks: still\u{a0}mine",
         Testimony::Check(_, false) => "checks: expired",
+        Testimony::Answer(.., Outcome::Closed) => "connection closed",
         Testimony::Answer(.., outcome) if outcome.unknown() => "gets no reply",
         Testimony::Answer(.., Outcome::Refused) => "is refused",
         Testimony::Answer(..) | Testimony::Told(..) => "gets the reply",

@@ -64,7 +64,7 @@ pub fn goal_banner(state: &State) -> Html {
     let is_solved = state.has_solved();
     let class = classes!("goal-banner", is_solved.then_some("is-solved"));
     html! {
-        <section {class} aria-label={strings::level(state.tasks.level)}>
+        <section {class} aria-label={strings::GOAL_TITLE}>
             if is_solved {
                 <p class="solved">{ icon(TICK) }{ strings::SOLVED }</p>
             }
