@@ -19,6 +19,7 @@ const PARTS = [
   "one-redis?part=failover", "what-a-fence-does-not-do?part=gateway", "herd?part=herd", "herd?run=fifty&event=4000", "etcd?part=lease",
   "redlock-under-fire?part=clock", "postgresql?part=in-turn", "postgresql?part=skip-locked", "without-a-lock?part=outbox",
   "without-a-lock?part=zombie", "leaders-and-cron?part=kubernetes", "outbox?part=picked", "partitioned-queue?part=together", "saga?part=log",
+  "wait-counted-another?part=promoted", "born-expired?part=slow", "without-a-lock?part=locked", "leaders-and-cron?part=identity",
 ];
 
 /** Runs in the page. Names each flaw of the cluster on screen. */
@@ -64,7 +65,7 @@ for (const [size, [options, query]] of Object.entries(SIZES)) {
       await go(tab, `#/lesson/${part}&view=cluster${query}`);
       await look(part);
       await shot(tab, `cluster-${size}-${part.replace(/\W+/g, "-")}`);
-      // Fifty dots in a row cannot each be as large as a button. The fault menu offers the same presses.
+      // The first of fifty dots is the Tab stop, and it cannot be as large as a button.
       if (size === "projector" && !part.includes("fifty")) await accessible(tab, { within: ".cluster" });
     }
     assert.deepEqual(faults, []);

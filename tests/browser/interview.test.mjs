@@ -33,6 +33,9 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
   await run.getByText("Solved", { exact: true }).waitFor();
 
   await link(tab, "Model answer").click();
+  await tab.goBack();
+  await run.getByText("Solved", { exact: true }).waitFor();
+  await tab.goForward();
   await tab.getByRole("paragraph").getByText("Slow looks like <dead>.").waitFor();
   await tab.getByText("Why not leave out the timeout?").click();
   await tab.getByText(/blocks all other clients/).waitFor();

@@ -44,7 +44,7 @@ impl Painter<'_> {
         let version = key.version.map(|version| words("countdown", &format!("version {version}")));
         // The clients time a record with a version themselves, and a database's lock has no TTL to miss.
         let lacks_ttl = key.holder.is_some()
-            && key.version.is_none()
+            && server.keys.iter().all(|key| key.version.is_none())
             && self.tiers.row(server.node) < Some(self.tiers.clients);
         let [left, bar] = match key.timer {
             None if lacks_ttl => [words("countdown", "no TTL"), nothing()],

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lockscope::judge::{BeliefEnd, LockId, Testimony};
+use lockscope::lesson::anchor;
 use lockscope::run::{NodeKind, Run};
 use lockscope::sim::{Micros, ProcId, World};
 use lockscope::systems::{Fact, Locks, Piece};
@@ -162,6 +163,34 @@ fn its_words_tell_who_holds_who_watches_and_why_majorities_meet() {
         let words = told(id, variant, at);
         assert!(wanted.iter().all(|part| words.contains(part)), "{id}, {variant}, {at}: {words}");
     }
+}
+
+/// The words of the picture at an event, which may stand in the middle of a node's step.
+fn told_at(run: Run, event: &str) -> String {
+    let moment = Moment::of_event(&run, anchor(&run, event).expect(event).0);
+    text(&Cluster::of(Rc::new(run)).picture(moment, &Options::default()))
+}
+
+#[test]
+fn it_shows_the_cause_beside_an_outcome() {
+    let all = Vec::from_iter(lessons().into_iter().chain(cases()));
+    for (id, variant, event, wanted) in [
+        ("break-it", "paused", "accept client-a", "was paused 12 s"),
+        ("outbox", "twice", "accept mail#2", "restarted"),
+        ("outbox", "early", "rollback client-a", "A’s transaction undone"),
+        ("outbox", "keyed", "reject mail", "rejected: exists already"),
+        ("get-then-delete", "base", "remove client-b", "A deleted B’s lock free"),
+    ] {
+        let lesson = all.iter().find(|lesson| lesson.id == id).expect(id);
+        let words = told_at(Run::of(lesson.compile(variant, &[]).expect("a run")), event);
+        assert!(words.contains(wanted), "{id}, {variant}: {words}");
+    }
+}
+
+#[test]
+fn a_reply_is_on_its_wire_at_the_decision_and_not_before() {
+    assert!(told_at(race().run(), "accept client-b").contains("accepted"));
+    assert!(!told_at(race().run(), "write client-b").contains("accepted"));
 }
 
 #[test]
