@@ -1,6 +1,8 @@
 //! The verdict in at most six words, and who holds the lock while there is no verdict yet.
 
-use lockscope_core::judge::{Ask, Finding, Interval, IntervalKind, Operation, Testimony, Work};
+use lockscope_core::judge::{
+    Ask, Finding, Interval, IntervalKind, Operation, Stall, Testimony, Work,
+};
 use lockscope_core::run::event::first_redelivery;
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, sort};
@@ -39,6 +41,8 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
             (false, true) => ("Safe", Some("stale write rejected".into())),
             (false, false) => ("Stale write rejected", None),
         },
+        // A risk to the data is not the cause of a stall.
+        Tone::Near if is(Ending::Stalled(Stall::InVain)) => (word, None),
         Tone::Near => (word, narrator.short_risk().map(String::from)),
         Tone::Calm if is_final && run.judgement.verdict.orphan_us >= NOTABLE_WAIT.0 => {
             let unused = span(Micros(run.judgement.verdict.orphan_us));

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lockscope_core::run::{Run, event};
 use lockscope_lesson::{Block, Deed, Lesson, anchor};
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, Tone};
 
 /// A longer introduction gets a slide of its own, so that a lesson opens with few words.
 const OPENING_WORDS: usize = 50;
@@ -73,7 +73,7 @@ impl Script {
         slides.splice(0..0, writer.opening(slides.first()));
         slides.extend(writer.exercises());
         let end = slides.len();
-        slides.push(Slide::stop(Content::End, writer.summary_variant().unwrap_or(last)));
+        slides.push(Slide::stop(Content::End, writer.summary_variant(last).unwrap_or(last)));
         slides.extend(writer.parts(true));
         let tokens_from =
             slides.iter().position(|s| writer.speaks_of_tokens(s)).unwrap_or(slides.len());
@@ -172,8 +172,12 @@ impl Writer<'_> {
     }
 
     /// A story may end on an exception, but its summary shows what the learner has achieved.
-    fn summary_variant(&self) -> Option<usize> {
+    fn summary_variant(&self, last: usize) -> Option<usize> {
         let deed = self.lesson.beats.iter().rev().find_map(|beat| beat.deed.as_ref())?;
+        let ends_well = |run| matches!(narrate::result(run).tone, Tone::Calm | Tone::Fenced);
+        if self.run(last).is_some_and(ends_well) {
+            return Some(last);
+        }
         let name = self.lesson.variant(FIXED).map_or(&deed.variant, |fixed| &fixed.name);
         Some(variant_index(self.lesson, name))
     }

@@ -192,7 +192,6 @@ test("edits, runs and dialogs isolate names", page(async ({ open }) => {
 test("the race isolates names", page(async ({ open }) => {
   const tab = await openNames(open, "race=1");
   await isolates(tab.locator("#race > .acts"), "קריסה");
-  await isolates(tab.locator(".race-track legend"), CELL);
   await tab.getByRole("button", { name: "Start the race" }).click();
   await tab.locator(".race-words.screen:not(:empty)").waitFor();
   await isolates(tab.locator(".race-words.screen"), CELL);

@@ -40,7 +40,7 @@ impl Painter<'_> {
             Belief::True => "is-held ",
             Belief::Stale => "is-stale ",
             Belief::Done => "is-done ",
-            Belief::Waits | Belief::Lost | Belief::None | Belief::Idle => "",
+            Belief::Waits | Belief::Lost | Belief::GaveUp | Belief::None | Belief::Idle => "",
         };
         [
             belief,
@@ -65,6 +65,7 @@ impl Painter<'_> {
             }
             Belief::Waits if client.is_woken => "woken".into(),
             Belief::Waits => "waits".into(),
+            Belief::GaveUp => format!("gave the {noun} up"),
             Belief::Lost => format!("{noun} lost"),
             Belief::None if let Some(version) = &client.version => format!("has read {version}"),
             Belief::None if !needs_lock(self.run, client.node) => "runs".into(),

@@ -2,6 +2,7 @@
 
 use lockscope_core::sim::Micros;
 use lockscope_diagram::Element;
+use lockscope_narrate as narrate;
 
 use super::bands::{WHOLE, along, deed_button, placed};
 use super::html::{aloud, button, set, tag, when, words};
@@ -32,7 +33,7 @@ impl Shown<'_> {
         let reach = match (self.is_held, other.is_held) {
             (true, true) => WHOLE,
             (true, false) => WHOLE / 3,
-            _ => WHOLE / 8,
+            _ => WHOLE / 6,
         };
         self.has_label && rank(self) < rank(other) && across <= reach && down < WHOLE / 3
     }
@@ -135,14 +136,18 @@ impl Painter<'_> {
     fn pill(&self, flight: &Flight, is_held: bool) -> Element {
         let (id, label) = (flight.id, &flight.label);
         let (from, to) = if flight.is_down { flight.wire } else { (flight.wire.1, flight.wire.0) };
-        let rider =
-            flight.rider.as_ref().map_or_else(String::new, |rider| format!(" with {rider}"));
-        let what =
-            format!("the message “{label}”{rider} from {} to {}", self.name(from), self.name(to));
+        // The name has all visible words in their order, so that a voice command finds the button.
+        let token = flight.token.filter(|_| self.shows_tokens);
+        let figure = token.map(|token| format!("#{}", narrate::figure(self.run.names(), token)));
+        let said = Vec::from_iter(
+            [Some(label.clone()), figure, flight.rider.clone()].into_iter().flatten(),
+        );
+        let (said, from, to) = (said.join(", "), self.name(from), self.name(to));
+        let what = format!("the message “{said}” from {from} to {to}");
         let content = vec![
-            words("pill-words", label),
-            self.token(flight.token, false),
-            self.rider(flight.rider.as_deref()),
+            words("pill-words", &format!("{label} ")),
+            self.token(token, false),
+            self.rider(flight.rider.as_ref().map(|rider| format!(" {rider}")).as_deref()),
         ];
         let class = format!("pill is-{} {}", flight.role.word(), when(flight.is_lost, "is-lost"));
         let stop = format!("message {}", id.0);

@@ -87,7 +87,8 @@ impl Painter<'_> {
         dial.children.push(set(set(Element::new("path"), "d", "M10 10V4"), "transform", &turn));
         // Unlike a countdown, a clock rounds down.
         let time = seconds(Micros(shown.unsigned_abs() / 100_000 * 100_000));
-        let time = [when(shown < 0, "−"), &time].concat();
+        let time = [when(condition.ignores_wall_clock, "monotonic "), when(shown < 0, "−"), &time]
+            .concat();
         let class = ["node-clock ", when(shown != self.now.0 as i64, "is-off")].concat();
         tag("span", &class, vec![dial, aloud("Its clock shows "), words("", &time)])
     }

@@ -1,6 +1,6 @@
 //! A client's card: what it thinks, its token, and the votes that it has counted.
 
-use lockscope_core::judge::{Ask, Testimony};
+use lockscope_core::judge::{Ask, BeliefEnd, EventSpec, Testimony};
 use lockscope_core::sim::{EventId, Micros, ProcId, TaskState, What, World};
 use lockscope_core::systems::{Fact, Locks};
 use lockscope_narrate as narrate;
@@ -132,19 +132,29 @@ impl Reading<'_> {
             _ if self.world.has_ended(node) => Belief::Done,
             (Some((TaskState::Idle, _)) | None, _) => Belief::Idle,
             (_, Some(word)) if LOCK_WORDS.contains(&word) => Belief::Waits,
-            _ if !self.tiers.is_crowd && self.has_lost(node) => Belief::Lost,
-            _ => Belief::None,
+            _ if self.tiers.is_crowd => Belief::None,
+            _ if self.waits_for_row(node) => Belief::Waits,
+            _ => self.after_belief(node),
         }
     }
 
-    /// Whether a client's last news of a lock was its loss.
-    fn has_lost(&self, node: ProcId) -> bool {
+    /// Whether a database has made a client's statement wait, and the client has done nothing since.
+    fn waits_for_row(&self, node: ProcId) -> bool {
+        let mut since = self.past().take_while(|(_, event)| event.node != node);
+        since.any(|(_, event)| {
+            matches!(event.note(), Some(Testimony::Own(own)) if own.spec.kind == EventSpec::ROW_WAIT && own.client == Some(node))
+        })
+    }
+
+    /// What a client without a lock thinks, by its last news of one.
+    fn after_belief(&self, node: ProcId) -> Belief {
         let last = self.own_past(node).find_map(|event| match event.note()? {
-            Testimony::Doubt(_, why) => Some(why.is_loss()),
-            Testimony::Ask { ask: Ask::Acquire, .. } => Some(false),
+            Testimony::Doubt(_, BeliefEnd::Deadline | BeliefEnd::GivenUp) => Some(Belief::GaveUp),
+            Testimony::Doubt(_, why) if why.is_loss() => Some(Belief::Lost),
+            Testimony::Doubt(..) | Testimony::Ask { ask: Ask::Acquire, .. } => Some(Belief::None),
             _ => None,
         });
-        last == Some(true)
+        last.unwrap_or(Belief::None)
     }
 
     /// The clients that were notified since the lock was last freed.

@@ -33,8 +33,10 @@ pub struct Condition {
     pub halt: Option<(Halt, Micros)>,
     /// The name of a task that is paused alone.
     pub paused_task: Option<String>,
-    /// The clock that is wrong, or else the wall clock. `None` while the node is down.
+    /// The clock that is wrong, unless the node ignores it. `None` while the node is down.
     pub clock: Option<Clock>,
+    /// The wall clock is wrong, but the node uses the monotonic one.
+    pub ignores_wall_clock: bool,
     /// Other faults in a few words, such as a wrong clock.
     pub notes: Vec<String>,
     /// A client's fault that has ended, and still explains what it does: `was paused 12 s`.
@@ -212,10 +214,12 @@ pub enum Belief {
     True,
     /// It thinks it holds a lock, and does not.
     Stale,
-    /// It waits for a lock.
+    /// It waits for a lock, or for a locked row.
     Waits,
     /// It has learned that its lock is gone.
     Lost,
+    /// It has stopped using its lock by its own decision.
+    GaveUp,
     /// It runs without a lock.
     None,
     /// Its program has not begun.

@@ -133,8 +133,25 @@ impl<'r> Reading<'r> {
         let is_wrong = |clock: &&Clock| {
             clock.is_stopped() || clock.read(world.now()).0 != world.now().0 as i64
         };
-        let clock = Some(*clocks.iter().find(is_wrong).unwrap_or(&clocks[0]));
-        Condition { halt, paused_task: paused_task.cloned(), clock, notes, ..Condition::default() }
+        let ignores_wall_clock =
+            is_wrong(&&clocks[0]) && !is_wrong(&&clocks[1]) && self.times_monotonic(node);
+        let shown = clocks.iter().skip(ignores_wall_clock.into()).find(is_wrong);
+        let clock = Some(*shown.unwrap_or(&clocks[1]));
+        Condition {
+            halt,
+            paused_task: paused_task.cloned(),
+            clock,
+            ignores_wall_clock,
+            notes,
+            ..Condition::default()
+        }
+    }
+
+    /// Whether a setting tells the node to measure its deadlines with the monotonic clock.
+    fn times_monotonic(&self, node: ProcId) -> bool {
+        let is_client = self.tiers.row(node) == Some(self.tiers.clients);
+        let owner = if is_client { "client" } else { &self.run.compiled.scenario.system };
+        self.run.compiled.settings.text(&format!("{owner}.clock")) == "mono"
     }
 
     fn wrong_clock(&self, node: ProcId) -> Option<String> {

@@ -24,8 +24,8 @@ impl Reading<'_> {
             server.role = self.role(place).filter(|_| has_role);
         }
         let is_service = self.run.names().node(place).kind == NodeKind::Service;
+        server.news = self.news(place).or_else(|| self.refusal(place));
         if is_service {
-            server.news = self.news(place).or_else(|| self.refusal(place));
             self.read_locks(&mut server, informed.filter(|node| !self.world.is_down(*node)));
         }
         self.read_data(&mut server);

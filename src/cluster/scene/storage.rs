@@ -81,7 +81,7 @@ impl Reading<'_> {
             Finding::Torn { .. } => (None, "half finished".into()),
             Finding::LostCommit { .. } => (None, "commit lost".into()),
             Finding::InvariantBroken { .. } | Finding::FinalBroken { .. } => {
-                (None, "wrong data".into())
+                (here, "wrong data".into())
             }
             _ => return None,
         };

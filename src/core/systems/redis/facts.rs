@@ -12,6 +12,10 @@ use crate::systems::{Fact, Piece};
 
 impl Server {
     pub(super) fn shown_facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
+        // The judge hears of lost keys only when the server joins, but it offers none before that.
+        if self.is_out {
+            return vec![role(vec![Piece::Word("offline")])];
+        }
         if self.group.is_empty() {
             return self.witness.facts(now, clocks, self.ttl);
         }
@@ -30,8 +34,12 @@ impl Server {
             None => vec![Piece::Word("primary")],
             Some(upstream) => vec![Piece::Word("replica of"), Piece::Client(upstream.master)],
         };
-        Fact::Row { key: vec![Piece::Word("role")], value }
+        role(value)
     }
+}
+
+fn role(value: Vec<Piece>) -> Fact {
+    Fact::Row { key: vec![Piece::Word("role")], value }
 }
 
 impl Witness {

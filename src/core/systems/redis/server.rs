@@ -53,7 +53,7 @@ pub struct Server {
     /// The server has been started before.
     was_started: bool,
     /// The server is in its restart delay.
-    is_out: bool,
+    pub(super) is_out: bool,
     /// Whether `SHUTDOWN` said to save.
     pub(super) saves_on_exit: Option<bool>,
     pub(super) alarms: Timers,

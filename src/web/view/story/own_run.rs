@@ -20,7 +20,8 @@ const LISTED: usize = 3;
 pub fn own_run(props: &StateProps) -> Html {
     let state = &props.state;
     let variant = state.exact_variant();
-    let is_told = variant.is_none() && (state.lesson.race.is_none() || state.cluster().is_some());
+    let is_from_race = state.lesson.race.is_some() && state.editing.past.is_empty();
+    let is_told = variant.is_none() && !is_from_race;
     let remarks = is_told.then(|| state.remarks());
     if let Some((now, earlier)) = remarks.as_deref().and_then(<[_]>::split_last) {
         return told(props, now, earlier);
