@@ -254,3 +254,21 @@ fn a_waiting_delete_misses_a_new_tombstone() {
         "Safe",
     );
 }
+
+/// cheddar-me/pecorino#31
+#[test]
+fn an_upsert_uses_a_stale_level() {
+    let case = |lock: &str| {
+        let program = format!(
+            "begin; select level as seen from buckets where id == 1{lock}; if seen + 1 > 10 \
+             goto full; insert into buckets set id = 1, level = seen + 1 on conflict do \
+             update set level = seen + 1; full:; commit"
+        );
+        database()
+            .table("buckets", "level")
+            .row("buckets", &[("level", 9)])
+            .client("client-a", "0s", &program)
+            .client("client-b", "20ms", &program)
+    };
+    judged(case(""), "Lost update", case(" for update"), "Safe");
+}

@@ -168,3 +168,21 @@ fn an_evicted_pod_stays_leader_for_life() {
     };
     judged(case(), "No progress|Deadlock", case().edits("at 8s evict lock-service lock"), "Safe");
 }
+
+/// kubernetes/kubernetes#111899
+#[test]
+fn a_leader_that_cannot_work_keeps_its_lease() {
+    let case = |on_failure: &str| {
+        let program = format!(
+            "acquire; loop; read next; if not ok goto {on_failure}; write next = next + 1; \
+             rest:; sleep 2s; end; resign:; release"
+        );
+        Case::new(&[("next", 0)])
+            .system("kubernetes")
+            .client("pod-a", "0s", &program)
+            .client("pod-b", "2s", &program)
+            .until("120s")
+            .edits("at 6s cut pod-a resource")
+    };
+    judged(case("rest"), "No progress", case("resign"), "Safe");
+}

@@ -264,3 +264,55 @@ fn every_commit_comes_after_the_poll_interval() {
     };
     judged(case("10s"), "No progress|Duplicate work", case("30s"), "Safe");
 }
+
+/// mateusjunges/laravel-kafka#394. The mend is ours.
+#[test]
+fn a_failed_message_is_committed() {
+    let case = |on_failure: &str| {
+        let consumer = format!(
+            "loop; poll m; again:; read total; if not ok goto failed; write total = total + \
+             m; if ok goto finish; failed:; {on_failure}; finish:; commit; end"
+        );
+        Case::new(&[("total", 0)])
+            .system("kafka")
+            .client("producer", "0s", "produce 1; sleep 5s; produce 2; sleep 10s; produce 3")
+            .client("consumer", "0s", &consumer)
+            .edits("at 4s kill resource; at 10s restart resource")
+    };
+    judged(case("goto finish"), "Missed work", case("sleep 1s; goto again"), "Safe");
+}
+
+/// procrastinate-org/procrastinate#1518. The mend is ours.
+#[test]
+fn a_dead_worker_is_pruned_before_its_job_is_requeued() {
+    let case = |is_dead: &str| {
+        let worker = "delete from workers where beat < now - 5000; insert into workers set beat = now \
+             returning id as me; loop; update workers set beat = now where id == me; update \
+             jobs set state = 1, owner = me where state == 0 returning id as row; if not ok \
+             goto idle; job run; work 3s; update jobs set state = 2 where id == row; idle:; \
+             sleep 1s; end";
+        let reaper = format!(
+            "loop; sleep 15s; select id as row, owner from jobs where state == 1; if not ok \
+             goto next; {is_dead}; update jobs set state = 0 where id == row; next:; end"
+        );
+        database()
+            .table("jobs", "state; owner")
+            .table("workers", "beat")
+            .row("jobs", &[])
+            .client("worker", "0s", worker)
+            .client("reaper", "0s", &reaper)
+            .edits("at 2s kill worker; at 10s restart worker")
+    };
+    judged(
+        case(
+            "select beat from workers where id == owner and beat < now - 5000; if not ok goto \
+             next",
+        ),
+        "Missed work|No progress",
+        case(
+            "select beat from workers where id == owner and beat >= now - 5000; if ok goto \
+             next",
+        ),
+        "Safe",
+    );
+}
