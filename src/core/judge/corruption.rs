@@ -3,6 +3,9 @@
 //! Two sections conflict if both access a cell and at least one writes it. Each conflict orders its
 //! two sections. A cycle means that no serial order of sections preserves all conflicts: that is
 //! corruption. Cell versions count from 0. Version 0 is the initial value and has no writer.
+//!
+//! Each round of a section has an index of its own in the graph. Lost updates are a matter of whole
+//! sections, which go by the index of their first round.
 
 use std::collections::VecDeque;
 
@@ -32,6 +35,7 @@ pub struct Harm {
 #[derive(Clone, Debug)]
 struct CellVersion {
     section: usize,
+    round: usize,
     number: u32,
     ordinal: u32,
     value: i64,
@@ -46,9 +50,11 @@ struct CellHistory {
     writes: Vec<CellVersion>,
     /// Consumed reads, as (section, version).
     reads: Set<(usize, u32)>,
-    /// All sections that wrote, and all that wrote or read.
+    /// All rounds that wrote, and all that wrote or read.
     writers: SectionSet,
     touchers: SectionSet,
+    /// The whole sections of the `touchers`.
+    visitors: SectionSet,
 }
 
 /// A set of sections, by index.
@@ -94,7 +100,8 @@ fn members(words: impl Iterator<Item = u64>) -> impl Iterator<Item = usize> {
 #[derive(Clone, Default, Debug)]
 pub struct History {
     cells: Table<CellId, CellHistory>,
-    sections: Table<Section, usize>,
+    /// Each section's first round, and its present round once that has an operation.
+    sections: Table<Section, (usize, Option<usize>)>,
     names: Vec<Section>,
     /// If b precedes a in a conflict, `before[a]` contains b and `after[b]` contains a.
     before: Vec<SectionSet>,
@@ -104,26 +111,27 @@ pub struct History {
 impl History {
     /// Adds an accepted operation, in the order of acceptance (of consumption, for a read).
     pub fn add(&mut self, section: Section, cell: CellId, effect: Effect, event: EventId) -> Harm {
-        let me = self.index(section);
+        let (whole, me) = self.index(section);
         let record = self.cells.entry(cell).or_default();
         let mut ruling = Harm::default();
         let (mut earlier, mut later) = (Vec::new(), Vec::new());
         match effect {
             Effect::Read(version) if version as usize >= record.writes.len() => {
                 earlier = record.writers.without(&self.before[me], me);
-                record.reads.insert((me, version));
+                record.reads.insert((whole, version));
             }
             Effect::Read(version) => {
                 for (index, write) in record.writes.iter().enumerate().filter(|w| !w.1.again) {
                     let seen = index < version as usize;
-                    if seen { &mut earlier } else { &mut later }.push(write.section);
+                    if seen { &mut earlier } else { &mut later }.push(write.round);
                 }
-                record.reads.insert((me, version));
+                record.reads.insert((whole, version));
             }
             Effect::Write { number, ordinal, value } => {
                 // A duplicate that overwrites its own original changes nothing. Any read in between
                 // saw the same write.
-                let same = |w: &CellVersion| (w.section, w.number, w.value) == (me, number, value);
+                let same =
+                    |w: &CellVersion| (w.section, w.number, w.value) == (whole, number, value);
                 let again = record.writes.last().is_some_and(same);
                 if !again {
                     let last = record.writes.last().filter(|last| last.value != value);
@@ -133,11 +141,12 @@ impl History {
                             && other > section
                     });
                     let own_later = own_later.map(|last| last.event);
-                    ruling.lost = record.replaces_unread(me, number, ordinal).or(own_later);
+                    ruling.lost = record.replaces_unread(whole, number, ordinal).or(own_later);
                     earlier = record.touchers.without(&self.before[me], me);
                 }
                 record.writes.push(CellVersion {
-                    section: me,
+                    section: whole,
+                    round: me,
                     number,
                     ordinal,
                     value,
@@ -148,6 +157,7 @@ impl History {
             }
         }
         record.touchers.set(me);
+        record.visitors.set(whole);
         let mut fresh: Vec<(usize, usize)> = earlier.into_iter().map(|other| (other, me)).collect();
         fresh.extend(later.into_iter().map(|other| (me, other)));
         fresh.retain(|(from, to)| from != to && !self.after[*from].has(*to));
@@ -161,9 +171,16 @@ impl History {
         ruling
     }
 
-    /// Whether the history contains an operation of this section.
+    /// Whether the history contains an operation of this section's present round.
     pub fn has(&self, section: Section) -> bool {
-        self.sections.contains_key(&section)
+        self.sections.get(&section).is_some_and(|rounds| rounds.1.is_some())
+    }
+
+    /// Lets other sections come between this section's past and future operations.
+    pub(super) fn end_round(&mut self, section: Section) {
+        if let Some(rounds) = self.sections.get_mut(&section) {
+            rounds.1 = None;
+        }
     }
 
     /// The present version of a cell.
@@ -185,13 +202,15 @@ impl History {
             .max()
     }
 
-    fn index(&mut self, section: Section) -> usize {
-        *self.sections.entry(section).or_insert_with(|| {
+    fn index(&mut self, section: Section) -> (usize, usize) {
+        let (whole, round) = self.sections.entry(section).or_insert((self.names.len(), None));
+        let round = round.get_or_insert_with(|| {
             self.names.push(section);
             self.before.push(SectionSet::default());
             self.after.push(SectionSet::default());
             self.names.len() - 1
-        })
+        });
+        (*whole, *round)
     }
 
     /// Finds a cycle through one of the new edges, starting at section `me`. Every new edge touches
@@ -246,7 +265,7 @@ impl CellHistory {
             let copies = self.writes.iter().rev().take_while(|w| w.again).count() as u32;
             let read = (version - copies..=version).any(|v| self.reads.contains(&(section, v)));
             let older = ordinal > 0 && ordinal < replaced.ordinal;
-            !read && (older || self.touchers.has(section))
+            !read && (older || self.visitors.has(section))
         };
         lost.then_some(replaced.event)
     }

@@ -58,6 +58,13 @@ pub struct Section {
     pub task: u16,
 }
 
+/// What a line does to a cell.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Access {
+    Read(CellId),
+    Write(CellId),
+}
+
 /// A row: its table's index in the scenario, and its key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[allow(missing_docs, reason = "said above")]

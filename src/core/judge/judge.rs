@@ -13,7 +13,7 @@ mod unseen_rows;
 use super::corruption::History;
 use super::data::{Data, Measure};
 use super::grants::Grants;
-use super::ids::{CellId, Cells, Grant, LockId, RowId, Section, Token};
+use super::ids::{Access, CellId, Cells, Grant, LockId, RowId, Section, Token};
 use super::queue_state::QueueState;
 use super::read_sets::ReadSets;
 use super::report::Report;
@@ -63,6 +63,8 @@ pub struct Setup {
     pub(crate) rests: Table<ProcId, Micros>,
     /// Those of them that take a lock first, and then mean to work for ever.
     pub(crate) leaders: Vec<ProcId>,
+    /// The accesses that begin a new round when this task of this client repeats them.
+    pub(crate) openers: Vec<(ProcId, u16, Access)>,
     pub(crate) hears: Option<Hearing>,
 }
 

@@ -28,6 +28,7 @@ mod work;
 pub use corruption::{Effect, Harm, History};
 #[doc(hidden)]
 pub use data::Measure;
+pub(crate) use ids::Access;
 pub use ids::{CellId, Cells, Grant, LockId, RowId, Section, Targets, Token};
 pub(crate) use judge::Feed;
 pub use judge::{Hearing, Judge, Setup, judge};

@@ -11,7 +11,8 @@ struct LastRead {
     task: u16,
     cell: CellId,
     version: u32,
-    /// The client's section that read or wrote this version. 0 if a rejection revealed it.
+    /// The client's section that read or wrote this version. 0 if a rejection revealed it, or if
+    /// its round is over.
     section: u32,
     /// The task wrote this version itself.
     written: bool,
@@ -110,6 +111,12 @@ impl ReadSets {
         }
         let known = cells.iter().filter_map(latest).filter(|k| k.section != number);
         known.map(|k| (k.cell, k.version)).collect()
+    }
+
+    /// Lets a section's reads carry over to its next round, as they would to the next section.
+    pub fn end_round(&mut self, section: Section) {
+        let known = &mut self.clients.entry(section.client).or_default().known;
+        known.iter_mut().filter(|k| k.section == section.number).for_each(|k| k.section = 0);
     }
 
     /// Drops the knowledge of a crashed process.

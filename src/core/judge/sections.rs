@@ -1,6 +1,6 @@
 //! Tracks sections, their writes and when they settle. A section is one attempt at a unit of work.
 
-use super::ids::{Section, Targets};
+use super::ids::{Access, Section, Targets};
 use super::terms::SectionEnd;
 use super::work::Work;
 use crate::sim::Table;
@@ -23,6 +23,8 @@ pub(super) struct SectionState {
     /// The tables in which the section only records what it has done.
     pub records: Targets,
     pub in_flight: u32,
+    /// The accesses of the present round whose repetition begins the next.
+    pub openers: Vec<Access>,
     /// The work that the section's next write performs.
     pub performs: Option<Work>,
     /// The section performed its named job.

@@ -264,3 +264,51 @@ fn the_judge_agrees_with_brute_force_on_random_programs() {
     }
     assert!(replaying() || harmful > 50, "{harmful} of 400 did harm");
 }
+
+fn beside(first: &str, second: &str) -> Case {
+    let case = Case::new(&[("x", 0), ("y", 0), ("z", 0)]);
+    case.client("client-a", "0s", first).client("client-b", "700ms", second)
+}
+
+fn rounds(round: &str) -> String {
+    format!("acquire; repeat 3; {round}; sleep 1s; end; release")
+}
+
+#[test]
+fn others_may_come_between_the_rounds_of_a_loop() {
+    beside(&rounds("read x; write y = x"), "write x = 1").expect("verdict Safe");
+    beside(&rounds("read x; read y"), "write x = 1; write y = 1").expect("verdict Safe");
+    beside(&rounds("write x = 1"), "read x; write y = x").expect("verdict Safe");
+    let counts = || beside(&rounds("read x; write x = x + 1"), "read z");
+    counts().edits("drop resource>client-a#2").expect("corruption == 0");
+    counts().edits("drop client-a>resource#2").expect("corruption == 0");
+}
+
+#[test]
+fn rounds_hide_no_harm() {
+    for (first, second) in [
+        (&*rounds("read x; work 1s; read y"), "write x = 1; write y = 1"),
+        (&rounds("read x; write y = x; work 1s; read x"), "write x = 1"),
+        // A later round uses a read from before the loop.
+        (
+            "acquire; read x; repeat 2; read y; write z = x + y; sleep 1s; end",
+            "write x = 1; write y = 1",
+        ),
+        // The loop only waits in the middle of an update.
+        ("acquire; write x = 1; repeat 2; read z; sleep 1s; end; write y = 1", "read x; read y"),
+    ] {
+        beside(first, second).expect("verdict Inconsistent data");
+    }
+    let transaction = "begin; repeat 2; read x; read y; sleep 1s; end; commit";
+    beside(transaction, "write x = 1").system("postgres").expect("verdict Inconsistent data");
+}
+
+#[test]
+fn a_task_that_only_writes_begins_a_round_when_it_writes_a_cell_again() {
+    let (writes, copies) = ("write x = 1; sleep 2s; write x = 2", "read x; write y = x");
+    beside(writes, copies).expect("verdict Safe");
+    beside(writes, "write x = 3").expect("verdict Lost update");
+    beside(&format!("acquire; {writes}"), copies).expect("verdict Inconsistent data");
+    let takes_back = "read x; write x = x + 1; sleep 2s; write x = x";
+    beside(takes_back, copies).expect("verdict Inconsistent data");
+}

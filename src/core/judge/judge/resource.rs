@@ -2,7 +2,7 @@
 
 use super::{Heard, Judge, Overtaker};
 use crate::judge::corruption::Effect;
-use crate::judge::ids::{Cells, Section, Targets};
+use crate::judge::ids::{Access, Cells, Section, Targets};
 use crate::judge::table_state::Applied;
 use crate::judge::terms::{Operation, Rejection, Unmet, Write};
 use crate::judge::testimony::Testimony;
@@ -13,7 +13,11 @@ impl Judge {
     pub(super) fn at_resource(&mut self, heard: Heard, note: &Testimony) {
         let Heard { id, at, msg, .. } = heard;
         match note {
-            Testimony::Read(op) | Testimony::Claim(op) => self.acts(op),
+            Testimony::Read(op) => {
+                self.acts(op);
+                self.track_round(op.section, Access::Read(op.cell));
+            }
+            Testimony::Claim(op) => self.acts(op),
             Testimony::Mark(op) => self.arrives(id, at, op),
             Testimony::Forward(_, write) => self.passed_on(write.map(|w| w.1), msg),
             Testimony::Void(_, _, msg) => self.forgotten(id, *msg),
@@ -49,8 +53,32 @@ impl Judge {
         }
     }
 
+    /// Begins a section's next round if it repeats an opening access. A write in flight keeps its
+    /// round open.
+    fn track_round(&mut self, section: Section, access: Access) {
+        if !self.setup.openers.contains(&(section.client, section.task, access)) {
+            return;
+        }
+        let state = self.sections.state(section);
+        if state.in_flight == 0 && state.openers.contains(&access) {
+            state.openers.clear();
+            // The next round's write can share the number of a failed one, but not its inputs.
+            for (number, _) in state.writes.iter().filter(|write| !write.1.is_applied) {
+                self.behind.remove(&(section, *number));
+            }
+            self.looks.remove(&section);
+            self.history.end_round(section);
+            self.memory.end_round(section);
+        }
+        state.openers.push(access);
+    }
+
     pub(super) fn write(&mut self, op: &Operation, write: &Write, msg: Option<MsgId>) {
         self.acts(op);
+        let is_retry = self.sections.state(op.section).writes.contains_key(&write.number);
+        if !is_retry {
+            self.track_round(op.section, Access::Write(op.cell));
+        }
         let cells = if write.more { Targets::CELLS } else { Targets::NONE };
         self.sent(op.section, write.number, [Targets::CELLS, write.then.with(cells)]);
         let behind = self.memory.behind(op, write);

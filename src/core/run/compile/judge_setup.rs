@@ -6,7 +6,7 @@ use crate::judge::{CellId, Duty, Feed, RowId, Setup, Targets, Work};
 use crate::sim::{Instr, Line, ProcId, Task, Trigger};
 use crate::systems::{
     JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, is_avoidable, is_repeated_work,
-    reachable, target,
+    reachable, round_openers, target,
 };
 
 /// Builds the judge's configuration.
@@ -47,8 +47,13 @@ pub(super) fn setup(
             setup.rows.insert(RowId { table, id: row[0] }, row.clone());
         }
     }
+    let takers = clients(programs, &takes, |tasks| tasks > 0);
     for (client, (tasks, _)) in (0..).map(ProcId).zip(programs) {
-        for task in tasks.iter().filter(|task| task.trigger == Trigger::Start) {
+        for (index, task) in (0..).zip(tasks.iter()).filter(|task| task.1.trigger == Trigger::Start)
+        {
+            for access in round_openers(task, tasks, takers.contains(&client)) {
+                setup.openers.push((client, index, access));
+            }
             add_jobs(&mut setup, client, &task.lines);
             add_loops(&mut setup, client, &task.lines);
             if !setup.namers.contains(&client) {
@@ -57,10 +62,7 @@ pub(super) fn setup(
         }
     }
     // Another kind of client may be meant to take over.
-    if clients(programs, &takes, |tasks| tasks > 0)
-        .iter()
-        .any(|client| !setup.leaders.contains(client))
-    {
+    if takers.iter().any(|client| !setup.leaders.contains(client)) {
         setup.leaders.clear();
     }
     setup

@@ -24,6 +24,6 @@ pub use library::{LockCall, LockClient};
 pub use operations::{JobSubject, LockStep, Op, parse_word};
 pub(super) use operations::{mode, optional_lock, within};
 pub use paths::link_writes;
-pub(crate) use paths::{Ways, is_avoidable, is_repeated_work, reachable, target};
+pub(crate) use paths::{Ways, is_avoidable, is_repeated_work, reachable, round_openers, target};
 pub use process::Client;
 pub use requests::{Requests, asks};

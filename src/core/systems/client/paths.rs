@@ -1,8 +1,8 @@
 //! Follows a program's control flow, to tell the judge what a task means to do next.
 
 use super::operations::Op;
-use crate::judge::Targets;
-use crate::sim::{Instr, Line, Outcome};
+use crate::judge::{Access, Targets};
+use crate::sim::{Instr, Line, Outcome, Task, Trigger};
 use crate::systems::OwnOp;
 
 /// Which ways a walk takes at a branch.
@@ -34,6 +34,52 @@ pub(crate) fn is_repeated_work(lines: &[Line<Op>], pc: usize) -> bool {
             || target(&line.instr) != Targets::NONE
     });
     works && reachable(lines, pc + 1, Ways::Successful).contains(&pc)
+}
+
+/// The accesses whose repetition begins a task's next round within one section.
+pub(crate) fn round_openers(task: &Task<Op>, all: &[Task<Op>], takes_locks: bool) -> Vec<Access> {
+    let (lines, mut only_writes) = (&task.lines, !takes_locks);
+    for line in lines {
+        match line.instr {
+            // A transaction is one unit, whatever it repeats.
+            Instr::Call(Op::Own("begin", _)) => return Vec::new(),
+            Instr::Call(Op::Read { .. } | Op::Own(..)) => only_writes = false,
+            _ => {}
+        }
+    }
+    // A handler works in the section that it interrupts, and its undo is no new round.
+    let is_in_handler = |own: &Access| {
+        let has_it = |task: &Task<Op>| task.lines.iter().any(|line| access(line) == Some(*own));
+        all.iter().any(|task| task.trigger != Trigger::Start && has_it(task))
+    };
+    let opener = |pc: usize| {
+        access(&lines[pc])
+            .filter(|own| (only_writes || opens_loop(lines, pc)) && !is_in_handler(own))
+    };
+    (0..lines.len()).filter_map(opener).collect()
+}
+
+/// Whether a line is a loop's first access to a cell, and no later line looks the same to the judge.
+/// A loop that only waits for its section's next write is a part of that update.
+fn opens_loop(lines: &[Line<Op>], pc: usize) -> bool {
+    let ends = |at: usize| lines.get(at).is_none_or(|line| ends_section(&line.instr));
+    let after = |at: usize| walk(lines, at + 1, Ways::Successful, &ends);
+    let (round, own) = (after(pc), access(&lines[pc]));
+    let is_rival = |&at: &usize| {
+        access(&lines[at]).is_some_and(|other| at < pc || at > pc && Some(other) == own)
+    };
+    let mut writes = round.iter().filter(|at| target(&lines[**at].instr) != Targets::NONE);
+    round.contains(&pc)
+        && !round.iter().any(is_rival)
+        && (writes.clone().next().is_none() || writes.any(|at| after(*at).contains(&pc)))
+}
+
+fn access(line: &Line<Op>) -> Option<Access> {
+    match line.instr {
+        Instr::Call(Op::Read { cell, .. }) => Some(Access::Read(cell)),
+        Instr::Call(Op::Write { cell, .. }) => Some(Access::Write(cell)),
+        _ => None,
+    }
 }
 
 /// The result includes the end of the program, as the index after its last line.

@@ -186,3 +186,43 @@ fn a_leader_that_cannot_work_keeps_its_lease() {
     };
     judged(case("rest"), "No progress", case("resign"), "Safe");
 }
+
+/// linkerd/linkerd2#12021
+#[test]
+fn a_change_between_two_leaders_is_dropped() {
+    let case = |guard: &str| {
+        let informer = format!(
+            "let seen = 0; loop; sleep 1s; {guard}read wanted; if wanted == seen goto next; \
+             let seen = wanted; if leading == 0 goto next; write actual = wanted; next:; end"
+        );
+        Case::new(&[("wanted", 0), ("actual", 0)])
+            .system("kubernetes")
+            .client("pod-a", "0s", "let leading = 0; acquire; let leading = 1; sleep 1h")
+            .client("pod-b", "2s", "let leading = 0; acquire; let leading = 1; sleep 1h")
+            .client("user", "3s", "write wanted = 1; sleep 9s; write wanted = 2")
+            .task("pod-a", "informer", &informer)
+            .task("pod-b", "informer", &informer)
+            .until("120s")
+            .at_end("actual == wanted")
+            .edits("at 10s kill pod-a")
+    };
+    judged(case(""), "Missed work|Wrong data", case("if leading == 0 goto next; "), "Safe");
+}
+
+/// kubernetes/kubernetes#81306
+#[test]
+fn a_deposed_scheduler_goes_on_binding() {
+    let case = |on_loss: &str| {
+        let program = "acquire; loop; read pending; read bound; if pending == bound goto rest; job bind \
+             pending; work 2s; write bound = pending where version; rest:; sleep 1s; end";
+        Case::new(&[("pending", 0), ("bound", 0)])
+            .system("kubernetes")
+            .set("renew.failure", on_loss)
+            .client("pod-a", "0s", program)
+            .client("pod-b", "2s", program)
+            .client("user", "3s", "write pending = 1; sleep 40s; write pending = 2")
+            .until("120s")
+            .edits("at 8s cut pod-a api-server for 25s")
+    };
+    judged(case("carry-on"), "Stale write rejected|Near miss|Harmless", case("stop"), "Safe");
+}
