@@ -32,6 +32,7 @@ pub(super) struct TaskState {
 impl TaskState {
     fn conclude(&self, work: Option<Work>, ledger: &mut Ledger) {
         if let Some(tally) = work.and_then(|work| ledger.get_mut(&work)) {
+            tally.lacks_write |= self.unmade.is_some() && tally.is_undone();
             tally.is_excused |= !self.has_failed && self.unmade.is_none();
         }
     }

@@ -1,6 +1,6 @@
 //! Pieces of work: what identifies one, and how often each was begun and took effect.
 
-use super::ids::{LockId, RowId, Section};
+use super::ids::{Grant, LockId, RowId, Section};
 use crate::sim::{EventId, Micros, ProcId, Table};
 
 /// What tells two instances of one job apart.
@@ -59,6 +59,8 @@ pub(crate) struct Ahead {
     pub polls: bool,
     /// A client can still reach a loop that does work.
     pub serves: bool,
+    /// The consumers that wait for their next message.
+    pub idle: Vec<ProcId>,
 }
 
 /// What has happened to one piece of work.
@@ -79,6 +81,10 @@ pub(super) struct Tally {
     pub is_passed: bool,
     /// A message's partition and its latest offset.
     pub place: Option<(LockId, usize)>,
+    /// The grant under which a message was delivered last. It does not come again while that lasts.
+    pub delivered_under: Option<Grant>,
+    /// A write for it has failed, and no attempt has had an effect.
+    pub lacks_write: bool,
 }
 
 impl Tally {

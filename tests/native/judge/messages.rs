@@ -82,3 +82,16 @@ fn an_endless_redelivery_makes_no_progress() {
         .set("consumer.heartbeat", "1s");
     case.expect("no commit broker; verdict No progress");
 }
+
+#[test]
+fn a_failed_message_is_missed_once_its_consumer_waits_beyond_it() {
+    let case = |handling: &str| queue("produce 1", handling).until("15s");
+    let goes_on = "write total = m; if not ok goto next; commit; next:";
+    let fails = "drop consumer>resource#1";
+    case(goes_on).edits(fails).expect("missed_work == 1; verdict Missed work");
+    case(goes_on).edits("drop resource>consumer#1").expect("missed_work == 0");
+    let restarts = format!("{fails}; at 13s kill consumer; at 14s restart consumer");
+    case(goes_on).edits(&restarts).expect("missed_work == 0");
+    let retries = "again:; write total = m; if ok goto next; sleep 20s; goto again; next:; commit";
+    case(retries).edits(fails).expect("missed_work == 0");
+}

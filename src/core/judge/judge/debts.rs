@@ -2,7 +2,7 @@
 
 use super::Judge;
 use crate::judge::verdict::{Finding, Judgement, Repeat};
-use crate::judge::work::{Ahead, Duty, Subject, Work};
+use crate::judge::work::{Ahead, Duty, Subject, Tally, Work};
 use crate::sim::{EventId, Micros};
 
 impl Judge {
@@ -88,7 +88,8 @@ impl Judge {
             let mut workers = self.setup.feeds.iter().filter(|feed| feed.job == work.job);
             let is_spare =
                 tally.is_unpicked && !workers.any(|feed| self.disturbed.contains(&feed.client));
-            let is_dropped = tally.performers.is_empty() && self.is_dropped(*work, end);
+            let is_dropped = tally.performers.is_empty()
+                && (self.is_dropped(*work, end) || self.is_left_behind(tally, ahead));
             if is_dropped || tally.is_undone() && (tally.is_passed || !is_ahead && !is_spare) {
                 missed.push(*work);
             }
@@ -131,6 +132,17 @@ impl Judge {
             }
         }
         missed
+    }
+
+    /// Whether a consumer waits beyond a message that has failed. To skip its redelivery without a
+    /// commit settles nothing.
+    fn is_left_behind(&self, tally: &Tally, ahead: &Ahead) -> bool {
+        let Some(grant) = tally.delivered_under.and_then(|grant| self.grants.get(grant)) else {
+            return false;
+        };
+        let lasts = grant.truth_end.is_none() && grant.died.is_none() && self.runs(grant.client);
+        let has_failed = tally.is_undone() || tally.lacks_write && !tally.is_passed;
+        has_failed && lasts && ahead.idle.contains(&grant.client)
     }
 
     fn duties_of(&self, job: u16) -> impl Iterator<Item = &Duty> {

@@ -116,7 +116,7 @@ impl Judge {
             && taken != named
             && tally.performers.is_empty()
         {
-            tally.is_excused = true;
+            (tally.is_excused, tally.lacks_write) = (true, false);
         }
         (named, is_first)
     }
@@ -134,7 +134,7 @@ impl Judge {
         task.succeed();
         let message = task.taken.map(|taken| taken.0).filter(|work| work.is_message());
         if let Some(tally) = message.and_then(|message| self.ledger.get_mut(&message)) {
-            tally.is_excused = true;
+            (tally.is_excused, tally.lacks_write) = (true, false);
         }
         self.deciders.insert(section.client);
     }

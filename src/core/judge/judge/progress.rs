@@ -162,7 +162,7 @@ impl Judge {
         is_active && self.runs(client)
     }
 
-    fn runs(&self, client: ProcId) -> bool {
+    pub(super) fn runs(&self, client: ProcId) -> bool {
         !self.is_gone(client) && !self.paused.contains_key(&client)
     }
 }

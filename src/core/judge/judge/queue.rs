@@ -44,6 +44,7 @@ impl Judge {
         log.push(message);
         let tally = self.ledger.entry(message).or_default();
         (tally.is_owed, tally.is_passed) = (self.setup.polls, false);
+        tally.delivered_under = None;
         tally.place = Some((what.0, log.len() - 1));
         // A consumer can still recognise the copy, so only its handling shows the harm.
         if first != heard.id && self.setup.polls {
@@ -61,7 +62,11 @@ impl Judge {
         self.queue.copies.retain(|copy| copy.1 != (partition, offset));
         self.queue.handlers.insert(section.client, (section, message, heard.at));
         self.sections.state(section).uses.0 = true;
-        self.ledger.entry(message).or_default().begin(section.client);
+        let tally = self.ledger.entry(message).or_default();
+        tally.begin(section.client);
+        let belief = self.beliefs.get(&(partition, section.client));
+        let is_last_copy = tally.place == Some((partition, offset));
+        tally.delivered_under = belief.filter(|_| is_last_copy).map(|belief| belief.grant);
         let task = self.tasks.of(section);
         let is_untouched = |earlier: &mut (Work, EventId)| {
             self.ledger.get(&earlier.0).is_some_and(|tally| tally.is_undone() && !tally.is_passed)

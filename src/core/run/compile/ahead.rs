@@ -15,7 +15,10 @@ impl Compiled {
                     Some((TaskState::Idle, _)) if task.trigger != Trigger::Start => continue,
                     // A limit ends every task of a program that has not ended by itself.
                     Some((TaskState::Ended, _)) if index > 0 => continue,
-                    Some((TaskState::Waiting(_), pc)) => pc.saturating_sub(1),
+                    Some((TaskState::Waiting(call), pc)) => {
+                        ahead.idle.extend((call.verb == "poll").then_some(client));
+                        pc.saturating_sub(1)
+                    }
                     Some((_, pc)) => pc,
                     None => continue,
                 };

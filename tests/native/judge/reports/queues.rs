@@ -316,3 +316,24 @@ fn a_dead_worker_is_pruned_before_its_job_is_requeued() {
         "Safe",
     );
 }
+
+/// plecto/motorway#46
+#[test]
+fn a_redelivery_is_dropped_because_it_failed_before() {
+    let case = |guard: &str| {
+        let consumer = format!(
+            "let failed = 0; loop; poll m; {guard}; write result = m; if ok goto finish; let \
+             failed = m; goto next; finish:; commit; next:; end"
+        );
+        queue(&[("result", 0)])
+            .client("producer", "5s", "produce 1")
+            .client("consumer", "0s", &consumer)
+            .edits("at 4s kill resource; at 10s restart resource; at 12s pause consumer for 8s")
+    };
+    judged(
+        case("if m == failed goto next"),
+        "Missed work|No progress",
+        case("let failed = 0"),
+        "Safe",
+    );
+}
