@@ -274,3 +274,16 @@ fn a_write_that_waits_misses_the_row_that_replaces_its_own() {
     case(replace, "").expect("verdict Safe");
     case(replace, &format!("{pay}; delete from jobs")).expect("verdict Safe");
 }
+
+#[test]
+fn a_doubled_job_is_duplicate_work_whichever_worker_finishes_first() {
+    let program = |span: &str| {
+        format!(
+            "update jobs set due = now; job backup; work {span}; write sent = 1; delete from jobs"
+        )
+    };
+    for span in ["100ms", "1s"] {
+        let case = tables().row("jobs", &[]).client("worker-a", "0s", &program("1s"));
+        case.client("worker-b", "500ms", &program(span)).expect("verdict Duplicate work");
+    }
+}

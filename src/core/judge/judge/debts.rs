@@ -56,6 +56,11 @@ impl Judge {
             }
         }
         // Two workers on one job also get in each other's way. The harm is the duplicate work.
+        for tally in self.ledger.values().filter(|tally| tally.performers.len() > 1) {
+            if tally.performers.iter().any(|section| self.repeaters.contains(section)) {
+                self.repeaters.extend_from_slice(&tally.performers);
+            }
+        }
         let (verdict, repeaters) = (&mut self.out.verdict, &self.repeaters);
         let effects = &self.tables.side_effects;
         self.out.findings.retain(|finding| {

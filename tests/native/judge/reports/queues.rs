@@ -337,3 +337,24 @@ fn a_redelivery_is_dropped_because_it_failed_before() {
         "Safe",
     );
 }
+
+/// David-Crty/databasement#488
+#[test]
+fn a_backup_outlasts_its_reservation() {
+    let case = |timeout: &str| {
+        let program = format!(
+            "loop; begin; select id as row from jobs where reserved == 0 or reserved < now - \
+             {timeout} for update skip locked; if not ok goto idle; update jobs set reserved \
+             = now where id == row; commit; job backup; work 20s; write dump = row; delete \
+             from jobs where id == row; goto rest; idle:; commit; rest:; sleep 3s; end"
+        );
+        Case::new(&[("dump", 0)])
+            .system("postgres")
+            .set("postgres.cells", "outside")
+            .table("jobs", "reserved")
+            .row("jobs", &[])
+            .client("worker-a", "0s", &program)
+            .client("worker-b", "1s", &program)
+    };
+    judged(case("5000"), "Duplicate work", case("40000"), "Safe");
+}
