@@ -18,6 +18,8 @@ pub(crate) struct Attempt {
     pub then: Targets,
     /// What the program writes afterwards, in any section.
     pub later: Targets,
+    /// The program branches on whether this write was made.
+    pub is_checked: bool,
 }
 
 /// What a statement reads. A set of columns has one bit for each, and bit 0 is the key.
@@ -65,6 +67,8 @@ pub(crate) enum Report {
     Changes(RowChange, Option<ConnId>),
     /// A statement writes nothing, because no row matches or the key exists.
     Declines(Rc<RowWrite>),
+    /// An insert of these columns and values fails with an error, because the key exists.
+    Collides(Rc<RowWrite>, Vec<(usize, i64)>),
     /// A transaction commits.
     Commits(ConnId, ProcId),
     /// A transaction is rolled back.

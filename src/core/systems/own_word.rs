@@ -72,6 +72,8 @@ pub struct WorkRole {
     /// What the program writes next in the same section, and afterwards in any section.
     pub(crate) then: Targets,
     pub(crate) later: Targets,
+    /// The program branches on whether this write was made.
+    pub(crate) is_checked: bool,
     pub(crate) takes: Option<Source>,
 }
 

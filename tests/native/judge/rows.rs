@@ -287,3 +287,28 @@ fn a_doubled_job_is_duplicate_work_whichever_worker_finishes_first() {
         case.client("worker-b", "500ms", &program(span)).expect("verdict Duplicate work");
     }
 }
+
+#[test]
+fn an_ignored_unique_violation_is_a_write_never_applied() {
+    let insert = "insert into payments set id = 7, amount = now";
+    race(insert).expect("verdict Write never applied");
+    race(&format!("{insert}; read sent; if ok goto out; out:"))
+        .expect("verdict Write never applied");
+    for meant in [
+        &format!("{insert}; if not ok goto out; out:"),
+        &format!("begin; {insert}; commit; if rejected goto out; out:"),
+        &format!("{insert} on conflict do nothing"),
+        "insert into payments set id = 7, amount = 1",
+        "begin; insert into payments set id = 7, amount = 1; work 1s; commit",
+    ] {
+        race(meant).expect("verdict Safe");
+    }
+}
+
+#[test]
+fn a_delete_that_only_makes_room_leaves_the_job_to_the_next_write() {
+    race("job load; delete from payments; work 1s; insert into payments set amount = 1")
+        .expect("verdict Duplicate work");
+    race("job close; delete from accounts; insert into jobs set state = 2")
+        .expect("duplicate_work == 0");
+}

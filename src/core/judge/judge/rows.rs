@@ -45,6 +45,7 @@ impl Judge {
                 }
             }
             Report::Declines(write) => self.decline(heard, write),
+            Report::Collides(write, values) => self.collide(heard, write, values),
             Report::Commits(conn, client) => {
                 let changes = self.end_transaction(*conn, *client);
                 self.progress.victims.remove(client);
@@ -306,8 +307,12 @@ impl Judge {
             state.writes.remove(&write.attempt.number);
         }
         state.to_come = Targets::NONE;
+        // A delete that only makes room leaves the job to the write that fills the table.
+        let deletes = !write.inserts && write.assigned == u64::MAX;
+        let makes_room =
+            deletes && !write.attempt.is_checked && write.attempt.then.meets(write.attempt.target);
         // An earlier statement of the same transaction may still perform the job.
-        if !state.did_job && !state.has_unapplied() {
+        if !state.did_job && !state.has_unapplied() && !makes_room {
             state.performs = None;
         }
         let reservations =
@@ -318,6 +323,21 @@ impl Judge {
             self.pick(heard.id, &write.query, None);
         }
         self.lands(heard.id, section, write.msg);
+    }
+
+    /// An error that the program ignores was not its choice, so its values are missing.
+    fn collide(&mut self, heard: Heard, write: &Rc<RowWrite>, values: &[(usize, i64)]) {
+        self.decline(heard, write);
+        let attempt = write.attempt;
+        // A declined write stays in its section only if an earlier copy was applied.
+        let is_copy = self.sections.state(attempt.section).writes.contains_key(&attempt.number);
+        let is_there = self.data.rows.iter().any(|(id, row)| {
+            id.table == write.query.table
+                && values.iter().all(|(column, value)| row.get(*column) == Some(value))
+        });
+        if !attempt.is_checked && !is_copy && !is_there {
+            self.tasks.of(attempt.section).unmade = Some(heard.id);
+        }
     }
 
     /// Undoes the writes that a server committed after the last one that its successor has.

@@ -94,7 +94,8 @@ impl<'a, 'w> ClientCx<'a, 'w> {
     pub(crate) fn attempt(&mut self, task: usize, role: &WorkRole, content: i64) -> Attempt {
         let section = self.state.work.section_of_line(self.sim, task, OperationKind::Write);
         let number = self.state.work.number(section, (task, self.sim.pc(task)), None, content);
-        Attempt { section, number, target: role.writes, then: role.then, later: role.later }
+        let WorkRole { writes: target, then, later, is_checked, .. } = *role;
+        Attempt { section, number, target, then, later, is_checked }
     }
 
     /// That write got no answer.

@@ -155,13 +155,35 @@ pub fn link_writes(lines: &mut [Line<Op>]) {
         }
         let (cell, beyond_cells) =
             (another_write(lines, pc + 1, is_job), next.without(Targets::CELLS));
+        let is_checked = is_checked(lines, pc);
         match &mut lines[pc].instr {
             Instr::Call(Op::Write { more, then, .. }) => (*more, *then) = (cell, beyond_cells),
             Instr::Call(Op::Job { writes, .. }) => *writes = cell || beyond_cells != Targets::NONE,
-            Instr::Call(Op::Own(_, OwnOp { role, .. })) => (role.then, role.later) = (next, later),
+            Instr::Call(Op::Own(_, OwnOp { role, .. })) => {
+                (role.then, role.later, role.is_checked) = (next, later, is_checked);
+            }
             _ => {}
         }
     }
+}
+
+/// Whether the program branches on a statement's success. A failed insert also fails the rest of its
+/// transaction, so a branch on any of that counts.
+fn is_checked(lines: &[Line<Op>], pc: usize) -> bool {
+    let Instr::Call(Op::Own(verb, _)) = lines[pc].instr else { return false };
+    let (mut is_last_call, mut is_checked_later, mut has_committed) = (true, false, false);
+    for line in reachable(lines, pc + 1, Ways::Usual).into_iter().filter_map(|pc| lines.get(pc)) {
+        match line.instr {
+            Instr::OnOutcome(outcome, ..) if !outcome.unknown() && is_last_call => return true,
+            Instr::OnOutcome(outcome, ..) => is_checked_later |= !outcome.unknown(),
+            Instr::Call(ref op) if verb != "insert" || has_committed || op.verb() == "begin" => {
+                break;
+            }
+            Instr::Call(ref op) => (is_last_call, has_committed) = (false, op.verb() == "commit"),
+            _ => {}
+        }
+    }
+    is_checked_later && has_committed
 }
 
 /// Whether a write to a cell follows in the section, if the task takes no conditional branch and

@@ -134,8 +134,10 @@ impl Server {
         let fails = Report::Fails(client);
         let (event, meaning) = match (error, &received.command) {
             (SqlState::UNIQUE_VIOLATION, Command::Rows(call)) => {
-                let write = call.write(cx.clock(ClockKind::Wall).0 / 1_000, received.msg);
-                let meaning = write.map_or(fails, |write| Report::Declines(Rc::new(write)));
+                let now = cx.clock(ClockKind::Wall).0 / 1_000;
+                let write = call.write(now, received.msg).map(Rc::new);
+                let meaning =
+                    write.map_or(fails, |write| Report::Collides(write, call.inserted(now)));
                 (OwnEvent { text: self.table_name(call), ..events::CONFLICT.event() }, meaning)
             }
             (SqlState::DEADLOCK_DETECTED, _) => {

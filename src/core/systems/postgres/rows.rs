@@ -77,6 +77,14 @@ impl RowCall {
         }
     }
 
+    /// The columns that an insert names, with their values.
+    pub fn inserted(&self, now_ms: i64) -> Vec<(usize, i64)> {
+        let RowVerb::Insert(values, _) = &self.statement.verb else { return Vec::new() };
+        let mut variables = vec![now_ms];
+        variables.extend_from_slice(&self.locals);
+        values.iter().map(|(column, expr)| (*column, expr.eval(&variables))).collect()
+    }
+
     /// What the statement writes, for the judge.
     pub fn write(&self, now_ms: i64, msg: MsgId) -> Option<RowWrite> {
         let (attempt, verb) = (self.attempt?, &self.statement.verb);

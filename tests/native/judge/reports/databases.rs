@@ -272,3 +272,44 @@ fn an_upsert_uses_a_stale_level() {
     };
     judged(case(""), "Lost update", case(" for update"), "Safe");
 }
+
+/// M1ha-Shvn/django-pg-bulk-update#14
+#[test]
+fn two_requests_create_the_same_key() {
+    let case = |save: &str| {
+        let client_a = format!("let v = 1; begin; {save}; commit");
+        let client_b = format!("let v = 2; begin; {save}; commit");
+        database()
+            .table("items", "amount")
+            .client("client-a", "0s", &client_a)
+            .client("client-b", "20ms", &client_b)
+    };
+    judged(
+        case(
+            "select id as row from items where id == 7; if ok goto known; insert into items \
+             set id = 7, amount = v; goto finish; known:; update items set amount = v where \
+             id == 7; finish:",
+        ),
+        "Write never applied",
+        case("insert into items set id = 7, amount = v on conflict do update set amount = v"),
+        "Safe",
+    );
+}
+
+/// SQLMesh/sqlmesh#3866. The mend is ours.
+#[test]
+fn two_runs_fill_one_empty_interval() {
+    let case = |lock: &str| {
+        let program = format!(
+            "{lock}select day from intervals where day == 1; if ok goto finish; begin; job \
+             load 1; delete from facts where day == 1; work 1s; insert into facts set day = \
+             1; commit; insert into intervals set day = 1; finish:"
+        );
+        database()
+            .table("facts", "day")
+            .table("intervals", "day")
+            .client("run-a", "0s", &program)
+            .client("run-b", "200ms", &program)
+    };
+    judged(case(""), "Duplicate work", case("acquire; "), "Safe");
+}
