@@ -274,3 +274,41 @@ fn a_write_that_waits_misses_the_row_that_replaces_its_own() {
     case(replace, "").expect("verdict Safe");
     case(replace, &format!("{pay}; delete from jobs")).expect("verdict Safe");
 }
+
+#[test]
+fn a_doubled_job_is_duplicate_work_whichever_worker_finishes_first() {
+    let program = |span: &str| {
+        format!(
+            "update jobs set due = now; job backup; work {span}; write sent = 1; delete from jobs"
+        )
+    };
+    for span in ["100ms", "1s"] {
+        let case = tables().row("jobs", &[]).client("worker-a", "0s", &program("1s"));
+        case.client("worker-b", "500ms", &program(span)).expect("verdict Duplicate work");
+    }
+}
+
+#[test]
+fn an_ignored_unique_violation_is_a_write_never_applied() {
+    let insert = "insert into payments set id = 7, amount = now";
+    race(insert).expect("verdict Write never applied");
+    race(&format!("{insert}; read sent; if ok goto out; out:"))
+        .expect("verdict Write never applied");
+    for meant in [
+        &format!("{insert}; if not ok goto out; out:"),
+        &format!("begin; {insert}; commit; if rejected goto out; out:"),
+        &format!("{insert} on conflict do nothing"),
+        "insert into payments set id = 7, amount = 1",
+        "begin; insert into payments set id = 7, amount = 1; work 1s; commit",
+    ] {
+        race(meant).expect("verdict Safe");
+    }
+}
+
+#[test]
+fn a_delete_that_only_makes_room_leaves_the_job_to_the_next_write() {
+    race("job load; delete from payments; work 1s; insert into payments set amount = 1")
+        .expect("verdict Duplicate work");
+    race("job close; delete from accounts; insert into jobs set state = 2")
+        .expect("duplicate_work == 0");
+}
