@@ -5,7 +5,7 @@ use lockscope_core::judge::{
 };
 use lockscope_core::run::event::first_redelivery;
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, Micros, ProcId, sort};
+use lockscope_core::sim::{EventId, Micros, ProcId, What, sort};
 
 use super::format::{amount, and, capital, count, one_line, span, tally, times};
 use super::narrator::Narrator;
@@ -91,12 +91,25 @@ pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
     };
     let (holding, mistaken) = (clients(&truths), clients(&stale));
     let has = narrator.clause(&holding, "has", "have");
+    if let ([holder], []) = (&holding[..], &mistaken[..])
+        && is_down(run, *holder, last)
+    {
+        let (who, lock) = (narrator.short_label(*holder), narrator.lock(lock));
+        return capital(&format!("{who} is down, but still has {lock}."));
+    }
     if mistaken.is_empty() {
         return capital(&format!("{has} {}.", narrator.lock(lock)));
     }
     let thinks = narrator.clause(&mistaken, "thinks it holds", "think they hold");
     let fact = if holding.is_empty() { "it is free".into() } else { has + " it" };
     capital(&format!("{thinks} the {noun}, but {fact}."))
+}
+
+fn is_down(run: &Run, node: ProcId, last: EventId) -> bool {
+    let past = run.record.events.iter().take(last.0 as usize + 1).rev();
+    let mut own = past.filter(|event| event.node == node).map(|event| &event.what);
+    let latest = own.find(|what| matches!(what, What::Crash(_) | What::Restart | What::Send(..)));
+    matches!(latest, Some(What::Crash(_)))
 }
 
 impl Narrator<'_> {

@@ -3,7 +3,7 @@
 use lockscope_core::sim::ProcId;
 use lockscope_diagram::Element;
 
-use super::html::{SCISSORS, button, icon, percent, set, tag, when, words};
+use super::html::{PLAY, SCISSORS, button, icon, percent, set, tag, when, words};
 use super::painter::Painter;
 use crate::hand::Act;
 use crate::offer::{Offer, Thing};
@@ -34,7 +34,7 @@ pub(super) fn placed(place: [i64; 2]) -> String {
 }
 
 pub(super) fn deed_button(label: &str) -> Element {
-    button("deed", Act::Deed, "deed", label, vec![words("", label)])
+    button("deed", Act::Deed, "deed", label, vec![icon(PLAY), words("", label)])
 }
 
 fn line(class: &str, ends: [i64; 2]) -> Element {

@@ -59,6 +59,7 @@ impl Painter<'_> {
             _ if client.condition.is_down => String::new(),
             Belief::True | Belief::Stale if let Some(lock) = lock => format!("“I have {lock}”"),
             Belief::True | Belief::Stale => format!("“I have the {noun}”"),
+            Belief::Waits if client.is_too_late => "too late".into(),
             Belief::Waits if !client.votes.is_empty() => {
                 let (yes, needed) = (yes_votes(client), client.votes.len() / 2 + 1);
                 if yes < needed { format!("needs {needed}") } else { "checks the time".into() }

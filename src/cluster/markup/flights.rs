@@ -13,6 +13,8 @@ use crate::scene::Flight;
 
 /// A phone has room for this many labels side by side.
 const MOST_PILLS: usize = 3;
+/// A label with more letters takes a third of a phone's width.
+const LONG_LABEL: usize = 12;
 /// A slower message waits in the middle of its wire.
 const LATE: Micros = Micros::from_millis(500);
 
@@ -33,6 +35,7 @@ impl Shown<'_> {
         let reach = match (self.is_held, other.is_held) {
             (true, true) => WHOLE,
             (true, false) => WHOLE / 3,
+            _ if self.flight.label.len() > LONG_LABEL => WHOLE / 3,
             _ => WHOLE / 6,
         };
         self.has_label && rank(self) < rank(other) && across <= reach && down < WHOLE / 3
@@ -100,7 +103,7 @@ impl Painter<'_> {
         };
         let alike = Vec::from_iter(all.iter().filter(is_alike));
         // Above a crowd, the middle is the place of a deed's button.
-        let speaker = alike.len() / if self.tiers.is_crowd { 8 } else { 2 };
+        let speaker = if self.tiers.is_crowd { 0 } else { alike.len() / 2 };
         alike.get(speaker).is_some_and(|speaker| speaker.id == flight.id)
     }
 
@@ -121,15 +124,15 @@ impl Painter<'_> {
         if waits && !flight.is_lost && (is_one_of_many || all.iter().any(is_ahead)) {
             return None;
         }
-        // The learner's next press is for a message that they hold, so it must not move.
-        let is_in_hand = flight.is_held && flight.arrives.is_none();
-        let stands = self.options.reduced_motion || flight.is_lost || is_in_hand;
+        // The buttons of a held message must not move from under the next press.
+        let is_held = waits && flight.is_held;
+        let stands = self.options.reduced_motion || flight.is_lost || is_held;
         let way = if stands { WHOLE / 2 } else { way };
         Some(Shown {
             flight,
             place: along(self.ends(flight.wire), if flight.is_down { way } else { WHOLE - way }),
             has_label: !flight.label.is_empty() && (waits || self.speaks(flight, all)),
-            is_held: waits && flight.is_held,
+            is_held,
         })
     }
 

@@ -37,7 +37,7 @@ impl Painter<'_> {
                 if key.vacancy == "free"
                     && self.tiers.row(server.node) > Some(self.tiers.clients) =>
             {
-                ("key", format!("{noun} free"), nothing())
+                ("key", format!("{noun} is free"), nothing())
             }
             (None, None) => ("key", key.vacancy.into(), nothing()),
         };

@@ -1,11 +1,11 @@
 //! A client's card: what it thinks, its token, and the votes that it has counted.
 
-use lockscope_core::judge::{Ask, BeliefEnd, EventSpec, Testimony};
+use lockscope_core::judge::{Ask, BeliefEnd, EventSpec, SessionState, Testimony};
 use lockscope_core::sim::{EventId, Micros, ProcId, TaskState, What, World};
 use lockscope_core::systems::{Fact, Locks};
 use lockscope_narrate as narrate;
 
-use super::model::{Belief, Client, Condition};
+use super::model::{Belief, Client};
 use super::program::{other_tasks, steps};
 use super::reading::Reading;
 use crate::tiers::{LOCK_WORDS, verb};
@@ -58,10 +58,17 @@ impl Reading<'_> {
                 _ => {}
             }
         }
+        let mut condition = self.condition(node);
+        if !self.tiers.is_crowd && !condition.is_down {
+            condition.past = self.past_fault(node);
+            let is_running = belief != Belief::Done && condition.past.is_none();
+            condition.notes.extend(is_running.then(|| self.connection(node)).flatten());
+        }
         Client {
             node,
             name: self.name(node),
-            condition: Condition { past: self.past_fault(node), ..self.condition(node) },
+            condition,
+            is_too_late: belief == Belief::Waits && !votes.is_empty() && self.is_too_late(node),
             lock: held.map(|belief| belief.lock).filter(|_| beliefs.count() == 1),
             skipped_write: belief == Belief::Done
                 && steps.iter().any(|step| verb(step) == "write")
@@ -80,11 +87,35 @@ impl Reading<'_> {
         }
     }
 
+    /// What is wrong with a client's connection. Its one wire cannot show which server it uses.
+    fn connection(&self, node: ProcId) -> Option<String> {
+        let group = &self.tiers.group;
+        let mut notes = self.own_past(node).filter_map(|event| event.note());
+        let session =
+            group.first().and_then(|_| notes.find(|note| matches!(note, Testimony::Session(_))))?;
+        if matches!(session, Testimony::Session(SessionState::Unsure)) {
+            return Some("disconnected".into());
+        }
+        let messages = self.own_past(node).filter_map(|event| event.message());
+        let server = messages
+            .map(|id| self.run.record.message(id).from)
+            .find(|from| group.contains(from))?;
+        let unreached = group.iter().filter(|other| self.is_apart(server, **other)).count();
+        (2 * unreached >= group.len()).then(|| format!("talks to {}", self.name(server)))
+    }
+
+    /// Whether a client's last attempt got its majority after the time was up.
+    fn is_too_late(&self, node: ProcId) -> bool {
+        let last = self.own_past(node).find_map(|event| match event.note()? {
+            Testimony::Count(_, _, ballot, _, left) => Some(ballot.carried() && left.is_none()),
+            Testimony::Ask { ask: Ask::Acquire, .. } => Some(false),
+            _ => None,
+        });
+        last == Some(true)
+    }
+
     /// The pause or crash that a client has come back from since it last got a lock.
     fn past_fault(&self, node: ProcId) -> Option<String> {
-        if self.tiers.is_crowd {
-            return None;
-        }
         let mut since =
             self.own_past(node).take_while(|e| !matches!(e.note(), Some(Testimony::Believe(..))));
         let end = since.find(|event| matches!(event.what, What::Resume | What::Restart))?;

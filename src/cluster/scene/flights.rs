@@ -8,6 +8,7 @@ use lockscope_diagram::{Role, message_label};
 
 use super::model::Flight;
 use super::reading::{CONFLICT, LINGER, Reading};
+use super::storage::role_of_rejection;
 use crate::traffic::Traffic;
 
 impl Reading<'_> {
@@ -100,7 +101,10 @@ impl Reading<'_> {
             (None, Some(Testimony::Reject(.., Rejection::Unmet(Unmet::Cells)))) => {
                 ("rejected".into(), Role::Ink)
             }
-            (None, Some(Testimony::Reject(..))) => ("rejected".into(), Role::Fenced),
+            (None, Some(Testimony::Reject(..))) => {
+                let rejection = sending.causes.iter().next().unwrap_or(message.sent);
+                ("rejected".into(), role_of_rejection(&self.run.judgement.findings, rejection))
+            }
             (None, Some(Testimony::Own(own))) if own.spec.kind == CONFLICT => {
                 ("key exists".into(), Role::Fenced)
             }

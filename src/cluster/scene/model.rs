@@ -255,6 +255,8 @@ pub struct Client {
     pub tasks: Vec<String>,
     /// The answers of independent servers to its last request.
     pub votes: Vec<Option<bool>>,
+    /// These answers are a majority, but they came after the time was up.
+    pub is_too_late: bool,
     /// The deadline that it has computed for itself.
     pub deadline: Option<Micros>,
     /// The lock service has notified it since the queue last lost an entry.

@@ -99,7 +99,7 @@ impl<'r> Reading<'r> {
         self.truths.iter().copied().find(|truth| (truth.lock, truth.client) == (lock, client))
     }
 
-    fn is_apart(&self, one: ProcId, other: ProcId) -> bool {
+    pub(super) fn is_apart(&self, one: ProcId, other: ProcId) -> bool {
         self.world.is_cut(one, other) || self.world.is_cut(other, one)
     }
 

@@ -139,8 +139,15 @@ impl Reading<'_> {
     fn writes(&self, node: ProcId) -> Vec<Write> {
         let findings = &self.run.judgement.findings;
         let findings = &findings[..findings.partition_point(|f| self.moment.has_seen(f.event()))];
-        let compares_tokens =
-            self.run.setting_at("resource.check", self.moment.at).starts_with("token");
+        let setting = |key| self.run.setting_at(key, self.moment.at);
+        let check = setting("resource.check");
+        let compares_tokens = check.starts_with("token") || check.ends_with("claim");
+        let fences_reads = check.starts_with("token") && setting("resource.reads") == "token";
+        // A read or a claim is listed only while it is the reason for the token in the rule.
+        let newest = self.own_past(node).find(|event| {
+            matches!(event.note(), Some(Testimony::Accept(..) | Testimony::Mark(_)))
+                || fences_reads && matches!(event.note(), Some(Testimony::Serve(..)))
+        });
         let checked =
             |text, token, role| Some(Write { text, role, token, version: None, is_erased: false });
         let here = self.past().filter(|(_, event)| event.node == node);
@@ -158,8 +165,13 @@ impl Reading<'_> {
                     is_erased: findings.iter().any(erases),
                 })
             }
+            Testimony::Serve(op, ..) | Testimony::Mark(op) if newest == Some(event) => {
+                let what = if op.claims { "claim" } else { "read" };
+                checked(format!("{}: {what}", self.name(op.section.client)), op.token, Role::Hold)
+            }
             Testimony::Reject(op, Some((write, _)), why) => {
-                let token = op.token.filter(|_| matches!(why, Rejection::Lower(_)));
+                let token =
+                    op.token.filter(|_| matches!(why, Rejection::Lower(_) | Rejection::Unclaimed));
                 let text = format!("{} rejected{}", self.write_text(op, write), reason(*why));
                 let version = self.version_read(op.section.client, Some(op.cell), id);
                 // A program's own condition may as well be the failure as the protection.
@@ -212,7 +224,7 @@ fn reason(why: Rejection) -> &'static str {
 }
 
 /// A check that turns the true holder away has protected nothing.
-fn role_of_rejection(findings: &[Finding], id: EventId) -> Role {
+pub(super) fn role_of_rejection(findings: &[Finding], id: EventId) -> Role {
     let is_holders = |f: &Finding| f.event() == id && matches!(f, Finding::LegitRejected { .. });
     if findings.iter().any(is_holders) { Role::Stale } else { Role::Fenced }
 }

@@ -179,6 +179,10 @@ fn it_shows_the_cause_beside_an_outcome() {
         ("outbox", "twice", "accept mail#2", "restarted"),
         ("outbox", "early", "rollback client-a", "A’s transaction undone"),
         ("outbox", "keyed", "reject mail", "rejected: exists already"),
+        ("what-a-fence-does-not-do", "fixed", "reject client-a", "token 42 B: read"),
+        ("redlock-debate", "held", "release client-a", "too late"),
+        ("redlock-under-fire", "delayed", "accept client-a", "Redis 3 offline no key"),
+        ("zookeeper-in-production", "cut-off", "accept client-a", "talks to ZooKeeper 1"),
         ("get-then-delete", "base", "remove client-b", "A deleted B’s lock free"),
     ] {
         let lesson = all.iter().find(|lesson| lesson.id == id).expect(id);

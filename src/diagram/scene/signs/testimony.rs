@@ -85,10 +85,7 @@ pub(super) fn of_testimony(
             make(SignKind::Notice, Role::Danger, &[&words[0], &words[1]])
         }
         Testimony::Grant { .. } if findings.double.contains(&id) => {
-            // The server that completes a majority need not be the one that granted twice.
-            let is_majority = run.names().deployment.is_independent();
-            let words = if is_majority { "second majority" } else { "granted twice" };
-            make(SignKind::Notice, Role::Danger, &[words])
+            make(SignKind::Notice, Role::Danger, &[double_grant(run)])
         }
         Testimony::Grant { asked: false, .. } => {
             make(SignKind::Notice, Role::Stale, &["set again,", "unrequested"])
@@ -313,4 +310,9 @@ fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
         _ => None,
     });
     session(run, client, which.unwrap_or(1), event)
+}
+
+/// The server that completes a majority need not be the one that granted twice.
+fn double_grant(run: &Run) -> &'static str {
+    if run.names().deployment.is_independent() { "second majority" } else { "granted twice" }
 }
