@@ -10,7 +10,7 @@ const WORDS = {
   again: (count) => `Repeat ${count} ${count === 1 ? "question" : "questions"}`,
   due: "Due today",
   complete: (days) => `Complete, again ${when(days)}`,
-  weak: (said, all) => `${Number.isInteger(said) ? `${said} of ${all} points` : "Weak"}, repeat now`,
+  weak: (said, all) => `${Number.isInteger(said) ? `${said} of ${all} points` : "Weak"}, again tomorrow or now`,
   repeatWeak: (count) => `Repeat ${count} weak ${count === 1 ? "answer" : "answers"} now`,
   result: (said, all, days) => `You ticked ${said} of ${all} points. That question comes again ${said < all ? "until you tick them all" : when(days)}.`,
   notKept: "This browser saves nothing, so it will forget that.",

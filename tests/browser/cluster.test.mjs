@@ -142,3 +142,12 @@ test("two presses lose the very arrow that the learner points at", page(async ({
   await button(tab, "Lose this message").click();
   await words(tab).getByText("A message from B to the storage is lost").first().waitFor(PLAYING);
 }));
+
+test("a tap holds a reply back, and does nothing to the server beside it", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/without-a-lock", PHONE);
+  const reply = cluster(tab).getByRole("button", { name: /^Hold back the message/ });
+  const { width, height } = await reply.boundingBox();
+  await reply.tap({ position: { x: width / 2, y: height - 3 } });
+  await cluster(tab).getByRole("button", { name: /^Lose the message/ }).tap();
+  assert.match((await editsOf(tab)).join("; "), /^drop postgres>client-a#\d+$/);
+}));

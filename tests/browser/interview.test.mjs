@@ -41,7 +41,7 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
   await tab.getByText(/blocks all other clients/).waitFor();
   await tab.getByRole("checkbox").first().check();
   await link(tab, "All questions").click();
-  await tab.getByText(/^1 of \d points, repeat now$/).waitFor();
+  await tab.getByText(/^1 of \d points, again tomorrow or now$/).waitFor();
   assert.equal(await tab.evaluate(() => localStorage.getItem("lockscope.last-lesson")), null);
 }));
 
@@ -82,7 +82,7 @@ test("an answer without a tick is marked, and weak answers take turns on the sam
   const released = { pause: { streak: 0, due: "2999-01-01" }, ttl: { streak: 2, due: "2999-01-01" } };
   await tab.evaluate((all) => localStorage.setItem("lockscope.interview", JSON.stringify(all)), released);
   await visit("redis/answer", "", "fencing", "fencing/answer", "", "ttl", "ttl/answer", "");
-  assert.deepEqual([await status("redis"), await status("fencing"), await status("pause")], ["", "0 of 3 points, repeat now", "Weak, repeat now"]);
+  assert.deepEqual([await status("redis"), await status("fencing"), await status("pause")], ["", "0 of 3 points, again tomorrow or now", "Weak, again tomorrow or now"]);
   const { pause, ttl } = JSON.parse(await tab.evaluate(() => localStorage.getItem("lockscope.interview")));
   assert.deepEqual({ pause, ttl }, released);
 

@@ -24,7 +24,7 @@ test("a newcomer races the designs, changes the faults and opens a run", page(as
   await tab.getByRole("checkbox", { name: "Lease + fencing" }).check();
   await button(tab, "Start the race").click();
   await tab.locator(".race-news", { hasText: "A is paused" }).first().waitFor();
-  await tab.getByRole("status").getByText("Your bet: 1 of 1 got there. Of the others, 3 did.").waitFor();
+  await tab.getByRole("status").getByText("Winners that you picked: 1 of 4.").waitFor();
   await fenced.getByText("130, correct").waitFor();
   assert.deepEqual(await tab.locator(".race-lane.correct > b").allInnerTexts(), Array(4).fill("$130"));
 

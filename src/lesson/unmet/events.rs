@@ -20,6 +20,7 @@ const PHRASES: &[(&str, &str, &str)] = &[
     ("learn", "", "finish a read"),
     ("write", "", "send a write"),
     ("conflict", "", "find that its key exists"),
+    ("idle-timeout", "", "time out in its transaction"),
     ("end", "", "finish"),
     ("wake-up", "", "be notified"),
     ("stand", "", "change its role"),

@@ -35,7 +35,7 @@ pub fn bet_question(cell: &str, expected: &str) -> String {
 }
 
 #[doc(hidden)]
-pub fn bet_result(won: usize, picked: usize, others: usize) -> String {
-    let result = format!("Your bet: {won} of {picked} got there.");
-    if others == 0 { result } else { format!("{result} Of the others, {others} did.") }
+pub fn bet_result(won: usize, picked: usize, winners: usize) -> String {
+    let result = format!("Winners that you picked: {won} of {winners}.");
+    if picked == won { result } else { format!("{result} Picks that lost: {}.", picked - won) }
 }

@@ -27,17 +27,7 @@ pub fn ClusterView(props: &ClusterProps) -> Html {
     let (root, focus) = (use_node_ref(), use_state_eq(|| None::<String>));
     let options = Options { focus: (*focus).clone(), ..props.options.clone() };
     let picture = in_parts(props.cluster.picture(props.moment, &options), PART_DEPTH);
-    let onclick = use_callback(props.on_act.clone(), |event: MouseEvent, on_act| {
-        // A pointer has already held its message back when it went down.
-        let is_new = |act: &Act| event.detail() == 0 || !matches!(act, Act::Hold(_));
-        act_of(&event).filter(is_new).into_iter().for_each(|act| on_act.emit(act));
-    });
-    // A message has moved on before a click ends.
-    let onpointerdown = use_callback(props.on_act.clone(), |event: PointerEvent, on_act| {
-        if let Some(act @ Act::Hold(_)) = act_of(&event).filter(|_| event.button() == 0) {
-            on_act.emit(act);
-        }
-    });
+    let (onclick, onpointerdown) = use_presses(&props.on_act);
     let onfocusin = use_callback(focus.setter(), |event: FocusEvent, focus| {
         focus.set(event.target_unchecked_into::<Element>().get_attribute("data-stop"));
     });
@@ -78,6 +68,24 @@ struct PartProps {
 #[component]
 fn Part(props: &PartProps) -> Html {
     node(&props.markup)
+}
+
+/// A message has moved on before a click ends, so a pointer holds it back as it goes down.
+/// That press's click must then do nothing to whatever has come to lie under the pointer.
+#[hook]
+fn use_presses(on_act: &Callback<Act>) -> (Callback<MouseEvent>, Callback<PointerEvent>) {
+    let has_held = use_mut_ref(|| false);
+    let is_spent = has_held.clone();
+    let onclick = use_callback(on_act.clone(), move |event: MouseEvent, on_act| {
+        let is_new = !is_spent.take() || event.detail() == 0;
+        act_of(&event).filter(|_| is_new).into_iter().for_each(|act| on_act.emit(act));
+    });
+    let onpointerdown = use_callback(on_act.clone(), move |event: PointerEvent, on_act| {
+        let hold = act_of(&event).filter(|act| matches!(act, Act::Hold(_)) && event.button() == 0);
+        has_held.replace(hold.is_some());
+        hold.into_iter().for_each(|act| on_act.emit(act));
+    });
+    (onclick, onpointerdown)
 }
 
 fn act_of(event: &Event) -> Option<Act> {

@@ -77,7 +77,7 @@ pub fn RaceTrack(props: &RaceTrackProps) -> Html {
                 }
                 <strong role="status">
                     if phase == RacePhase::Over && picked > 0 {
-                        { strings::bet_result(won, picked, winners.count() - won) }
+                        { strings::bet_result(won, picked, winners.count()) }
                     }
                 </strong>
             </p>

@@ -94,16 +94,20 @@ fn means(props: &StateProps) -> Html {
     let button = |words: &'static str, action| {
         html! { <button type="button" class="plain" onclick={on_click(to, action)}>{ words }</button> }
     };
+    let can_undo = !state.editing.past.is_empty();
     html! {
         <div class="means">
             { switches(props) }
             { by_hand(props) }
             <p class="acts">
                 { opener(to, DialogKind::Fault(None), strings::CHANGE_THE_RUN) }
-                if state.shows_solution() && !state.editing.past.is_empty() {
+                if state.shows_solution() && can_undo {
                     { button(strings::BACK_TO_OWN_RUN, Action::Edit(EditAction::Undo)) }
                 } else {
                     { button(strings::START_TASK_AGAIN, Action::Task(TaskAction::Restart)) }
+                }
+                if state.exact_variant().is_none() && can_undo && !state.shows_solution() {
+                    { button(strings::UNDO, Action::Edit(EditAction::Undo)) }
                 }
             </p>
         </div>
