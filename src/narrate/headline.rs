@@ -1,6 +1,8 @@
 //! The headline: a run's result, then a few sentences that explain it.
 
-use lockscope_core::judge::{Finding, Judgement, Mode, Section, Stall, Testimony, Verdict};
+use lockscope_core::judge::{
+    Finding, IntervalKind, Judgement, Mode, Section, Stall, Testimony, Verdict,
+};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, EventId, Micros, ProcId, sort};
 
@@ -308,9 +310,20 @@ impl Narrator<'_> {
             }
             Finding::Outlived { event, grant } => {
                 let (operation, why) = (self.named(*event), self.outlived(*grant, *event));
-                Some(format!(
-                    "{operation} arrived too late, but no other client had the {noun}. {why}"
-                ))
+                let all = &self.judged.intervals;
+                let own = all.iter().find(|i| i.grant == *grant)?;
+                let at = self.run.record.event(*event).at;
+                let other = all.iter().rfind(|i| {
+                    (i.kind, i.lock) == (IntervalKind::Truth, own.lock)
+                        && i.client != own.client
+                        && i.began < *event
+                        && (i.began > grant.0 || i.to >= at)
+                });
+                let others = match other {
+                    Some(other) => format!("after {} had got the {noun}", self.name(other.client)),
+                    None => format!("but no other client had the {noun}"),
+                };
+                Some(format!("{operation} arrived too late, {others}. {why}"))
             }
             _ => None,
         })

@@ -304,3 +304,18 @@ fn whatever_master_dies_one_that_writes_before_it_answers_or_stays_out_for_a_loc
         );
     }
 }
+
+#[test]
+fn a_late_read_names_the_client_that_got_the_lock_meanwhile() {
+    for (start, other, words) in [
+        ("11s", "acquire; sleep 5s; release", "after Client B had got the lock"),
+        ("11s", "acquire; release", "after Client B had got the lock"),
+        ("20s", "acquire; release", "but no other client had the lock"),
+    ] {
+        let late = "acquire; read x within 1s; release";
+        let case = Case::new(&[("x", 0)]).client("client-a", "0s", late);
+        let case = case.client("client-b", start, other).edits("delay client-a>resource#1 by 13s");
+        let said = lockscope::narrate::headline(&case.run()).rest;
+        assert!(said.contains(words), "{said}");
+    }
+}
