@@ -17,6 +17,8 @@ pub(super) struct RowWait {
     pub since: Micros,
     /// The connection on which a statement waits now.
     pub conn: Option<ConnId>,
+    /// The client needs any session of the pool, and not a certain row.
+    pub is_for_pool: bool,
     from: Micros,
     failures: u32,
 }
@@ -147,13 +149,33 @@ impl Progress {
         let earlier = index.map(|index| self.row_waits.remove(index));
         let (since, failures) = earlier.map_or((at, 0), |wait| (wait.since, wait.failures));
         let last = self.row_waits.len();
-        self.row_waits.push(RowWait { client, blockers, since, conn: None, from: at, failures });
+        self.row_waits.push(RowWait {
+            client,
+            blockers,
+            since,
+            conn: None,
+            is_for_pool: false,
+            from: at,
+            failures,
+        });
         &mut self.row_waits[last]
     }
 
     /// A statement begins to wait.
     pub fn wait(&mut self, at: Micros, conn: ConnId, client: ProcId, blockers: &[ProcId]) {
         self.row_wait(at, client, blockers.to_vec()).conn = Some(conn);
+    }
+
+    /// The wait that began last is for a session of the pool.
+    pub fn waits_for_pool(&mut self) {
+        if let Some(wait) = self.row_waits.last_mut() {
+            wait.is_for_pool = true;
+        }
+    }
+
+    /// Whether a client's last attempt at a lock has failed.
+    pub fn wants_lock(&self, client: ProcId) -> bool {
+        self.vain.contains_key(&client)
     }
 
     /// A statement has got what it waited for. Returns how long that took.

@@ -211,3 +211,23 @@ fn a_failing_condition_is_a_stall_only_if_it_rests_on_an_old_read() {
         case(poll, "write x = 5").expect("stalled == 0; verdict Safe");
     }
 }
+
+#[test]
+fn a_busy_transaction_that_fills_the_pool_is_an_outage() {
+    let case = |size: &str, hog: &str, app: &str| {
+        let case = Case::new(&[("x", 0)]).system("postgres").table("jobs", "n").row("jobs", &[]);
+        let case = case.set("pool.mode", "transaction").set("pool.size", size);
+        case.client("hog", "0s", &format!("begin; {hog}; commit")).client(
+            "app",
+            "1s",
+            &format!("loop; {app}; sleep 1s; end"),
+        )
+    };
+    case("1", "work 1h", "write x = 1").expect("stalled == 1; verdict No progress");
+    case("1", "work 1h", "write x = 1").until("10s").expect("stalled == 0");
+    case("1", "work 30s", "write x = 1").expect("stalled == 0");
+    // A standby stays healthy, behind a lock and behind a row.
+    case("1", "acquire; work 1h", "acquire within 1s").expect("stalled == 0");
+    let claim = "update jobs set n = 1 where id == 1";
+    case("50", &format!("{claim}; work 1h"), claim).expect("stalled == 0");
+}

@@ -2,7 +2,7 @@
 
 use super::Judge;
 use crate::judge::ids::LockId;
-use crate::judge::stalls::{ROUNDS, Rejections};
+use crate::judge::stalls::{ROUNDS, Rejections, RowWait};
 use crate::judge::terms::Ask;
 use crate::judge::verdict::Stall;
 use crate::sim::{Micros, ProcId, Table};
@@ -101,6 +101,7 @@ impl Judge {
                 Some(_) if is_pending || has_crashed || wait.is_repeated() => Stall::Outage,
                 _ if is_pending && self.progress.waits_in_a_circle(client) => Stall::Deadlocked,
                 _ if !is_pending && (!wait.is_repeated() || self.is_gone(client)) => continue,
+                _ if self.is_starved(wait, end) => Stall::Outage,
                 _ if blockers.iter().any(|other| self.works(*other, end)) => continue,
                 _ if end.since(wait.since) >= PATIENCE => Stall::Outage,
                 _ => Stall::Waits,
@@ -112,6 +113,20 @@ impl Judge {
         {
             stalled.insert(*victim, Stall::Victim);
         }
+    }
+
+    /// Whether a client keeps failing at a pool whose users have no effect. A lock's holder computes
+    /// in place of its standby, but a session's user does not do the work of those that it keeps out.
+    fn is_starved(&self, wait: &RowWait, end: Micros) -> bool {
+        let has_effects = |&user: &ProcId| {
+            let last = self.progress.last_sign(user, false);
+            last.is_some_and(|last| end.since(last) < self.patience_with(user))
+        };
+        wait.is_for_pool
+            && wait.is_repeated()
+            && end.since(wait.since) >= PATIENCE
+            && !self.progress.wants_lock(wait.client)
+            && !wait.blockers.iter().any(has_effects)
     }
 
     /// The holders of a lock, and whether each has crashed since it got it.
