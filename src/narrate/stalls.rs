@@ -1,6 +1,6 @@
 //! Says who makes no progress, and why.
 
-use lockscope_core::judge::{Stall, Testimony};
+use lockscope_core::judge::{IntervalKind, Stall, Testimony};
 use lockscope_core::sim::{Event, EventId, ProcId, What};
 
 use super::format::and;
@@ -38,8 +38,17 @@ impl Narrator<'_> {
     pub fn causes_of_stall(&self) -> [Option<String>; 2] {
         match self.judged.blockers.first() {
             Some(&(client, blocker)) => [Some(self.blocked_by(client, blocker)), None],
-            None => [self.kept(), self.what_keeps()],
+            None => [self.kept(), self.what_keeps().or_else(|| self.stalled_holder())],
         }
+    }
+
+    /// Describes a stalled client that waits for nothing, and has the lock itself.
+    fn stalled_holder(&self) -> Option<String> {
+        let last = EventId((self.events.len() as u32).checked_sub(1)?);
+        let is_stalled = |client| self.judged.stalled.contains(&(client, Stall::Outage));
+        let held = self.open_at(IntervalKind::Truth, last).find(|i| is_stalled(i.client))?;
+        let (who, lock) = (self.name(held.client), self.lock(held.lock));
+        Some(format!("{who} still holds {lock}, but has stopped working."))
     }
 
     fn blocked_by(&self, client: ProcId, blocker: ProcId) -> String {

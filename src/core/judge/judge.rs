@@ -26,7 +26,7 @@ use super::tasks::Tasks;
 use super::terms::{Ask, Mode, Operation, TruthEnd};
 use super::testimony::Testimony;
 use super::verdict::{Finding, Judgement, Verdict};
-use super::work::{Duty, Ledger, Subject, Work};
+use super::work::{Ahead, Duty, Ledger, Subject, Work};
 use crate::sim::{Event, EventId, Expr, Micros, MsgId, Outcome, ProcId, Set, Table, What};
 
 /// The facts about a scenario that the judge needs before the run.
@@ -54,6 +54,8 @@ pub struct Setup {
     pub(crate) duties: Vec<Duty>,
     pub(crate) feeds: Vec<Feed>,
     pub(crate) polls: bool,
+    /// The clients whose programs poll.
+    pub(crate) consumers: Vec<ProcId>,
     /// The clients whose programs name a job.
     pub(crate) namers: Vec<ProcId>,
     /// The clients whose programs name a job or write.
@@ -141,8 +143,8 @@ pub struct Judge {
     torn: Vec<Section>,
     data: Data,
     is_broken: bool,
-    /// The run is over, and no living client can reach a loop that does work.
-    is_unserved: bool,
+    /// What the living clients can still reach, once the run is over.
+    ahead: Option<Ahead>,
     ledger: Ledger,
     tasks: Tasks,
     tables: TableState,
@@ -237,6 +239,9 @@ impl Judge {
         self.heard = id.0;
         for (moment, grant) in self.grants.lapsed(at) {
             self.over(None, id, moment, grant, TruthEnd::Expired(moment));
+        }
+        if self.setup.consumers.contains(&event.node) {
+            self.queue.note_waking(event);
         }
         match &event.what {
             What::Send(msg, note) => {

@@ -61,6 +61,8 @@ pub(crate) struct Ahead {
     pub serves: bool,
     /// The consumers that wait for their next message.
     pub idle: Vec<ProcId>,
+    /// The leaders whose locals keep them from all further work.
+    pub silent: Vec<ProcId>,
 }
 
 /// What has happened to one piece of work.
@@ -81,6 +83,8 @@ pub(super) struct Tally {
     pub is_passed: bool,
     /// A message's partition and its latest offset.
     pub place: Option<(LockId, usize)>,
+    /// When a message was appended last.
+    pub queued: Micros,
     /// The grant under which a message was delivered last. It does not come again while that lasts.
     pub delivered_under: Option<Grant>,
     /// A write for it has failed, and no attempt has had an effect.

@@ -231,3 +231,42 @@ fn a_busy_transaction_that_fills_the_pool_is_an_outage() {
     let claim = "update jobs set n = 1 where id == 1";
     case("50", &format!("{claim}; work 1h"), claim).expect("stalled == 0");
 }
+
+#[test]
+fn a_consumer_that_hangs_between_two_polls_is_an_outage_if_a_message_waits() {
+    let case = |producer: &str, rest: &str| {
+        let case = Case::new(&[]).system("kafka").client("producer", "0s", producer);
+        case.client("consumer", "0s", &format!("loop; poll m; commit; {rest}; end"))
+    };
+    let (two, hang) = ("produce 1; produce 2", "pause consumer.main before poll#2 for 1h");
+    case(two, "").edits(hang).expect("stalled == 1; verdict No progress");
+    case(two, "")
+        .set("consumer.max_poll_interval", "20s")
+        .edits(hang)
+        .expect("verdict No progress");
+    case("produce 1", "").edits(hang).expect("stalled == 0");
+    case("produce 1; sleep 55s; produce 2", "").edits(hang).expect("stalled == 0");
+    for rest in ["", "sleep 2m", "work 2m", "repeat 100; sleep 1s; end"] {
+        case(two, rest).expect("stalled == 0");
+    }
+}
+
+#[test]
+fn a_leader_that_can_never_work_again_is_an_outage() {
+    let case = |round: &str| {
+        let leader = format!(
+            "let n = 0; acquire; loop; sleep 1s; {round} goto idle; write x = 1; \
+             let n = 1; idle:; end"
+        );
+        Case::new(&[("x", 0)]).system("zookeeper").client("leader", "0s", &leader)
+    };
+    case("if n == 1").expect("stalled == 1; verdict No progress");
+    assert!(headline(&case("if n == 1").run()).rest.contains("has stopped working"));
+    case("if n == 1").until("8s").expect("stalled == 0");
+    case("if n == 1")
+        .task("leader", "timer", "loop; sleep 5m; let n = 0; end")
+        .expect("stalled == 0");
+    for idle in ["read x; if x == 1", "let n = n + 1; if n < 100"] {
+        case(idle).expect("stalled == 0; verdict Safe");
+    }
+}

@@ -28,7 +28,7 @@ impl Judge {
             self.out.verdict.final_broken = Some(is_broken.into());
             self.out.findings.extend(is_broken.then_some(Finding::FinalBroken { event }));
         }
-        self.is_unserved = !ahead.serves;
+        self.ahead = Some(ahead.clone());
         self.close(end)
     }
 

@@ -5,7 +5,8 @@ use crate::judge::ids::LockId;
 use crate::judge::stalls::{ROUNDS, Rejections, RowWait};
 use crate::judge::terms::Ask;
 use crate::judge::verdict::Stall;
-use crate::sim::{Micros, ProcId, Table};
+use crate::judge::work::Ahead;
+use crate::sim::{Micros, ProcId, Set, Table};
 
 /// A wait during which nobody works becomes an outage after this time.
 const PATIENCE: Micros = Micros::from_secs(10);
@@ -38,14 +39,77 @@ impl Judge {
         self.close_stuck_work(end, &mut stalled);
         self.close_rejections(end, &mut stalled);
         let leaders = &self.setup.leaders;
-        if self.is_unserved && leaders.iter().all(|client| self.disturbed.contains(client)) {
+        let is_unserved = self.ahead.as_ref().is_some_and(|ahead| !ahead.serves);
+        if is_unserved && leaders.iter().all(|client| self.disturbed.contains(client)) {
             let living = leaders
                 .iter()
                 .filter(|client| !self.is_gone(**client) || self.exits.contains_key(client));
             stalled.extend(living.map(|client| (*client, Stall::Retired)));
         }
+        // Work can also stop while no client waits for another.
+        if let Some(ahead) = &self.ahead
+            && stalled.values().all(|stall| *stall == Stall::Waits)
+        {
+            self.close_unpolled_messages(ahead, end, &mut stalled);
+            self.close_silent_leaders(ahead, end, &mut stalled);
+        }
         self.out.verdict.stalled = stalled.len() as u64;
         self.out.stalled = stalled.into_iter().collect();
+    }
+
+    /// Finds the living consumers that do nothing while a message waits for them.
+    fn close_unpolled_messages(
+        &self,
+        ahead: &Ahead,
+        end: Micros,
+        stalled: &mut Table<ProcId, Stall>,
+    ) {
+        // A message that no client can poll any more is missed work.
+        if !ahead.polls {
+            return;
+        }
+        let is_old = |at: Micros| at.plus(PATIENCE) <= end;
+        let is_quiet = |client: &ProcId| {
+            self.queue.wakings.get(client).is_some_and(|at| is_old(*at))
+                && self.queue.handlers.get(client).is_none_or(|handler| is_old(handler.2))
+                && self.progress.last_sign(*client, true).is_none_or(is_old)
+        };
+        let mut overdue = Set::new();
+        for tally in self.ledger.values().filter(|tally| tally.is_undone() && tally.begun == 0) {
+            if let Some((partition, _)) = tally.place
+                && is_old(tally.queued)
+            {
+                overdue.insert(partition);
+            }
+        }
+        let living = || self.setup.consumers.iter().filter(|client| !self.is_gone(**client));
+        let are_all_quiet = living().all(is_quiet);
+        for &partition in overdue.iter() {
+            if self.grant_moments.iter().any(|grant| grant.1 == partition && !is_old(grant.0)) {
+                continue;
+            }
+            for client in living().filter(|client| is_quiet(client)) {
+                // A holder that is in `poll` may wait for a busy member to finish a rebalance.
+                let keeps = self.holders(partition).any(|holder| holder.0 == *client);
+                let is_free = self.holders(partition).next().is_none();
+                if keeps && !ahead.idle.contains(client) || are_all_quiet && (keeps || is_free) {
+                    stalled.insert(*client, Stall::Outage);
+                }
+            }
+        }
+    }
+
+    /// Finds the leaders that keep their lock and will never work again, while no other one works.
+    fn close_silent_leaders(&self, ahead: &Ahead, end: Micros, stalled: &mut Table<ProcId, Stall>) {
+        if self.setup.leaders.iter().any(|leader| self.works(*leader, end)) {
+            return;
+        }
+        for (&(lock, client), belief) in &self.beliefs {
+            let holds = self.holders(lock).any(|holder| holder.0 == client);
+            if ahead.silent.contains(&client) && holds && end.since(belief.from) >= PATIENCE {
+                stalled.insert(client, Stall::Outage);
+            }
+        }
     }
 
     /// Finds the clients that begin the same work again and again, or never finish their message.

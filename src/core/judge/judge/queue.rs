@@ -44,7 +44,7 @@ impl Judge {
         log.push(message);
         let tally = self.ledger.entry(message).or_default();
         (tally.is_owed, tally.is_passed) = (self.setup.polls, false);
-        tally.delivered_under = None;
+        (tally.delivered_under, tally.queued) = (None, heard.at);
         tally.place = Some((what.0, log.len() - 1));
         // A consumer can still recognise the copy, so only its handling shows the harm.
         if first != heard.id && self.setup.polls {

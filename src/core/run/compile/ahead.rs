@@ -2,7 +2,7 @@
 
 use super::compiled::Compiled;
 use crate::judge::Ahead;
-use crate::sim::{Instr, TaskState, Trigger, World};
+use crate::sim::{Expr, Instr, Line, Task, TaskState, Trigger, World};
 use crate::systems::{Locks, Op, Ways, is_repeated_work, reachable};
 
 impl Compiled {
@@ -10,6 +10,7 @@ impl Compiled {
         let mut ahead = Ahead::default();
         for client in world.unfinished() {
             let tasks = &self.plan.procs[usize::from(client.0)].tasks;
+            let mut running = Vec::new();
             for (index, task) in tasks.iter().enumerate() {
                 let start = match world.task(client, index) {
                     Some((TaskState::Idle, _)) if task.trigger != Trigger::Start => continue,
@@ -22,6 +23,7 @@ impl Compiled {
                     Some((_, pc)) => pc,
                     None => continue,
                 };
+                running.push((task, start));
                 for pc in reachable(&task.lines, start, Ways::All) {
                     ahead.serves = ahead.serves || is_repeated_work(&task.lines, pc);
                     match task.lines.get(pc).map(|line| &line.instr) {
@@ -33,7 +35,69 @@ impl Compiled {
                     }
                 }
             }
+            if self.setup.leaders.contains(&client)
+                && is_silent(tasks, &running, world.locals(client))
+            {
+                ahead.silent.push(client);
+            }
         }
         ahead
     }
+}
+
+/// Whether a client whose calls succeed will only sleep and keep its lock from now on.
+///
+/// A long silence would not prove that: a loop may count its rounds and write in every hundredth.
+fn is_silent(tasks: &[Task<Op>], running: &[(&Task<Op>, usize)], locals: &[i64]) -> bool {
+    let mut varying = Vec::new();
+    loop {
+        let mut instrs = Vec::new();
+        for (task, start) in running {
+            let lines = with_fixed_branches(&task.lines, locals, &varying);
+            for pc in reachable(&lines, *start, Ways::Successful) {
+                match task.lines.get(pc).map(|line| &line.instr) {
+                    Some(Instr::Call(Op::Check { .. } | Op::Renew { .. })) => {}
+                    None | Some(Instr::Call(_) | Instr::Work(_) | Instr::Stop(_)) => return false,
+                    Some(instr) => instrs.push(instr),
+                }
+            }
+        }
+        // A handler can run at any time, and shares the locals.
+        for handler in tasks.iter().filter(|task| task.trigger != Trigger::Start) {
+            instrs.extend(handler.lines.iter().map(|line| &line.instr));
+        }
+        let is_new = |place: &usize| !varying.contains(place);
+        let changed = instrs.into_iter().find_map(|instr| match instr {
+            Instr::Let(place, expr) if fixed(expr, locals, &varying) == Some(locals[*place]) => {
+                None
+            }
+            Instr::Let(place, _) | Instr::Call(Op::Read { place, .. }) => {
+                Some(*place).filter(is_new)
+            }
+            Instr::Call(Op::Own(_, own)) => own.sets.iter().copied().find(is_new),
+            _ => None,
+        });
+        let Some(place) = changed else { return true };
+        varying.push(place);
+    }
+}
+
+/// A copy of a program in which each branch on unchanging locals goes only its one way.
+fn with_fixed_branches(lines: &[Line<Op>], locals: &[i64], varying: &[usize]) -> Vec<Line<Op>> {
+    let mut lines = lines.to_vec();
+    for line in &mut lines {
+        if let Instr::If(expr, to) = &line.instr
+            && let Some(value) = fixed(expr, locals, varying)
+        {
+            line.instr = if value == 0 { Instr::Nop } else { Instr::Goto(*to) };
+        }
+    }
+    lines
+}
+
+/// An expression's value, unless it uses a local that can still change.
+fn fixed(expr: &Expr, locals: &[i64], varying: &[usize]) -> Option<i64> {
+    let mut varies = false;
+    expr.places(&mut |place| varies |= varying.contains(&place));
+    (!varies).then(|| expr.eval(locals))
 }

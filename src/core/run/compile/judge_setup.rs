@@ -25,7 +25,8 @@ pub(super) fn setup(
     };
     let any =
         |is: &dyn Fn(&Instr<Op>) -> bool| !clients(programs, is, |tasks| tasks > 0).is_empty();
-    let polls = any(&|instr| matches!(source(instr), Some(Source::Queue)));
+    let is_poll = |instr: &Instr<Op>| matches!(source(instr), Some(Source::Queue));
+    let polls = any(&is_poll);
     let mut setup = Setup {
         cells: initial.iter().map(|c| c.1).collect(),
         invariant: conditions.invariant,
@@ -36,6 +37,7 @@ pub(super) fn setup(
         alone: clients(programs, &takes, |tasks| tasks == 1),
         tokens: any(&takes),
         polls,
+        consumers: clients(programs, &is_poll, |tasks| tasks > 0),
         namers: clients(programs, &is_job, |tasks| tasks > 0),
         writers: clients(programs, &writes, |tasks| tasks > 0),
         idlers: clients(programs, &works, |tasks| tasks == 0),
