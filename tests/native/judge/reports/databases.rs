@@ -313,3 +313,61 @@ fn two_runs_fill_one_empty_interval() {
     };
     judged(case(""), "Duplicate work", case("acquire; "), "Safe");
 }
+
+/// zulip/zulip#19054
+#[test]
+fn two_requests_flag_messages_in_opposite_orders() {
+    let case = |part: &str| {
+        let request_a = "begin; update inbox set flags = 1 where id == 1; update inbox set flags = 1 \
+             where id == 2; commit";
+        let request_b = format!(
+            "begin; update inbox set flags = 1 where id == {part}; update inbox set flags = 1 \
+             where id == 3 - {part}; commit"
+        );
+        database()
+            .table("inbox", "flags")
+            .row("inbox", &[])
+            .row("inbox", &[])
+            .client("request-a", "0s", request_a)
+            .client("request-b", "20ms", &request_b)
+    };
+    judged(case("2"), "Deadlock|Write never applied", case("1"), "Safe");
+}
+
+/// cytoscape/appstore#14
+#[test]
+fn two_requests_create_the_row_of_the_day() {
+    let case = |part: &str| {
+        let request = format!(
+            "get:; select id as row from downloads where day == 7; if ok goto found; insert \
+             into downloads set {part}day = 7 returning id as row; if rejected goto get; \
+             found:; update downloads set total = total + 1 where id == row"
+        );
+        database().table("downloads", "day; total").client("request-a", "0s", &request).client(
+            "request-b",
+            "20ms",
+            &request,
+        )
+    };
+    judged(case(""), "Inconsistent data|Duplicate work|Wrong data", case("id = 7, "), "Safe");
+}
+
+/// inngest/website#1912
+#[test]
+fn a_long_delete_and_its_retries_fill_the_pool() {
+    let case = |part: &str| {
+        let request =
+            format!("{part}; begin; delete from accounts where id == 1 within 1h; work 1h; commit");
+        let scheduler = "loop; insert into runs set state = 1; sleep 1s; end";
+        database()
+            .set("pool.mode", "transaction")
+            .set("pool.size", "2")
+            .table("accounts", "plan")
+            .table("runs", "state")
+            .row("accounts", &[])
+            .client("request", "2s", &request)
+            .client("retry", "5s", &request)
+            .client("scheduler", "0s", scheduler)
+    };
+    judged(case(""), "No progress", case("stop"), "Safe");
+}

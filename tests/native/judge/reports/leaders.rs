@@ -1,5 +1,7 @@
 //! Public reports about leaders and their locks.
 
+use lockscope::narrate::headline;
+
 use super::{database, judged};
 use crate::support::Case;
 
@@ -225,4 +227,64 @@ fn a_deposed_scheduler_goes_on_binding() {
             .edits("at 8s cut pod-a api-server for 25s")
     };
     judged(case("carry-on"), "Stale write rejected|Near miss|Harmless", case("stop"), "Safe");
+}
+
+/// d2iq-archive/marathon#1553
+#[test]
+fn a_reelected_leader_acts_on_the_cache_of_its_first_term() {
+    let case = |part: &str| {
+        let master = format!(
+            "let cached = 0; elect:; acquire; if cached goto lead; read apps; let cached = 1; \
+             lead:; loop; check; if lost goto deposed; let apps = apps + 1; write apps = \
+             apps; sleep 2s; end; deposed:; {part}; goto elect"
+        );
+        Case::new(&[("apps", 0)])
+            .system("zookeeper")
+            .until("90s")
+            .client("master-a", "0s", &master)
+            .client("master-b", "2s", &master)
+            .edits("at 5s cut {master-a}|{zk-a zk-b zk-c} for 20s; at 45s kill master-b")
+    };
+    judged(case(""), "Lost update|Inconsistent data", case("let cached = 0"), "Safe");
+}
+
+/// apache/helix#394
+#[test]
+fn a_reelected_controller_has_no_handlers() {
+    let case = |part: &str| {
+        let controller = format!(
+            "let handlers = 1; elect:; acquire; {part}; loop; sleep 1s; check; if lost goto \
+             deposed; if handlers == 0 goto idle; write view = 1; idle:; end; deposed:; let \
+             handlers = 0; goto elect"
+        );
+        Case::new(&[("view", 0)])
+            .system("zookeeper")
+            .until("120s")
+            .client("controller", "0s", &controller)
+            .edits("at 5s cut {controller}|{zk-a zk-b zk-c} for 20s")
+    };
+    judged(case(""), "No progress", case("let handlers = 1"), "Safe");
+}
+
+/// flynn/flynn#1182
+#[test]
+fn an_old_and_a_new_scheduler_start_the_same_process() {
+    let case = |part: &str| {
+        let scheduler = "acquire; loop; read wanted; read running; if running >= wanted goto idle; job \
+             start wanted; work 2s; write running = running + 1; idle:; sleep 1s; end";
+        let user = "write wanted = 1";
+        Case::new(&[("wanted", 0), ("running", 0)])
+            .system("etcd")
+            .set("lease.ttl", "10s")
+            .set("renew.failure", part)
+            .client("scheduler-a", "0s", scheduler)
+            .client("scheduler-b", "2s", scheduler)
+            .client("user", "25s", user)
+            .edits("at 5s cut {scheduler-a}|{etcd-a etcd-b etcd-c}")
+    };
+    // The report suggests "Duplicate work" and "Safe", but the judge is right for this scenario.
+    // Both starts also increment one counter, and the old scheduler reads once more before it stops.
+    case("carry-on").expect("duplicate_work == 1");
+    assert!(headline(&case("stop").run()).rest.contains("after Scheduler B had got the lock"));
+    judged(case("carry-on"), "Lost update", case("stop"), "Near miss");
 }

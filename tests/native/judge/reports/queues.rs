@@ -358,3 +358,78 @@ fn a_backup_outlasts_its_reservation() {
     };
     judged(case("5000"), "Duplicate work", case("40000"), "Safe");
 }
+
+/// ClickHouse/ClickHouse#5749
+#[test]
+fn a_sink_commits_a_message_that_it_could_not_store() {
+    let case = |part: &str| {
+        let producer = "produce 1; sleep 5s; produce 2; sleep 15s; produce 3";
+        let sink =
+            format!("loop; poll m; store:; sleep 500ms; write stored = m; {part}; commit; end");
+        queue(&[("stored", 0)])
+            .client("producer", "0s", producer)
+            .client("sink", "0s", &sink)
+            .edits("at 4s kill resource; at 12s restart resource")
+    };
+    judged(case(""), "Missed work", case("if not ok goto store"), "Safe");
+}
+
+/// seatgeek/djjob#2
+#[test]
+fn two_workers_select_and_claim_the_same_job() {
+    let case = |part: &str| {
+        let worker = format!(
+            "select id as row from jobs where locked == 0; if not ok goto out; update jobs \
+             set locked = 1 where id == row{part}; if not ok goto out; job send; work 1s; \
+             write sent = row; delete from jobs where id == row; out:"
+        );
+        database()
+            .table("jobs", "locked")
+            .row("jobs", &[])
+            .outside("mail", "sent")
+            .client("worker-a", "0s", &worker)
+            .client("worker-b", "20ms", &worker)
+    };
+    judged(case(""), "Duplicate work", case(" and locked == 0"), "Safe");
+}
+
+/// vectordotdev/vector#13714
+#[test]
+fn a_shipper_moves_its_checkpoint_while_the_broker_is_down() {
+    let case = |part: &str| {
+        let shipper = format!(
+            "loop; read checkpoint; if checkpoint == 3 goto out; job ship checkpoint; send:; \
+             sleep 3s; produce checkpoint + 1; {part}; write checkpoint = checkpoint + 1; \
+             end; out:"
+        );
+        let consumer = "loop; poll m; write stored = m; commit; end";
+        queue(&[("checkpoint", 0), ("stored", 0)])
+            .client("shipper", "0s", &shipper)
+            .client("consumer", "0s", consumer)
+            .edits(
+                "at 5s kill broker; at 9s restart broker; at 9s kill shipper; at 10s restart \
+             shipper",
+            )
+    };
+    // The report suggests "Missed work". The judge cannot tell the checkpoint from the job's effect.
+    judged(case(""), "Half-finished update", case("if not ok goto send"), "Safe");
+}
+
+/// apache/openwhisk-package-kafka#43
+#[test]
+fn a_living_consumer_stops_polling() {
+    let case = |part: &str| {
+        let producer = "let n = 0; repeat 5; let n = n + 1; produce n; sleep 5s; end";
+        let consumer = "loop; poll m; write fired = m; commit; end";
+        queue(&[("fired", 0)])
+            .client("producer", "0s", producer)
+            .client("consumer", "0s", consumer)
+            .edits(&format!("pause consumer.main before poll#2 for 1h; {part}"))
+    };
+    judged(
+        case(""),
+        "No progress|Missed work",
+        case("at 20s kill consumer; at 21s restart consumer"),
+        "Safe",
+    );
+}
