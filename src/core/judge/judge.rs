@@ -14,6 +14,7 @@ use super::corruption::History;
 use super::data::{Data, Measure};
 use super::grants::Grants;
 use super::ids::{Access, CellId, Cells, Grant, LockId, RowId, Section, Token};
+use super::own_event::EventSpec;
 use super::queue_state::QueueState;
 use super::read_sets::ReadSets;
 use super::report::Report;
@@ -25,7 +26,7 @@ use super::tasks::Tasks;
 use super::terms::{Ask, Mode, Operation, TruthEnd};
 use super::testimony::Testimony;
 use super::verdict::{Finding, Judgement, Verdict};
-use super::work::{Duty, Ledger, Subject, Work};
+use super::work::{Ahead, Duty, Ledger, Subject, Work};
 use crate::sim::{Event, EventId, Expr, Micros, MsgId, Outcome, ProcId, Set, Table, What};
 
 /// The facts about a scenario that the judge needs before the run.
@@ -53,6 +54,8 @@ pub struct Setup {
     pub(crate) duties: Vec<Duty>,
     pub(crate) feeds: Vec<Feed>,
     pub(crate) polls: bool,
+    /// The clients whose programs poll.
+    pub(crate) consumers: Vec<ProcId>,
     /// The clients whose programs name a job.
     pub(crate) namers: Vec<ProcId>,
     /// The clients whose programs name a job or write.
@@ -140,8 +143,8 @@ pub struct Judge {
     torn: Vec<Section>,
     data: Data,
     is_broken: bool,
-    /// The run is over, and no living client can reach a loop that does work.
-    is_unserved: bool,
+    /// What the living clients can still reach, once the run is over.
+    ahead: Option<Ahead>,
     ledger: Ledger,
     tasks: Tasks,
     tables: TableState,
@@ -237,6 +240,9 @@ impl Judge {
         for (moment, grant) in self.grants.lapsed(at) {
             self.over(None, id, moment, grant, TruthEnd::Expired(moment));
         }
+        if self.setup.consumers.contains(&event.node) {
+            self.queue.note_waking(event);
+        }
         match &event.what {
             What::Send(msg, note) => {
                 self.out.metrics.messages += 1;
@@ -328,6 +334,9 @@ impl Judge {
             Testimony::Own(own) => {
                 if let (Some(report), Some(hears)) = (&own.report, self.setup.hears) {
                     (hears.report)(self, Heard { id, at, node, msg }, &report.0);
+                    if own.is_wait() && own.spec.kind != EventSpec::ROW_WAIT {
+                        self.progress.waits_for_pool();
+                    }
                 }
             }
             _ => self.at_resource(Heard { id, at, node, msg }, note),
