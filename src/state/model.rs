@@ -229,7 +229,6 @@ pub enum Stride {
     /// One slide, and a question then ignores hurried presses.
     GuardedSlide,
     /// The same as `GuardedSlide`. It stays for released programs.
-    #[doc(hidden)]
     ToNextStop,
 }
 
@@ -241,7 +240,6 @@ pub enum Pace {
     /// The run plays up to the slide with this index.
     Travel(usize),
     /// The same as `Still`. It stays for released programs.
-    #[doc(hidden)]
     Read,
     /// A question has just appeared. A press that was meant to hurry the story must not skip it.
     Guard,

@@ -6,6 +6,7 @@ import { accessible } from "./axe.mjs";
 import { PHONE, button, hash, verdict } from "./lesson_page.mjs";
 import { below, page, passes, shot } from "./lib.mjs";
 import { main, openToday, reaches, words } from "./story.mjs";
+import { editsOf } from "./workbench.mjs";
 
 /** A run plays for some real seconds before it waits. */
 const PLAYING = { timeout: 60_000 };
