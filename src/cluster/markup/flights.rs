@@ -36,7 +36,7 @@ impl Shown<'_> {
             (true, true) => WHOLE,
             (true, false) => WHOLE / 3,
             _ if self.flight.label.len() > LONG_LABEL => WHOLE / 3,
-            _ => WHOLE / 6,
+            _ => WHOLE / 5,
         };
         self.has_label && rank(self) < rank(other) && across <= reach && down < WHOLE / 3
     }
