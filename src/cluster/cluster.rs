@@ -18,6 +18,7 @@ use crate::stops;
 use crate::tempo::Tempo;
 use crate::tiers::Tiers;
 use crate::traffic::{self, Traffic};
+use crate::waiting_cost::WaitingCost;
 
 /// Up to this many events, simulating on is quicker than starting from a keyframe.
 const NEAR: u32 = 256;
@@ -28,6 +29,7 @@ pub struct Cluster {
     tiers: Tiers,
     traffic: Vec<Traffic>,
     ledger: Ledger,
+    cost: WaitingCost,
     outcomes: Vec<u32>,
     tempo: OnceCell<Tempo>,
     remarks: OnceCell<Vec<Remark>>,
@@ -63,6 +65,7 @@ impl Cluster {
         Cluster {
             traffic: traffic::classify(&run, &tiers),
             ledger: Ledger::of(&run),
+            cost: WaitingCost::of(&run),
             tiers,
             outcomes,
             run,
@@ -106,7 +109,8 @@ impl Cluster {
         let moment = moment.event.map_or(Moment::default(), |e| Moment::of_event(run, e));
         let mut cursor = self.world.borrow_mut();
         let world = self.seek(&mut cursor, self.settled(moment));
-        let scene = Rc::new(Reading::new(run, tiers, traffic, ledger, world, moment).scene());
+        let scene =
+            Rc::new(Reading::new(run, tiers, traffic, ledger, world, moment).scene(&self.cost));
         *kept = Some((moment.event, scene.clone()));
         scene
     }

@@ -26,6 +26,7 @@ mod tempo;
 mod tiers;
 mod topology;
 mod traffic;
+mod waiting_cost;
 
 pub use cluster::Cluster;
 pub use hand::Act;

@@ -19,25 +19,8 @@ impl Reading<'_> {
         nodes.iter().map(|node| self.client(*node, woken.contains(node))).collect()
     }
 
-    fn are_many(&self) -> bool {
+    pub(super) fn are_many(&self) -> bool {
         self.tiers.rows.get(self.tiers.clients).is_some_and(|row| row.len() >= MANY)
-    }
-
-    /// The notifications that many waiting clients have caused, or else the refusals.
-    pub(super) fn cost(&self) -> Option<String> {
-        if !self.are_many() {
-            return None;
-        }
-        let (mut woken, mut refused) = (0, 0);
-        for note in self.past().filter_map(|(_, event)| event.note()) {
-            woken += u32::from(matches!(note, Testimony::Wake(..)));
-            refused += u32::from(matches!(note, Testimony::Refuse(_, _, Ask::Acquire, _)));
-        }
-        Some(match (woken, refused) {
-            (0, 0) => String::new(),
-            (0, _) => format!("{} so far", narrate::tally(refused, "refused request")),
-            _ => format!("{} so far", narrate::tally(woken, "notification")),
-        })
     }
 
     fn client(&self, node: ProcId, is_woken: bool) -> Client {
@@ -75,9 +58,9 @@ impl Reading<'_> {
                 && !self.own_past(node).any(|e| matches!(e.note(), Some(Testimony::Write(..)))),
             belief,
             token: held.and_then(|belief| belief.token),
-            version: self
-                .version_read(node, None, EventId(self.moment.count() as u32))
-                .filter(|_| belief != Belief::Done),
+            version: (belief != Belief::Done && !self.tiers.is_crowd)
+                .then(|| self.version_read(node, None, EventId(self.moment.count() as u32)))
+                .flatten(),
             steps,
             step,
             tasks: other_tasks(self.run, self.world, node),

@@ -13,6 +13,7 @@ use super::model::{Condition, News, Scene};
 use crate::moment::Moment;
 use crate::tiers::{Tiers, short_name};
 use crate::traffic::Traffic;
+use crate::waiting_cost::WaitingCost;
 
 /// How long the picture remembers an expiry or a refusal.
 pub(super) const LINGER: Micros = Micros::from_millis(1200);
@@ -54,8 +55,9 @@ impl<'r> Reading<'r> {
         Reading { run, tiers, traffic, ledger, world, moment, truths, beliefs, facts }
     }
 
-    pub fn scene(&self) -> Scene {
-        let mut scene = Scene { flights: self.flights(), cost: self.cost(), ..Scene::default() };
+    pub fn scene(&self, cost: &WaitingCost) -> Scene {
+        let cost = self.are_many().then(|| cost.words(self.moment));
+        let mut scene = Scene { flights: self.flights(), cost, ..Scene::default() };
         for (index, row) in self.tiers.rows.iter().enumerate() {
             if index == self.tiers.clients {
                 scene.clients = self.clients(row);

@@ -24,7 +24,9 @@ impl Reading<'_> {
             server.role = self.role(place).filter(|_| has_role);
         }
         let is_service = self.run.names().node(place).kind == NodeKind::Service;
-        server.news = self.news(place).or_else(|| self.refusal(place));
+        if is_service || !self.tiers.is_crowd {
+            server.news = self.news(place).or_else(|| self.refusal(place));
+        }
         if is_service {
             self.read_locks(&mut server, informed.filter(|node| !self.world.is_down(*node)));
         }
@@ -65,7 +67,11 @@ impl Reading<'_> {
     /// The request for the lock that the server has just refused, unless the lock has changed since.
     fn refusal(&self, place: ProcId) -> Option<News> {
         use Testimony::{Decline, Free, Grant, Keep, Refuse};
-        let mut here = self.recent().filter(|event| event.node == place && !self.tiers.is_crowd);
+        // A crowd has a count instead.
+        if self.tiers.is_crowd {
+            return None;
+        }
+        let mut here = self.recent().filter(|event| event.node == place);
         let last = here.find_map(|event| match event.note()? {
             Decline(_, client, Ask::Acquire) | Refuse(_, client, Ask::Acquire, _) => {
                 Some(Some(News::at(event, format!("refused {}", self.name(*client)))))
