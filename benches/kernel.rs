@@ -41,6 +41,8 @@ fn scenario(rounds: u32) -> Compiled {
         gateway: false,
         labels: Default::default(),
         currency: None,
+        steps: Default::default(),
+        hidden: Vec::new(),
         invariant: None,
         clients: [("client-a".to_string(), client("0s")), ("client-b".to_string(), client("1ms"))]
             .into(),
@@ -192,6 +194,8 @@ fn crowded() {
         gateway: false,
         labels: Default::default(),
         currency: None,
+        steps: Default::default(),
+        hidden: Vec::new(),
         invariant: None,
         clients: (0..50).map(|n| (format!("client-{:02}", n + 1), client(n))).collect(),
     };

@@ -593,6 +593,7 @@ impl Lesson {
             (scenario.tables, scenario.rows) = (Table::new(), Table::new());
             if !variant.clients.is_empty() {
                 scenario.clients = Table::new();
+                scenario.hidden.clear();
             }
             if !variant.cells.is_empty() || !variant.resources.is_empty() {
                 (scenario.cells, scenario.resources) = (Table::new(), Table::new());

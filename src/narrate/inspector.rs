@@ -316,7 +316,7 @@ impl Narrator<'_> {
                 let line = lines.and_then(|p| p.get(task)).and_then(|l| l.get(pc));
                 line.map_or_else(
                     || "is about to finish".into(),
-                    |l| format!("next: {}", one_line(l)),
+                    |l| format!("next: {}", one_line(l.trim())),
                 )
             }
             TaskState::Working(left, since) => {
@@ -349,7 +349,7 @@ impl Narrator<'_> {
         let values = world.locals(node);
         let named = names.into_iter().flatten().zip(values);
         // A local is 0 before the first read, and that value means nothing.
-        let known = named.filter(|(_, value)| **value != 0 || learned);
+        let known = named.filter(|(name, value)| !name.is_empty() && (**value != 0 || learned));
         known.map(|(name, value)| (one_line(name), value.to_string())).collect()
     }
 

@@ -104,12 +104,12 @@ impl State {
     /// The places for the run's pause, in program order. Empty if no instruction triggers a pause.
     pub fn pause_places(&self) -> Vec<PausePlace> {
         let Some((_, pause)) = self.movable_pause() else { return Vec::new() };
-        let client = self.show.run.compiled.scenario.clients.get(pause.target.node());
-        let lines = client.iter().flat_map(|client| &client.program);
+        let names = self.show.run.names();
+        let client = names.find(pause.target.node());
+        let verbs = client.and_then(|client| names.verbs.get(usize::from(client.0))?.first());
         let mut places: Vec<PausePlace> = Vec::new();
-        for word in lines.filter_map(|line| line.split_whitespace().next()) {
-            let is_jump = word.ends_with(':') || ["if", "goto"].contains(&word);
-            if !is_jump && places.iter().all(|place| place.instruction != word) {
+        for &word in verbs.into_iter().flatten() {
+            if places.iter().all(|place| place.instruction != word) {
                 let chosen = matches!(&pause.when, When::Before(now, _) if now == word);
                 places.push(PausePlace { instruction: word.into(), chosen });
             }

@@ -44,7 +44,9 @@ mod systems {
     mod zookeeper_places;
 }
 mod run {
+    mod blocks;
     mod fault_table;
+    mod given;
     mod language;
     mod links;
     mod perspective;

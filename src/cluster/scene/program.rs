@@ -1,14 +1,11 @@
 //! A client's steps: its program without labels and jumps, with the values that it has read.
 
 use lockscope_core::run::Run;
-use lockscope_core::sim::{ProcId, TaskState, World};
-use lockscope_core::systems::Locks;
+use lockscope_core::sim::{Instr, ProcId, TaskState, World};
+use lockscope_core::systems::{Locks, Op};
 use lockscope_narrate::line_of;
 
 use crate::tiers::verb;
-
-/// The lines that only choose the next step, or tell the judge what the work is.
-const JUMPS: [&str; 8] = ["if", "goto", "loop", "repeat", "end", "break", "let", "job"];
 
 /// The steps of a client's main program, and the index of the current one. Without
 /// `cells_read`, there is only the current step.
@@ -21,6 +18,8 @@ pub(super) fn steps(
     let names = run.names();
     let program = names.programs.get(usize::from(node.0)).and_then(|tasks| tasks.first());
     let program = program.map_or(&[][..], Vec::as_slice);
+    let main = world.plan().procs[usize::from(node.0)].tasks.first();
+    let instructions = main.map_or(&[][..], |task| &task.lines);
     let now = current_line(world, node, 0);
     let locals = names.locals.get(usize::from(node.0)).into_iter().flatten();
     let locals = Vec::from_iter(locals.zip(world.locals(node)));
@@ -29,10 +28,8 @@ pub(super) fn steps(
     let (mut steps, mut current) = (Vec::new(), None);
     for (index, line) in program.iter().map(|line| line.trim()).enumerate() {
         let word = verb(line);
-        let is_step = !word.is_empty()
-            && !word.ends_with(':')
-            && !word.starts_with('#')
-            && !JUMPS.contains(&word);
+        let is_step =
+            instructions.iter().any(|own| own.source == index && is_shown(&own.instr, word));
         let is_current = is_step && current.is_none() && now.is_some_and(|now| now <= index);
         if !is_step || !(cells_read.is_some() || is_current) {
             continue;
@@ -55,6 +52,17 @@ pub(super) fn steps(
         });
     }
     (steps, current)
+}
+
+/// Other instructions only choose the next step, or tell the judge what the work is.
+fn is_shown(instr: &Instr<Op>, word: &str) -> bool {
+    match instr {
+        Instr::Call(Op::Job { .. }) => false,
+        Instr::Call(_) | Instr::Work(_) | Instr::Sleep(_) | Instr::Spawn(_) | Instr::Given(_) => {
+            true
+        }
+        _ => word == "stop",
+    }
 }
 
 /// What each further task of a client is doing: `heartbeat: sleep 3s`.

@@ -97,7 +97,7 @@ const KINDS: &[(&str, &str)] = &[
     ("told", "A client receives the reply to a write or a claim, or times out."),
     ("work", "A task uses the processor."),
     ("sleep", "A task waits for a timer."),
-    ("handle", "A notification starts a handler."),
+    ("handle", "A notification starts a handler, or `spawn` starts a task."),
     (
         "end",
         "A task finishes, or another task stops it. When the main task ends, the whole program \

@@ -35,4 +35,4 @@ pub use fault_table::{FAULTS, fault_offers};
 pub use link::Link;
 pub use names::{Names, Node, NodeKind};
 pub use run::{Firsts, KEYFRAME_EVERY, Run};
-pub use scenario::{ClientSpec, ResourceSpec, Scenario, TaskSpec};
+pub use scenario::{ClientSpec, ResourceSpec, Scenario, StepSpec, TaskSpec};

@@ -61,7 +61,10 @@ pub struct Names {
     pub tasks: Vec<Vec<String>>,
     /// The lines of each task of each node.
     pub programs: Vec<Vec<Vec<String>>>,
-    /// Locals of each node.
+    /// The verbs of each task of each node, also those of its given steps.
+    #[doc(hidden)]
+    pub verbs: Vec<Vec<Vec<&'static str>>>,
+    /// Locals of each node. A hidden local has an empty name.
     pub locals: Vec<Vec<String>>,
     /// The system's words.
     pub wording: Wording,

@@ -51,6 +51,14 @@ pub struct Scenario {
     /// The sign before a lost amount, such as `$`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
+    /// The steps that programs can call, by name.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub steps: Table<String, StepSpec>,
+    /// The inputs and cells that only those steps can name.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hidden: Vec<String>,
     /// The clients, by node id.
     #[serde(default)]
     pub clients: Table<String, ClientSpec>,
@@ -108,6 +116,25 @@ pub struct ClientSpec {
     /// Handlers: tasks that a notice starts, such as `lost`.
     #[serde(default)]
     pub on: Table<String, TaskSpec>,
+    /// Numbers that the programs can use but not change, such as `me`.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub inputs: Table<String, i64>,
+}
+
+/// A step that the scenario gives to its programs, such as `deposit(x)`.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct StepSpec {
+    /// The local that holds the argument.
+    #[serde(default)]
+    pub parameter: Option<String>,
+    /// The step's lines.
+    #[serde(default)]
+    pub program: Vec<String>,
+    /// The expression that the step returns.
+    #[serde(default)]
+    pub result: Option<String>,
 }
 
 /// The lines of a task.

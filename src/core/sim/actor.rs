@@ -72,6 +72,9 @@ pub trait Actor<D: Domain> {
     fn on_crash(&mut self, cx: &mut Cx<'_, D>, how: CrashKind);
     /// The process's main program ended.
     fn on_exit(&mut self, _cx: &mut Cx<'_, D>) {}
+    /// A task starts anew. Replies to its earlier calls must not complete its new ones.
+    #[doc(hidden)]
+    fn on_respawn(&mut self, _task: usize) {}
     /// Settings changed.
     fn on_settings(&mut self, _settings: &D::Settings) {}
     /// Whether the run must continue because this actor holds something that will expire.
@@ -141,6 +144,18 @@ impl<D: Domain> Cx<'_, D> {
         tasks.get(task).is_some_and(|t| matches!(t.state, TaskState::Waiting(_)))
     }
 
+    /// Runs `act` as if a task were not running, so that `act` cannot complete the task's call.
+    pub(crate) fn without_task(&mut self, task: usize, act: &mut dyn FnMut(&mut Self)) {
+        let me = usize::from(self.me.0);
+        let state =
+            std::mem::replace(&mut self.kernel.procs[me].tasks[task].state, TaskState::Idle);
+        act(self);
+        let now = &mut self.kernel.procs[me].tasks[task].state;
+        if *now == TaskState::Idle {
+            *now = state;
+        }
+    }
+
     /// Records a note. The note becomes the cause of the following events.
     pub fn note(&mut self, note: D::Note) -> EventId {
         let id = self.kernel.emit(self.me, What::Note(note), self.causes, self.sink);
@@ -162,14 +177,14 @@ impl<D: Domain> Cx<'_, D> {
         }
     }
 
-    /// Ends the main program and every task that began with the process. The process ends with its
+    /// Ends the main program and every task that is no handler. The process ends with its
     /// last handler, or at once where none is running.
     pub fn stop_program(&mut self) {
         let tasks = self.kernel.plan.procs[usize::from(self.me.0)].tasks.clone();
         let proc = &mut self.kernel.procs[usize::from(self.me.0)];
         proc.stopping = !proc.exited;
         for (index, task) in tasks.iter().enumerate() {
-            if task.trigger == Trigger::Start && proc.tasks[index].state != TaskState::Ended {
+            if !task.trigger.is_notice() && proc.tasks[index].state != TaskState::Ended {
                 proc.end(index);
             }
         }
@@ -222,7 +237,7 @@ impl<D: Domain> Cx<'_, D> {
     /// Whether a task of this process is a handler: a notice starts it.
     pub fn is_handler(&self, task: usize) -> bool {
         let tasks = &self.kernel.plan.procs[usize::from(self.me.0)].tasks;
-        tasks.get(task).is_some_and(|t| t.trigger != Trigger::Start)
+        tasks.get(task).is_some_and(|t| t.trigger.is_notice())
     }
 
     /// The line that a task of this process is executing.

@@ -6,6 +6,7 @@ use super::process::{TaskNow, TaskState, TimerKey};
 use super::program::{Instr, Outcome};
 use super::queue::Due;
 use super::record::{Causes, Limit, Sink, What};
+use super::rng::{Purpose, keyed};
 use super::time::ClockKind;
 use super::world::World;
 
@@ -74,13 +75,8 @@ impl<D: Domain> World<D> {
                 let until = proc.clocks.mono.read(now).plus(*span);
                 proc.tasks[task].state = TaskState::Sleeping(until);
                 after = Causes::one(self.kernel.emit(p, What::Sleep(*span), causes, sink));
-                self.kernel.set_timer(
-                    p,
-                    ClockKind::Mono,
-                    until,
-                    TimerKey::Task(task as u16),
-                    after,
-                );
+                let key = TimerKey::Task(task as u16);
+                self.kernel.set_timer(p, ClockKind::Mono, until, key, after);
             }
             Instr::Let(place, expr) => proc.locals[*place] = expr.eval(&proc.locals),
             Instr::Goto(to) => next = *to,
@@ -118,6 +114,12 @@ impl<D: Domain> World<D> {
             }
             // A task that stops another one goes on.
             Instr::Stop(which) => self.end_task(p, which.unwrap_or(task), causes, sink),
+            Instr::Spawn(which) => after = self.spawn(p, *which, causes, sink),
+            Instr::Random(place) => {
+                proc.locals[*place] = fresh_value(self.kernel.plan.seed, p, proc.draws);
+                proc.draws += 1;
+            }
+            Instr::Given(_) => proc.tasks[task].outcome = Outcome::Ok,
             Instr::Call(op) => after = self.call(p, task, op, causes, sink),
         }
         self.kernel.procs[usize::from(p.0)].tasks[task].pc = next;
@@ -143,6 +145,21 @@ impl<D: Domain> World<D> {
             Flow::Wait(waiting) => now.state = TaskState::Waiting(waiting),
         }
         causes
+    }
+
+    /// Starts a task at its first line. It runs once the current task waits.
+    fn spawn(&mut self, p: ProcId, task: usize, causes: Causes, sink: &mut dyn Sink<D>) -> Causes {
+        let id = self.kernel.emit(p, What::Handle(task), causes, sink);
+        let proc = &mut self.kernel.procs[usize::from(p.0)];
+        if proc.tasks[task].state != TaskState::Idle {
+            self.actors[usize::from(p.0)].on_respawn(task);
+        }
+        let paused_until = proc.tasks[task].paused_until;
+        proc.end(task);
+        let now = &mut proc.tasks[task];
+        (now.state, now.pc, now.outcome) = (TaskState::Ready, 0, Outcome::Ok);
+        (now.last, now.counted, now.paused_until) = (Some(id), false, paused_until);
+        Causes::one(id)
     }
 
     /// Ends a task. Ending the main task also ends the process.
@@ -186,4 +203,15 @@ impl<D: Domain> World<D> {
             self.exit(p, id, sink);
         }
     }
+}
+
+/// A value of `random()`. It has no useful order, and no other draw of any process equals it.
+fn fresh_value(seed: u64, p: ProcId, draw: u64) -> i64 {
+    // The stride is coprime to the number of slots, so a round of draws takes each slot once.
+    const SLOTS: u64 = 1_400;
+    const STRIDE: u64 = 867;
+    const PROCESSES: u64 = 64;
+    let first = keyed(seed, Purpose::LockValue, p.0.into(), u64::MAX) % SLOTS;
+    let slot = (first + draw * STRIDE) % SLOTS + draw / SLOTS * SLOTS;
+    (10_000 + slot * PROCESSES + u64::from(p.0)).cast_signed()
 }

@@ -35,6 +35,8 @@ pub(super) struct Kernel<D: Domain> {
     pub(super) observers: D::Observers,
     /// The instructions that main tasks executed, if a search enabled this log.
     pub(super) executions: Option<Vec<Execution>>,
+    /// The written line of each of them.
+    pub(super) execution_lines: Vec<usize>,
 }
 
 impl<D: Domain> Kernel<D> {

@@ -17,6 +17,7 @@ mod inbox;
 mod interpreter;
 mod kernel;
 mod network;
+mod parser;
 mod pauses;
 mod plan;
 mod process;
@@ -39,11 +40,11 @@ pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerI
 pub use expr::{Binary, Expr};
 pub use interpreter::MOST_STEPS;
 pub use kernel::Execution;
+pub(crate) use parser::{Given, GivenStep, Mistake, parse_task, spawned_name};
+pub use parser::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, MOST_NESTED, parse};
 pub use plan::{Fault, MessageFault, Plan, ProcPlan, Stop, StopEffect};
 pub use process::{TaskState, Waiting};
-pub use program::{
-    Instr, Line, LocalNames, MOST_LINES, Outcome, Pc, Task, Trigger, local_name, parse,
-};
+pub use program::{Instr, Line, LocalNames, Outcome, Pc, Task, Trigger, local_name};
 pub use record::{Causes, Discard, Event, Limit, MessageInfo, Record, Sink, What};
 pub use reference::reference;
 pub use rng::{Purpose, keyed, up_to};

@@ -23,12 +23,7 @@ impl<D: Domain> Kernel<D> {
         if !told && !self.plan.stops.iter().any(|s| s.proc == p && s.task == task) {
             return None;
         }
-        let verb = match instr {
-            Instr::Call(op) => D::verb(op),
-            Instr::Work(_) => "work",
-            Instr::Sleep(_) => "sleep",
-            _ => return None,
-        };
+        let verb = instr.verb(D::verb)?;
         let proc = &mut self.procs[usize::from(p.0)];
         if std::mem::take(&mut proc.tasks[task].counted) {
             return None;
@@ -44,7 +39,13 @@ impl<D: Domain> Kernel<D> {
             }
         };
         if let (0, Some(executions)) = (task, &mut self.executions) {
-            executions.push((p, verb, count));
+            let (lines, pc) = (&self.plan.procs[usize::from(p.0)].tasks[0].lines, proc.tasks[0].pc);
+            // A given step and its first instruction are one place, which has the step's name.
+            let same_line = lines[..pc].iter().rev().take_while(|l| l.source == lines[pc].source);
+            if same_line.filter_map(|line| line.instr.verb(D::verb)).count() != 1 {
+                executions.push((p, verb, count));
+                self.execution_lines.push(lines[pc].source);
+            }
         }
         Some((verb, count))
     }
@@ -144,7 +145,9 @@ impl<D: Domain> World<D> {
         let plan = self.kernel.plan.clone();
         let mut stopped = false;
         for stop in &plan.stops {
-            if (stop.proc, stop.task, stop.number) != (p, task, count) || stop.word != verb {
+            if (stop.proc, stop.task, stop.number) != (p, task, count)
+                || !stop.word.eq_ignore_ascii_case(verb)
+            {
                 continue;
             }
             self.kernel.used[stop.edit].get_or_insert(EventId(self.kernel.next_event));

@@ -36,6 +36,13 @@ pub enum TaskState {
     Ended,
 }
 
+impl TaskState {
+    /// Whether the task is in an instruction that takes time.
+    pub(super) fn waits(&self) -> bool {
+        matches!(self, TaskState::Working(..) | TaskState::Sleeping(_) | TaskState::Waiting(_))
+    }
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct TaskNow {
     pub(super) state: TaskState,
@@ -105,6 +112,8 @@ pub(super) struct Process<B> {
     pub(super) tasks: Vec<TaskNow>,
     pub(super) locals: Vec<i64>,
     pub(super) counters: Vec<u32>,
+    /// How many values `random()` has given, in all lives.
+    pub(super) draws: u64,
     pub(super) timers: Vec<TimerSlot>,
     pub(super) free_timers: Vec<u32>,
     pub(super) inbox: VecDeque<InboxEntry<B>>,
@@ -140,6 +149,7 @@ impl<B> Process<B> {
             tasks: vec![task; plan.tasks.len()],
             locals: vec![0; plan.locals],
             counters: vec![0; plan.counters],
+            draws: 0,
             timers: Vec::new(),
             free_timers: Vec::new(),
             inbox: VecDeque::new(),

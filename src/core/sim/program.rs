@@ -1,11 +1,9 @@
-//! The instruction set and parser for the programs that tasks execute line by line.
+//! The instruction set of the programs that tasks execute.
 //!
-//! `sim` handles time, control flow and locals. The process's actor defines what a call means. The
-//! caller therefore supplies the parser for a lock client's instructions.
+//! `sim` handles time, control flow and locals. The process's actor defines what a call means.
 
 use super::expr::Expr;
 use super::scanner::{LineError, Scanner};
-use super::suggestions::list;
 use super::time::Micros;
 
 /// How a call ended, as the client's own code learns it.
@@ -47,6 +45,10 @@ impl Outcome {
             Outcome::Lost => "lost",
             Outcome::Closed => "closed",
         }
+    }
+
+    pub(super) fn named(word: &str) -> Option<Outcome> {
+        Outcome::ALL.into_iter().find(|outcome| outcome.word() == word)
     }
 
     /// Whether the request may or may not have been carried out.
@@ -97,15 +99,40 @@ pub enum Instr<Op> {
     Stop(Option<usize>),
     /// An instruction that the process's actor executes.
     Call(Op),
+    /// Starts the task with this index, or starts it anew.
+    #[doc(hidden)]
+    Spawn(usize),
+    /// Sets a local to a fresh value.
+    #[doc(hidden)]
+    Random(usize),
+    /// Begins the given step with this name. The step's instructions follow.
+    #[doc(hidden)]
+    Given(&'static str),
 }
 
-/// One line of a program.
+impl<Op> Instr<Op> {
+    /// The word by which an edit can name this instruction, as in `before write#1`.
+    pub(crate) fn verb(&self, of_call: impl Fn(&Op) -> &'static str) -> Option<&'static str> {
+        match self {
+            Instr::Call(op) => Some(of_call(op)),
+            Instr::Work(_) => Some("work"),
+            Instr::Sleep(_) => Some("sleep"),
+            Instr::Given(name) => Some(name),
+            _ => None,
+        }
+    }
+}
+
+/// An instruction with its written line. One written line can become several instructions.
 #[derive(Clone, Debug)]
 pub struct Line<Op> {
     /// As written in the scenario.
     pub text: String,
     /// The parsed instruction.
     pub instr: Instr<Op>,
+    /// The index of the written line in its task's text.
+    #[doc(hidden)]
+    pub source: usize,
 }
 
 /// The condition that starts a task.
@@ -115,6 +142,15 @@ pub enum Trigger {
     Start,
     /// A notice with this name that the actor raises: the task is a handler.
     Notice(String),
+    /// A `spawn` block in the text of `task`. The block's body begins at `line`.
+    #[doc(hidden)]
+    Spawn { task: usize, line: usize },
+}
+
+impl Trigger {
+    pub(crate) fn is_notice(&self) -> bool {
+        matches!(self, Trigger::Notice(_))
+    }
 }
 
 /// A task: a program with a name and a trigger. The first task of a process is `main`.
@@ -131,188 +167,32 @@ pub struct Task<Op> {
 /// The symbol table that the tasks of one process share.
 #[derive(Clone, Default, Debug)]
 pub struct LocalNames {
-    /// The names of locals. Expressions refer to them by index.
+    /// The names of locals. Expressions refer to them by index. A hidden local has an empty name.
     pub locals: Vec<String>,
     /// Names of all tasks, for `stop NAME`.
     pub tasks: Vec<String>,
     /// How many loops the process's programs hold.
     pub counters: usize,
+    /// The tasks whose `spawn` block is still to come.
+    #[doc(hidden)]
+    pub unspawned: Vec<usize>,
+    /// The lowest index among the locals that the current line sets. Inputs have the lowest.
+    #[doc(hidden)]
+    pub lowest_set: Option<usize>,
+    /// The current line belongs to a given step.
+    #[doc(hidden)]
+    pub in_step: bool,
 }
 
 impl LocalNames {
     /// Returns the index of a local, and declares the local if it is new.
     pub fn local(&mut self, name: &str) -> usize {
-        self.locals.iter().position(|n| n == name).unwrap_or_else(|| {
+        let place = self.locals.iter().position(|n| n == name).unwrap_or_else(|| {
             self.locals.push(name.to_string());
             self.locals.len() - 1
-        })
-    }
-}
-
-/// The maximum iteration count of a `repeat`.
-const MOST_TIMES: u32 = 1_000_000;
-
-/// How many lines one program may have.
-pub const MOST_LINES: usize = 400;
-
-/// Parses a program. `word` parses the instructions that are not control flow.
-///
-/// # Errors
-/// The index of the faulty line, and its error.
-pub fn parse<Op>(
-    lines: &[String],
-    names: &mut LocalNames,
-    word: &mut dyn FnMut(&mut Scanner<'_>, &mut LocalNames) -> Result<Op, LineError>,
-) -> Result<Vec<Line<Op>>, (usize, LineError)> {
-    if lines.len() > MOST_LINES {
-        let message = format!("a program has at most {MOST_LINES} lines");
-        return Err((MOST_LINES, LineError { at: 0, message }));
-    }
-    let layout = JumpTargets::of(lines, names)?;
-    let mut program = Vec::with_capacity(lines.len());
-    for (pc, text) in lines.iter().enumerate() {
-        let instr = layout.instruction(pc, text, names, word).map_err(|e| (pc, e))?;
-        program.push(Line { text: text.clone(), instr });
-    }
-    Ok(program)
-}
-
-/// The positions of labels and loops, collected in a first pass.
-struct JumpTargets {
-    labels: Vec<(String, Pc)>,
-    /// (first line, end line, counter), outer loops before inner ones.
-    loops: Vec<(Pc, Pc, usize)>,
-}
-
-impl JumpTargets {
-    fn of(lines: &[String], names: &mut LocalNames) -> Result<JumpTargets, (usize, LineError)> {
-        let mut layout = JumpTargets { labels: Vec::new(), loops: Vec::new() };
-        let mut open = Vec::new();
-        for (pc, text) in lines.iter().enumerate() {
-            let scanner = Scanner::new(text);
-            let first = scanner.peek_text();
-            if scanner.peek_second() == ":" {
-                if layout.labels.iter().any(|(l, _)| l == first) {
-                    let message = format!("the label `{first}` appears twice");
-                    return Err((pc, LineError { at: 0, message }));
-                }
-                layout.labels.push((first.to_string(), pc));
-            } else if first == "loop" || first == "repeat" {
-                open.push(layout.loops.len());
-                layout.loops.push((pc, 0, names.counters));
-                names.counters += 1;
-            } else if first == "end" {
-                let Some(index) = open.pop() else {
-                    let message = "`end` without a `loop` or `repeat` above it".to_string();
-                    return Err((pc, LineError { at: 0, message }));
-                };
-                layout.loops[index].1 = pc;
-            }
-        }
-        match open.pop() {
-            None => Ok(layout),
-            Some(index) => {
-                let message = "this loop has no `end`".to_string();
-                Err((layout.loops[index].0, LineError { at: 0, message }))
-            }
-        }
-    }
-
-    fn target(&self, scanner: &mut Scanner<'_>) -> Result<Pc, LineError> {
-        let token = scanner.take("the name of a label")?;
-        self.labels.iter().find(|(l, _)| l == token.text).map(|(_, pc)| *pc).ok_or_else(|| {
-            let known = list(self.labels.iter().map(|(l, _)| l.as_str()));
-            let message = format!(
-                "no label `{0}`; the labels are {known}; a line `{0}:` defines it",
-                token.text
-            );
-            scanner.wrong(token, message)
-        })
-    }
-
-    fn instruction<Op>(
-        &self,
-        pc: Pc,
-        text: &str,
-        names: &mut LocalNames,
-        word: &mut dyn FnMut(&mut Scanner<'_>, &mut LocalNames) -> Result<Op, LineError>,
-    ) -> Result<Instr<Op>, LineError> {
-        let mut s = Scanner::new(text);
-        if s.peek_second() == ":" {
-            s.take("a label")?;
-            s.demand(":")?;
-            s.end()?;
-            return Ok(Instr::Nop);
-        }
-        let loop_here = self.loops.iter().find(|l| l.0 == pc || l.1 == pc);
-        let instr = match s.peek_text() {
-            "" | "#" => return Ok(Instr::Nop),
-            word if word != "if" && s.peek_second() == "(" => {
-                s.take("a word")?;
-                return Err(s.expected("no parentheses, as in `work 1s`"));
-            }
-            "loop" | "repeat" => self.loop_line(&mut s, loop_here)?,
-            "end" => {
-                s.demand("end")?;
-                loop_here.map_or(Instr::Nop, |l| Instr::Again(l.0))
-            }
-            "break" => {
-                let inner = self.loops.iter().rev().find(|l| l.0 < pc && pc < l.1);
-                let (_, end, counter) =
-                    *inner.ok_or_else(|| s.expected("`break` only inside a loop"))?;
-                s.demand("break")?;
-                Instr::Break { counter, end }
-            }
-            "goto" => {
-                s.demand("goto")?;
-                Instr::Goto(self.target(&mut s)?)
-            }
-            "if" => self.branch(&mut s, names)?,
-            _ => plain(&mut s, names, word)?,
-        };
-        s.end()?;
-        Ok(instr)
-    }
-
-    fn loop_line<Op>(
-        &self,
-        s: &mut Scanner<'_>,
-        found: Option<&(Pc, Pc, usize)>,
-    ) -> Result<Instr<Op>, LineError> {
-        let times = if s.accept("repeat") {
-            match s.number("the number of repetitions")? {
-                times @ ..=MOST_TIMES => times,
-                _ => return Err(s.expected("at most 1000000 times; use `loop` to repeat forever")),
-            }
-        } else {
-            s.demand("loop")?;
-            u32::MAX
-        };
-        let (_, end, counter) = *found.ok_or_else(|| s.expected("an `end` below"))?;
-        Ok(Instr::Repeat { counter, times, end })
-    }
-
-    fn branch<Op>(&self, s: &mut Scanner<'_>, names: &LocalNames) -> Result<Instr<Op>, LineError> {
-        s.demand("if")?;
-        let negated = s.peek_text() == "not" && outcome(s.peek_second()).is_some();
-        if negated {
-            s.demand("not")?;
-        }
-        if let Some(outcome) = outcome(s.peek_text()) {
-            s.take("an outcome")?;
-            s.demand("goto")?;
-            return Ok(Instr::OnOutcome(outcome, negated, self.target(s)?));
-        }
-        let expr = Expr::parse(s, &names.locals).map_err(|mut error| {
-            // `if failed goto …`: a name alone is probably meant as an outcome.
-            if s.peek_second() == "goto" {
-                let outcomes = list(Outcome::ALL.map(Outcome::word));
-                error.message += &format!("; the outcomes of a call are {outcomes}");
-            }
-            error
-        })?;
-        s.demand("goto")?;
-        Ok(Instr::If(expr, self.target(s)?))
+        });
+        self.lowest_set = Some(self.lowest_set.unwrap_or(place).min(place));
+        place
     }
 }
 
@@ -322,7 +202,7 @@ impl JumpTargets {
 /// The token is not a valid name, or is reserved for an outcome or an operator.
 pub fn local_name<'a>(s: &mut Scanner<'a>) -> Result<&'a str, LineError> {
     let token = s.take("the name of a local")?;
-    if outcome(token.text).is_some() {
+    if Outcome::named(token.text).is_some() {
         let message = format!(
             "`{}` names an outcome, as in `if {0} goto …`; a local needs another name",
             token.text
@@ -335,86 +215,4 @@ pub fn local_name<'a>(s: &mut Scanner<'a>) -> Result<&'a str, LineError> {
         return Err(s.wrong(token, message));
     }
     Ok(token.text)
-}
-
-fn outcome(word: &str) -> Option<Outcome> {
-    Outcome::ALL.into_iter().find(|o| o.word() == word)
-}
-
-fn plain<Op>(
-    s: &mut Scanner<'_>,
-    names: &mut LocalNames,
-    word: &mut dyn FnMut(&mut Scanner<'_>, &mut LocalNames) -> Result<Op, LineError>,
-) -> Result<Instr<Op>, LineError> {
-    match s.peek_text() {
-        "work" => {
-            s.demand("work")?;
-            Ok(Instr::Work(s.duration()?))
-        }
-        "sleep" => {
-            s.demand("sleep")?;
-            Ok(Instr::Sleep(s.duration()?))
-        }
-        "let" => {
-            s.demand("let")?;
-            let name = local_name(s)?;
-            s.demand_set(name)?;
-            let expr = Expr::parse(s, &names.locals)?;
-            Ok(Instr::Let(names.local(name), expr))
-        }
-        "stop" => {
-            s.demand("stop")?;
-            let Some(token) = s.peek() else {
-                return Ok(Instr::Stop(None));
-            };
-            let task = names.tasks.iter().position(|t| t == token.text).ok_or_else(|| {
-                let known = list(names.tasks.iter().map(String::as_str));
-                s.wrong(token, format!("no task `{}`; the tasks are {known}", token.text))
-            })?;
-            s.take("a task")?;
-            Ok(Instr::Stop(Some(task)))
-        }
-        _ => Ok(Instr::Call(word(s, names)?)),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn read(lines: &[&str]) -> Result<Vec<Line<String>>, (usize, LineError)> {
-        let lines: Vec<String> = lines.iter().map(|l| l.to_string()).collect();
-        let mut names = LocalNames { tasks: vec!["main".into()], ..LocalNames::default() };
-        parse(&lines, &mut names, &mut |s, _| {
-            let token = s.take("a word")?;
-            if token.text == "knock" {
-                Ok("knock".into())
-            } else {
-                Err(s.wrong(token, "no".into()))
-            }
-        })
-    }
-
-    #[test]
-    fn labels_and_loops_resolve_to_lines() {
-        let program =
-            read(&["again:", "knock", "if not ok goto again", "repeat 3", "break", "end", "# (1)"])
-                .unwrap();
-        assert!(matches!(program[2].instr, Instr::OnOutcome(Outcome::Ok, true, 0)));
-        assert!(matches!(program[3].instr, Instr::Repeat { counter: 0, times: 3, end: 5 }));
-        assert!(matches!(program[4].instr, Instr::Break { counter: 0, end: 5 }));
-        assert!(matches!(program[5].instr, Instr::Again(3)));
-    }
-
-    #[test]
-    fn errors_say_where_and_what_was_expected() {
-        let error = |lines: &[&str]| read(lines).unwrap_err();
-        let (line, e) = error(&["knock", "work -3s"]);
-        assert_eq!((line, e.at), (1, 5));
-        assert!(e.message.contains("expected a duration"), "{e}");
-        assert!(error(&["goto nowhere"]).1.message.contains("the labels are none"));
-        assert!(error(&["loop"]).1.message.contains("no `end`"));
-        assert!(error(&["end"]).1.message.contains("without a `loop`"));
-        assert!(error(&["knock twice"]).1.message.contains("expected the end of the line"));
-    }
 }

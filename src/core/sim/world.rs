@@ -47,6 +47,7 @@ impl<D: Domain> World<D> {
             dry: false,
             observers: D::Observers::default(),
             executions: None,
+            execution_lines: Vec::new(),
             procs,
             plan: plan.clone(),
         };
@@ -135,8 +136,43 @@ impl<D: Domain> World<D> {
         self.actors[index].facts(self.kernel.now, &self.kernel.procs[index].clocks)
     }
 
-    /// A task's state and current line.
+    /// A task's state, and its next line as an index into its text. A task that waits is in the line
+    /// before that one.
     pub fn task(&self, proc: ProcId, task: usize) -> Option<(&TaskState, Pc)> {
+        let (state, pc) = self.next_instruction(proc, task)?;
+        let lines = &self.kernel.plan.procs[usize::from(proc.0)].tasks[task].lines;
+        let line = match lines.get(pc) {
+            Some(next) if !state.waits() => next.source,
+            _ => lines.get(pc.wrapping_sub(1)).map_or(0, |last| last.source + 1),
+        };
+        Some((state, line))
+    }
+
+    /// The line that a running task executes now: the task in whose text it was written, and its index
+    /// there. For a `spawn` block, that is the task around the block.
+    #[doc(hidden)]
+    pub fn source_line(&self, proc: ProcId, task: usize) -> Option<(usize, usize)> {
+        let (state, pc) = self.next_instruction(proc, task)?;
+        if matches!(state, TaskState::Idle | TaskState::Ended) {
+            return None;
+        }
+        let own = &self.kernel.plan.procs[usize::from(proc.0)].tasks[task];
+        let source = own.lines.get(pc.checked_sub(state.waits().into())?)?.source;
+        Some(match own.trigger {
+            Trigger::Spawn { task, line } => (task, line + source),
+            _ => (task, source),
+        })
+    }
+
+    /// The main program's written line for each of [`World::executions`].
+    #[doc(hidden)]
+    pub fn execution_lines(&self) -> &[usize] {
+        &self.kernel.execution_lines
+    }
+
+    /// A task's state, and the index of its next instruction in the plan.
+    #[doc(hidden)]
+    pub fn next_instruction(&self, proc: ProcId, task: usize) -> Option<(&TaskState, Pc)> {
         let task = self.kernel.procs[usize::from(proc.0)].tasks.get(task)?;
         Some((&task.state, task.pc))
     }

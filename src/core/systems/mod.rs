@@ -50,7 +50,9 @@ pub use client::{
     CellAccess, CellCall, Client, ClientCx, ClientState, JobSubject, LockCall, LockClient,
     LockStep, Op, Requests, asks, link_origins, link_writes, parse_word,
 };
-pub(crate) use client::{Ways, is_avoidable, is_repeated_work, reachable, round_openers, target};
+pub(crate) use client::{
+    Ways, is_avoidable, is_keyword, is_repeated_work, reachable, round_openers, target,
+};
 pub use deployment::{Deployment, Group};
 pub use domain::Locks;
 pub use facts::{Fact, ON_DISK, Piece, TableRow, UNNUMBERED};

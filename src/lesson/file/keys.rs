@@ -116,7 +116,32 @@ pub const KEYS: &[Key] = &[
         "The lock that guards this resource's cells.",
     ),
     key("scenario.resources.ID.label", "text", Some("from the id"), "The display name."),
+    key(
+        "scenario.steps.NAME.program",
+        "list of lines",
+        Some("[]"),
+        "The lines of a step that programs can call.",
+    ),
+    key(
+        "scenario.steps.NAME.parameter",
+        "name",
+        Some("none"),
+        "The local that holds the step's argument.",
+    ),
+    key("scenario.steps.NAME.result", "expression", Some("none"), "What the step returns."),
+    key(
+        "scenario.hidden",
+        "list of names",
+        Some("[]"),
+        "The inputs and cells that only steps can name.",
+    ),
     key("scenario.clients.ID.program", "list of lines", None, "The main program."),
+    key(
+        "scenario.clients.ID.inputs",
+        "table of numbers",
+        Some("{}"),
+        "Numbers that the client's programs can use but not change.",
+    ),
     key("scenario.clients.ID.start", "duration", Some("0s"), "When the process starts."),
     key("scenario.clients.ID.label", "text", Some("from the id"), "The display name."),
     key(

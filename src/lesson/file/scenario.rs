@@ -1,6 +1,6 @@
 //! Parses the front matter's scenario into the input of [`lockscope_core::run::compile`].
 
-use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario};
+use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario, StepSpec};
 use lockscope_core::sim::{Micros, Table};
 use toml::de::DeValue;
 
@@ -26,6 +26,8 @@ impl FrontMatterReader<'_, '_> {
         let invariant = self.optional(&mut f, "invariant", Self::words);
         let labels = self.optional(&mut f, "labels", Self::labels).unwrap_or_default();
         let currency = self.optional(&mut f, "currency", Self::words);
+        let steps = self.optional(&mut f, "steps", Self::given_steps).unwrap_or_default();
+        let hidden = self.optional(&mut f, "hidden", Self::names).unwrap_or_default();
         let clients = self.required(&mut f, "clients", Self::clients);
         self.rest(f);
         Some(Scenario {
@@ -43,6 +45,8 @@ impl FrontMatterReader<'_, '_> {
             final_condition,
             labels,
             currency,
+            steps,
+            hidden,
             clients: clients?,
         })
     }
@@ -150,6 +154,21 @@ impl FrontMatterReader<'_, '_> {
         Some(resources)
     }
 
+    pub(super) fn given_steps(&mut self, value: &TomlValue<'_>) -> Option<Table<String, StepSpec>> {
+        let mut steps = Table::new();
+        for (name, _, value) in self.entries(value)? {
+            let Some(mut f) = self.table(value, format!("the step `{}`", short(&name))) else {
+                continue;
+            };
+            let parameter = self.optional(&mut f, "parameter", Self::words);
+            let program = self.optional(&mut f, "program", Self::codes).unwrap_or_default();
+            let result = self.optional(&mut f, "result", Self::words);
+            self.rest(f);
+            steps.insert(name, StepSpec { parameter, program, result });
+        }
+        Some(steps)
+    }
+
     pub(super) fn clients(&mut self, value: &TomlValue<'_>) -> Option<Table<String, ClientSpec>> {
         let mut clients = Table::new();
         for (id, _, value) in self.entries(value)? {
@@ -161,10 +180,11 @@ impl FrontMatterReader<'_, '_> {
             let program = self.required(&mut f, "program", Self::codes).unwrap_or_default();
             let tasks = self.optional(&mut f, "tasks", Self::tasks).unwrap_or_default();
             let on = self.optional(&mut f, "on", Self::tasks).unwrap_or_default();
+            let inputs = self.optional(&mut f, "inputs", Self::cells).unwrap_or_default();
             let copies = self.optional(&mut f, "copies", Self::copies);
             let every = self.optional(&mut f, "every", Self::span);
             self.rest(f);
-            let one = ClientSpec { label, start, program, tasks, on };
+            let one = ClientSpec { label, start, program, tasks, on, inputs };
             match copies {
                 None if every.is_some() => {
                     self.unexpected(value, "`copies` together with `every`");

@@ -3,7 +3,10 @@
 use lockscope_core::judge::EventSpec;
 use lockscope_core::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP, event};
 use lockscope_core::search::MOST_WORK;
-use lockscope_core::sim::{MOST_AT_ONCE, MOST_EVENTS, MOST_LINES, MOST_STEPS, Outcome};
+use lockscope_core::sim::{
+    LONGEST_LINE, MOST_AT_ONCE, MOST_EVENTS, MOST_INSTRUCTIONS, MOST_LINES, MOST_NESTED,
+    MOST_STEPS, Outcome,
+};
 use lockscope_core::systems::{
     COMMON, Example, Preset, RESOURCE_RULES, Registry, Rule, Rules, Setting, SettingKind, Settings,
     System, TranscriptSteps,
@@ -207,6 +210,9 @@ fn limits() -> Value {
         "rate": "1/1000 to 1000",
         "search_events": MOST_WORK,
         "program_lines": MOST_LINES,
+        "program_line_characters": LONGEST_LINE,
+        "program_nesting": MOST_NESTED,
+        "program_instructions": MOST_INSTRUCTIONS,
         "nesting": DEEPEST,
     })
 }
@@ -229,6 +235,8 @@ mod tests {
             let scenario =
                 json!({ "system": system.name(), "cells": { "balance": 100 }, "clients": clients });
             let mut scenario: Scenario = serde_json::from_value(scenario).unwrap();
+            let steps = json!({ "deposit": { "parameter": "x", "result": "x + 1" } });
+            scenario.steps = serde_json::from_value(steps).unwrap();
             for (key, value) in example.settings {
                 scenario.settings.insert(key.to_string(), value.to_string());
             }
@@ -255,7 +263,12 @@ mod tests {
             let mut lines = program.to_vec();
             match word.example {
                 "again:" | "loop" | "break" | "end" => {}
-                "repeat 3" => lines.extend(["repeat 3", "end"]),
+                "repeat 3" | "if ok and left > 0" | "while refused" | "spawn heartbeat" => {
+                    lines.extend([word.example, "end"])
+                }
+                "else" => lines.extend(["if ok", "else", "end"]),
+                "continue" => lines.extend(["loop", "continue", "end"]),
+                "until ok or refused" => lines.extend(["loop", word.example]),
                 example => lines.push(example),
             }
             assert!(with(&lines, &[]).is_ok(), "{}", word.form);

@@ -17,6 +17,9 @@ impl Narrator<'_> {
             What::Start => format!("{me} starts."),
             What::Work(d) => format!("{me} works for {}.", span(*d)),
             What::Sleep(d) => format!("{me} sleeps for {}.", span(*d)),
+            What::Handle(task) if !self.run.compiled.is_handler(node, *task) => {
+                format!("{me} starts its task {}.", self.task(node, *task))
+            }
             What::Handle(task) => format!("{me} runs its {} handler.", self.task(node, *task)),
             What::End(0) => format!("{me} finishes its program."),
             What::End(task) => format!("{me} finishes its task {}.", self.task(node, *task)),

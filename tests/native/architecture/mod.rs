@@ -110,9 +110,9 @@ fn only_its_own_folders_name_a_system() {
 #[test]
 fn no_event_makes_a_string() {
     // These files parse or print text before and after a run.
-    let text = ["expr.rs", "program.rs", "scanner.rs", "suggestions.rs", "time.rs"];
+    let text = ["expr.rs", "program.rs", "scanner.rs", "suggestions.rs", "time.rs", "/parser/"];
     for source in sources("src/core/sim") {
-        if !text.iter().any(|name| source.file.ends_with(name)) {
+        if !text.iter().any(|name| source.file.contains(name)) {
             assert_eq!(source.mentions(&["format", "to_string"]), None, "{}", source.file);
             assert!(
                 !source.paths.iter().any(|path| path == &["String", "from"]),

@@ -35,6 +35,8 @@ fn scenario(settings: &[(&str, &str)], clients: &[(&str, &str, &[&str])]) -> Sce
         gateway: false,
         labels: Default::default(),
         currency: None,
+        steps: Default::default(),
+        hidden: Vec::new(),
         invariant: Some("balance == 100 - 10 * done".into()),
         clients: clients.iter().map(client).collect(),
     }

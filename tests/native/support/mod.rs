@@ -102,6 +102,8 @@ impl Case {
             gateway: false,
             labels: Default::default(),
             currency: None,
+            steps: Default::default(),
+            hidden: Vec::new(),
             invariant: None,
             final_condition: None,
             rows: Default::default(),

@@ -12,7 +12,7 @@ impl Compiled {
             let tasks = &self.plan.procs[usize::from(client.0)].tasks;
             let mut running = Vec::new();
             for (index, task) in tasks.iter().enumerate() {
-                let start = match world.task(client, index) {
+                let start = match world.next_instruction(client, index) {
                     Some((TaskState::Idle, _)) if task.trigger != Trigger::Start => continue,
                     // A limit ends every task of a program that has not ended by itself.
                     Some((TaskState::Ended, _)) if index > 0 => continue,
@@ -57,7 +57,10 @@ fn is_silent(tasks: &[Task<Op>], running: &[(&Task<Op>, usize)], locals: &[i64])
             for pc in reachable(&lines, *start, Ways::Successful) {
                 match task.lines.get(pc).map(|line| &line.instr) {
                     Some(Instr::Call(Op::Check { .. } | Op::Renew { .. })) => {}
-                    None | Some(Instr::Call(_) | Instr::Work(_) | Instr::Stop(_)) => return false,
+                    None
+                    | Some(Instr::Call(_) | Instr::Work(_) | Instr::Stop(_) | Instr::Spawn(_)) => {
+                        return false;
+                    }
                     Some(instr) => instrs.push(instr),
                 }
             }
@@ -71,7 +74,7 @@ fn is_silent(tasks: &[Task<Op>], running: &[(&Task<Op>, usize)], locals: &[i64])
             Instr::Let(place, expr) if fixed(expr, locals, &varying) == Some(locals[*place]) => {
                 None
             }
-            Instr::Let(place, _) | Instr::Call(Op::Read { place, .. }) => {
+            Instr::Let(place, _) | Instr::Random(place) | Instr::Call(Op::Read { place, .. }) => {
                 Some(*place).filter(is_new)
             }
             Instr::Call(Op::Own(_, own)) => own.sets.iter().copied().find(is_new),

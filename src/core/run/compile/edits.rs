@@ -104,7 +104,9 @@ fn check_stop(edit: &Edit, text: &str, names: &Names) -> EditResult {
     let When::Before(word, _) = &edit.when else { return Ok(()) };
     let lines = found.and_then(|task| names.programs.get(lane)?.get(task));
     let begins = |line: &String| line.split_whitespace().next() == Some(word);
-    if lines.is_some_and(|lines| lines.iter().any(begins)) {
+    let verbs = found.and_then(|task| names.verbs.get(lane)?.get(task));
+    let is_verb = verbs.is_some_and(|verbs| verbs.contains(&word.as_str()));
+    if is_verb || lines.is_some_and(|lines| lines.iter().any(begins)) {
         return Ok(());
     }
     Err((0, format!("the {task} program of `{node}` has no line `{word}`")))

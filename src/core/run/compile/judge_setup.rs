@@ -3,7 +3,7 @@
 use super::conditions::Conditions;
 use super::programs::Programs;
 use crate::judge::{CellId, Duty, Feed, RowId, Setup, Targets, Work};
-use crate::sim::{Instr, Line, ProcId, Task, Trigger};
+use crate::sim::{Instr, Line, ProcId, Task};
 use crate::systems::{
     JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, is_avoidable, is_repeated_work,
     reachable, round_openers, target,
@@ -51,8 +51,7 @@ pub(super) fn setup(
     }
     let takers = clients(programs, &takes, |tasks| tasks > 0);
     for (client, (tasks, _)) in (0..).map(ProcId).zip(programs) {
-        for (index, task) in (0..).zip(tasks.iter()).filter(|task| task.1.trigger == Trigger::Start)
-        {
+        for (index, task) in (0..).zip(tasks.iter()).filter(|task| !task.1.trigger.is_notice()) {
             for access in round_openers(task, tasks, takers.contains(&client)) {
                 setup.openers.push((client, index, access));
             }

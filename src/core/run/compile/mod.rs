@@ -5,6 +5,7 @@ mod builder;
 mod compiled;
 mod conditions;
 mod edits;
+mod given;
 mod judge_setup;
 mod names;
 mod processes;

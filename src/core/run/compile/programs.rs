@@ -6,7 +6,10 @@ use std::rc::Rc;
 use super::builder::{Builder, place_of};
 use crate::run::names::Names;
 use crate::run::scenario::ClientSpec;
-use crate::sim::{self, Instr, Scanner, Task, Trigger, local_name};
+use crate::sim::{
+    self, Given, GivenStep, Instr, MOST_LINES, Mistake, Scanner, Task, Trigger, parse_task,
+    spawned_name,
+};
 use crate::systems::{Op, OwnWord, Vocabulary, link_origins, link_writes, parse_word};
 
 /// The tasks and the local names of each node.
@@ -21,17 +24,22 @@ impl Builder<'_> {
     ) -> Programs {
         let scenario = self.scenario;
         let mut programs = Vec::new();
+        let steps = self.given_steps(own_words);
+        self.check_inputs();
         for (id, client) in &scenario.clients {
-            let (tasks, locals) = self.program(id, client, vocabulary, own_words);
+            let (tasks, texts, locals) = self.program(id, client, &steps, vocabulary, own_words);
             names.tasks.push(tasks.iter().map(|t| t.name.clone()).collect());
-            let lines = |t: &Task<Op>| t.lines.iter().map(|l| l.text.clone()).collect();
-            names.programs.push(tasks.iter().map(lines).collect());
+            let verbs =
+                |t: &Task<Op>| t.lines.iter().filter_map(|l| l.instr.verb(Op::verb)).collect();
+            names.verbs.push(tasks.iter().map(verbs).collect());
+            names.programs.push(texts);
             names.locals.push(locals.locals.clone());
             programs.push((Rc::new(tasks), locals));
         }
         for _ in programs.len()..names.nodes.len() {
             names.tasks.push(Vec::new());
             names.programs.push(Vec::new());
+            names.verbs.push(Vec::new());
             names.locals.push(Vec::new());
             programs.push((Rc::new(Vec::new()), sim::LocalNames::default()));
         }
@@ -45,11 +53,13 @@ impl Builder<'_> {
     fn check_claims(&mut self, programs: &Programs, vocabulary: &Vocabulary) {
         let (scenario, locked) = (self.scenario, vocabulary.locked());
         for ((id, client), (tasks, _)) in scenario.clients.iter().zip(programs) {
-            let main = [vec!["program"]].into_iter();
-            let others = client.tasks.keys().map(|name| vec!["tasks", name.as_str()]);
-            let handlers = client.on.keys().map(|name| vec!["on", name.as_str()]);
-            for (task, tail) in tasks.iter().zip(main.chain(others).chain(handlers)) {
-                for (number, line) in task.lines.iter().enumerate() {
+            let sources = sources(client);
+            for (index, task) in tasks.iter().enumerate() {
+                let (written, first) = match task.trigger {
+                    Trigger::Spawn { task, line } => (task, line),
+                    _ => (index, 0),
+                };
+                for line in &task.lines {
                     let Instr::Call(Op::Claim { lock, .. }) = &line.instr else { continue };
                     if locked.iter().any(|l| l.0 == *lock) {
                         continue;
@@ -58,98 +68,139 @@ impl Builder<'_> {
                     let message = format!(
                         "the lock `{name}` guards no cell, so no resource can receive a claim"
                     );
-                    let number = number.to_string();
-                    let path = [&["clients", id.as_str()][..], &tail, &[&number]].concat();
+                    let number = (first + line.source).to_string();
+                    let path = [&["clients", id.as_str()][..], &sources[written].keys, &[&number]]
+                        .concat();
                     self.wrong(&path, place_of(&line.text, name), message);
                 }
             }
         }
     }
 
+    /// A client's tasks, the text of each, and their shared names. Spawned tasks come last.
     fn program(
         &mut self,
         id: &str,
         client: &ClientSpec,
+        steps: &[GivenStep<'_>],
         vocabulary: &mut Vocabulary,
         own_words: &[OwnWord],
-    ) -> (Vec<Task<Op>>, sim::LocalNames) {
-        let mut sources =
-            vec![("main".to_string(), Trigger::Start, &client.program, vec!["program"])];
-        for (name, lines) in &client.tasks {
-            sources.push((name.clone(), Trigger::Start, lines, vec!["tasks", name]));
+    ) -> (Vec<Task<Op>>, Vec<Vec<String>>, sim::LocalNames) {
+        for name in client.on.keys().filter(|name| *name != "lost" && *name != "undo") {
+            let message = "found an unknown handler, expected `lost` or `undo`";
+            self.wrong(&["clients", id, "on", name], 0, message);
         }
-        for (name, lines) in &client.on {
-            let trigger = Trigger::Notice(name.clone());
-            sources.push((format!("on {name}"), trigger, lines, vec!["on", name]));
-            if name != "lost" && name != "undo" {
-                self.wrong(
-                    &["clients", id, "on", name],
-                    0,
-                    "found an unknown handler, expected `lost` or `undo`",
-                );
+        let (sources, hidden) = (sources(client), &self.scenario.hidden);
+        let shown =
+            |name: &String| if hidden.contains(name) { String::new() } else { name.clone() };
+        let mut locals = task_names(&sources);
+        locals.locals = client.inputs.keys().map(shown).collect();
+        let inputs = Vec::from_iter(client.inputs.iter().map(|(name, n)| (name.as_str(), *n)));
+        let mut cells = Vec::from_iter(vocabulary.cells.iter().map(shown));
+        let mut word = |s: &mut Scanner<'_>, names: &mut sim::LocalNames| {
+            if names.in_step {
+                return parse_word(s, names, vocabulary, own_words);
             }
-        }
-        let tasks = sources.iter().map(|s| s.0.clone()).collect();
-        let mut locals = sim::LocalNames { tasks, ..sim::LocalNames::default() };
-        let mut tasks = Vec::new();
-        for (name, trigger, lines, tail) in sources {
-            let mut word = |s: &mut Scanner<'_>, n: &mut sim::LocalNames| {
-                parse_word(s, n, vocabulary, own_words)
-            };
-            let (written, mut lines) = (lines, lines.clone());
-            // Replace a faulty line with a placeholder, so that errors in later lines are reported
-            // too.
-            loop {
-                match sim::parse(&lines, &mut locals, &mut word) {
-                    Ok(mut parsed) => {
-                        link_writes(&mut parsed);
-                        for (line, text) in parsed.iter_mut().zip(written) {
-                            line.text.clone_from(text);
-                        }
-                        tasks.push(Task { name, trigger, lines: parsed });
-                        break;
-                    }
-                    Err((line, mut error)) => {
-                        let unknown = error.message.starts_with("there is no");
-                        if let Some(text) = lines.get(line).filter(|_| unknown) {
-                            let name = word_at(text, error.at);
-                            if self.scenario.has_cell(&name) {
-                                error.message = format!(
-                                    "the program has not read `{name}`; write `read {name}` above this line"
-                                );
-                            }
-                            error.message += &set_elsewhere(client, &tasks, &name);
-                        }
-                        let number = line.to_string();
-                        let path = [&["clients", id][..], &tail, &[&number]].concat();
-                        self.wrong(&path, error.at, error.message);
-                        let blank = lines.get(line).map(|l| harmless(l));
-                        match lines.get_mut(line).zip(blank) {
-                            Some((faulty, blank)) if *faulty != blank => *faulty = blank,
-                            _ => break,
-                        }
-                    }
+            std::mem::swap(&mut vocabulary.cells, &mut cells);
+            let op = parse_word(s, names, vocabulary, own_words);
+            std::mem::swap(&mut vocabulary.cells, &mut cells);
+            op
+        };
+        let empty =
+            |name: &String| Task { name: name.clone(), trigger: Trigger::Start, lines: Vec::new() };
+        let mut tasks = Vec::from_iter(locals.tasks.iter().map(empty));
+        let mut texts = vec![Vec::new(); tasks.len()];
+        for (index, source) in sources.into_iter().enumerate() {
+            let given = Given { inputs: &inputs, steps };
+            let (lines, spawned, mistakes) =
+                parse_task(source.lines, given, &mut locals, &mut word);
+            if mistakes.is_empty() {
+                (tasks[index].trigger, tasks[index].lines) = (source.trigger.clone(), lines);
+                for own in spawned {
+                    tasks[own.task].trigger = Trigger::Spawn { task: index, line: own.body.start };
+                    tasks[own.task].lines = own.lines;
+                    texts[own.task] = source.lines[own.body].to_vec();
                 }
             }
+            texts[index] = source.lines.to_vec();
+            for mistake in mistakes {
+                self.report((id, client), (index, &source), mistake);
+            }
         }
+        tasks.iter_mut().for_each(|task| link_writes(&mut task.lines));
         link_origins(&mut tasks, locals.locals.len(), vocabulary.cells.len());
-        (tasks, locals)
+        (tasks, texts, locals)
+    }
+
+    fn report(
+        &mut self,
+        (id, client): (&str, &ClientSpec),
+        (task, source): (usize, &Source<'_>),
+        Mistake { step, line, mut error }: Mistake,
+    ) {
+        let (scenario, number) = (self.scenario, line.to_string());
+        let path = match step {
+            Some(name) if scenario.steps.get(name).is_some_and(|s| s.program.len() == line) => {
+                vec!["steps", name, "result"]
+            }
+            Some(name) => vec!["steps", name, "program", &number],
+            None => [&["clients", id][..], &source.keys, &[&number]].concat(),
+        };
+        let is_unknown = step.is_none() && error.message.starts_with("there is no");
+        if let Some(text) = source.lines.get(line).filter(|_| is_unknown) {
+            let name = word_at(text, error.at);
+            if scenario.hidden.contains(&name) {
+                error.message = format!("only the given steps can use `{name}`");
+            } else if scenario.has_cell(&name) {
+                error.message = format!(
+                    "the program has not read `{name}`; write `read {name}` above this line"
+                );
+            }
+            error.message += &set_elsewhere(client, task, &name);
+        }
+        // Every client that calls a faulty step finds the same mistake.
+        if step.is_none() || self.errors.iter().all(|known| known.place.path != path) {
+            self.wrong(&path, error.at, error.message);
+        }
     }
 }
 
-/// A placeholder line that only defines the local that `line` would have defined.
-fn harmless(line: &str) -> String {
-    let words = line.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|w| !w.is_empty());
-    let words: Vec<&str> = words.skip_while(|word| !["let", "read"].contains(word)).collect();
-    let local = match words.as_slice() {
-        ["let", name, ..] | ["read", _, "as", name, ..] | ["read", name, ..] => *name,
-        _ => return String::new(),
-    };
-    if local_name(&mut Scanner::new(local)).is_ok() {
-        format!("let {local} = 0")
-    } else {
-        String::new()
+/// A task as the scenario writes it.
+struct Source<'c> {
+    name: String,
+    trigger: Trigger,
+    lines: &'c [String],
+    /// The path from the client to the lines.
+    keys: Vec<&'c str>,
+}
+
+fn sources(client: &ClientSpec) -> Vec<Source<'_>> {
+    let (lines, keys) = (&client.program, vec!["program"]);
+    let mut all = vec![Source { name: "main".into(), trigger: Trigger::Start, lines, keys }];
+    for (name, lines) in &client.tasks {
+        let keys = vec!["tasks", name];
+        all.push(Source { name: name.clone(), trigger: Trigger::Start, lines, keys });
     }
+    for (name, lines) in &client.on {
+        let trigger = Trigger::Notice(name.clone());
+        all.push(Source { name: format!("on {name}"), trigger, lines, keys: vec!["on", name] });
+    }
+    all
+}
+
+/// Names all tasks in advance, because `stop NAME` can stand above `spawn NAME`.
+fn task_names(sources: &[Source<'_>]) -> sim::LocalNames {
+    let tasks = sources.iter().map(|source| source.name.clone()).collect();
+    let mut names = sim::LocalNames { tasks, ..sim::LocalNames::default() };
+    for source in sources.iter().filter(|source| source.lines.len() <= MOST_LINES) {
+        for name in source.lines.iter().filter_map(|line| spawned_name(line)) {
+            if !names.tasks.iter().any(|known| known == name) {
+                names.unspawned.push(names.tasks.len());
+                names.tasks.push(name.into());
+            }
+        }
+    }
+    names
 }
 
 /// The identifier at this position in a line.
@@ -158,7 +209,7 @@ fn word_at(text: &str, at: usize) -> String {
 }
 
 /// A hint for an unknown local, if another task of the client sets it.
-fn set_elsewhere(client: &ClientSpec, read: &[Task<Op>], word: &str) -> String {
+fn set_elsewhere(client: &ClientSpec, read: usize, word: &str) -> String {
     let sets = |line: &&String| {
         let words: Vec<&str> = line.split_whitespace().collect();
         match words.as_slice() {
@@ -166,7 +217,7 @@ fn set_elsewhere(client: &ClientSpec, read: &[Task<Op>], word: &str) -> String {
             _ => false,
         }
     };
-    let tasks = client.tasks.iter().chain(&client.on).skip(read.len());
+    let tasks = client.tasks.iter().chain(&client.on).skip(read);
     let mut others = tasks.filter(|(_, lines)| lines.iter().any(|l| sets(&l)));
     match others.next() {
         Some((name, _)) if !word.is_empty() => format!(

@@ -21,6 +21,7 @@ pub use context::ClientCx;
 pub(super) use context::DeadlineStart;
 pub use data_flow::link_origins;
 pub use library::{LockCall, LockClient};
+pub(crate) use operations::is_keyword;
 pub use operations::{JobSubject, LockStep, Op, parse_word};
 pub(super) use operations::{mode, optional_lock, within};
 pub use paths::link_writes;

@@ -137,11 +137,17 @@ impl Op {
 }
 
 /// All keywords that can start a line. `parse_word` handles the first twelve itself.
-const WORDS: [&str; 26] = [
+const WORDS: [&str; 31] = [
     "acquire", "renew", "release", "check", "give-up", "claim", "read", "write", "insert", "begin",
     "abort", "job", "enter", "list", "watch", "await", "work", "sleep", "let", "if", "goto",
-    "loop", "repeat", "end", "break", "stop",
+    "loop", "repeat", "end", "break", "stop", "else", "while", "until", "continue", "spawn",
 ];
+
+/// Whether a word begins an instruction, in any case.
+pub(crate) fn is_keyword(word: &str, own_words: &[OwnWord]) -> bool {
+    let own = own_words.iter().map(|own| &own.keywords[0]);
+    WORDS.iter().chain(own).any(|known| known.eq_ignore_ascii_case(word))
+}
 
 /// Parses one operation of a client program.
 ///

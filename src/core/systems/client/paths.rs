@@ -2,7 +2,7 @@
 
 use super::operations::Op;
 use crate::judge::{Access, Targets};
-use crate::sim::{Instr, Line, Outcome, Task, Trigger};
+use crate::sim::{Instr, Line, Outcome, Task};
 use crate::systems::OwnOp;
 
 /// Which ways a walk takes at a branch.
@@ -50,7 +50,7 @@ pub(crate) fn round_openers(task: &Task<Op>, all: &[Task<Op>], takes_locks: bool
     // A handler works in the section that it interrupts, and its undo is no new round.
     let is_in_handler = |own: &Access| {
         let has_it = |task: &Task<Op>| task.lines.iter().any(|line| access(line) == Some(*own));
-        all.iter().any(|task| task.trigger != Trigger::Start && has_it(task))
+        all.iter().any(|task| task.trigger.is_notice() && has_it(task))
     };
     let opener = |pc: usize| {
         access(&lines[pc])

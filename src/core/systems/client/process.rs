@@ -1,5 +1,6 @@
 //! The client process: passes a program's lock calls to the library, and talks to the resources.
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use super::beliefs::ClientState;
@@ -45,6 +46,8 @@ pub struct Client {
     pub(super) state: ClientState,
     pub(super) library: Box<dyn LockClient>,
     open: Vec<OpenCall>,
+    /// The numbers of the requests from before each task started anew.
+    abandoned: Vec<(usize, RangeInclusive<u64>)>,
     /// The cells that each lock covers.
     under: Rc<[(LockId, CellId)]>,
     homes: Rc<[ProcId]>,
@@ -69,6 +72,7 @@ impl Client {
             state: ClientState::new(settings),
             library,
             open: Vec::new(),
+            abandoned: Vec::new(),
             under: vocabulary.locked().into(),
             homes: vocabulary.homes.as_slice().into(),
             database: vocabulary.database,
@@ -213,27 +217,19 @@ impl Actor<Locks> for Client {
     }
 
     fn on_message(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
-        match body.get::<Reply>() {
-            Some(reply) => {
-                if let Some(open) = self.take(cx, body.request) {
-                    self.answered(cx, open.call, *reply);
-                }
-            }
-            None => {
-                self.library.on_message(&mut ClientCx::new(cx, &mut self.state), (from, conn), body)
-            }
-        }
+        self.for_request(cx, body.request, &mut |me, cx| me.receive(cx, from, conn, body));
     }
 
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
         if self.state.on_timer(cx, key) {
             return;
         }
-        if key & 1 == 0 {
-            self.library.on_timer(&mut ClientCx::new(cx, &mut self.state), key >> 1);
-        } else if let Some(call) = self.take(cx, key >> 1) {
-            self.unanswered(cx, call, Outcome::Timeout);
-        }
+        self.for_request(cx, key >> 1, &mut |me, cx| me.time_out(cx, key));
+    }
+
+    fn on_respawn(&mut self, task: usize) {
+        self.abandoned.retain(|(of, _)| *of != task);
+        self.abandoned.push((task, 0..=self.state.last_request()));
     }
 
     fn task_of(&self, body: &Body) -> Option<usize> {
@@ -342,6 +338,44 @@ impl Actor<Locks> for Client {
 }
 
 impl Client {
+    fn receive(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
+        match body.get::<Reply>() {
+            Some(reply) => {
+                if let Some(open) = self.take(cx, body.request) {
+                    self.answered(cx, open.call, *reply);
+                }
+            }
+            None => {
+                self.library.on_message(&mut ClientCx::new(cx, &mut self.state), (from, conn), body)
+            }
+        }
+    }
+
+    fn time_out(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
+        if key & 1 == 0 {
+            self.library.on_timer(&mut ClientCx::new(cx, &mut self.state), key >> 1);
+        } else if let Some(call) = self.take(cx, key >> 1) {
+            self.unanswered(cx, call, Outcome::Timeout);
+        }
+    }
+
+    /// Handles news of a request. A task that has started anew since does not hear of it, nor of
+    /// the requests that follow from it.
+    fn for_request(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        number: u64,
+        act: &mut impl FnMut(&mut Client, &mut Cx<'_, Locks>),
+    ) {
+        let found = self.abandoned.iter().find(|(task, numbers)| {
+            numbers.contains(&number) && self.task_of_request(number) == Some(*task)
+        });
+        let Some(&(task, _)) = found else { return act(self, cx) };
+        let first = self.state.last_request() + 1;
+        cx.without_task(task, &mut |cx| act(self, cx));
+        self.abandoned.push((task, first..=self.state.last_request()));
+    }
+
     fn task_of_request(&self, number: u64) -> Option<usize> {
         let call = self.open.iter().find(|c| c.number == number).map(|c| c.call.task);
         call.or_else(|| self.library.task_of(number))

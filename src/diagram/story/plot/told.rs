@@ -109,7 +109,10 @@ impl Plot<'_> {
             }
             What::Resume => "wakes up".into(),
             What::Reset(_) => "connection lost".into(),
-            What::Handle(_) => "handler runs".into(),
+            What::Handle(task) if self.run.compiled.is_handler(event.node, task) => {
+                "handler runs".into()
+            }
+            What::Handle(_) => "task starts".into(),
             What::End(_) => "task ends".into(),
             _ => return None,
         })

@@ -1,0 +1,218 @@
+//! Parses a program line by line, within its limits.
+
+use super::blocks::MOST_NESTED;
+use super::state::{Given, Mistake, Parsed, Parser, Scope, Spawned, Word};
+use crate::sim::expr::Expr;
+use crate::sim::program::{Instr, Line, LocalNames, local_name};
+use crate::sim::scanner::{LineError, Scanner};
+
+/// How many lines one program may have.
+pub const MOST_LINES: usize = 400;
+/// How many characters a line may have. This also bounds the depth of `1 + 1 + …`.
+#[doc(hidden)]
+pub const LONGEST_LINE: usize = 2_000;
+/// How many instructions a program may become, with its conditions and given steps written out.
+#[doc(hidden)]
+pub const MOST_INSTRUCTIONS: usize = 800;
+
+/// Parses a program without `spawn`. `word` parses the instructions that are not control flow.
+///
+/// # Errors
+/// The index of the faulty line, and its error.
+pub fn parse<Op>(
+    lines: &[String],
+    names: &mut LocalNames,
+    word: &mut dyn FnMut(&mut Scanner<'_>, &mut LocalNames) -> Result<Op, LineError>,
+) -> Result<Vec<Line<Op>>, (usize, LineError)> {
+    let (code, _, mistakes) = parse_task(lines, Given::default(), names, word);
+    mistakes.into_iter().next().map_or(Ok(code), |first| Err((first.line, first.error)))
+}
+
+/// Parses a task and the tasks that it spawns. They can run only if there is no mistake.
+pub(crate) fn parse_task<'p, Op>(
+    source: &'p [String],
+    given: Given<'p>,
+    names: &'p mut LocalNames,
+    word: &'p mut Word<'p, Op>,
+) -> (Vec<Line<Op>>, Vec<Spawned<Op>>, Vec<Mistake>) {
+    let mut parser = Parser {
+        source,
+        given,
+        names,
+        word,
+        line: 0,
+        call: None,
+        code: Vec::new(),
+        emitted: 0,
+        targets: Vec::new(),
+        scope: Scope::default(),
+        blocks: Vec::new(),
+        suspect: None,
+        spawned: Vec::new(),
+        mistakes: Vec::new(),
+    };
+    // A restart clears the locals, and any task may be the first to run.
+    for (place, (_, value)) in given.inputs.iter().enumerate() {
+        parser.emit(Instr::Let(place, Expr::Const(*value)));
+    }
+    parser.lines(source);
+    (parser.take_task(0), parser.spawned, parser.mistakes)
+}
+
+/// The task that a line `spawn NAME` defines.
+pub(crate) fn spawned_name(line: &str) -> Option<&str> {
+    if !line.trim_start().starts_with("spawn") || is_too_long(line) {
+        return None;
+    }
+    let s = Scanner::new(line);
+    Some(s.peek_second())
+        .filter(|name| s.peek_text() == "spawn" && name.starts_with(char::is_alphabetic))
+}
+
+fn is_too_long(line: &str) -> bool {
+    line.len() > LONGEST_LINE && line.chars().nth(LONGEST_LINE).is_some()
+}
+
+impl<Op> Parser<'_, Op> {
+    /// Parses the lines of a task or a given step.
+    pub(super) fn lines(&mut self, lines: &[String]) {
+        if lines.len() > MOST_LINES {
+            return self.refuse(MOST_LINES, "a program has", MOST_LINES, "lines");
+        }
+        if let Some(line) = lines.iter().position(|line| is_too_long(line)) {
+            return self.refuse(line, "a line has", LONGEST_LINE, "characters");
+        }
+        let outer = self.open_scope();
+        for (line, text) in lines.iter().enumerate() {
+            self.line = line;
+            let text = text.split_once(" # ").map_or(text.as_str(), |(code, _)| code);
+            let mut s = Scanner::new(text);
+            if let Err(error) = self.one_line(&mut s) {
+                self.report(line, self.misplaced_step(&s).unwrap_or(error));
+                self.declare_locals(text);
+            }
+            if self.blocks.len() > MOST_NESTED {
+                return self.refuse(line, "blocks nest", MOST_NESTED, "deep");
+            }
+            if self.emitted > MOST_INSTRUCTIONS {
+                // The calling line gets the error.
+                if self.call.is_some() {
+                    self.blocks.clear();
+                    self.scope.gotos.clear();
+                    break;
+                }
+                let what = "with its conditions and steps written out, a program has";
+                return self.refuse(line, what, MOST_INSTRUCTIONS, "instructions");
+            }
+        }
+        self.close_forgotten(0);
+        self.close_scope(outer);
+    }
+
+    fn refuse(&mut self, line: usize, what: &str, most: usize, unit: &str) {
+        self.report(line, LineError { at: 0, message: format!("{what} at most {most} {unit}") });
+    }
+
+    fn one_line(&mut self, s: &mut Scanner<'_>) -> Parsed {
+        let Some(first) = s.peek().filter(|first| first.text != "#") else {
+            self.emit(Instr::Nop);
+            return Ok(());
+        };
+        self.names.lowest_set = None;
+        let start = s.clone();
+        s.accept(first.text);
+        if s.accept(":") {
+            if self.scope.labels.iter().any(|label| label.0 == first.text) {
+                return Err(s.wrong(first, format!("the label `{}` appears twice", first.text)));
+            }
+            self.scope.labels.push((first.text.into(), self.code.len()));
+            self.emit(Instr::Nop);
+        } else if !self.control(first, s)? {
+            *s = start;
+            self.plain(s)?;
+        }
+        if let Some((name, _)) = self.names.lowest_set.and_then(|at| self.given.inputs.get(at)) {
+            let message = format!("`{name}` is an input, which cannot change; choose another name");
+            return Err(s.wrong(first, message));
+        }
+        s.end()
+    }
+
+    fn plain(&mut self, s: &mut Scanner<'_>) -> Parsed {
+        let instr = if s.peek_second() == "(" {
+            return self.call_step(s, None);
+        } else if s.accept("work") {
+            Instr::Work(s.duration()?)
+        } else if s.accept("sleep") {
+            Instr::Sleep(s.duration()?)
+        } else if s.accept("let") {
+            let name = local_name(s)?;
+            s.demand_set(name)?;
+            if s.peek_second() == "(" && local_name(&mut s.clone()).is_ok() {
+                return self.call_step(s, Some(name));
+            }
+            let expr = Expr::parse(s, &self.names.locals)?;
+            Instr::Let(self.names.local(name), expr)
+        } else {
+            Instr::Call((self.word)(s, self.names)?)
+        };
+        self.emit(instr);
+        Ok(())
+    }
+
+    /// Declares the local that a faulty line would have set, so that later lines can use it.
+    fn declare_locals(&mut self, text: &str) {
+        let (mut s, mut local) = (Scanner::new(text), None);
+        while let Ok(word) = s.take("") {
+            if ["let", "read", "as"].contains(&word.text) {
+                s.accept("(");
+                local = local_name(&mut s).ok().or(local);
+            }
+        }
+        if let Some(local) = local {
+            self.names.local(local);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sim::program::Outcome;
+
+    fn read(lines: &[&str]) -> Result<Vec<Line<String>>, (usize, LineError)> {
+        let lines: Vec<String> = lines.iter().map(|l| l.to_string()).collect();
+        let mut names = LocalNames { tasks: vec!["main".into()], ..LocalNames::default() };
+        parse(&lines, &mut names, &mut |s, _| {
+            let token = s.take("a word")?;
+            if token.text == "knock" {
+                Ok("knock".into())
+            } else {
+                Err(s.wrong(token, "no".into()))
+            }
+        })
+    }
+
+    #[test]
+    fn labels_and_loops_resolve_to_lines() {
+        let program =
+            read(&["again:", "knock", "if not ok goto again", "repeat 3", "break", "end", "# (1)"])
+                .unwrap();
+        assert!(matches!(program[2].instr, Instr::OnOutcome(Outcome::Ok, true, 0)));
+        assert!(matches!(program[3].instr, Instr::Repeat { counter: 0, times: 3, end: 5 }));
+        assert!(matches!(program[4].instr, Instr::Break { counter: 0, end: 5 }));
+        assert!(matches!(program[5].instr, Instr::Again(3)));
+    }
+
+    #[test]
+    fn errors_say_where_and_what_was_expected() {
+        let error = |lines: &[&str]| read(lines).unwrap_err();
+        let (line, e) = error(&["knock", "work -3s"]);
+        assert_eq!((line, e.at), (1, 5));
+        assert!(e.message.contains("expected a duration"), "{e}");
+        assert!(error(&["goto nowhere"]).1.message.contains("the labels are none"));
+        assert!(error(&["loop"]).1.message.contains("no `end`"));
+        assert!(error(&["end"]).1.message.contains("without a `loop`"));
+        assert!(error(&["knock twice"]).1.message.contains("expected the end of the line"));
+    }
+}

@@ -1,0 +1,14 @@
+//! Parses a program, and translates its blocks, conditions and given steps into jumps.
+//!
+//! The process's actor defines what a call means, so the caller supplies the parser for calls.
+
+mod blocks;
+mod conditions;
+mod lines;
+mod state;
+mod steps;
+
+pub use blocks::MOST_NESTED;
+pub use lines::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, parse};
+pub(crate) use lines::{parse_task, spawned_name};
+pub(crate) use state::{Given, GivenStep, Mistake};
