@@ -183,6 +183,7 @@ pub(crate) fn needs_lock(run: &Run, client: ProcId) -> bool {
 
 /// Whether a client has one of these instructions.
 fn uses(run: &Run, client: ProcId, words: &[&str]) -> bool {
-    let tasks = run.names().programs.get(usize::from(client.0));
-    tasks.into_iter().flatten().flatten().any(|line| words.contains(&verb(line)))
+    let tasks = run.names().verbs.get(usize::from(client.0));
+    tasks.into_iter().flatten().flatten().any(|verb| words.contains(verb))
+        || words.contains(&"acquire") && run.names().single_try(client).is_some()
 }

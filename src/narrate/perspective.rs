@@ -221,7 +221,9 @@ impl Narrator<'_> {
             Testimony::Check(_, holds) => {
                 format!("checks: {}", if *holds { "still mine" } else { "not mine" })
             }
-            Testimony::Answer(_, Ask::Acquire, Outcome::Refused) => "gives up".into(),
+            Testimony::Answer(_, Ask::Acquire, Outcome::Refused) => {
+                self.run.names().single_try(event.node).map_or("gives up", |_| "refused").into()
+            }
             Testimony::Answer(..) if causes::put_off(self.run, id).is_some() => "gives up".into(),
             Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome) if outcome.unknown() => {
                 "no reply".into()

@@ -391,6 +391,31 @@ fn programs_run_or_are_refused_at_a_place_inside_them() {
 }
 
 #[test]
+fn structured_programs_run_and_are_told_or_are_refused() {
+    let samples = [
+        "loop; SET lock me NX PX 900; if ok break; sleep 1s; end; read x; DELEX lock IFEQ me",
+        "spawn a; repeat 3; SET lock me IFEQ me PX 500; until refused; end; SET lock 1; work 2s",
+        "let n = random(); SET lock n NX; PEXPIRE lock 700; GET lock as n; if n; DEL lock; end",
+        "loop; acquire as t; read x fence t; if not ok continue; write x = 1 fence t; until ok",
+        "while ok or lost; let n = add(me); if n > 2; stop; else if ok; claim; else; end; end",
+        "repeat 4; spawn a; acquire; release; end; sleep 70ms; if me == 1 stop a; end",
+    ]
+    .map(String::from);
+    let step = serde_json::json!({ "parameter": "n", "program": ["work 1s"], "result": "n + me" });
+    fuzz(2_500, |draws| {
+        let program = mutated(draws, &samples);
+        let mut case = crate::systems::redis_commands::tellers(&program).until("4s");
+        case.scenario.steps.insert("add".into(), serde_json::from_value(step.clone()).unwrap());
+        match compile(&case.scenario, &[], &Registry::standard()) {
+            Ok(compiled) => assert!(!lockscope::narrate::log(&Run::of(compiled)).is_empty()),
+            Err(errors) => are_located(&errors, |path| {
+                lines(&program).get(path.last()?.parse::<usize>().ok()?).cloned()
+            }),
+        }
+    });
+}
+
+#[test]
 fn assertions_are_read_or_refused_at_a_place_inside_them() {
     let mut samples: Vec<String> = Vec::new();
     for lesson in all_lessons() {

@@ -21,6 +21,7 @@ mod systems {
     mod deletion;
     mod etcd;
     mod evidence;
+    mod fence;
     mod handover;
     mod interface;
     mod kafka;
@@ -30,6 +31,7 @@ mod systems {
     mod pretend_system;
     mod records;
     mod redis;
+    pub mod redis_commands;
     mod redis_failover;
     mod redlock;
     mod redlock_validity;
@@ -42,9 +44,10 @@ mod systems {
     mod zookeeper;
     mod zookeeper_lock;
     mod zookeeper_places;
+    mod zookeeper_words;
 }
 mod run {
-    mod blocks;
+    pub mod blocks;
     mod fault_table;
     mod given;
     mod language;

@@ -22,7 +22,7 @@ pub(crate) fn cluster(
     options: &Options,
 ) -> Element {
     let check = run.setting_at("resource.check", now);
-    let compares = !["none", "version"].contains(&check.as_str());
+    let compares = run.names().fences || !["none", "version"].contains(&check.as_str());
     // A random value means nothing to a learner, unless somebody compares it or speaks of it.
     let is_random = run.names().wording.token == UNORDERED;
     let shows_tokens = compares || if is_random { options.random_values } else { options.tokens };

@@ -146,10 +146,25 @@ impl Reading<'_> {
             _ if self.world.has_ended(node) => Belief::Done,
             (Some((TaskState::Idle, _)) | None, _) => Belief::Idle,
             (_, Some(word)) if LOCK_WORDS.contains(&word) => Belief::Waits,
+            (_, Some(word)) if self.is_trying(node, word) => Belief::Waits,
             _ if self.tiers.is_crowd => Belief::None,
             _ if self.waits_for_row(node) => Belief::Waits,
             _ => self.after_belief(node),
         }
+    }
+
+    /// Whether a program that retries by itself asks for the lock, or sleeps after a failed try.
+    fn is_trying(&self, node: ProcId, doing: &str) -> bool {
+        let Some(verb) = self.run.names().single_try(node) else { return false };
+        let last = self.own_past(node).find_map(|event| event.note());
+        (doing == "sleep" || doing.eq_ignore_ascii_case(verb))
+            && matches!(
+                last,
+                Some(
+                    Testimony::Ask { ask: Ask::Acquire, .. }
+                        | Testimony::Answer(_, Ask::Acquire, _)
+                )
+            )
     }
 
     /// Whether a database has made a client's statement wait, and the client has done nothing since.

@@ -109,6 +109,10 @@ impl Reading<'_> {
         });
         let is_gateway = names.node(node).kind == NodeKind::Gateway;
         let (check, token) = (check.as_str(), token_name(names));
+        if names.fences && !is_gateway && check == "none" {
+            let rule = mark.map(|mark| format!("fence: {token} {mark} or higher"));
+            return (rule.unwrap_or_else(|| format!("fence: compares {token}s")), true);
+        }
         if is_gateway != (check == "gateway") || check == "none" {
             if !is_gateway && self.tiers.names_versions {
                 return (ONLY_NEWEST.into(), true);
@@ -146,7 +150,7 @@ impl Reading<'_> {
         // A read or a claim is listed only while it is the reason for the token in the rule.
         let newest = self.own_past(node).find(|event| {
             matches!(event.note(), Some(Testimony::Accept(..) | Testimony::Mark(_)))
-                || fences_reads && matches!(event.note(), Some(Testimony::Serve(..)))
+                || matches!(event.note(), Some(Testimony::Serve(op, ..)) if fences_reads || op.fenced)
         });
         let checked =
             |text, token, role| Some(Write { text, role, token, version: None, is_erased: false });
@@ -156,7 +160,7 @@ impl Reading<'_> {
                 let erases =
                     |f: &Finding| matches!(f, Finding::LostUpdate { lost, .. } if *lost == id);
                 let (text, role) = (self.write_text(op, write), role_of_write(findings, id));
-                let token = op.token.filter(|_| compares_tokens);
+                let token = op.token.filter(|_| compares_tokens || op.fenced);
                 Some(Write {
                     text,
                     role,

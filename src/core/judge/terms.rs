@@ -210,6 +210,9 @@ pub struct Operation {
     pub token: Option<Token>,
     /// Whether this is a claim, which raises the resource's token mark and touches no cell.
     pub claims: bool,
+    /// Whether the resource must check the token, whatever its settings say.
+    #[doc(hidden)]
+    pub fenced: bool,
 }
 
 /// One logical write of a section. Duplicates and retries share its number.

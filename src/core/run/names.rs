@@ -66,6 +66,12 @@ pub struct Names {
     pub verbs: Vec<Vec<Vec<&'static str>>>,
     /// Locals of each node. A hidden local has an empty name.
     pub locals: Vec<Vec<String>>,
+    /// Whether any program has `fence`.
+    #[doc(hidden)]
+    pub fences: bool,
+    /// See [`Names::single_try`].
+    #[doc(hidden)]
+    pub single_tries: Vec<Option<&'static str>>,
     /// The system's words.
     pub wording: Wording,
     /// The servers' group name, if no server grants a lock alone.
@@ -100,6 +106,12 @@ impl Names {
     pub fn task(&self, node: &str, task: &str) -> Option<usize> {
         let tasks = self.tasks.get(usize::from(self.find(node)?.0))?;
         tasks.iter().position(|t| t.replace(' ', "-") == task)
+    }
+
+    /// The verb with which a client asks for a lock only once, so that its program does the retries.
+    #[doc(hidden)]
+    pub fn single_try(&self, client: ProcId) -> Option<&'static str> {
+        *self.single_tries.get(usize::from(client.0))?
     }
 
     /// The name of a lock.

@@ -145,7 +145,7 @@ impl Run {
     /// requires it.
     pub fn read_token(&self, event: &Event<Testimony>) -> Option<Token> {
         let Some(Testimony::Read(op)) = event.note() else { return None };
-        op.token.filter(|_| self.setting_at("resource.reads", event.at) == "token")
+        op.token.filter(|_| op.fenced || self.setting_at("resource.reads", event.at) == "token")
     }
 
     /// Whether token order matters at an event. True if tokens are ordered, or if the resource or
@@ -153,6 +153,7 @@ impl Run {
     pub fn compares_tokens(&self, id: EventId) -> bool {
         let check = self.setting("resource.check", id);
         self.names().wording.token != UNORDERED
+            || self.names().fences
             || check.starts_with("token")
             || matches!(&*check, "claim" | "last-claim" | "gateway")
     }

@@ -116,6 +116,13 @@ impl<'a> Scanner<'a> {
         found
     }
 
+    /// Like [`Self::accept`], but a keyword in capitals may be written in any case.
+    pub(crate) fn accept_keyword(&mut self, keyword: &str) -> bool {
+        let (text, any_case) =
+            (self.peek_text(), keyword.starts_with(|c: char| c.is_ascii_uppercase()));
+        self.accept(if any_case && text.eq_ignore_ascii_case(keyword) { text } else { keyword })
+    }
+
     /// Takes exactly `text`.
     pub fn demand(&mut self, text: &str) -> Result<(), LineError> {
         if self.accept(text) { Ok(()) } else { Err(self.expected(&format!("`{text}`"))) }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use super::message::Content;
 use super::vocabulary::Vocabulary;
-use crate::judge::Targets;
+use crate::judge::{Ask, Targets};
 use crate::sim::{Expr, LineError, LocalNames, Outcome, Scanner};
 
 /// Parses the rest of a line, after the word's keywords.
@@ -18,7 +18,7 @@ pub type ParseWord =
 /// A system's own program word. It takes precedence over a common word with the same keyword.
 #[derive(Clone, Copy, Debug)]
 pub struct OwnWord {
-    /// The one or two keywords that begin the line: `commit`, `insert into`.
+    /// The keywords that begin the line: `commit`, `insert into`. Capitals match any case.
     pub keywords: &'static [&'static str],
     /// The parser.
     pub parse: ParseWord,
@@ -75,6 +75,8 @@ pub struct WorkRole {
     /// The program branches on whether this write was made.
     pub(crate) is_checked: bool,
     pub(crate) takes: Option<Source>,
+    /// The one request about a lock that the instruction sends. It never tries again.
+    pub(crate) ask: Option<Ask>,
 }
 
 /// Where an instruction gets a piece of work.

@@ -4,7 +4,7 @@ use super::LockClient;
 use super::admin::AdminCommand;
 use super::deployment::Deployment;
 use super::domain::Locks;
-use super::own_word::OwnWord;
+use super::own_word::{OwnOp, OwnWord};
 use super::rules::Rules;
 use super::settings::{Preset, Setting, Settings};
 use super::wording::Wording;
@@ -48,6 +48,11 @@ pub trait System: Sync {
     /// The system's own program words, which its library executes in [`LockClient::call`].
     fn words(&self) -> &'static [OwnWord] {
         &[]
+    }
+    /// The reason why servers with these settings cannot run one of those words.
+    #[doc(hidden)]
+    fn cannot_run(&self, _settings: &Settings, _op: &OwnOp) -> Option<&'static str> {
+        None
     }
     /// Typical uses. The schema lists them, and the tests run, narrate and draw each one.
     fn examples(&self) -> &'static [Example] {

@@ -32,6 +32,9 @@ pub struct Vocabulary {
     /// Cells that programs access under a lock other than their guard. Collected while parsing
     /// programs.
     pub under: Set<(LockId, CellId)>,
+    /// Whether any program has `fence`. Collected while parsing programs.
+    #[doc(hidden)]
+    pub fences: bool,
 }
 
 impl Vocabulary {
@@ -40,7 +43,17 @@ impl Vocabulary {
     /// # Errors
     /// The name is unknown. The message suggests known names.
     pub fn lock(&self, s: &mut Scanner<'_>) -> Result<LockId, LineError> {
+        if let Some(token) = s.peek().filter(|token| self.is_only_cell(token.text)) {
+            let known = instead(token.text, "locks", self.locks.iter().map(String::as_str));
+            let advice = "is a cell for `read` and `write`, not a lock";
+            return Err(s.wrong(token, format!("`{}` {advice}{known}", token.text)));
+        }
         lookup(s, &self.locks, "lock").map(|i| LockId(i as u16))
+    }
+
+    pub(super) fn is_only_cell(&self, name: &str) -> bool {
+        let is_in = |names: &[String]| names.iter().any(|known| known == name);
+        !name.is_empty() && is_in(&self.cells) && !is_in(&self.locks)
     }
 
     /// The cells that each lock covers: those it guards, and those a program accesses under it.

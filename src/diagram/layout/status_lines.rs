@@ -200,7 +200,7 @@ impl LaneStatuses<'_> {
 
     fn checks(&self) -> bool {
         let check = self.run.compiled.settings.word("resource.check");
-        check.starts_with("token") || check.ends_with("claim")
+        check.starts_with("token") || check.ends_with("claim") || self.run.names().fences
     }
 
     fn checks_in_front(&self) -> bool {

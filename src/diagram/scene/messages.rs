@@ -86,7 +86,7 @@ pub fn message_label(
             Testimony::Read(op) => {
                 // Show the token only if the resource checks it.
                 let reads = run.compiled.settings.word("resource.reads") == "token";
-                (cell(run, "read", op.cell), op.token.filter(|_| reads), false)
+                (cell(run, "read", op.cell), op.token.filter(|_| reads || op.fenced), false)
             }
             Testimony::Write(op, write) => {
                 (value(run, "write ", op.cell, write.value), op.token, false)
@@ -98,7 +98,7 @@ pub fn message_label(
             Testimony::Forward(op, None) if op.claims => ("claim".into(), op.token, false),
             Testimony::Forward(op, None) => {
                 let reads = run.compiled.settings.word("resource.reads") == "token";
-                (cell(run, "read", op.cell), op.token.filter(|_| reads), false)
+                (cell(run, "read", op.cell), op.token.filter(|_| reads || op.fenced), false)
             }
             Testimony::Ask { lock, .. } if run.names().locks.len() > 1 => {
                 let words = format!("{} {}", info.body.name, run.names().lock(*lock));

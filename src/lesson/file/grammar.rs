@@ -31,12 +31,12 @@ const fn call(
 /// Lines of a program.
 pub const WORDS: &[Form] = &[
     call(
-        "acquire [LOCK] [shared] [within DURATION]",
+        "acquire [LOCK] [shared] [as LOCAL] [within DURATION]",
         "acquire within 5s",
         &["ok", "timeout", "closed"],
         "Asks for a lock and waits for the grant, at most for the given duration. The default is \
          the first lock. After the grant, the client thinks it holds the lock, and a critical \
-         section begins unless one is open.",
+         section begins unless one is open. The local gets the token.",
     ),
     call(
         "enter [LOCK] [shared]",
@@ -95,13 +95,14 @@ pub const WORDS: &[Form] = &[
          runs no handler.",
     ),
     call(
-        "read CELL [as LOCAL] [under LOCK] [within DURATION]",
+        "read CELL [as LOCAL] [under LOCK] [fence TOKEN] [within DURATION]",
         "read balance as seen",
         &["ok", "rejected", "timeout", "closed"],
-        "Reads a cell into a local of the same name, or of the name after `as`.",
+        "Reads a cell into a local of the same name, or of the name after `as`. With `fence`, \
+         the resource checks that token.",
     ),
     call(
-        "write CELL = EXPRESSION [under LOCK] [where CONDITION] [within DURATION]",
+        "write CELL = EXPRESSION [under LOCK] [fence TOKEN] [where CONDITION] [within DURATION]",
         "write balance = balance - 10 where version",
         &["ok", "rejected", "timeout", "closed"],
         "Writes an expression over locals to a cell. The write carries the client's latest token \
@@ -111,7 +112,7 @@ pub const WORDS: &[Form] = &[
          and the locals.",
     ),
     call(
-        "insert CELL = EXPRESSION [under LOCK] [within DURATION]",
+        "insert CELL = EXPRESSION [under LOCK] [fence TOKEN] [within DURATION]",
         "insert balance = 1",
         &["ok", "rejected", "timeout", "closed"],
         "Writes a cell only if it has never been written, like an insert with a unique key.",

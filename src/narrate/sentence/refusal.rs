@@ -294,6 +294,8 @@ impl Narrator<'_> {
     ) -> Option<String> {
         let (me, name) = (self.name(node), self.lock(lock));
         let how = match outcome {
+            // The program may try again.
+            _ if self.run.names().single_try(node).is_some() => return None,
             Outcome::Refused if self.run.names().deployment.is_independent() => {
                 "too few nodes granted its last request".into()
             }

@@ -136,10 +136,9 @@ impl Narrator<'_> {
             let token = self.figure(token);
             return format!("{me} records {whose} claim and now accepts only token {token}.");
         }
-        match op
-            .token
-            .filter(|_| keeps.starts_with("token") || keeps == "claim" || keeps == "gateway")
-        {
+        match op.token.filter(|_| {
+            op.fenced || keeps.starts_with("token") || keeps == "claim" || keeps == "gateway"
+        }) {
             Some(token) => {
                 let token = self.figure(token);
                 format!("{me} records {whose} claim and now rejects any token below {token}.")

@@ -6,13 +6,13 @@ use lockscope::systems::Registry;
 
 use crate::support::{Case, Draws, counters, seeds, when};
 
-pub(super) fn alone(program: &str) -> Case {
+pub fn alone(program: &str) -> Case {
     Case::new(&[("x", 0)]).client("client-a", "0s", program)
 }
 
 /// Asserts that a case has one error, whose path ends in `place`.
 #[track_caller]
-pub(super) fn is_refused(case: &Case, place: &str, words: &str) {
+pub fn is_refused(case: &Case, place: &str, words: &str) {
     let errors = compile(&case.scenario, &case.edits, &Registry::standard()).err();
     let errors = errors.unwrap_or_default();
     assert!(

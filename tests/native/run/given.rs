@@ -5,7 +5,7 @@ use lockscope::sim::{Discard, Micros, ProcId, Set};
 use super::blocks::{alone, is_refused};
 use crate::support::{Case, when};
 
-const FILE: &str = r#"+++
+const FILE: &str = r#"
 [scenario]
 system = "lease"
 cells = { x = 100, paid = 0 }
@@ -13,11 +13,13 @@ hidden = ["amount", "paid"]
 steps.deposit = { parameter = "old", program = ["work 3s"], result = "2 * old + amount" }
 steps.pay.program = ["work 1s", "read paid", "if paid stop", "write paid = me"]
 clients.client-a = { inputs = { me = 7, amount = 10 }, program = [] }
-+++
 "#;
 
 fn teller(program: &str) -> Case {
-    let mut scenario = lockscope::lesson::parse(FILE).unwrap().scenario;
+    let mut scenario = lockscope::lesson::draft_of_bytes("teller.toml", FILE.as_bytes())
+        .runnable()
+        .unwrap()
+        .scenario;
     scenario.clients.get_mut("client-a").unwrap().program = crate::support::lines(program);
     Case { scenario, edits: Vec::new() }
 }

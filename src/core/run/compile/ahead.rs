@@ -74,7 +74,9 @@ fn is_silent(tasks: &[Task<Op>], running: &[(&Task<Op>, usize)], locals: &[i64])
             Instr::Let(place, expr) if fixed(expr, locals, &varying) == Some(locals[*place]) => {
                 None
             }
-            Instr::Let(place, _) | Instr::Random(place) | Instr::Call(Op::Read { place, .. }) => {
+            Instr::Let(place, _)
+            | Instr::Random(place)
+            | Instr::Call(Op::Read { place, .. } | Op::Acquire { token: Some(place), .. }) => {
                 Some(*place).filter(is_new)
             }
             Instr::Call(Op::Own(_, own)) => own.sets.iter().copied().find(is_new),

@@ -2,7 +2,7 @@
 
 use super::conditions::Conditions;
 use super::programs::Programs;
-use crate::judge::{CellId, Duty, Feed, RowId, Setup, Targets, Work};
+use crate::judge::{Ask, CellId, Duty, Feed, RowId, Setup, Targets, Work};
 use crate::sim::{Instr, Line, ProcId, Task};
 use crate::systems::{
     JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, is_avoidable, is_repeated_work,
@@ -21,7 +21,7 @@ pub(super) fn setup(
     let writes = |instr: &Instr<Op>| is_job(instr) || target(instr) != Targets::NONE;
     let beyond_cells = |instr: &Instr<Op>| target(instr).without(Targets::CELLS) != Targets::NONE;
     let works = |instr: &Instr<Op>| {
-        writes(instr) || matches!(instr, Instr::Work(_) | Instr::Call(Op::Release { .. }))
+        writes(instr) || matches!(instr, Instr::Work(_)) || ask(instr) == Some(Ask::Release)
     };
     let any =
         |is: &dyn Fn(&Instr<Op>) -> bool| !clients(programs, is, |tasks| tasks > 0).is_empty();
@@ -33,7 +33,7 @@ pub(super) fn setup(
         final_condition: conditions.at_end,
         measures: conditions.measures,
         jobs: polls || any(&is_job) || any(&beyond_cells),
-        renews: any(&|instr| matches!(instr, Instr::Call(Op::Renew { .. }))),
+        renews: any(&|instr| ask(instr) == Some(Ask::Renew)),
         alone: clients(programs, &takes, |tasks| tasks == 1),
         tokens: any(&takes),
         polls,
@@ -137,6 +137,15 @@ fn add_loops(setup: &mut Setup, client: ProcId, lines: &[Line<Op>]) {
 fn source(instr: &Instr<Op>) -> Option<&Source> {
     let Instr::Call(Op::Own(_, own)) = instr else { return None };
     own.role.takes.as_ref()
+}
+
+fn ask(instr: &Instr<Op>) -> Option<Ask> {
+    match instr {
+        Instr::Call(Op::Renew { .. }) => Some(Ask::Renew),
+        Instr::Call(Op::Release { .. }) => Some(Ask::Release),
+        Instr::Call(Op::Own(_, own)) => own.role.ask,
+        _ => None,
+    }
 }
 
 fn takes(instr: &Instr<Op>) -> bool {

@@ -87,6 +87,9 @@ impl Builder<'_> {
         let texts = edits;
         let edits = self.edits(texts, &names, &|order| system.cannot(&settings, order));
         let settings_then = self.set_from_start(&edits, texts, &mut settings);
+        if self.errors.is_empty() {
+            self.check_calls(&programs, &vocabulary, &|op| system.cannot_run(&settings, op));
+        }
         self.same_nodes(system, &settings, &names);
         if !self.errors.is_empty() {
             return None;

@@ -4,13 +4,14 @@
 use std::rc::Rc;
 
 use super::builder::{Builder, place_of};
+use crate::judge::Ask;
 use crate::run::names::Names;
 use crate::run::scenario::ClientSpec;
 use crate::sim::{
     self, Given, GivenStep, Instr, MOST_LINES, Mistake, Scanner, Task, Trigger, parse_task,
     spawned_name,
 };
-use crate::systems::{Op, OwnWord, Vocabulary, link_origins, link_writes, parse_word};
+use crate::systems::{Op, OwnOp, OwnWord, Vocabulary, link_origins, link_writes, parse_word};
 
 /// The tasks and the local names of each node.
 pub(super) type Programs = Vec<(Rc<Vec<Task<Op>>>, sim::LocalNames)>;
@@ -33,6 +34,13 @@ impl Builder<'_> {
                 |t: &Task<Op>| t.lines.iter().filter_map(|l| l.instr.verb(Op::verb)).collect();
             names.verbs.push(tasks.iter().map(verbs).collect());
             names.programs.push(texts);
+            let mut lines = tasks.iter().flat_map(|task| &task.lines);
+            names.single_tries.push(lines.find_map(|line| match &line.instr {
+                Instr::Call(Op::Own(verb, own)) if own.role.ask == Some(Ask::Acquire) => {
+                    Some(*verb)
+                }
+                _ => None,
+            }));
             names.locals.push(locals.locals.clone());
             programs.push((Rc::new(tasks), locals));
         }
@@ -43,14 +51,18 @@ impl Builder<'_> {
             names.locals.push(Vec::new());
             programs.push((Rc::new(Vec::new()), sim::LocalNames::default()));
         }
-        if self.errors.is_empty() {
-            self.check_claims(&programs, vocabulary);
-        }
+        names.fences = vocabulary.fences;
         programs
     }
 
-    /// Rejects a claim on a lock that guards no cell, because no resource would receive it.
-    fn check_claims(&mut self, programs: &Programs, vocabulary: &Vocabulary) {
+    /// Rejects the calls that no node could serve: a claim on a lock that guards no cell, and a word
+    /// that these servers lack.
+    pub(super) fn check_calls(
+        &mut self,
+        programs: &Programs,
+        vocabulary: &Vocabulary,
+        cannot: &dyn Fn(&OwnOp) -> Option<&'static str>,
+    ) {
         let (scenario, locked) = (self.scenario, vocabulary.locked());
         for ((id, client), (tasks, _)) in scenario.clients.iter().zip(programs) {
             let sources = sources(client);
@@ -60,18 +72,24 @@ impl Builder<'_> {
                     _ => (index, 0),
                 };
                 for line in &task.lines {
-                    let Instr::Call(Op::Claim { lock, .. }) = &line.instr else { continue };
-                    if locked.iter().any(|l| l.0 == *lock) {
-                        continue;
-                    }
-                    let name = vocabulary.locks.get(usize::from(lock.0)).map_or("?", |n| n);
-                    let message = format!(
-                        "the lock `{name}` guards no cell, so no resource can receive a claim"
-                    );
+                    let (word, message) = match &line.instr {
+                        Instr::Call(Op::Claim { lock, .. })
+                            if locked.iter().all(|l| l.0 != *lock) =>
+                        {
+                            let name = vocabulary.locks.get(usize::from(lock.0)).map_or("?", |n| n);
+                            let why = "guards no cell, so no resource can receive a claim";
+                            (name, format!("the lock `{name}` {why}"))
+                        }
+                        Instr::Call(Op::Own(verb, own)) => match cannot(own) {
+                            Some(why) => (*verb, why.into()),
+                            None => continue,
+                        },
+                        _ => continue,
+                    };
                     let number = (first + line.source).to_string();
                     let path = [&["clients", id.as_str()][..], &sources[written].keys, &[&number]]
                         .concat();
-                    self.wrong(&path, place_of(&line.text, name), message);
+                    self.wrong(&path, place_of(&line.text, word), message);
                 }
             }
         }

@@ -39,7 +39,7 @@ fn in_memory(run: &Run, at: EventId) -> bool {
 /// The in-memory high-water mark that an event at a resource sets.
 fn raised(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<(LockId, Token)> {
     let (lock, token) = match event.note()? {
-        Testimony::Serve(op, ..) if run.setting("resource.reads", id) == "token" => {
+        Testimony::Serve(op, ..) if op.fenced || run.setting("resource.reads", id) == "token" => {
             (op.lock, op.token?)
         }
         Testimony::Accept(op, ..) | Testimony::Mark(op) => (op.lock, op.token?),

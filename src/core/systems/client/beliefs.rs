@@ -26,6 +26,8 @@ pub struct ClientState {
     pub(super) last: Vec<(LockId, Grant, Option<Token>)>,
     /// The locks and sections of the client's tasks.
     pub(super) work: Work,
+    /// The tasks that are in `acquire as LOCAL`, each with that local.
+    pub(super) token_locals: Vec<(usize, usize)>,
     requests: u64,
     life: u32,
     /// The client's reaction to a lost lock.
@@ -195,6 +197,9 @@ impl ClientState {
         self.set_deadline(cx, lock, deadline);
         self.last.retain(|l| l.0 != lock);
         self.last.push((lock, grant, token));
+        if let Some((_, place)) = self.token_locals.iter().find(|own| own.0 == task) {
+            cx.set_local(*place, token.map_or(0, |token| token.0));
+        }
         if !again {
             cx.note(Testimony::Believe(lock, grant, mode));
         }
@@ -254,7 +259,7 @@ impl ClientState {
         let last = self.last.iter().find(|l| l.0 == lock);
         let (grant, token) = last.map_or((None, None), |l| (Some(l.1), l.2));
         let section = self.work.section(cx, task, kind);
-        Operation { section, cell, lock, grant, token, claims: false }
+        Operation { section, cell, lock, grant, token, claims: false, fenced: false }
     }
 
     pub(super) fn forget(&mut self) {

@@ -75,6 +75,12 @@ impl<'a, 'w> ClientCx<'a, 'w> {
         self.state.doubt(self.sim, lock, why);
     }
 
+    /// A task gives a lock back, so the client's belief ends.
+    pub(crate) fn release(&mut self, task: usize, lock: LockId) {
+        self.state.work.releases(self.sim, task);
+        self.doubt(lock, BeliefEnd::Released);
+    }
+
     /// Ends a task's section. Its next operation begins another under the same grants.
     pub fn end_section(&mut self, task: usize) {
         self.state.work.end(self.sim, task, SectionEnd::StartedOver);

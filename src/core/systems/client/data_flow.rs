@@ -58,7 +58,9 @@ fn walk(lines: &mut [Line<Op>], first: Origins, cells: usize) -> Origins {
                 Instr::Call(Op::Own(_, own)) => {
                     own.sets.iter().for_each(|place| now[*place] = Cells::default());
                 }
-                Instr::Random(place) => now[*place] = Cells::default(),
+                Instr::Random(place) | Instr::Call(Op::Acquire { token: Some(place), .. }) => {
+                    now[*place] = Cells::default()
+                }
                 Instr::If(_, to) | Instr::OnOutcome(.., to) => next[1] = Some(*to),
                 Instr::Repeat { end, .. } => next[1] = Some(*end + 1),
                 Instr::Break { end, .. } => next = [Some(*end + 1), None],

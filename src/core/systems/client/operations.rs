@@ -15,6 +15,9 @@ pub enum Op {
         lock: LockId,
         mode: Mode,
         within: Option<Micros>,
+        /// The local that gets the token.
+        #[doc(hidden)]
+        token: Option<usize>,
     },
     /// One step of acquiring a lock, if the system's library supports steps.
     Step {
@@ -39,6 +42,9 @@ pub enum Op {
         /// The lock whose token the read carries.
         lock: LockId,
         place: usize,
+        /// The token that the resource must check, whatever its settings say.
+        #[doc(hidden)]
+        fence: Option<Expr>,
         within: Option<Micros>,
     },
     Write {
@@ -46,6 +52,9 @@ pub enum Op {
         /// The lock whose token the write carries.
         lock: LockId,
         value: Expr,
+        /// The token that the resource must check, whatever its settings say.
+        #[doc(hidden)]
+        fence: Option<Expr>,
         /// The write's condition on the cells. Indices past the cells refer to the client's locals.
         condition: Option<Rc<Condition>>,
         within: Option<Micros>,
@@ -160,12 +169,14 @@ pub fn parse_word(
     own_words: &[OwnWord],
 ) -> Result<Op, LineError> {
     let word = s.peek_text();
-    let start = [word, s.peek_second()];
-    if let Some(own) = own_words.iter().find(|own| start.starts_with(own.keywords)) {
-        for keyword in own.keywords {
-            s.demand(keyword)?;
+    for own in own_words.iter().filter(|own| own.keywords[0].eq_ignore_ascii_case(word)) {
+        let mut rest = s.clone();
+        // `set balance = 1` is meant as a write, and gets that advice below.
+        let is_for_cell = own.keywords[0] != word && vocabulary.is_only_cell(s.peek_second());
+        if !is_for_cell && own.keywords.iter().all(|keyword| rest.accept_keyword(keyword)) {
+            *s = rest;
+            return Ok(Op::Own(own.keywords[0], (own.parse)(s, names, vocabulary)?));
         }
-        return Ok(Op::Own(own.keywords[0], (own.parse)(s, names, vocabulary)?));
     }
     if let Some(step) = LockStep::ALL.into_iter().find(|step| step.word() == word) {
         return parse_step(s, vocabulary, step);
@@ -178,7 +189,8 @@ pub fn parse_word(
         "acquire" => {
             let lock = optional_lock(s, vocabulary)?;
             let mode = mode(s, vocabulary)?;
-            Ok(Op::Acquire { lock, mode, within: within(s)? })
+            let token = if s.accept("as") { Some(names.local(local_name(s)?)) } else { None };
+            Ok(Op::Acquire { lock, mode, token, within: within(s)? })
         }
         "renew" => Ok(Op::Renew { lock: optional_lock(s, vocabulary)? }),
         "release" => Ok(Op::Release { lock: optional_lock(s, vocabulary)? }),
@@ -189,7 +201,8 @@ pub fn parse_word(
             let cell = vocabulary.cell(s)?;
             let local = if s.accept("as") { local_name(s)? } else { name };
             let lock = under(s, vocabulary, cell)?;
-            Ok(Op::Read { cell, lock, place: names.local(local), within: within(s)? })
+            let fence = fence(s, names, vocabulary, cell)?;
+            Ok(Op::Read { cell, lock, fence, place: names.local(local), within: within(s)? })
         }
         "write" | "insert" => {
             let name = s.peek_text();
@@ -197,14 +210,15 @@ pub fn parse_word(
             s.demand_set(name)?;
             let value = Expr::parse(s, &names.locals)?;
             let lock = under(s, vocabulary, cell)?;
+            let fence = fence(s, names, vocabulary, cell)?;
             let condition = match word {
                 "insert" => Some(Condition::Fresh),
                 _ if s.accept("where") => Some(condition(s, names, vocabulary, cell)?),
                 _ => None,
             };
             let (condition, from) = (condition.map(Rc::new), Cells::default());
-            let (more, then) = (false, Targets::NONE);
-            Ok(Op::Write { cell, lock, value, condition, within: within(s)?, more, then, from })
+            let (more, then, within) = (false, Targets::NONE, within(s)?);
+            Ok(Op::Write { cell, lock, value, fence, condition, within, more, then, from })
         }
         "claim" => {
             let lock = optional_lock(s, vocabulary)?;
@@ -296,6 +310,25 @@ fn under(
     Ok(lock)
 }
 
+/// Parses an optional `fence TOKEN`.
+fn fence(
+    s: &mut Scanner<'_>,
+    names: &LocalNames,
+    vocabulary: &mut Vocabulary,
+    cell: CellId,
+) -> Result<Option<Expr>, LineError> {
+    if s.peek_text() != "fence" {
+        return Ok(None);
+    }
+    if vocabulary.homes.get(usize::from(cell.0)).copied() == vocabulary.database {
+        return Err(s.expected("a `where` condition, because the database keeps this cell"));
+    }
+    s.demand("fence")?;
+    vocabulary.fences = true;
+    let advice = s.expected("a local with a token; `acquire as token` sets one");
+    Expr::parse(s, &names.locals).map(Some).map_err(|_| advice)
+}
+
 /// Parses an optional `shared`. Fails if the system has no shared locks.
 pub fn mode(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Mode, LineError> {
     let token = s.peek();
@@ -315,7 +348,7 @@ pub fn mode(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Mode, LineEr
 pub fn optional_lock(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<LockId, LineError> {
     let name = s.peek_text();
     // Leave a word that cannot be a lock name to the caller.
-    let other = ["shared", "within"].contains(&name)
+    let other = ["shared", "within", "as"].contains(&name)
         || !name.starts_with(char::is_alphabetic)
         || bare_limit(s).is_some();
     if other && !vocabulary.locks.iter().any(|lock| lock == name) {

@@ -10,7 +10,7 @@ use super::library::{LockCall, LockClient};
 use super::operations::{JobSubject, Op};
 use super::sections::OperationKind;
 use crate::judge::{
-    BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Targets, Testimony, Write,
+    BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Targets, Testimony, Token, Write,
 };
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Expr, Flow, Micros, Outcome, ProcId, TimerId,
@@ -56,6 +56,8 @@ pub struct Client {
     /// The gateway in front of the resources. This client may bypass it.
     gateway: Option<ProcId>,
     bypasses: bool,
+    /// Where programs fence by themselves, a claim is always checked.
+    fences_claims: bool,
     id: Rc<str>,
     timeout: Micros,
 }
@@ -78,6 +80,7 @@ impl Client {
             database: vocabulary.database,
             gateway: vocabulary.gateway,
             bypasses: settings.name("gateway.bypass") == id,
+            fences_claims: vocabulary.fences,
             id: id.into(),
             timeout: settings.span("request.timeout"),
         }
@@ -98,7 +101,7 @@ impl Client {
         &mut self,
         cx: &mut Cx<'_, Locks>,
         task: usize,
-        (cell, lock): (CellId, LockId),
+        (cell, lock, fence): (CellId, LockId, Option<&Expr>),
         within: Option<Micros>,
         action: ResourceOp,
     ) -> Flow {
@@ -109,6 +112,9 @@ impl Client {
             ResourceOp::Claim => OperationKind::Other,
         };
         let mut op = self.state.operation(cx, task, (cell, lock), kind);
+        if let Some(token) = fence {
+            (op.token, op.fenced) = (Some(Token(token.eval(cx.locals()))), true);
+        }
         let site = (task, cx.pc(task));
         let (name, request, note, kind) = match action {
             ResourceOp::Read { place } => {
@@ -125,7 +131,7 @@ impl Client {
                 (name, request, Testimony::Write(op, write), kind)
             }
             ResourceOp::Claim => {
-                op.claims = true;
+                (op.claims, op.fenced) = (true, self.fences_claims);
                 ("claim", Request::Claim(op), Testimony::Claim(op), CallKind::Claim)
             }
         };
@@ -160,7 +166,7 @@ impl Client {
         &mut self,
         cx: &mut Cx<'_, Locks>,
         task: usize,
-        cell: (CellId, LockId),
+        cell: (CellId, LockId, Option<&Expr>),
         within: Option<Micros>,
         (value, more, then, from): (&Expr, bool, Targets, Cells),
         condition: &Option<Rc<Condition>>,
@@ -193,7 +199,7 @@ impl Client {
             && let Some(next) = self.next_home(op.lock, Some(op.cell))
         {
             cx.note(Testimony::Told(op.section, Outcome::Ok));
-            self.at_resource(cx, task, (next, op.lock), within, ResourceOp::Claim);
+            self.at_resource(cx, task, (next, op.lock, None), within, ResourceOp::Claim);
         } else {
             ClientCx::new(cx, &mut self.state).cell_answered(call, reply);
         }
@@ -242,10 +248,12 @@ impl Actor<Locks> for Client {
 
     fn on_call(&mut self, cx: &mut Cx<'_, Locks>, task: usize, op: &Op) -> Flow {
         let state = &mut self.state;
+        state.token_locals.retain(|own| own.0 != task);
         let call =
             |lock: &LockId| LockCall { task, lock: *lock, mode: Mode::Exclusive, within: None };
         match op {
-            Op::Acquire { lock, mode, within } => {
+            Op::Acquire { lock, mode, within, token } => {
+                state.token_locals.extend(token.map(|place| (task, place)));
                 let call = LockCall { mode: *mode, within: *within, ..call(lock) };
                 self.library.acquire(&mut ClientCx::new(cx, state), call)
             }
@@ -264,19 +272,21 @@ impl Actor<Locks> for Client {
                 state.give_up(cx, *lock);
                 Flow::Done(Outcome::Ok)
             }
-            Op::Read { cell, lock, place, within } => self.at_resource(
+            Op::Read { cell, lock, place, fence, within } => self.at_resource(
                 cx,
                 task,
-                (*cell, *lock),
+                (*cell, *lock, fence.as_ref()),
                 *within,
                 ResourceOp::Read { place: *place },
             ),
-            Op::Write { cell, lock, value, condition, within, more, then, from } => {
+            Op::Write { cell, lock, value, fence, condition, within, more, then, from } => {
                 let write = (value, *more, *then, *from);
-                self.write(cx, task, (*cell, *lock), *within, write, condition)
+                self.write(cx, task, (*cell, *lock, fence.as_ref()), *within, write, condition)
             }
             Op::Claim { lock, within } => match self.next_home(*lock, None) {
-                Some(cell) => self.at_resource(cx, task, (cell, *lock), *within, ResourceOp::Claim),
+                Some(cell) => {
+                    self.at_resource(cx, task, (cell, *lock, None), *within, ResourceOp::Claim)
+                }
                 None => Flow::Done(Outcome::Ok),
             },
             Op::Begin => {

@@ -9,6 +9,7 @@
 
 use super::client_options::{AcquireMethod, ExtendMethod, RedisOptions, ReleaseMethod};
 use super::lock_value::LockValues;
+use super::named_calls::NamedCall;
 use super::observer::RedisObserver;
 use super::protocol::{
     Bounds, Command, Lifetime, Packet, Refusal, Reply, ScriptCall, SetCommand, SetCondition,
@@ -18,11 +19,14 @@ use super::scripts::Script;
 use super::string::Text;
 use super::testimony::LockKeys;
 use super::wording::request;
+use super::words::Instruction;
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, Testimony, Token};
 use crate::sim::{
     ClockKind, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
 };
-use crate::systems::{Body, ClientCx, LockCall, LockClient, Locks, Requests, Settings, asks};
+use crate::systems::{
+    Body, ClientCx, LockCall, LockClient, Locks, OwnOp, Requests, Settings, asks,
+};
 
 /// The purpose of a pending request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -49,6 +53,8 @@ enum CallPurpose {
     Return,
     /// Asks a server that turned out to be a replica for its master. No task waits for the reply.
     Role,
+    /// Runs a command that the program names.
+    Named(NamedCall),
 }
 
 /// A pending request.
@@ -114,7 +120,10 @@ impl RedisClient {
         note: Option<Testimony>,
     ) {
         let number = cx.state.request();
-        let body = request(command, number, open.value);
+        let mut body = request(command, number, open.value);
+        if let CallPurpose::Named(call) = open.step {
+            (body.name, body.token) = (call.name, call.value.map(Token));
+        }
         cx.ask(self.server, body, note);
         let open = PendingCall { conn: cx.connection(self.server), ..open };
         if open.step != CallPurpose::Clean {
@@ -273,10 +282,21 @@ impl RedisClient {
             cx.note(Testimony::Answer(open.lock, Ask::Acquire, Outcome::Closed));
             return;
         };
-        self.values.retain(|value| value.0 != open.lock);
-        self.values.push((open.lock, open.value));
+        self.remember(open.lock, open.value);
         let deadline = open.ttl.and_then(|ttl| self.options.counts.deadline(cx, open.sent, ttl));
         cx.acquired((open.task, open.lock), Mode::Exclusive, grant, token, deadline);
+    }
+
+    fn remember(&mut self, lock: LockId, value: i64) {
+        self.values.retain(|value| value.0 != lock);
+        self.values.push((lock, value));
+    }
+
+    /// Remembers the value that a named command has set, or may have set.
+    fn remember_named(&mut self, lock: LockId, call: NamedCall) {
+        if let Some(value) = call.value.filter(|_| call.ask != Ask::Release) {
+            self.remember(lock, value);
+        }
     }
 
     fn is_short(&self, reply: &Reply) -> bool {
@@ -304,6 +324,9 @@ impl RedisClient {
     fn mistaken(&mut self, cx: &mut ClientCx, open: PendingCall) {
         self.send(cx, Command::Role, PendingCall { step: CallPurpose::Role, ..open }, None);
         match open.step {
+            CallPurpose::Named(call) => {
+                cx.answer(open.task, open.lock, call.ask, Outcome::Rejected)
+            }
             CallPurpose::Extend => cx.answer(open.task, open.lock, Ask::Renew, Outcome::Closed),
             CallPurpose::Release => cx.answer(open.task, open.lock, Ask::Release, Outcome::Closed),
             CallPurpose::Return => {
@@ -334,6 +357,15 @@ impl RedisClient {
         }
         let no = matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_));
         match open.step {
+            CallPurpose::Named(call) => {
+                if !no {
+                    self.remember_named(open.lock, call);
+                }
+                let own = self.values.iter().find(|own| own.0 == open.lock).map(|own| own.1);
+                let deadline =
+                    call.ttl.and_then(|ttl| self.options.counts.deadline(cx, open.sent, ttl));
+                call.answered(cx, (open.task, open.lock), reply, own, deadline);
+            }
             CallPurpose::Set if no => self.again_later(cx, open, Outcome::Refused),
             CallPurpose::Wait if self.options.minds && self.is_short(reply) => {
                 self.short(cx, open);
@@ -380,6 +412,10 @@ impl RedisClient {
     fn unknown(&mut self, cx: &mut ClientCx, open: PendingCall, outcome: Outcome) {
         match open.step {
             CallPurpose::Role => return,
+            CallPurpose::Named(call) => {
+                self.remember_named(open.lock, call);
+                return cx.answer(open.task, open.lock, call.ask, outcome);
+            }
             CallPurpose::Return => {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, outcome));
                 return;
@@ -456,6 +492,19 @@ impl LockClient for RedisClient {
             self.give(cx, open);
         }
         self.waiting(cx, "release")
+    }
+
+    fn call(&mut self, cx: &mut ClientCx, task: usize, op: &OwnOp) -> Flow {
+        let Some(instruction @ &Instruction(lock, _)) = op.get() else {
+            return Flow::Done(Outcome::Refused);
+        };
+        let (call, command) = NamedCall::new(cx, instruction);
+        if call.ask == Ask::Release {
+            cx.release(task, lock);
+        }
+        let open = PendingCall { step: CallPurpose::Named(call), ..self.blank(cx, task, lock) };
+        self.send(cx, command, open, asks(lock, call.ask, true, Some(self.options.timeout)));
+        self.waiting(cx, call.ask.kind())
     }
 
     fn on_message(&mut self, cx: &mut ClientCx, (from, _): (ProcId, ConnId), body: &Body) {

@@ -18,6 +18,7 @@ mod facts;
 mod failover;
 mod keyspace;
 mod lock_value;
+mod named_calls;
 mod observer;
 mod other_commands;
 mod persistence;
@@ -40,6 +41,7 @@ mod testimony;
 mod version;
 mod wait;
 mod wording;
+mod words;
 
 pub use commands::Engine;
 pub use config::{ConfigParameter, Notify, Policy, Start};

@@ -76,7 +76,7 @@ const SERVER: &[Rule] = &[
             steps("redis-7.0/compare_and_extend", 16, 16),
         ],
     )
-    .under(&["EXPIRE 1", "EXPIRE 0", "extend lock.extend=pexpire"]),
+    .under(&["EXPIRE 1", "EXPIRE 0", "PEXPIRE 1", "PEXPIRE 0", "extend lock.extend=pexpire"]),
     Rule::recorded(
         "GET followed by DEL is not atomic, so another client can get the lock in between.",
         "Redis 7.0.15",
@@ -94,7 +94,7 @@ const SERVER: &[Rule] = &[
         "Redis 7.0.15",
         &[steps("more-redis-7.0/wrong_release", 12, 14)],
     )
-    .under(&["SETNX 1", "SETNX 0"]),
+    .under(&["SETNX 1", "SETNX 0", "SET NX OK", "SET NX nil"]),
     Rule::recorded(
         "A set-and-count script creates the lock and its token atomically. It increments the \
          counter only if it set the key.",
@@ -272,7 +272,8 @@ const SERVER: &[Rule] = &[
     Rule::document(
         "From Redis 8.4 on, SET IFEQ compares and sets, and DELEX IFEQ compares and deletes.",
         "Redis documentation, SET and DELEX",
-    ),
+    )
+    .under(&["SET IFEQ OK", "SET IFEQ nil", "DELEX IFEQ 1", "DELEX IFEQ 0"]),
     Rule::inference(
         "Numbers in a script have 53 bits of precision, so a counter repeats values beyond 2^53.",
         "Lua numbers are doubles (Redis documentation, “Redis Lua API reference”).",

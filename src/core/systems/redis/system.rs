@@ -15,10 +15,11 @@ use super::server::Server;
 use super::settings::{REDLOCK_SETTINGS, SETTINGS};
 use super::version::Version;
 use super::wording::wording;
+use super::words::{WORDS, missing};
 use crate::sim::ProcId;
 use crate::systems::{
-    AdminCommand, Deployment, Example, Group, LockClient, Preset, Rules, ServerSpec, Setting,
-    Settings, System, UNORDERED, Wording,
+    AdminCommand, Deployment, Example, Group, LockClient, OwnOp, OwnWord, Preset, Rules,
+    ServerSpec, Setting, Settings, System, UNORDERED, Wording,
 };
 
 /// One Redis server, as node `redis-a`, and its replicas.
@@ -42,6 +43,14 @@ impl System for Redis {
 
     fn settings(&self) -> &'static [Setting] {
         SETTINGS
+    }
+
+    fn words(&self) -> &'static [OwnWord] {
+        WORDS
+    }
+
+    fn cannot_run(&self, settings: &Settings, op: &OwnOp) -> Option<&'static str> {
+        missing(start(settings).version, op)
     }
 
     fn rules(&self) -> &'static [Rules] {

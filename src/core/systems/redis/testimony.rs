@@ -48,7 +48,7 @@ pub(super) struct LockKeyState {
     pub(super) held: Option<HeldKey>,
     /// The value and expiry last reported. Used only with several masters.
     said: Option<(Text, Option<Micros>)>,
-    /// The client that first set each value.
+    /// The client that last set each value.
     owners: Vec<(Text, ProcId)>,
 }
 
@@ -161,7 +161,12 @@ impl Witness {
             _ => return,
         };
         let (key, ask) = match command {
-            Command::Set(set) if set.only == SetCondition::Absent => (Some(&set.key), Ask::Acquire),
+            Command::Set(set) => match &set.only {
+                SetCondition::Equal(old) if *old == set.value => (Some(&set.key), Ask::Renew),
+                SetCondition::Absent | SetCondition::Equal(_) => (Some(&set.key), Ask::Acquire),
+                _ => return,
+            },
+            Command::DelIf(key, _) => (Some(key), Ask::Release),
             Command::Eval(script, call) | Command::EvalSha(Some(script), call) => {
                 let ask = match script {
                     Script::Acquire | Script::AcquireForever => Ask::Acquire,
@@ -272,7 +277,10 @@ impl LockKeyState {
             _ => TruthEnd::Removed(context.by),
         };
         self.held = text(there).cloned().map(|value| match old {
-            Some(held) if held.value == value => HeldKey { expires, ..held },
+            // Programs may all use one value. A successful `NX` still makes its sender the holder.
+            Some(held) if held.value == value && (own || !context.asks) => {
+                HeldKey { expires, ..held }
+            }
             _ => {
                 let count = keys.raw(&self.keys.counter);
                 let number = text(count).filter(|_| counted).and_then(Text::number);
@@ -280,9 +288,8 @@ impl LockKeyState {
                 HeldKey { client: context.by, value, expires, token }
             }
         });
-        if let Some(held) = &self.held
-            && self.owners.iter().all(|owner| owner.0 != held.value)
-        {
+        if let Some(held) = &self.held {
+            self.owners.retain(|owner| owner.0 != held.value);
             self.owners.push((held.value.clone(), held.client));
         }
         self.vote(cx, lock, why, context);

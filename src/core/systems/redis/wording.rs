@@ -15,6 +15,7 @@ fn spell(body: &Body, locks: &[String]) -> Option<String> {
         Command::Set(set) => set_in_full(set, &key(&set.key)),
         Command::Get(of) => format!("GET {}", key(of)),
         Command::Del(keys) => format!("DEL {}", key(keys.first()?)),
+        Command::DelIf(of, SetCondition::Equal(value)) => format!("DELEX {} IFEQ {value}", key(of)),
         Command::Expire { key: of, life: Lifetime::For(ms), .. } => {
             format!("PEXPIRE {} {ms}", key(of))
         }
@@ -37,7 +38,11 @@ fn set_in_full(set: &SetCommand, key: &str) -> String {
     if set.reply == SetReply::Count {
         return format!("SETNX {key} {}", set.value);
     }
-    let only = if set.only == SetCondition::Absent { " NX" } else { "" };
+    let only = match &set.only {
+        SetCondition::Absent => " NX".into(),
+        SetCondition::Equal(old) => format!(" IFEQ {old}"),
+        _ => String::new(),
+    };
     let life = match set.life {
         Lifetime::For(ms) => format!(" PX {ms}"),
         _ => String::new(),

@@ -52,6 +52,7 @@ impl Gateway {
 impl Guard {
     fn facts(&self, facts: &mut Vec<Fact>) {
         let checks = match self.check {
+            Check::None if self.has_fenced => "token ≥ highest, with “fence”",
             Check::None => "nothing",
             Check::Token(Tokens::Plain) => "token ≥ highest",
             Check::Token(Tokens::Once) => "token > highest",
@@ -65,7 +66,7 @@ impl Guard {
         };
         let word = |word| vec![Piece::Word(word)];
         facts.push(Fact::Row { key: word("checks"), value: word(checks) });
-        if !self.keeps_marks() {
+        if !self.keeps_marks() && !self.has_fenced {
             return;
         }
         let claims = matches!(self.check, Check::Claim | Check::LastClaim);

@@ -56,6 +56,8 @@ pub(super) struct Guard {
     place: CheckedBy,
     pub check: Check,
     reads_carry_token: bool,
+    /// An operation with `fence` has made it compare a token.
+    pub has_fenced: bool,
     /// One mark for the tokens of all locks.
     shared: bool,
     /// Written in the same step as the data, so that a crash loses neither without the other.
@@ -71,6 +73,7 @@ impl Guard {
             check: Check::None,
             reads_carry_token: false,
             shared: false,
+            has_fenced: false,
             kept,
             memory,
         };
@@ -142,15 +145,19 @@ impl Guard {
         }
     }
 
-    /// Accepts or rejects a token. `token` is `None` if the operation carries none.
-    fn token(&mut self, touch: Touch, lock: LockId, token: Option<Token>) -> Result<(), Rejection> {
-        let check = self.check;
-        let looks = match check {
+    /// Whether the settings make it check this kind of operation.
+    fn looks_at(&self, touch: Touch) -> bool {
+        match self.check {
             Check::Token(_) => touch != Touch::Read || self.reads_carry_token,
             Check::Claim | Check::LastClaim => true,
             _ => false,
-        };
-        if !looks {
+        }
+    }
+
+    /// Accepts or rejects a token. `token` is `None` if the operation carries none.
+    fn token(&mut self, touch: Touch, lock: LockId, token: Option<Token>) -> Result<(), Rejection> {
+        let check = self.check;
+        if !self.looks_at(touch) {
             return Ok(());
         }
         let token = token.ok_or(Rejection::Missing)?;
@@ -171,6 +178,11 @@ impl Guard {
 
     /// Checks an operation's token. Checks that need the data happen elsewhere.
     pub fn examine(&mut self, touch: Touch, op: &Operation) -> Result<(), Rejection> {
+        if op.fenced && self.place == CheckedBy::Resource && !self.looks_at(touch) {
+            let lock = if self.shared { LockId(0) } else { op.lock };
+            self.has_fenced = true;
+            return self.compare(lock, op.token.ok_or(Rejection::Missing)?, false);
+        }
         self.token(touch, op.lock, op.token)
     }
 

@@ -155,10 +155,10 @@ impl Resource {
     }
 
     fn read(&mut self, cx: &mut Cx<'_, Locks>, op: &Operation, conn: ConnId, request: u64) {
-        if self.guard.check == Check::Session {
-            return self.inquire(cx, Parked::AskedRead(*op, conn, request), 0);
-        }
         match self.guard.examine(Touch::Read, op) {
+            Ok(()) if self.guard.check == Check::Session => {
+                self.inquire(cx, Parked::AskedRead(*op, conn, request), 0);
+            }
             Ok(()) => self.serve(cx, op, conn, request),
             Err(why) => self.refuse(cx, &Parked::AskedRead(*op, conn, request), why),
         }
@@ -186,11 +186,11 @@ impl Resource {
     }
 
     fn write(&mut self, cx: &mut Cx<'_, Locks>, came: ReceivedWrite) {
-        if self.guard.check == Check::Session {
-            return self.inquire(cx, Parked::Asked(came), 0);
-        }
         if let Err(why) = self.guard.examine(Touch::Write, &came.op) {
             return self.refuse(cx, &Parked::Later(came), why);
+        }
+        if self.guard.check == Check::Session {
+            return self.inquire(cx, Parked::Asked(came), 0);
         }
         if self.guard.check == Check::Token(Tokens::Racy) && self.gap > Micros::ZERO {
             cx.note(Testimony::Admit(came.op, came.write, came.msg));

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::client::lock::ZooKeeperClient;
+use super::client::words::WORDS;
 use super::path::Path;
 use super::presets::PROFILES;
 use super::rules::RULES;
@@ -12,8 +13,8 @@ use super::wording::wording;
 use crate::sim::ProcId;
 use crate::systems::consensus::Timing;
 use crate::systems::{
-    AdminCommand, Deployment, Example, Group, LockClient, Preset, Rules, ServerSpec, Setting,
-    Settings, System, Wording,
+    AdminCommand, Deployment, Example, Group, LockClient, OwnWord, Preset, Rules, ServerSpec,
+    Setting, Settings, System, Wording,
 };
 
 /// An ensemble of ZooKeeper servers, as nodes `zk-a` to `zk-e`.
@@ -56,6 +57,10 @@ impl System for ZooKeeper {
 
     fn examples(&self) -> &'static [Example] {
         &[Example { edits: &["at 2s kill zk-c"], ..Example::COUNTER }]
+    }
+
+    fn words(&self) -> &'static [OwnWord] {
+        WORDS
     }
 
     fn stepless(&self) -> Option<&'static str> {

@@ -4,15 +4,16 @@
 //! the client holds the lock. Otherwise it watches the predecessor and lists again when that znode
 //! is gone. Programs can run the same steps as `enter`, `list`, `watch` and `await`.
 
-use super::options::{ClientOptions, Doubting, Naming};
+use super::options::{ClientOptions, Doubting, Naming, Watching};
 use super::session::{Handle, SessionEvent};
 use super::state::{LockAttempt, LockInstruction, PendingRequest, QueueEntry, RequestPurpose};
+use super::words::Watch;
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, Reason, SessionState, Testimony};
 use crate::sim::{ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, Waiting};
 use crate::systems::zookeeper::path::Path;
 use crate::systems::zookeeper::protocol::{Packet, Request};
 use crate::systems::{
-    Body, ClientCx, Fact, LockCall, LockClient, LockStep, Locks, Requests, Settings, asks,
+    Body, ClientCx, Fact, LockCall, LockClient, LockStep, Locks, OwnOp, Requests, Settings, asks,
 };
 
 /// The library of one client.
@@ -73,6 +74,8 @@ impl ZooKeeperClient {
                 letters: None,
                 unsure: false,
                 before: None,
+                first: None,
+                chosen: None,
                 watching: None,
                 fired: false,
                 parent: None,
@@ -81,6 +84,22 @@ impl ZooKeeperClient {
             self.places.len() - 1
         });
         &mut self.places[place]
+    }
+
+    /// What the client watches in a lock's queue.
+    pub(super) fn watching(&mut self, lock: LockId) -> Watching {
+        self.place(lock).chosen.unwrap_or(self.options.watching)
+    }
+
+    /// The znode for that watch, if the last listing has a znode to wait for.
+    pub(super) fn watched(&mut self, lock: LockId) -> Option<Path> {
+        let place = self.place(lock);
+        let before = place.before.clone()?;
+        match place.chosen {
+            Some(Watching::Lowest) => place.first.clone(),
+            Some(Watching::Parent) => Some(self.parent(lock)),
+            _ => Some(before),
+        }
     }
 
     pub(super) fn attempt(&self, id: u64) -> Option<LockAttempt> {
@@ -330,12 +349,14 @@ impl LockClient for ZooKeeperClient {
     }
 
     fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        self.place(call.lock).chosen = None;
         self.run(cx, call, LockInstruction::Acquire)
     }
 
     fn step(&mut self, cx: &mut ClientCx, call: LockCall, step: LockStep) -> Flow {
         let lock = call.lock;
         let place = self.place(lock);
+        place.chosen = None;
         let ready = match step {
             LockStep::Enter => true,
             LockStep::List if place.znode.is_none() => {
@@ -350,6 +371,17 @@ impl LockClient for ZooKeeperClient {
             _ if !ready => Flow::Done(Outcome::Refused),
             LockStep::Await if std::mem::take(&mut place.fired) => Flow::Done(Outcome::Ok),
             _ => self.run(cx, call, LockInstruction::Step(step)),
+        }
+    }
+
+    fn call(&mut self, cx: &mut ClientCx, task: usize, op: &OwnOp) -> Flow {
+        match op.get() {
+            Some(&Watch(lock, watching)) if self.place(lock).before.is_some() => {
+                self.place(lock).chosen = Some(watching);
+                let call = LockCall { task, lock, mode: Mode::Exclusive, within: None };
+                self.run(cx, call, LockInstruction::Step(LockStep::Watch))
+            }
+            _ => Flow::Done(Outcome::Refused),
         }
     }
 

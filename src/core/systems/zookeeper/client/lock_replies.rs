@@ -210,6 +210,7 @@ impl ZooKeeperClient {
             line.clear();
         }
         let path = |name: &&str| parent.child(name);
+        place.first = line.first().map(path);
         place.before = match options.watching {
             Watching::Predecessor => line.last().map(path),
             Watching::Lowest => line.first().map(path),
@@ -229,13 +230,13 @@ impl ZooKeeperClient {
         let set = !first && !matches!(reply, Reply::Error(_));
         let outcome = if set { Outcome::Ok } else { Outcome::Refused };
         if set {
-            let path = self.place(lock).before.clone();
+            let path = self.watched(lock);
             let owner = if let Reply::Stat(stat) = reply { stat.owner } else { None };
             let of = owner.and_then(|session| cx.observer::<QueueObserver>().client(session));
             let place = self.place(lock);
             (place.watching, place.fired) = (path.map(|path| (path, of)), false);
         }
-        cx.note(Testimony::Answer(lock, self.options.watching.asked(), outcome));
+        cx.note(Testimony::Answer(lock, self.watching(lock).asked(), outcome));
         match (attempt.word, set) {
             (LockInstruction::Acquire, true) => self.await_it(cx, attempt.id),
             (LockInstruction::Acquire, false) => self.list(cx, attempt.id),

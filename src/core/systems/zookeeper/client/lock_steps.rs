@@ -173,15 +173,15 @@ impl ZooKeeperClient {
     pub(super) fn watch(&mut self, cx: &mut ClientCx, id: u64) {
         let Some(attempt) = self.attempt(id) else { return };
         let (lock, parent) = (attempt.lock, self.parent(attempt.lock));
-        let Some(path) = self.place(lock).before.clone() else { return };
-        let (aim, request) = match self.options.watching {
+        let Some(path) = self.watched(lock) else { return };
+        let (aim, request) = match self.watching(lock) {
             Watching::Parent => {
                 let request = Request::GetChildren { path: parent, watch: true, stat: false };
                 (RequestPurpose::WatchAll, request)
             }
             _ => (RequestPurpose::Watch, Request::Exists { path, watch: true }),
         };
-        let note = asks(lock, self.options.watching.asked(), true, None);
+        let note = asks(lock, self.watching(lock).asked(), true, None);
         self.ask(cx, PendingRequest { attempt: id, lock, aim }, request, note);
     }
 

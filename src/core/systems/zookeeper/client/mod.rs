@@ -8,4 +8,5 @@ mod options;
 mod recovery;
 mod session;
 mod state;
+pub(super) mod words;
 mod znode_names;

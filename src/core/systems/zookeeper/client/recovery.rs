@@ -37,7 +37,7 @@ impl ZooKeeperClient {
             LockInstruction::Release => Ask::Release,
             LockInstruction::Renew => Ask::Renew,
             LockInstruction::Step(LockStep::List) => Ask::List,
-            LockInstruction::Step(LockStep::Watch) => self.options.watching.asked(),
+            LockInstruction::Step(LockStep::Watch) => self.watching(lock).asked(),
             _ => Ask::Enter,
         };
         match ask {

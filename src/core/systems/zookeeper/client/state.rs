@@ -1,5 +1,6 @@
 //! The ZooKeeper lock client's data: running instructions, pending requests and queue entries.
 
+use super::options::Watching;
 use crate::judge::{LockId, Mode};
 use crate::sim::ProcId;
 use crate::systems::LockStep;
@@ -112,6 +113,10 @@ pub(super) struct QueueEntry {
     pub(super) unsure: bool,
     /// The znode to wait for, from the last listing.
     pub(super) before: Option<Path>,
+    /// The first znode of that listing, if it blocks this client.
+    pub(super) first: Option<Path>,
+    /// What the program's latest `watch` has chosen in place of the setting.
+    pub(super) chosen: Option<Watching>,
     /// The watched path, and its owner for display.
     pub(super) watching: Option<(Path, Option<ProcId>)>,
     /// The watch has fired, and no instruction has consumed the event yet.

@@ -1,0 +1,107 @@
+//! Tests of the Redis commands that programs write by name.
+
+use lockscope::judge::IntervalKind;
+use lockscope::narrate::log;
+use lockscope::run::Run;
+
+use crate::run::blocks::{alone, is_refused};
+use crate::support::{Case, counters};
+
+/// Two clients with one program and their own `me`.
+pub fn tellers(program: &str) -> Case {
+    let mut case = counters("redis", program, "500ms").set("redis.version", "redis-8.4");
+    for (id, me) in [("client-a", 1), ("client-b", 2)] {
+        case.scenario.clients.get_mut(id).unwrap().inputs.insert("me".into(), me);
+    }
+    case
+}
+
+fn locked(take: &str, then: &str, release: &str) -> Case {
+    tellers(&format!(
+        "loop; {take}; if ok break; sleep 1s; end; {then}; read x; work 3s; write x = x + 1; {release}"
+    ))
+}
+
+fn clients(run: &Run, kind: IntervalKind) -> Vec<u16> {
+    run.judgement.intervals.iter().filter(|i| i.kind == kind).map(|i| i.client.0).collect()
+}
+
+#[test]
+fn a_set_with_nx_is_a_grant_and_a_delete_is_a_release() {
+    for (take, release) in [
+        ("SET lock me NX", "DEL lock"),
+        ("set lock me px 5000 nx", "delex lock ifeq me"),
+        ("SET lock me NX", "release"),
+        ("SET lock 1 NX PX 4000", ""),
+    ] {
+        let case = locked(take, "", release).edits("pause client-a before SET#1 for 100ms");
+        case.expect("x == 2; overlap_us == 0; foreign_release == 0; stale_attempts == 0");
+        let run = case.run();
+        assert!(run.unused_edits.is_empty());
+        assert_eq!(clients(&run, IntervalKind::Truth), [0, 1], "{take}");
+        assert_eq!(clients(&run, IntervalKind::Belief), [0, 1], "{take}");
+        assert!(!log(&run).contains("gives up"));
+    }
+}
+
+#[test]
+fn only_a_plain_command_touches_the_key_of_another_client() {
+    locked("SET lock me NX PX 2000", "", "DEL lock").expect("x == 1; foreign_release == 1");
+    locked("SET lock me NX PX 2000", "", "DELEX lock IFEQ me").expect("foreign_release == 0");
+    for take in ["SET lock me", "SET lock 1"] {
+        locked(take, "", "DEL lock").expect("lost_updates == 1; overlap_us > 0");
+    }
+}
+
+#[test]
+fn a_heartbeat_keeps_the_key_until_its_client_crashes() {
+    for renew in ["SET lock me IFEQ me PX 2000", "PEXPIRE lock 2000"] {
+        let beat = format!("spawn beat; loop; sleep 1s; {renew}; end; end");
+        let case = locked("SET lock me NX PX 2000", &beat, "DEL lock");
+        case.expect("x == 2; overlap_us == 0; renewal_failures == 0");
+        case.edits("at 2s kill client-a").expect("x == 1");
+    }
+}
+
+#[test]
+fn a_client_can_find_the_key_whose_reply_was_lost() {
+    let program = "loop; SET lock me NX; GET lock as owner; until owner == me; read x; write x = x + 1; DEL lock";
+    let case = tellers(program).edits("drop redis-a>client-a#1");
+    case.expect("x == 2; stale_attempts == 0");
+    assert_eq!(clients(&case.run(), IntervalKind::Belief), [0, 1]);
+}
+
+#[test]
+fn nil_and_zero_are_refusals_and_an_error_is_a_rejection() {
+    for (lines, condition) in [
+        ("let n = 5; GET lock as n", "refused and n == 0"),
+        ("SET lock 7; SET lock 8 IFEQ 7; GET lock as n", "ok and n == 8"),
+        ("SET lock 7; SET lock 8 IFEQ 8", "refused"),
+        ("SET lock 7; PEXPIRE lock 0; DEL lock", "refused"),
+        ("PEXPIRE lock 10", "refused"),
+        ("SET lock 1 PX 0", "rejected"),
+        ("SET lock 1 PX 9223372036854775807", "rejected"),
+        ("SET lock 1 NX PX 4000000000000000000", "ok"),
+    ] {
+        let case = alone(&format!("{lines}; if {condition}; write x = 1; end")).system("redis");
+        let case = case.set("redis.version", "redis-8.4");
+        case.expect("x == 1");
+        assert!(log(&case.run()).contains("finishes its program"));
+    }
+}
+
+#[test]
+fn a_wrong_command_is_told_its_mend() {
+    for (line, words) in [
+        ("SET lock NX", "a value for the key"),
+        ("SET lock 1 NX PX 5s", "`5000`"),
+        ("SET lock 1 NX IFEQ 1", "at most one of"),
+        ("SET x 1", "a cell for `read` and `write`"),
+        ("set x = 1", "`write"),
+        ("GET lock", "`GET lock as owner`"),
+        ("DELEX lock 1", "`DELEX lock IFEQ me`"),
+        ("DELEX lock IFEQ 1", "`redis-8.4`"),
+    ] {
+        is_refused(&alone(line).system("redis"), "0", words);
+    }
+}
