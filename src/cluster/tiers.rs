@@ -3,7 +3,7 @@
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Names, NodeKind, Run};
 use lockscope_core::sim::{EventId, ProcId, Set};
-use lockscope_core::systems::{Fact, UNORDERED};
+use lockscope_core::systems::{Fact, is_unordered};
 
 /// More clients than this are a crowd, and get a dot each.
 const MOST_CARDS: usize = 5;
@@ -151,7 +151,7 @@ pub fn short_name(run: &Run, node: ProcId) -> String {
 
 /// The short word for a system's token.
 pub(crate) fn token_name(names: &Names) -> &'static str {
-    if names.wording.token == UNORDERED { "value" } else { names.wording.token }
+    if is_unordered(names.wording.token) { "value" } else { names.wording.token }
 }
 
 /// The servers that agree on one log. A single server is no group.

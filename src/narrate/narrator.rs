@@ -6,7 +6,7 @@ use lockscope_core::judge::{
 };
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{CrashKind, Event, EventId, Micros, ProcId, What, sort};
-use lockscope_core::systems::UNORDERED;
+use lockscope_core::systems::is_unordered;
 
 use super::articles::with_article;
 use super::format::{figure, one_line, quoted, span};
@@ -223,7 +223,7 @@ impl<'r> Narrator<'r> {
     /// The term for the number that an operation carries. An unordered value is not called a token.
     pub fn number_word(&self) -> &'static str {
         let word = self.run.names().wording.token;
-        if word == UNORDERED { word } else { "token" }
+        if is_unordered(word) { word } else { "token" }
     }
 
     /// `Client A's stale write (balance = 90, token 41)`.

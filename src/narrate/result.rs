@@ -5,7 +5,7 @@
 use lockscope_core::judge::{Cells, Finding, IntervalKind, Judgement, Rejection, Stall, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros};
-use lockscope_core::systems::UNORDERED;
+use lockscope_core::systems::is_unordered;
 
 use super::narrator::Narrator;
 
@@ -203,7 +203,7 @@ impl Narrator<'_> {
     /// Whether a rejection rests on the order of values that have none.
     pub(super) fn is_lucky(&self) -> bool {
         let mut notes = self.events.iter().map(|event| event.note());
-        self.run.names().wording.token == UNORDERED
+        is_unordered(self.run.names().wording.token)
             && notes.any(|note| matches!(note, Some(Testimony::Reject(_, _, Rejection::Lower(_)))))
     }
 

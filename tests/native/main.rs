@@ -49,7 +49,7 @@ mod systems {
 mod run {
     pub mod blocks;
     mod fault_table;
-    mod given;
+    pub mod given;
     mod language;
     mod links;
     mod perspective;

@@ -2,7 +2,7 @@
 
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
-use lockscope_core::systems::UNORDERED;
+use lockscope_core::systems::is_unordered;
 use lockscope_diagram::Element;
 
 use super::html::{nothing, set, tag, when, words};
@@ -24,7 +24,7 @@ pub(crate) fn cluster(
     let check = run.setting_at("resource.check", now);
     let compares = run.names().fences || !["none", "version"].contains(&check.as_str());
     // A random value means nothing to a learner, unless somebody compares it or speaks of it.
-    let is_random = run.names().wording.token == UNORDERED;
+    let is_random = is_unordered(run.names().wording.token);
     let shows_tokens = compares || if is_random { options.random_values } else { options.tokens };
     let painter =
         Painter { run, tiers, scene, now, options, shows_tokens, travel: usual_travel(run) };

@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Finding, Operation, Rejection, Testimony, Write};
 use lockscope_core::sim::EventId;
-use lockscope_core::systems::UNORDERED;
+use lockscope_core::systems::is_unordered;
 use lockscope_narrate::{self as narrate, Tone};
 
 use super::teller::{Progress, Teller};
@@ -82,7 +82,7 @@ impl Teller<'_> {
                     "Each {noun} gets a rising token{called}. {who}’s {own} is older than the {seen} that {storage} has seen."
                 )
             }
-            (Rejection::Version, _) if token == UNORDERED => {
+            (Rejection::Version, _) if is_unordered(token) => {
                 let (noun, cell) = (self.noun(), names.cell(op.cell));
                 format!(
                     "This {noun} has no rising token, so {storage} compares versions. The {cell} has changed since {who} read it."

@@ -8,7 +8,7 @@ use super::fnv::Fnv;
 use super::names::Names;
 use crate::judge::{Judge, Judgement, SessionState, Testimony, Token};
 use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, What, World};
-use crate::systems::{Locks, UNORDERED};
+use crate::systems::{Locks, is_unordered};
 
 /// The initial number of events between keyframes. Very long runs increase it.
 pub const KEYFRAME_EVERY: u32 = 256;
@@ -152,7 +152,7 @@ impl Run {
     /// gateway compares them anyway.
     pub fn compares_tokens(&self, id: EventId) -> bool {
         let check = self.setting("resource.check", id);
-        self.names().wording.token != UNORDERED
+        !is_unordered(self.names().wording.token)
             || self.names().fences
             || check.starts_with("token")
             || matches!(&*check, "claim" | "last-claim" | "gateway")

@@ -66,4 +66,5 @@ pub use settings::{COMMON, Preset, Setting, SettingKind, Settings, SettingsError
 pub use stored::{KEY_COLUMN, Stored, TableSpec};
 pub use system::{Example, ServerSpec, System};
 pub use vocabulary::Vocabulary;
-pub use wording::{NumberFormat, UNORDERED, Wording};
+pub(crate) use wording::CHOSEN;
+pub use wording::{NumberFormat, UNORDERED, Wording, is_unordered};

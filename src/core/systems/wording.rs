@@ -56,3 +56,12 @@ pub enum NumberFormat {
 
 /// The name for an unordered token, which can only be compared for equality.
 pub const UNORDERED: &str = "random value";
+
+/// The name of such a token where the program chooses it, so that it need not be random.
+pub(crate) const CHOSEN: &str = "lock value";
+
+/// Whether tokens of this name have no order.
+#[doc(hidden)]
+pub fn is_unordered(token: &str) -> bool {
+    token == UNORDERED || token == CHOSEN
+}

@@ -11,8 +11,10 @@ use lockscope_cluster::scene::{Belief, Scene, Server};
 use lockscope_cluster::{Cluster, Moment, Options};
 
 use super::support::{attribute, descendants, text};
+use crate::run::given::teller;
 use crate::run::random_scripts::script;
 use crate::support::{Draws, cases, lessons, race, seeds, world_at};
+use crate::systems::redis_commands::tellers;
 
 fn holders(facts: &[Fact]) -> Vec<(LockId, ProcId)> {
     let holder = |fact: &Fact| match *fact {
@@ -223,4 +225,19 @@ fn the_released_topology_still_places_every_node() {
         plan.spots.iter().all(|spot| spot.area.right <= 640 && spot.area.bottom <= plan.height)
     );
     assert!(plan.spots.iter().any(|spot| spot.says == "waits"), "{:?}", plan.spots);
+}
+
+#[test]
+fn it_shows_a_given_step_by_its_call_and_a_programs_own_retries_as_waiting() {
+    let scene = |run: Run| {
+        let moment = Moment::at(&run, Micros::from_secs(1));
+        Cluster::of(Rc::new(run)).scene(moment)
+    };
+    let deposit = scene(teller("loop; read x; let n = deposit(x); until ok; write x = n").run());
+    assert_eq!(deposit.clients[0].steps, ["read x = 100", "let n = deposit(x)", "write x = n"]);
+    assert_eq!(deposit.clients[0].step, Some(1));
+    let case =
+        tellers("loop; SET lock 1 NX PX 2000; if ok break; sleep 1s; end; work 3s; DEL lock");
+    assert_eq!(scene(case.run()).clients[1].belief, Belief::Waits);
+    check(case.run(), &mut Draws::new(1), 40);
 }

@@ -216,6 +216,7 @@ fn the_columns_and_the_summary_say_who_believes_and_who_knows() {
 /// them.
 fn rare_events(grant: Grant) -> Vec<What<Testimony>> {
     let op = Operation {
+        fenced: false,
         section: Section { client: ProcId(0), number: 1, task: 0 },
         cell: CellId(0),
         lock: LockId(0),

@@ -15,7 +15,7 @@ steps.pay.program = ["work 1s", "read paid", "if paid stop", "write paid = me"]
 clients.client-a = { inputs = { me = 7, amount = 10 }, program = [] }
 "#;
 
-fn teller(program: &str) -> Case {
+pub fn teller(program: &str) -> Case {
     let mut scenario = lockscope::lesson::draft_of_bytes("teller.toml", FILE.as_bytes())
         .runnable()
         .unwrap()

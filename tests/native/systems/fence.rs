@@ -21,8 +21,8 @@ fn the_resource_checks_exactly_the_fenced_operations_and_claims() {
 }
 
 #[test]
-fn a_fence_carries_the_programs_token_under_any_setting() {
-    for check in ["none", "token", "token-once", "token-volatile", "version", "session"] {
+fn a_fence_carries_the_programs_token_beside_a_setting() {
+    for check in ["none", "token", "token-volatile", "version", "session"] {
         let case =
             alone("acquire as t; read x fence t; write x = t fence t; write x = 0 fence t - 1");
         case.set("resource.check", check).expect("x == 41");

@@ -40,7 +40,7 @@ fn a_set_with_nx_is_a_grant_and_a_delete_is_a_release() {
         assert!(run.unused_edits.is_empty());
         assert_eq!(clients(&run, IntervalKind::Truth), [0, 1], "{take}");
         assert_eq!(clients(&run, IntervalKind::Belief), [0, 1], "{take}");
-        assert!(!log(&run).contains("gives up"));
+        assert!(!log(&run).contains("gives up") && !log(&run).contains("random value"));
     }
 }
 
@@ -80,7 +80,7 @@ fn nil_and_zero_are_refusals_and_an_error_is_a_rejection() {
         ("SET lock 7; PEXPIRE lock 0; DEL lock", "refused"),
         ("PEXPIRE lock 10", "refused"),
         ("SET lock 1 PX 0", "rejected"),
-        ("SET lock 1 PX 9223372036854775807", "rejected"),
+        ("SET lock 1 PX 9223372036854775807; PEXPIRE lock 4000000000000000000", "ok"),
         ("SET lock 1 NX PX 4000000000000000000", "ok"),
     ] {
         let case = alone(&format!("{lines}; if {condition}; write x = 1; end")).system("redis");

@@ -25,7 +25,7 @@ use settings::defaults;
 
 use crate::run::scenario::Scenario;
 use crate::sim::{Micros, Plan, list};
-use crate::systems::Registry;
+use crate::systems::{CHOSEN, Registry};
 
 /// The longest run.
 pub const LONGEST: Micros = Micros::from_secs(24 * 60 * 60);
@@ -95,6 +95,9 @@ impl Builder<'_> {
             return None;
         }
         names.wording = system.wording(&settings);
+        if names.single_tries.iter().any(Option::is_some) {
+            names.wording.token = CHOSEN;
+        }
         let settings = Rc::new(settings);
         let mut setup = setup(system, &initial, conditions, &vocabulary, &programs);
         setup.renews |= system.renews_itself(&settings);

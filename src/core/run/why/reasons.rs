@@ -209,7 +209,14 @@ impl Walk<'_> {
         let me = self.event.node;
         match why {
             Rejection::Lower(seen) | Rejection::Again(seen) => {
+                let only_fenced =
+                    op.fenced && self.run.setting("resource.check", self.id) == "none";
                 let shown = |n: &Testimony, lock: Option<LockId>| match n {
+                    Testimony::Accept(other, ..) | Testimony::Serve(other, ..)
+                        if only_fenced && !other.fenced =>
+                    {
+                        false
+                    }
                     Testimony::Accept(other, ..) | Testimony::Serve(other, ..) => {
                         lock.is_none_or(|l| l == other.lock) && other.token == Some(seen)
                     }

@@ -13,6 +13,9 @@ use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
 use crate::sim::{Expr, Local, Micros, Outcome};
 use crate::systems::ClientCx;
 
+/// A longer TTL counts as 1,000 years, which fits the simulator's microseconds. No run can tell.
+const LONGEST_TTL_MS: i64 = 1_000 * 365 * 24 * 3_600_000;
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct NamedCall {
     /// The name of the message.
@@ -28,13 +31,14 @@ pub(super) struct NamedCall {
 impl NamedCall {
     pub fn new(cx: &ClientCx, Instruction(lock, action): &Instruction) -> (NamedCall, Command) {
         let (key, eval) = (LockKeys::of(*lock).lock, |expr: &Expr| expr.eval(cx.locals()));
+        let millis = |expr: &Expr| eval(expr).min(LONGEST_TTL_MS);
         let call = |name, ask, value, ms: Option<i64>| {
             let ttl = ms.map(|ms| Micros(ms.max(0).saturating_mul(1_000).cast_unsigned()));
             NamedCall { name, ask, value, ttl, into: None }
         };
         match action {
             Action::Set { value, only, ms } => {
-                let (number, ms) = (eval(value), ms.as_ref().map(eval));
+                let (number, ms) = (eval(value), ms.as_ref().map(millis));
                 let (name, only, renews) = match only {
                     Only::Always => ("SET", SetCondition::Always, cx.state.believes(*lock)),
                     Only::Absent if ms.is_some() => ("SET NX PX", SetCondition::Absent, false),
@@ -67,9 +71,9 @@ impl NamedCall {
                 (call("DELEX IFEQ", Ask::Release, Some(eval(value)), None), command)
             }
             Action::Expire(ms) => {
-                let (life, only) = (Lifetime::For(eval(ms)), Bounds::default());
+                let (life, only) = (Lifetime::For(millis(ms)), Bounds::default());
                 (
-                    call("PEXPIRE", Ask::Renew, None, Some(eval(ms))),
+                    call("PEXPIRE", Ask::Renew, None, Some(millis(ms))),
                     Command::Expire { key, life, only },
                 )
             }
