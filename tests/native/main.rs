@@ -4,6 +4,10 @@ mod sim {
     mod clocks;
     mod faults;
 }
+mod editor {
+    mod rewrites;
+    mod typing;
+}
 mod judge {
     mod brute_force;
     mod conditions;

@@ -1,0 +1,255 @@
+//! The words that the editor offers, each with a line to insert and a line of help.
+
+use std::borrow::Cow;
+
+use crate::tokens::split_first;
+
+/// Words that a system has or lacks together.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Group {
+    /// Branches, loops and `let`.
+    Flow,
+    /// Waiting, working and tasks.
+    Time,
+    /// A lock library's calls.
+    Lock,
+    /// Reads and writes of cells.
+    Storage,
+    /// Operations with a token.
+    Fence,
+    /// Redis commands.
+    Keys,
+    /// The steps of ZooKeeper's lock recipe.
+    Recipe,
+    /// Statements on tables.
+    Sql,
+    /// Producers and consumers.
+    Queue,
+    /// Words that the caller adds.
+    Own,
+}
+
+/// Something to insert.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Word {
+    /// Where the word belongs.
+    pub group: Group,
+    /// The name by which files and callers pick it. A released key keeps its meaning.
+    pub key: Cow<'static, str>,
+    /// The text on its button.
+    pub label: Cow<'static, str>,
+    /// The lines to insert. The caret goes to a blank line, or else to the end.
+    pub lines: Cow<'static, str>,
+    /// What it does. Backticks enclose code.
+    pub help: Cow<'static, str>,
+}
+
+impl Word {
+    /// The catalogue's word with this key.
+    pub fn of(key: &str) -> Option<Word> {
+        CATALOGUE.iter().find(|word| word.key == key).cloned()
+    }
+
+    /// A word that the catalogue lacks, such as `deposit(x)`.
+    pub fn own(label: &str, lines: &str, help: &str) -> Word {
+        let [key, label, lines, help] = [label, label, lines, help].map(|t| t.to_owned().into());
+        Word { group: Group::Own, key, label, lines, help }
+    }
+
+    /// The same word with other lines to insert, for a scenario with other names.
+    #[must_use]
+    pub fn inserting(self, lines: &str) -> Word {
+        Word { lines: lines.to_owned().into(), ..self }
+    }
+}
+
+impl Group {
+    /// The group's words in the catalogue.
+    pub fn words(self) -> impl Iterator<Item = Word> {
+        CATALOGUE.iter().filter(move |word| word.group == self).cloned()
+    }
+}
+
+/// The words that choose the next line, and `let`.
+pub(crate) const FLOW: [&str; 13] = [
+    "if", "else", "end", "loop", "until", "while", "repeat", "break", "continue", "stop", "goto",
+    "spawn", "let",
+];
+
+/// The words inside an instruction.
+pub(crate) const MODIFIERS: [&str; 28] = [
+    "and",
+    "or",
+    "not",
+    "as",
+    "within",
+    "under",
+    "shared",
+    "fence",
+    "where",
+    "version",
+    "from",
+    "into",
+    "set",
+    "for",
+    "update",
+    "skip",
+    "locked",
+    "nowait",
+    "on",
+    "conflict",
+    "do",
+    "nothing",
+    "returning",
+    "every",
+    "to",
+    "NX",
+    "PX",
+    "IFEQ",
+];
+
+/// Whether a line of the language can begin with this token.
+pub(crate) fn is_verb(token: &str) -> bool {
+    FLOW.contains(&token)
+        || ["abort", "give-up", "try-acquire", "lock-row"].contains(&token)
+        || CATALOGUE.iter().any(|word| word.lines.split([' ', '\n']).next() == Some(token))
+}
+
+/// Whether the caller has added a word with this name.
+pub(crate) fn is_own(token: &str, words: &[Word]) -> bool {
+    words.iter().any(|word| word.group == Group::Own && split_first(&word.label).0 == token)
+}
+
+const fn word(
+    group: Group,
+    key: &'static str,
+    label: &'static str,
+    lines: &'static str,
+    help: &'static str,
+) -> Word {
+    use Cow::Borrowed;
+    Word {
+        group,
+        key: Borrowed(key),
+        label: Borrowed(label),
+        lines: Borrowed(lines),
+        help: Borrowed(help),
+    }
+}
+
+/// All words.
+#[rustfmt::skip]
+pub static CATALOGUE: &[Word] = &[
+    word(Group::Flow, "if", "if", "if ok\n    \nend",
+        "Runs its lines if the last call had this outcome, or if a condition holds."),
+    word(Group::Flow, "else", "else", "else",
+        "Starts the lines that run if the condition above does not hold."),
+    word(Group::Flow, "else-if", "else if", "else if timeout",
+        "Tests another condition if the one above does not hold."),
+    word(Group::Flow, "loop", "loop", "loop\n    \nend",
+        "Repeats its lines until a `break` or a `stop`."),
+    word(Group::Flow, "until", "loop … until", "loop\n    \nuntil ok",
+        "Runs its lines, and tries again until the condition holds."),
+    word(Group::Flow, "while", "while", "while not ok\n    \nend",
+        "Repeats its lines as long as the condition holds."),
+    word(Group::Flow, "repeat", "repeat", "repeat 3\n    \nend",
+        "Runs its lines that many times."),
+    word(Group::Flow, "break", "break", "if ok break",
+        "Leaves the innermost loop."),
+    word(Group::Flow, "continue", "continue", "if not ok continue",
+        "Goes back to the first line of the innermost loop."),
+    word(Group::Flow, "stop", "stop", "if not ok stop",
+        "Ends this task. `stop NAME` ends another one."),
+    word(Group::Flow, "let", "let", "let x = 1",
+        "Gives a name to a whole number."),
+    word(Group::Time, "work", "work", "work 1s",
+        "Uses the processor for that long."),
+    word(Group::Time, "sleep", "sleep", "sleep 1s",
+        "Waits for that long."),
+    word(Group::Time, "spawn", "spawn", "spawn heartbeat\n    \nend",
+        "Starts a task that runs its lines beside the rest of the program."),
+    word(Group::Lock, "acquire", "acquire", "acquire",
+        "Asks for the lock, and waits until the client has it."),
+    word(Group::Lock, "acquire-within", "acquire within", "acquire within 5s",
+        "Waits at most that long for the lock. Then the outcome is `timeout`."),
+    word(Group::Lock, "acquire-as", "acquire as", "acquire as token",
+        "Gets the lock, and keeps its token under this name."),
+    word(Group::Lock, "renew", "renew", "renew",
+        "Extends the lease. The outcome is `refused` if the lock is gone."),
+    word(Group::Lock, "heartbeat", "keep renewing", "spawn heartbeat\n    loop\n        sleep 3s\n        renew\n    end\nend",
+        "Renews the lease in the background, from this line on."),
+    word(Group::Lock, "check", "check", "check",
+        "Looks at the client’s own clock. The outcome is `lost` if the lease is over."),
+    word(Group::Lock, "release", "release", "release",
+        "Gives the lock back."),
+    word(Group::Storage, "read", "read", "read balance",
+        "Copies a stored value into a local of the same name."),
+    word(Group::Storage, "write", "write", "write balance = balance + 10",
+        "Stores a value."),
+    word(Group::Storage, "write-version", "where version", "write balance = balance + 10 where version",
+        "Writes only if nobody has written since the read. Otherwise: `rejected`."),
+    word(Group::Storage, "job", "job", "job deposit",
+        "Names the work, so that the verdict can say if it was done twice or never."),
+    word(Group::Fence, "read-fence", "read … fence", "read balance fence token",
+        "Reads with a token. The storage then rejects lower tokens."),
+    word(Group::Fence, "write-fence", "write … fence", "write balance = balance + 10 fence token",
+        "Writes unless the storage has seen a higher token. Otherwise: `rejected`."),
+    word(Group::Fence, "claim", "claim", "claim",
+        "Shows the token to the storage, and changes no value."),
+    word(Group::Keys, "set-nx", "SET NX", "SET lock me NX",
+        "Sets the key only if it does not exist. Otherwise: `refused`."),
+    word(Group::Keys, "set-px", "SET NX PX", "SET lock me NX PX 10000",
+        "Sets a free key, which expires after that many milliseconds."),
+    word(Group::Keys, "set-ifeq", "SET IFEQ", "SET lock me IFEQ me PX 10000",
+        "Sets the key anew only if it has this value. Otherwise: `refused`."),
+    word(Group::Keys, "get", "GET", "GET lock as owner",
+        "Reads the key’s value. The outcome is `refused` if there is no key."),
+    word(Group::Keys, "del", "DEL", "DEL lock",
+        "Deletes the key, whoever has set it."),
+    word(Group::Keys, "delex", "DELEX", "DELEX lock IFEQ me",
+        "Deletes the key only if it has this value. Otherwise: `refused`."),
+    word(Group::Keys, "pexpire", "PEXPIRE", "PEXPIRE lock 10000",
+        "Lets the key expire after that many milliseconds, whoever has set it."),
+    word(Group::Keys, "random", "random()", "let mine = random()",
+        "Gives a fresh value."),
+    word(Group::Recipe, "enter", "enter", "enter",
+        "Adds an entry for this client at the end of the lock’s queue."),
+    word(Group::Recipe, "list", "list", "list",
+        "Reads the queue. With `ok`, this client is first and holds the lock."),
+    word(Group::Recipe, "watch", "watch", "watch",
+        "Watches the entry just ahead. The outcome is `refused` if it is gone."),
+    word(Group::Recipe, "watch-every", "watch every entry", "watch every entry",
+        "Watches the whole queue."),
+    word(Group::Recipe, "watch-first", "watch first entry", "watch first entry",
+        "Watches the holder’s entry."),
+    word(Group::Recipe, "await", "await", "await",
+        "Waits for the watch’s notification."),
+    word(Group::Sql, "begin", "begin", "begin",
+        "Begins a transaction."),
+    word(Group::Sql, "commit", "commit", "commit",
+        "Makes the transaction’s writes count, and releases its row locks."),
+    word(Group::Sql, "rollback", "rollback", "rollback",
+        "Undoes the transaction’s writes, and releases its row locks."),
+    word(Group::Sql, "select", "select", "select value from jobs where id == 1",
+        "Reads the first matching row into locals. Without one: `refused`."),
+    word(Group::Sql, "for-update", "for update", "select value from jobs where id == 1 for update",
+        "Reads a row, and locks it until the transaction ends."),
+    word(Group::Sql, "skip-locked", "skip locked", "select id as taken from jobs for update skip locked",
+        "Reads and locks the first row that nobody else has locked."),
+    word(Group::Sql, "insert", "insert", "insert into requests set id = me",
+        "Adds a row. The outcome is `rejected` if its `id` exists."),
+    word(Group::Sql, "on-conflict", "on conflict", "insert into requests set id = me on conflict do nothing",
+        "Adds a row. If its `id` exists: `refused`, and the transaction goes on."),
+    word(Group::Sql, "update", "update", "update jobs set value = value + 10 where id == 1",
+        "Changes all matching rows. Without one: `refused`."),
+    word(Group::Sql, "delete", "delete", "delete from jobs where id == 1",
+        "Deletes all matching rows. Without one: `refused`."),
+    word(Group::Sql, "now", "now", "update jobs set value = now where id == 1",
+        "In a statement, `now` is the database’s clock in milliseconds."),
+    word(Group::Queue, "produce", "produce", "produce 10",
+        "Appends a message with this value to the queue."),
+    word(Group::Queue, "poll", "poll", "poll message within 15s",
+        "Waits for the next message, and keeps its value under this name."),
+    word(Group::Queue, "commit-offset", "commit", "commit",
+        "Tells the broker that all polled messages are done."),
+];

@@ -1,0 +1,152 @@
+//! Indents blocks: while the user types, around an inserted word, and in a whole program.
+//!
+//! Typing follows the line above, and never moves other lines. So blocks by indentation keep their
+//! shape until the user accepts their rewrite.
+
+use crate::catalogue::Word;
+use crate::change::Change;
+use crate::tokens::{split_first, tokens};
+
+/// The spaces of one level.
+const LEVEL: usize = 4;
+
+/// What a line does to the blocks.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Role {
+    Step,
+    Opens,
+    /// `else`
+    Divides,
+    Closes,
+}
+
+impl Role {
+    /// The role in the language.
+    pub(crate) fn of(line: &str) -> Role {
+        match tokens(line)[..] {
+            [_, ":" | "=", ..]
+            | ["if", _, .., "break" | "continue" | "stop"]
+            | ["if", _, .., "goto" | "stop", _] => Role::Step,
+            ["if" | "while" | "loop" | "repeat" | "spawn", ..] => Role::Opens,
+            ["else", ..] => Role::Divides,
+            ["end" | "until", ..] => Role::Closes,
+            _ => Role::Step,
+        }
+    }
+
+    /// The role that the user means, also in Python's and JavaScript's forms.
+    fn meant(line: &str) -> Role {
+        match tokens(line)[..] {
+            ["}", .., "{"] | ["else" | "elif", ..] => Role::Divides,
+            ["}", ..] => Role::Closes,
+            [.., "{"] | ["for" | "loop", .., ":"] => Role::Opens,
+            [.., ";" | "}"] => Role::Step,
+            _ => Role::of(line),
+        }
+    }
+
+    fn starts_lines(self) -> bool {
+        matches!(self, Role::Opens | Role::Divides)
+    }
+
+    pub(crate) fn ends_lines(self) -> bool {
+        matches!(self, Role::Divides | Role::Closes)
+    }
+}
+
+/// The width of a line's indentation.
+pub(crate) fn depth(line: &str) -> usize {
+    line.chars().take_while(|c| c.is_whitespace()).map(|c| if c == '\t' { LEVEL } else { 1 }).sum()
+}
+
+fn depth_after(line: &str) -> usize {
+    depth(line) + if Role::meant(line).starts_lines() { LEVEL } else { 0 }
+}
+
+fn at_depth(depth: usize, line: &str) -> String {
+    " ".repeat(depth) + line.trim_start()
+}
+
+/// The lines above the last one, and the last one.
+fn split_last_line(text: &str) -> (&str, &str) {
+    text.split_at(text.rfind('\n').map_or(0, |at| at + 1))
+}
+
+/// Moves an `end` or an `else` out to its block, unless the user has moved it already.
+fn aligned(above: &str, line: &str) -> String {
+    let mut filled = above.lines().rev().filter(|line| !line.trim().is_empty()).peekable();
+    let is_unmoved = filled.peek().is_some_and(|last| depth_after(last) == depth(line));
+    let outer = filled.map(depth).find(|outer| *outer < depth(line));
+    match outer.filter(|_| is_unmoved && Role::meant(line).ends_lines()) {
+        Some(outer) => at_depth(outer, line),
+        None => line.into(),
+    }
+}
+
+/// Replaces the text before the caret, if it differs.
+fn before_caret(old: &str, new: &str) -> Option<Change> {
+    (old != new).then(|| Change { caret: new.len(), ..Change::between(old, new) })
+}
+
+/// The indentation that follows a typed character or line break.
+pub fn after_typing(text: &str, caret: usize) -> Option<Change> {
+    let (typed, rest) = text.split_at_checked(caret)?;
+    let rest = rest.lines().next().unwrap_or_default();
+    let Some(ended) = typed.strip_suffix('\n') else {
+        let (above, line) = split_last_line(typed);
+        let is_one_word = rest.is_empty() && tokens(line).len() == 1;
+        return before_caret(typed, &[above, &aligned(above, line)].concat())
+            .filter(|_| is_one_word);
+    };
+    let (above, line) = split_last_line(ended);
+    let line = aligned(above, line);
+    let spaces = " ".repeat(depth_after(&line).saturating_sub(depth(rest)));
+    before_caret(typed, &format!("{above}{line}\n{spaces}"))
+}
+
+/// In the indentation, a backspace removes a whole level.
+pub fn after_backspace(text: &str, caret: usize) -> Option<Change> {
+    let line = split_last_line(text.get(..caret)?).1;
+    let left = LEVEL - 1;
+    (line.bytes().all(|byte| byte == b' ') && line.len() % LEVEL == left).then(|| Change {
+        range: caret - left..caret,
+        text: String::new(),
+        caret: caret - left,
+    })
+}
+
+/// Inserts a word below the caret's line, or in that line if it is blank.
+///
+/// Without a caret, the word goes to the end. A task would do nothing there, so it follows `acquire`.
+pub fn insertion(text: &str, caret: Option<usize>, word: &Word) -> Change {
+    let acquire = text.lines().position(|line| split_first(line).0 == "acquire");
+    let acquire = acquire.filter(|_| word.lines.starts_with("spawn"));
+    let caret = caret.or(acquire.map(|line| Change::to_line(text, line).caret));
+    let end = caret.and_then(|at| Some(at + text.get(at..)?.find('\n')?)).unwrap_or(text.len());
+    let (above, line) = split_last_line(&text[..end]);
+    let (start, mut new) =
+        if line.trim().is_empty() { (above.len(), String::new()) } else { (end, "\n".into()) };
+    let last = text[..end].lines().rfind(|line| !line.trim().is_empty());
+    let spaces = " ".repeat(last.map_or(0, depth_after));
+    let mut blank = None;
+    for (index, line) in word.lines.lines().enumerate() {
+        new += &match index {
+            0 => aligned(&text[..end], &[&spaces, line].concat()),
+            _ => format!("\n{spaces}{line}"),
+        };
+        blank = blank.or(line.trim().is_empty().then_some(new.len()));
+    }
+    Change { range: start..end, caret: start + blank.unwrap_or(new.len()), text: new }
+}
+
+/// The program with each block indented.
+pub fn indented(text: &str) -> String {
+    let mut level = 0_usize;
+    let lines = text.split('\n').map(|line| {
+        let role = Role::of(line);
+        let own = level.saturating_sub(role.ends_lines().into());
+        level = own + usize::from(role.starts_lines());
+        at_depth(own * LEVEL, line).trim_end().to_owned()
+    });
+    lines.collect::<Vec<_>>().join("\n")
+}

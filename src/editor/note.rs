@@ -1,0 +1,98 @@
+//! Turns the compiler's mistakes and the forms of other languages into notes, each with its mend.
+
+use crate::catalogue::Word;
+use crate::change::Change;
+use crate::mistake::Mistake;
+use crate::rewrite::{LABEL_ONLY, rewrite, rewritten};
+use crate::tokens::{is_name, replace_word, split_first};
+
+/// What the editor says about a line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Note {
+    /// The line.
+    pub line: usize,
+    /// Whole sentences. Backticks enclose code.
+    pub message: String,
+    /// What one press can do about it.
+    pub mend: Option<Mend>,
+}
+
+/// A repair. It holds no copy of the text, so it cannot undo what the user has typed since.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Mend {
+    /// Rewrites all forms of other languages.
+    Rewrite,
+    /// In this line, replaces the first of these words with the second.
+    Replace(usize, String, String),
+    /// Above this line, adds another.
+    Add(usize, String),
+}
+
+impl Mend {
+    /// The button's text. Backticks enclose code.
+    pub fn label(&self) -> String {
+        match self {
+            Mend::Rewrite => "Rewrite it for me".into(),
+            Mend::Replace(_, _, word) => format!("Write `{word}`"),
+            Mend::Add(_, line) => format!("Add `{line}`"),
+        }
+    }
+
+    /// The change to the text.
+    pub fn change(&self, text: &str, words: &[Word]) -> Change {
+        let lines = text.split_inclusive('\n').enumerate().map(|(index, line)| match self {
+            Mend::Replace(at, old, new) if *at == index => replace_word(line, old, new),
+            Mend::Add(at, new) if *at == index => {
+                format!("{}{new}\n{line}", &line[..line.len() - line.trim_start().len()])
+            }
+            _ => line.into(),
+        });
+        let new = if *self == Mend::Rewrite { rewritten(text, words) } else { lines.collect() };
+        Change::between(text, &new)
+    }
+}
+
+/// The notes on a program, one for a line at most, from the top.
+///
+/// A form of another language causes more errors in other lines. So those wait until it is rewritten.
+/// `words` is `None` for a text that is no program, and gets no rewrites.
+pub fn notes(text: &str, mistakes: &[Mistake], words: Option<&[Word]>) -> Vec<Note> {
+    if let Some(mistake) = Mistake::of_size(text) {
+        return vec![note("", &mistake)];
+    }
+    let mut reasons = words.map(|words| rewrite(text, words).1).unwrap_or_default();
+    // What compiles needs no rewrite, unless it means something else than it seems to.
+    reasons.retain(|(_, reason)| !mistakes.is_empty() || *reason == LABEL_ONLY);
+    let mut notes = Vec::new();
+    for (line, code) in text.split('\n').enumerate() {
+        if let Some((_, reason)) = reasons.iter().find(|(at, _)| *at == line) {
+            let mend = notes.is_empty().then_some(Mend::Rewrite);
+            notes.push(Note { line, message: (*reason).into(), mend });
+        } else if reasons.is_empty() {
+            notes.extend(mistakes.iter().find(|m| m.line == line).map(|m| note(code, m)));
+        }
+    }
+    notes
+}
+
+fn note(code: &str, Mistake { line, at, message }: &Mistake) -> Note {
+    let between = |from, to| Some(message.split_once(from)?.1.split_once(to)?.0.to_owned());
+    let rest: String = code.chars().skip(*at).collect();
+    let found = split_first(&rest).0;
+    let meant = between("did you mean `", "`").filter(|_| is_name(found));
+    let mend = (meant.map(|meant| Mend::Replace(*line, found.into(), meant))).or(between(
+        "write `",
+        "` above this line",
+    )
+    .map(|new| Mend::Add(*line, new)));
+    Note { line: *line, message: sentences(message), mend }
+}
+
+/// The compiler joins its clauses with semicolons.
+fn sentences(message: &str) -> String {
+    let sentences = message.split("; ").map(|clause| {
+        let (first, rest) = clause.split_at_checked(1).unwrap_or(("", clause));
+        first.to_ascii_uppercase() + rest + if clause.ends_with(['?', '.']) { "" } else { "." }
+    });
+    sentences.collect::<Vec<_>>().join(" ")
+}

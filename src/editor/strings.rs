@@ -1,0 +1,14 @@
+//! The wording of the editor's view.
+#![allow(missing_docs, reason = "each text explains itself")]
+
+pub const WORDS: &str = "Words to insert";
+pub const PRESS_A_WORD: &str = "Press a word to insert it.";
+pub const EXPLAIN_WORDS: &str = "Explain all";
+
+pub fn line(index: usize) -> String {
+    format!("Line {}", index + 1)
+}
+
+pub fn more_notes(count: usize) -> String {
+    format!("{count} more {} marked.", if count == 1 { "line is" } else { "lines are" })
+}
