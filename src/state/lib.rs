@@ -19,6 +19,7 @@ mod edits;
 pub mod faults;
 mod hand;
 pub mod keyboard;
+mod line_marks;
 pub mod live_verdict;
 pub mod main_button;
 pub mod model;

@@ -16,7 +16,7 @@ use super::model::{
     View, Work,
 };
 use super::playhead::{Playhead, StepSize};
-use super::sandbox::add_variant;
+use super::sandbox::add_linked_variant;
 use super::saved_work::SavedWork;
 use super::script::Script;
 use super::shown_run::{ShownRun, own_edits, simulated};
@@ -86,10 +86,12 @@ impl State {
     /// Explains why the lesson itself cannot run.
     pub fn open(mut lesson: Lesson, place: &Destination) -> Result<State, String> {
         let is_sandbox = lesson.id == SANDBOX && !place.own_file;
-        if let Some(name) = place.variant.as_ref().filter(|_| is_sandbox) {
-            add_variant(&mut lesson, name);
-        }
+        let linked = place.variant.as_ref().filter(|_| is_sandbox);
+        let refusal = linked.and_then(|name| add_linked_variant(&mut lesson, name).err());
+        // The rest of the link describes the refused run.
+        let place = if refusal.is_some() { &Destination::default() } else { place };
         let mut state = State::open_without_workbench(lesson, place)?;
+        state.notices.notes.extend(refusal);
         state.workbench |= is_sandbox && !place.present;
         state.logic = Some(&WORKBENCH_LOGIC);
         if let Some(id) = &place.perspective {

@@ -2,24 +2,43 @@
 
 use std::rc::Rc;
 
-use lockscope_core::run::{self, Branch};
+use lockscope_core::run::{self, Branch, RunKey};
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_core::systems::Registry;
 use lockscope_lesson::Lesson;
-use lockscope_lesson::sandbox::{self, SANDBOX, Setup};
+use lockscope_lesson::sandbox::{self, LONGEST_SETUP, ProgramSetup, SANDBOX, Setup};
 
 use super::State;
 use crate::strings;
 
 /// Gives the sandbox's lesson the variant with this name, if the name is a setup. Returns the variant's index.
-pub(super) fn add_variant(sandbox: &mut Lesson, name: &str) -> Option<usize> {
+fn add_variant(sandbox: &mut Lesson, name: &str) -> Option<usize> {
     let known = sandbox.variants.iter().position(|variant| variant.name == name);
     known.or_else(|| {
-        let variant =
-            Setup::parse(name)?.variant(sandbox).filter(|variant| variant.name == name)?;
+        let variant = match ProgramSetup::parse(name) {
+            Some(setup) => setup.variant(sandbox),
+            None => Setup::parse(name)?.variant(sandbox),
+        };
+        let variant = variant.filter(|variant| variant.name == name)?;
         sandbox.variants.push(variant);
         Some(sandbox.variants.len() - 1)
     })
+}
+
+/// Gives the sandbox's lesson the variant that a link names.
+///
+/// # Errors
+/// The notice for a setup that does not run.
+pub(super) fn add_linked_variant(sandbox: &mut Lesson, name: &str) -> Result<(), String> {
+    let refuse = |why: &str| Err(strings::link_not_run(why));
+    if name.len() > LONGEST_SETUP {
+        return refuse(strings::SETUP_TOO_LONG);
+    }
+    if let Some(why) = ProgramSetup::parse(name).and_then(|setup| setup.refusal(sandbox)) {
+        return refuse(&why);
+    }
+    let runs = add_variant(sandbox, name).is_some() && sandbox.compile(name, &[]).is_ok();
+    if runs { Ok(()) } else { refuse(strings::SETUP_DAMAGED) }
 }
 
 impl State {
@@ -28,7 +47,29 @@ impl State {
         self.lesson.id == SANDBOX && self.own_file.is_none()
     }
 
-    /// The setup on screen.
+    /// The setup on screen, as the editors show it.
+    #[doc(hidden)]
+    pub fn program_setup(&self) -> ProgramSetup {
+        ProgramSetup::of(&self.lesson.variants[self.variant], &self.lesson)
+            .unwrap_or_else(|| ProgramSetup::empty(&self.lesson))
+    }
+
+    /// The name under which the browser keeps what the learner types over this setup.
+    #[doc(hidden)]
+    pub fn draft_key(&self) -> String {
+        let setup = RunKey { seed: None, edits: Rc::default(), ..self.run_key() };
+        format!("{SANDBOX}.{:x}", setup.id())
+    }
+
+    /// Whether going from `draft` to `next` drops a typed text that has never run, so that *Undo* cannot bring it back.
+    #[doc(hidden)]
+    pub fn loses_typed(&self, draft: &ProgramSetup, next: &ProgramSetup) -> bool {
+        let running = self.program_setup().on_system(&draft.system, &self.lesson);
+        let is_kept = |text| next.texts().chain(running.texts()).any(|other| other == text);
+        draft.texts().any(|text| !text.trim().is_empty() && !is_kept(text))
+    }
+
+    /// The setup on screen, if it consists of ready pieces. Otherwise the empty setup.
     pub fn setup(&self) -> Setup {
         let name = &self.lesson.variants[self.variant].name;
         Setup::parse(name).unwrap_or_else(|| Setup::empty(&self.lesson))

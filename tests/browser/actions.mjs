@@ -619,6 +619,22 @@ const IN_THE_STORY = [
     await tab.getByRole("heading", { name: "Challenge" }).waitFor();
   }],
 
+  ["a program is typed in the sandbox, mended, given a word and run", "sandbox", async (device) => {
+    const { tab } = device;
+    const program = tab.getByRole("textbox", { name: "Program of all clients" });
+    await device.type(program, "Read balance\nsleep(2)\nwrite balance += amount");
+    await device.press(button(tab, "Rewrite it for me"));
+    await device.press(button(tab, "Explain all").first());
+    await device.press(button(tab, "acquire"));
+    assert.equal(await program.inputValue(), "read balance\nsleep 2s\nwrite balance = balance + amount\nacquire");
+    await device.press(button(tab, "Run").first());
+    await verdict(tab).getByText(/^Lost update/).first().waitFor();
+    await device.toggle(tab.getByRole("switch", { name: "Own program" }));
+    await tab.getByRole("textbox", { name: "Program of B" }).waitFor();
+    await device.press(button(tab, "Remove Client B"));
+    await program.waitFor();
+  }],
+
   ["a reported case is opened from the list, with its source", "break-it", async (device) => {
     const { tab } = device;
     await device.press(tab.getByRole("link", { name: "Lockscope" }));

@@ -74,8 +74,10 @@ async function findings([within, options, exemptions]) {
   // It also takes a tool that is scrolled half under a sticky bar for a small one.
   // It knows that the stage cuts off the rest of a run only if the stage can scroll.
   // It takes the content of a section that is not laid out yet for an overlap.
+  // The editor's field is transparent, because the lines behind it show its text.
   const plain = new CSSStyleSheet();
   plain.replaceSync(`.slide { background-image: none !important; } .tool-foot, .history { position: static !important; }
+    .editor textarea { color: inherit !important; }
     .stage-scroll > .picture { margin-block-end: 100vh; } .home section { content-visibility: visible !important; }`);
   document.adoptedStyleSheets.push(plain);
   const { violations, incomplete } = await axe.run(within ?? document, options).finally(() => document.adoptedStyleSheets.pop());
@@ -83,7 +85,8 @@ async function findings([within, options, exemptions]) {
   const { Color, flattenColors, getContrast } = axe.commons.color;
   const colour = (element, property) => new Color().parseString(getComputedStyle(element)[property]);
   const ground = (element) => (element ? flattenColors(colour(element, "backgroundColor"), ground(element.parentElement)) : new Color(255, 255, 255));
-  const readable = (element) => element instanceof SVGElement || getContrast(ground(element), colour(element, "color")) >= 4.5;
+  const ink = (element) => colour(element.closest(".editor textarea")?.parentElement ?? element, "color");
+  const readable = (element) => element instanceof SVGElement || getContrast(ground(element), ink(element)) >= 4.5;
 
   const each = (results) => results.flatMap(({ id, nodes }) => nodes.map(({ element, html, any, all, none }) =>
     ({ id, element, html, checks: [...any, ...all, ...none] })));

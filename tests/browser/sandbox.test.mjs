@@ -10,6 +10,7 @@ import { openToday } from "./story.mjs";
 
 const button = (within, name) => within.getByRole("button", { name, exact: true });
 const client = (tab, letter) => tab.getByRole("group", { name: `Client ${letter}` });
+const program = (tab, whose = "all clients") => tab.getByRole("textbox", { name: `Program of ${whose}` });
 const hash = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
 
 async function type(field, text) {
@@ -22,18 +23,19 @@ test("an incident is built by hand, saved, shared and exported", page(async ({ o
   await tab.getByRole("navigation").getByRole("link", { name: "Sandbox" }).click();
   await tab.getByRole("combobox", { name: "Lock service" }).selectOption("Redis");
   await button(tab, "Make a deposit").click();
-  await button(tab, "Add a client").click();
   assert.match(await verdict(tab).innerText(), /^Safe/);
-  await type(client(tab, "A").getByLabel("Work for, seconds"), "12");
+  await program(tab).fill((await program(tab).inputValue()).replace("1s", "12s"));
+  await program(tab).press("Control+Enter");
   assert.match(await verdict(tab).innerText(), /^Lost update/);
 
-  await client(tab, "A").getByRole("combobox").selectOption("heartbeat");
-  await button(client(tab, "A"), "Move up: Keep renewing, every").focus();
-  for (let presses = 0; presses < 3; presses += 1) await tab.keyboard.press("Enter");
+  await program(tab).press("Control+Home");
+  await button(tab, "keep renewing").click();
+  await button(tab, "Run").first().click();
   assert.match(await verdict(tab).innerText(), /^Safe/);
   await tab.locator(".stage-head").getByRole("button", { name: /^A: / }).click();
   await dialog(tab).getByRole("button", { name: /^Pause Client A just before its write/ }).click();
   assert.match(await verdict(tab).innerText(), /^Lost update/);
+  assert.match(await tab.locator("#words .has-fault").innerText(), /^write balance.*pause A/s);
   await accessible(tab);
 
   await type(tab.getByRole("textbox", { name: "Name of this run" }), "Tuesday’s <outage>");
@@ -64,4 +66,25 @@ test("five answers on a phone give the incident, and a switch stops the stale wr
   await verdict(tab).getByRole("button").first().tap();
   assert.match(await tab.locator("#verdict-details").innerText(), /reject/);
   assert.ok((await sideways(tab)) <= 0);
+}));
+
+test("clients share rows or a queue, and one gets a program of its own", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/sandbox.html");
+  const service = tab.getByRole("combobox", { name: "Lock service" });
+  await service.selectOption("PostgreSQL tables");
+  await button(tab, "Take jobs from a table").click();
+  const [twoJobs, data] = [await hash(tab), tab.getByRole("textbox", { name: "Data at the start" })];
+  await data.fill(`${await data.inputValue()}\nrow jobs value = 5`);
+  await data.press("Control+Enter");
+  assert.notEqual(await hash(tab), twoJobs);
+  await button(tab, "Retry with a key").click();
+
+  await service.selectOption("Kafka queue");
+  await button(tab, "Add a client").click();
+  await client(tab, "B").getByRole("switch", { name: "Own program" }).click();
+  await program(tab, "B").fill("produce 7");
+  await button(client(tab, "B"), "Run").click();
+  assert.match(await verdict(tab).innerText(), /^Safe/);
+  assert.match(await program(tab, "A, C").inputValue(), /poll/);
+  await tab.waitForURL(/produce\+7/);
 }));

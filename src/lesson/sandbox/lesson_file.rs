@@ -34,7 +34,11 @@ pub fn lesson_file(
         "hook = \"Does this lock protect the data?\"".into(),
         format!("say = {}", quoted(&verdict)),
     ];
-    lines.extend(scenario_lines(scenario));
+    // A database that keeps the cells leaves the storage's label without a node.
+    let mut scenario = scenario.clone();
+    let has_node = |id: &String| run.names().nodes.iter().any(|node| node.id == *id);
+    scenario.labels = scenario.labels.into_iter().filter(|(id, _)| has_node(id)).collect();
+    lines.extend(scenario_lines(&scenario));
     let values = FIGURES.iter().zip(figures(&run.judgement));
     let asserted = values.filter(|(figure, _)| ASSERTED.contains(&figure.key));
     let expect: Vec<_> = asserted
@@ -70,9 +74,22 @@ fn scenario_lines(scenario: &Scenario) -> Vec<String> {
         format!("settings = {}", table(&scenario.settings, |value| quoted(value))),
     ];
     lines.extend(scenario.currency.iter().map(|sign| format!("currency = {}", quoted(sign))));
+    if scenario.locks != ["lock"] {
+        lines.push(format!("locks = {}", list(&scenario.locks)));
+    }
+    for (name, columns) in &scenario.tables {
+        lines.push(format!("tables.{} = {}", quoted(name), list(columns)));
+    }
+    for (name, rows) in &scenario.rows {
+        let rows: Vec<_> = rows.iter().map(|row| table(row, i64::to_string)).collect();
+        lines.push(format!("rows.{} = [{}]", quoted(name), rows.join(", ")));
+    }
     for (id, client) in &scenario.clients {
         lines.push(format!("\n[scenario.clients.{id}]"));
         lines.extend(client.start.iter().map(|start| format!("start = {}", quoted(start))));
+        if !client.inputs.is_empty() {
+            lines.push(format!("inputs = {}", table(&client.inputs, i64::to_string)));
+        }
         lines.push(format!("program = {}", list(&client.program)));
         lines.extend(
             client.tasks.iter().map(|(name, task)| format!("tasks.{name} = {}", list(task))),

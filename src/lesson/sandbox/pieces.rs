@@ -2,7 +2,7 @@
 
 use lockscope_core::sim::Micros;
 
-/// Something that a client can do. Every system of the sandbox runs every piece.
+/// Something that a client can do. Every lock service of the sandbox runs every piece.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Piece {
     /// The name in links. A released name must keep its meaning.
@@ -25,14 +25,14 @@ const fn piece(word: &'static str, title: &'static str, lines: &'static [&'stati
 }
 
 /// What the client with this index deposits. A deposits 10, B 20 and C 40, so a balance shows whose money is there.
-pub(super) fn amount(client: usize) -> String {
-    (10 << client).to_string()
+pub(super) fn amount(client: usize) -> i64 {
+    10 << client
 }
 
 impl Piece {
     /// The title in the list of the client with this index.
     pub fn title(&self, client: usize) -> String {
-        self.title.replace("{amount}", &amount(client))
+        self.title.replace("{amount}", &amount(client).to_string())
     }
 
     const fn lasting(self, seconds: u64) -> Piece {
@@ -67,7 +67,7 @@ pub(super) const RELEASE: Piece = piece("release", "Release the lock", &["releas
 pub(super) const HEARTBEAT: Piece =
     piece("heartbeat", "Keep renewing, every", &["let renewing = 1"]).lasting(3);
 
-/// All pieces, in the order of the menu.
+/// All pieces.
 pub const PIECES: [&Piece; 14] = [
     &ACQUIRE,
     &piece("try", "Try for the lock for", &["acquire within {span}", "if not ok goto quit"])

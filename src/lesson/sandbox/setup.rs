@@ -1,4 +1,4 @@
-//! What a learner has put on the stage, as data, as text for links, and as a lesson's variant.
+//! A setup of ready pieces: what five answers give, and what the links of 0.2.0 hold.
 //!
 //! The text names the system, then each client's start and steps: `redis/0s,acquire,work:3s,release/500ms,acquire`.
 
@@ -8,6 +8,7 @@ use lockscope_core::run::ClientSpec;
 use lockscope_core::sim::Micros;
 
 use super::pieces::{BALANCE, DEPOSIT, HEARTBEAT, LOOK, PIECES, READ, RELEASE, SENT, Step, amount};
+use super::services::services;
 use crate::{Lesson, Variant};
 
 /// More lanes would not fit a phone's screen.
@@ -18,12 +19,12 @@ pub const MOST_STEPS: usize = 20;
 pub const LONGEST_STEP: Micros = Micros::from_secs(120);
 
 /// How much later than its predecessor a new client starts.
-const APART: Micros = Micros::from_secs(1);
+pub(super) const APART: Micros = Micros::from_secs(1);
 
 /// A system and its clients.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Setup {
-    /// The name of one of the lesson's [`systems`].
+    /// The name of one of the lesson's [`systems`](super::systems).
     pub system: String,
     /// At least one client.
     pub clients: Vec<Client>,
@@ -38,15 +39,10 @@ pub struct Client {
     pub steps: Vec<Step>,
 }
 
-/// The variants that stand for a system. Each has its title, settings and labels, but no clients.
-pub fn systems(sandbox: &Lesson) -> impl Iterator<Item = &Variant> {
-    sandbox.variants.iter().filter(|variant| variant.system.is_some() && variant.clients.is_empty())
-}
-
 impl Setup {
     /// The first system, with one client that does nothing.
     pub fn empty(sandbox: &Lesson) -> Setup {
-        let system = systems(sandbox).next().map(|system| system.name.clone());
+        let system = services(sandbox).next().map(|system| system.name.clone());
         Setup { system: system.unwrap_or_default(), clients: vec![Client::default()] }
     }
 
@@ -65,10 +61,10 @@ impl Setup {
 
     /// The variant that runs this setup. `None` if the sandbox lacks the system.
     pub fn variant(&self, sandbox: &Lesson) -> Option<Variant> {
-        let mut variant = systems(sandbox).find(|system| system.name == self.system)?.clone();
+        let mut variant = services(sandbox).find(|system| system.name == self.system)?.clone();
         variant.name = self.to_string();
         let count = self.clients.len();
-        variant.title += &format!(", {count} client{}", if count == 1 { "" } else { "s" });
+        variant.title = titled(&variant.title, count);
         let steps = || self.clients.iter().flat_map(|client| &client.steps);
         let uses = |cell| steps().any(|step| step.piece.cell == Some(cell));
         for (index, client) in self.clients.iter().enumerate() {
@@ -142,7 +138,7 @@ impl Client {
             for other in if *step.piece == LOOK { others.collect() } else { vec![String::new()] } {
                 lines.extend(step.piece.lines.iter().map(|line| {
                     line.replace("{span}", &step.span.unwrap_or_default().to_string())
-                        .replace("{amount}", &amount(index))
+                        .replace("{amount}", &amount(index).to_string())
                         .replace("{job}", &format!("deposit_{me}{deposits}"))
                         .replace("{me}", &me)
                         .replace("{other}", &other)
@@ -164,7 +160,12 @@ impl Client {
     }
 }
 
-fn small_letter(index: usize) -> String {
+/// The title of a setup's variant.
+pub(super) fn titled(system: &str, clients: usize) -> String {
+    format!("{system}, {clients} client{}", if clients == 1 { "" } else { "s" })
+}
+
+pub(super) fn small_letter(index: usize) -> String {
     Client::letter(index).to_ascii_lowercase().into()
 }
 

@@ -57,6 +57,10 @@ pub fn no_run(name: &str, known: &str) -> String {
     format!("This lesson has no run “{name}”. The available runs are {known}.")
 }
 
+pub(crate) fn link_not_run(why: &str) -> String {
+    format!("The page did not run this link ({}).", at_most(why, 400))
+}
+
 pub fn edit_left_out(edit: &str, why: &str) -> String {
     format!("The page skipped the invalid edit “{}” ({}).", at_most(edit, 120), at_most(why, 400))
 }

@@ -1,15 +1,13 @@
-//! Texts for the sandbox. The pieces have their titles in `sandbox/pieces.rs`.
+//! Texts for the sandbox. The examples have their titles in `sandbox/examples.rs`.
 
-use lockscope_lesson::sandbox::{Job, LONGEST_STEP, Trouble};
+use lockscope_core::run::Edit;
+use lockscope_lesson::sandbox::{Client, Job, LONGEST_STEP, ProgramSetup, Trouble};
 
 pub const SETUP: &str = "Lock service and clients";
 pub const DESIGN: &str = "Design";
 pub const LOCK_SERVICE: &str = "Lock service";
 pub const STARTS_AT: &str = "starts at";
-pub const NO_STEPS: &str = "What does it do?";
-pub const ADD_STEP: &str = "Add a step…";
 pub const ADD_CLIENT: &str = "Add a client";
-pub const MOVE_UP: &str = "Move up";
 pub const REMOVE: &str = "Remove";
 pub const POINT_AT_A_LANE: &str = "To add a fault, press a name in the picture.";
 pub const SAVE: &str = "Save";
@@ -26,16 +24,47 @@ pub const WAS_RENEWED: &str = "Your own code renewed the lock in the background"
 pub const WHICH_WORK: &str = "4. How long did the work take, in seconds?";
 pub const WHICH_TROUBLE: &str = "5. What went wrong?";
 pub const BUILD_INCIDENT: &str = "Show the run";
+#[doc(hidden)]
+pub const OWN_PROGRAM: &str = "Own program";
+#[doc(hidden)]
+pub const FIRST_DATA: &str = "Data at the start";
+#[doc(hidden)]
+pub const RUN_DRAFT: &str = "Run";
+#[doc(hidden)]
+pub const RUN_KEYS: &str = "Run what you have typed (Ctrl+Enter)";
+#[doc(hidden)]
+pub const DISCARD_DRAFT: &str = "Discard";
+#[doc(hidden)]
+pub const START_FROM: &str = "Start from";
+#[doc(hidden)]
+pub const LAST_TYPED: &str = "What I typed last";
+#[doc(hidden)]
+pub const DROP_TYPED: &str = "This removes text that you have typed and not run. Remove it?";
+#[doc(hidden)]
+pub const INPUTS: &str =
+    "In a program, `me` is 1 for A, 2 for B and so on. `amount` is 10, 20, 40 and so on.";
+pub(crate) const SETUP_TOO_LONG: &str = "its programs are too long";
+pub(crate) const SETUP_DAMAGED: &str = "its setup is damaged or cut off";
+
+/// Names the clients that run the own program of the client with this index.
+#[doc(hidden)]
+pub fn program_title(setup: &ProgramSetup, author: usize) -> String {
+    let clients = (0..setup.clients.len()).filter(|client| setup.author(*client) == author);
+    let letters: Vec<String> = clients.map(|client| Client::letter(client).into()).collect();
+    if letters.len() == setup.clients.len() {
+        "Program of all clients".into()
+    } else {
+        format!("Program of {}", letters.join(", "))
+    }
+}
+
+pub(crate) fn fault_at_line(edit: &Edit, client: char) -> String {
+    let lasts = edit.lasts.map(|span| format!(" for {span}")).unwrap_or_default();
+    format!("{} {client}{lasts}", edit.fault.word)
+}
 
 pub fn client(letter: char) -> String {
     format!("Client {letter}")
-}
-
-pub fn job_button(job: Job) -> &'static str {
-    match job {
-        Job::Deposit => "Make a deposit",
-        Job::Email => "Send an email",
-    }
 }
 
 pub fn protected(job: Job) -> &'static str {
@@ -73,5 +102,20 @@ pub fn setup_changed(dropped: usize, verdict: &str) -> String {
         0 => format!("The run has changed. {verdict}"),
         1 => format!("One fault or setting no longer fits, and was removed. {verdict}"),
         _ => format!("{dropped} faults or settings no longer fit, and were removed. {verdict}"),
+    }
+}
+
+// The names of release 0.2.0.
+#[doc(hidden)]
+pub const NO_STEPS: &str = "What does it do?";
+#[doc(hidden)]
+pub const ADD_STEP: &str = "Add a step…";
+#[doc(hidden)]
+pub const MOVE_UP: &str = "Move up";
+#[doc(hidden)]
+pub fn job_button(job: Job) -> &'static str {
+    match job {
+        Job::Deposit => "Make a deposit",
+        Job::Email => "Send an email",
     }
 }

@@ -7,6 +7,7 @@ mod app;
 mod cluster;
 mod course_frame;
 mod dialogs;
+mod editor;
 mod evidence;
 mod handout;
 mod header;

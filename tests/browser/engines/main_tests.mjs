@@ -227,5 +227,21 @@ export const MAIN_TESTS = {
     await showsRun(visit.browser, file);
   },
 
+  async "the editor indents a block, and the browser's undo takes back an inserted word"(visit) {
+    const { browser } = visit;
+    const holds = (text) => browser.until((wanted) => document.querySelector("#setup-program-0").value === wanted, text);
+    await openLesson(visit, "sandbox");
+    await browser.click("#setup-program-0");
+    await browser.type("loop");
+    await browser.press("Enter");
+    await holds("loop\n    ");
+    await browser.type("end");
+    await holds("loop\nend");
+    await browser.click(".editor-words button", "release");
+    await holds("loop\nend\nrelease");
+    await browser.evaluate(() => document.execCommand("undo"));
+    await holds("loop\nend");
+  },
+
   ...Object.fromEntries(sizeTests),
 };

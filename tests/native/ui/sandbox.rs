@@ -1,15 +1,19 @@
-//! The sandbox: its pieces run on every system, and its runs can be shared, saved and exported.
+//! The sandbox: its programs and pieces run on every system, and its runs can be shared, saved and exported.
 
 use std::rc::Rc;
 use std::sync::OnceLock;
 
 use lockscope::lesson::{self, Lesson};
 use lockscope::run::Run;
-use lockscope::sandbox::{Client, Incident, Job, PIECES, Setup, Step, Trouble, systems};
+use lockscope::sandbox::{
+    Client, Incident, Job, PIECES, ProgramSetup, Setup, Step, Trouble, program_words, services,
+    systems,
+};
 use lockscope::sim::Micros;
 use lockscope::ui::state::action::{EditAction, WorkAction};
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::{Action, State};
+use lockscope_editor::{CATALOGUE, MarkKind, Word, insertion, notes};
 
 use super::support::opened;
 use crate::support::{Draws, seeds};
@@ -27,7 +31,7 @@ fn sandbox() -> Lesson {
 fn built(state: &State, setup: &str, edits: &[&str]) -> State {
     let edits = edits.iter().map(|edit| (*edit).to_owned()).collect();
     let next = state.after(Action::Edit(EditAction::Build(setup.into(), Rc::new(edits))));
-    assert_eq!((&next.editing.wrong, next.setup().to_string().as_str()), (&None, setup));
+    assert_eq!((&next.editing.wrong, next.run_key().variant.as_str()), (&None, setup));
     next
 }
 
@@ -186,4 +190,154 @@ fn the_lesson_file_passes_its_check_and_gives_the_same_run() {
             );
         }
     }
+}
+
+fn with_program(system: &str, program: &str) -> ProgramSetup {
+    let mut setup = ProgramSetup::empty(&sandbox()).on_system(system, &sandbox());
+    setup.clients[0].program = Some(program.into());
+    setup
+}
+
+fn ran(setup: &ProgramSetup, edits: &[&str]) -> State {
+    assert_eq!(setup.refusal(&sandbox()), None, "{setup}");
+    built(&opened(sandbox()), &setup.to_string(), edits)
+}
+
+#[test]
+fn a_released_link_opens_the_same_run_with_one_program_for_both_clients() {
+    let steps = TWO_DEPOSITS.replace("redis", "redis-replica");
+    let state = following(&format!(
+        "#/lesson/sandbox?v=1.3.sqYs.Pbsm&run={steps}&event=122&e=KwLMJBDM.ACTz&workbench=1"
+    ));
+    assert_eq!(state.show.hash(), 0x4dd6_c76b_389a_c6cf);
+    assert_eq!(state.program_setup().clients[1].program, None);
+}
+
+#[test]
+fn the_text_of_an_incident_ends_as_its_pieces_do_and_marks_the_same_lines() {
+    for system in systems(&sandbox()) {
+        for (job, renews) in [(Job::Deposit, false), (Job::Deposit, true), (Job::Email, false)] {
+            let old = shown(&Incident { renews, ..incident(&system.name, job, Trouble::Pause) });
+            let setup = old.program_setup();
+            let new = ran(&setup, &Vec::from_iter(old.edits.iter().map(String::as_str)));
+            assert_eq!(new.show.headline.word, old.show.headline.word, "{setup}");
+            // `spawn` is an event of its own.
+            assert!(renews || new.show.hash() == old.show.hash(), "{setup}");
+            for mark in [&old.line_marks()[0][0], &new.line_marks()[0][0]] {
+                assert_eq!((mark.kind, mark.label.as_str()), (MarkKind::Fault, "pause A for 15s"));
+                assert!(setup.program(0).lines().nth(mark.line).unwrap().starts_with("write"));
+            }
+        }
+    }
+}
+
+#[test]
+fn each_example_is_safe_and_its_link_and_its_lesson_file_give_the_same_run() {
+    for service in services(&sandbox()) {
+        let empty = with_program(&service.name, "");
+        let examples = empty.examples(&sandbox());
+        assert!(!examples.is_empty(), "{}", service.name);
+        for example in examples {
+            let setup = empty.with_example(example, &sandbox());
+            let state = ran(&setup, &[]);
+            assert!(
+                state.show.headline.word.starts_with("Safe"),
+                "{setup}: {}",
+                state.show.headline.word
+            );
+            assert_eq!(following(&Route::of(&state)).show.hash(), state.show.hash());
+            let lesson = lesson::parse(&state.lesson_file()).unwrap();
+            assert_eq!(lesson::check(&lesson).failed, [], "{setup}");
+            assert_eq!(Run::of(lesson.compile("base", &[]).unwrap()).hash(), state.show.hash());
+        }
+    }
+}
+
+#[test]
+fn a_pause_loses_a_deposit_and_doubles_an_email() {
+    let empty = with_program("redis", "");
+    let verdicts = empty.examples(&sandbox()).into_iter().map(|example| {
+        let state = ran(&empty.with_example(example, &sandbox()), &[PAUSE]);
+        let verdict = &state.show.run.judgement.verdict;
+        (verdict.lost_updates, verdict.duplicate_work)
+    });
+    assert_eq!(Vec::from_iter(verdicts), [(1, Some(0)), (0, Some(1))]);
+}
+
+#[test]
+fn every_word_is_offered_somewhere_and_compiles_wherever_it_is() {
+    let (lesson, mut unused) = (sandbox(), CATALOGUE.to_vec());
+    for service in services(&lesson) {
+        for word in program_words(&lesson, &service.name) {
+            let program =
+                format!("let token = 1\nread balance\nloop\nif ok\n{}\nend\nend", word.lines);
+            let mistakes = with_program(&service.name, &program).mistakes(&lesson);
+            assert_eq!(mistakes.programs[0], [], "{} on {}", word.key, service.name);
+            unused.retain(|other| other.key != word.key);
+        }
+    }
+    assert_eq!(Vec::from_iter(unused.iter().map(|word| &*word.key)), [""; 0]);
+}
+
+#[test]
+fn one_press_lets_all_clients_renew() {
+    let slow = "acquire\nread balance\nwork 25s\nwrite balance = balance + amount\nrelease";
+    let mended = insertion(slow, None, &Word::of("heartbeat").unwrap()).applied(slow);
+    let harms =
+        |program| ran(&with_program("redis", program), &[]).show.run.judgement.verdict.harmed();
+    assert!(harms(slow) && !harms(&mended));
+}
+
+#[test]
+fn the_offered_mends_lead_to_a_program_that_runs() {
+    let mut text = "aquire\nif ok:\n  write balance += 1\nrelease".to_owned();
+    for label in ["Rewrite it for me", "Write `acquire`", "Add `read balance`"] {
+        let mistakes = with_program("redis", &text).mistakes(&sandbox());
+        let mend = notes(&text, &mistakes.programs[0], Some(&[])).remove(0).mend.unwrap();
+        assert_eq!(mend.label(), label);
+        text = mend.change(&text, &[]).applied(&text);
+    }
+    assert_eq!(with_program("redis", &text).refusal(&sandbox()), None);
+}
+
+#[test]
+fn a_mistake_stands_at_its_line_in_its_own_text() {
+    let mut setup = with_program("postgres-tables", "select sold from seats");
+    setup.clients[1].program = Some("\n\nfly".into());
+    setup.data =
+        "cell x = -1\ntable seats sold\nrow seats sold = 1\nrow seats paid = 1\nrow trains".into();
+    let mistakes = setup.mistakes(&sandbox());
+    let texts = mistakes.programs.iter().chain([&mistakes.data]);
+    let lines = texts.map(|text| Vec::from_iter(text.iter().map(|mistake| mistake.line)));
+    assert_eq!(Vec::from_iter(lines), [vec![], vec![2], vec![4, 3]]);
+}
+
+#[test]
+fn a_link_carries_any_text_within_the_limits() {
+    let setup = with_program("redis", "# ~ %7E & <b>é</b>/0s: +\n\n  work 1s\n# the end.");
+    assert_eq!(following(&Route::of(&ran(&setup, &[]))).program_setup(), setup);
+    for (program, why) in [
+        ("#".repeat(4001), "too long"),
+        ("\n".repeat(121), "too long"),
+        ("(".repeat(1_000_000), "too long"),
+        ("work 1s\nfly".into(), "line 2"),
+        ("loop\nsleep 1ms\nend".into(), "events"),
+    ] {
+        let text = lockscope::run::link::encode(&with_program("redis", &program).to_string());
+        let state = following(&format!("#/lesson/sandbox?run={text}"));
+        assert_eq!(state.variant, 0);
+        assert!(state.notices.notes[0].contains(why), "{:?}", state.notices.notes);
+    }
+}
+
+#[test]
+fn another_system_replaces_an_example_but_nothing_typed() {
+    let (lesson, typed) = (sandbox(), with_program("redis", "acquire"));
+    let example = typed.with_example(typed.examples(&lesson)[0], &lesson);
+    assert!(example.on_system("kafka", &lesson).program(1).starts_with("produce"));
+    assert_eq!(typed.on_system("kafka", &lesson).program(1), "acquire");
+    let stage = opened(sandbox());
+    assert!(!stage.loses_typed(&typed, &typed.on_system("postgres-tables", &lesson)));
+    assert!(stage.loses_typed(&typed, &example));
+    assert!(!ran(&typed, &[]).loses_typed(&typed, &example));
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_core::sim::Micros;
-use lockscope_lesson::sandbox::{Incident, Job, Trouble};
+use lockscope_lesson::sandbox::{Incident, Job, Trouble, systems};
 use lockscope_state::action::EditAction;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
@@ -16,8 +16,11 @@ use crate::view::widgets::{Choice, toggle};
 
 #[component]
 pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
+    let offered = use_memo((), |()| Vec::from_iter(systems(&state.lesson).cloned()));
+    let shown = state.program_setup().system;
+    let first = offered.iter().find(|system| system.name == shown).or(offered.first());
     let answers = use_state_eq(|| Incident {
-        system: state.setup().system,
+        system: first.map_or(shown, |system| system.name.clone()),
         job: Job::Deposit,
         ttl: Micros::from_secs(10),
         renews: false,
@@ -47,16 +50,16 @@ pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
     html! {
         <Dialog title={strings::MY_INCIDENT} on_close={close(to)}>
             <form class="incident" {onsubmit}>
-                { system_choice(&state.lesson, strings::WHICH_SERVICE, system, on_system) }
+                { system_choice(offered.iter(), strings::WHICH_SERVICE, system, on_system) }
                 { choice(strings::WHICH_JOB, &Job::ALL, strings::protected, job, on_job) }
                 <label class="stack">
                     { strings::WHICH_TTL }
-                    { seconds_field(None, "1", ttl, on_ttl) }
+                    { seconds_field("1", ttl, on_ttl) }
                 </label>
                 { toggle(strings::WAS_RENEWED, renews, on_renews) }
                 <label class="stack">
                     { strings::WHICH_WORK }
-                    { seconds_field(None, "0.2", work, on_work) }
+                    { seconds_field("0.2", work, on_work) }
                 </label>
                 { choice(strings::WHICH_TROUBLE, &Trouble::ALL, strings::trouble, trouble, on_trouble) }
                 <div role="alert">

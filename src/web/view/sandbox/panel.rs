@@ -1,14 +1,17 @@
 //! Arranges the sandbox's controls.
 
-use lockscope_lesson::Lesson;
-use lockscope_lesson::sandbox::{MOST_CLIENTS, systems};
+use lockscope_lesson::Variant;
+use lockscope_lesson::sandbox::{Example, services};
 use lockscope_narrate::isolated;
 use lockscope_state::model::DialogKind;
 use lockscope_state::strings;
 use yew::prelude::*;
 
-use super::clients::{changing, client};
+use super::clients::clients;
+use super::draft::{Draft, last_typed, use_setup_draft};
 use super::saving::Saving;
+use super::texts::use_texts;
+use crate::browser;
 use crate::browser::dispatch::StateProps;
 use crate::view::dialogs::frame::opener;
 use crate::view::widgets::Choice;
@@ -18,7 +21,7 @@ pub fn sandbox(props: &StateProps) -> Html {
     html! {
         <>
             <h1>{ isolated(props.state.run_name().unwrap_or(&props.state.lesson.title)) }</h1>
-            { controls(props) }
+            <Controls id="setup" page={props.clone()} />
         </>
     }
 }
@@ -29,56 +32,82 @@ pub fn sandbox_in_workbench(props: &StateProps) -> Html {
         if props.state.is_sandbox() {
             <details class="panel task-brief" open=true>
                 <summary>{ strings::SETUP }</summary>
-                { controls(props) }
+                <Controls id="sheet" page={props.clone()} />
             </details>
         }
     }
 }
 
-fn controls(props: &StateProps) -> Html {
-    let (state, setup) = (&props.state, props.state.setup());
-    let choose = changing(props, |setup, system| setup.system = system);
-    let add = changing(props, |setup, _: MouseEvent| setup.add_client());
-    // An error without an edit belongs to the setup.
-    let wrong = state.editing.wrong.as_ref().filter(|(edit, _)| edit.is_empty());
+#[derive(Properties, PartialEq)]
+struct ControlsProps {
+    /// Tells the two copies apart.
+    id: &'static str,
+    page: StateProps,
+}
+
+#[component]
+fn Controls(ControlsProps { id, page }: &ControlsProps) -> Html {
+    // The other copy comes into sight at this width, and must then show what was typed.
+    browser::use_media("(max-width: 68rem)");
+    let (state, draft) = (&page.state, use_setup_draft(page));
+    let texts = use_texts(id, &draft);
+    let system = draft.setup.system.clone();
+    let examples = use_memo(system.clone(), |_| draft.setup.examples(&state.lesson));
+    let choose =
+        draft.running(|setup, lesson, system: String| *setup = setup.on_system(&system, lesson));
     html! {
-        <div class="setup">
+        <div class={classes!("setup", draft.is_ahead().then_some("is-ahead"))}>
             <p class="incident-offer">
-                { opener(&props.to, DialogKind::Incident, strings::MY_INCIDENT) }
+                { opener(&page.to, DialogKind::Incident, strings::MY_INCIDENT) }
                 <span class="quiet">{ strings::INCIDENT_OFFER }</span>
             </p>
-            { system_choice(&state.lesson, strings::LOCK_SERVICE, setup.system.clone(), choose) }
-            <div role="alert">
-                if let Some((_, why)) = wrong {
-                    <p class="wrong">{ strings::not_built(why) }</p>
+            { system_choice(services(&state.lesson), strings::LOCK_SERVICE, system, choose) }
+            { starters(&draft, &examples) }
+            <div role="alert" class="aloud">
+                if let Some(why) = draft.refusal() {
+                    { strings::not_built(why) }
                 }
             </div>
-            for index in 0..setup.clients.len() {
-                { client(props, &setup, index) }
-            }
-            if setup.clients.len() < MOST_CLIENTS {
-                <p>
-                    <button type="button" class="plain" onclick={add}>
-                        { strings::ADD_CLIENT }
-                    </button>
-                </p>
-            }
+            { texts.program(&draft, 0) }
+            { clients(&draft, &texts) }
+            { texts.data(&draft) }
             if state.variant > 0 {
                 <p class="quiet">{ strings::POINT_AT_A_LANE }</p>
             }
-            <Saving ..props.clone() />
+            <Saving ..page.clone() />
         </div>
     }
 }
 
+/// The buttons that fill the editors.
+fn starters(draft: &Draft, examples: &[&'static Example]) -> Html {
+    let button = |title: &str, onclick: Callback<MouseEvent>| {
+        html! {
+            <button type="button" class="plain" {onclick}>{ title }</button>
+        }
+    };
+    let last = last_typed().filter(|last| last.program(0) != draft.setup.program(0));
+    html! {
+        <p class="acts small starters">
+            <span class="quiet">{ strings::START_FROM }</span>
+            for example in examples.iter().copied() {
+                { button(example.title, draft.running(move |setup, lesson, _| *setup = setup.with_example(example, lesson))) }
+            }
+            if let Some(last) = last {
+                { button(strings::LAST_TYPED, draft.running(move |setup, _, _| setup.clone_from(&last))) }
+            }
+        </p>
+    }
+}
+
 /// The dropdown of the sandbox's systems.
-pub fn system_choice(
-    sandbox: &Lesson,
+pub fn system_choice<'a>(
+    systems: impl Iterator<Item = &'a Variant>,
     label: &'static str,
     value: String,
     on_choice: Callback<String>,
 ) -> Html {
     let options: Vec<_> =
-        systems(sandbox).map(|system| (system.name.clone(), system.title.clone())).collect();
+        systems.map(|system| (system.name.clone(), system.title.clone())).collect();
     html! { <Choice {label} class="stack" {options} {value} {on_choice} /> }
 }

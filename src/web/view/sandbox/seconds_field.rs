@@ -8,13 +8,8 @@ use yew::prelude::*;
 
 use crate::view::dialogs::frame::select_on_focus;
 
-/// The field. The browser explains a value out of range. Without `name`, a label must surround the field.
-pub fn seconds_field(
-    name: Option<String>,
-    least: &'static str,
-    value: Micros,
-    on_change: Callback<Micros>,
-) -> Html {
+/// The field. The browser explains a value out of range. A label must surround the field.
+pub fn seconds_field(least: &'static str, value: Micros, on_change: Callback<Micros>) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let field =
             event.target_dyn_into::<HtmlInputElement>().filter(HtmlInputElement::report_validity);
@@ -30,7 +25,6 @@ pub fn seconds_field(
             max={in_seconds(LONGEST_STEP)}
             step="0.001"
             inputmode="decimal"
-            aria-label={name}
             value={in_seconds(value)}
             onfocus={select_on_focus()}
             {onchange}

@@ -1,0 +1,142 @@
+//! Whole programs to start from.
+
+use super::program_setup::{ProgramSetup, first_data};
+use super::services::services;
+use crate::Lesson;
+
+/// A program for all clients.
+#[derive(PartialEq, Eq, Debug)]
+pub struct Example {
+    /// The text on its button.
+    pub title: &'static str,
+    /// Data in place of the system's own.
+    data: Option<&'static str>,
+    program: &'static str,
+}
+
+/// The examples that fewer systems run come first.
+static EXAMPLES: [Example; 5] = [
+    Example {
+        title: "Take jobs from a table",
+        data: None,
+        program: "\
+loop
+    begin
+    select id as taken, value from jobs for update skip locked
+    if not ok break
+    work 1s
+    lock-row balance
+    read balance
+    write balance = balance + value
+    delete from jobs where id == taken
+    commit
+end
+rollback",
+    },
+    Example {
+        title: "Retry with a key",
+        data: None,
+        program: "\
+loop
+    begin
+    insert into requests set id = me on conflict do nothing
+    if ok
+        lock-row balance
+        read balance
+        write balance = balance + amount
+    end
+    commit
+until ok",
+    },
+    Example {
+        title: "Deposit through the queue",
+        data: None,
+        program: "\
+produce amount
+loop
+    poll message within 15s
+    if not ok break
+    read balance
+    work 1s
+    write balance = balance + message
+    commit
+end",
+    },
+    Example {
+        title: "Make a deposit",
+        data: None,
+        program: "\
+acquire
+read balance
+work 1s
+job deposit me
+write balance = balance + amount
+release",
+    },
+    Example {
+        title: "Send an email",
+        // With one cell for both, the judge would count a second email as a lost update.
+        data: Some("cell sent_by_a = 0\ncell sent_by_others = 0"),
+        program: "\
+acquire
+read sent_by_a
+read sent_by_others
+if sent_by_a + sent_by_others == 0
+    begin
+    work 1s
+    job email
+    if me == 1
+        write sent_by_a = 1
+    else
+        write sent_by_others = 1
+    end
+end
+release",
+    },
+];
+
+impl ProgramSetup {
+    /// The examples that this setup's system can run.
+    pub fn examples(&self, sandbox: &Lesson) -> Vec<&'static Example> {
+        let fits = |example: &&Example| {
+            self.with_example(example, sandbox).mistakes(sandbox).programs[0].is_empty()
+        };
+        // An example with data of its own would remove the system's tables.
+        let has_tables = services(sandbox)
+            .any(|service| service.name == self.system && !service.tables.is_empty());
+        EXAMPLES
+            .iter()
+            .filter(|example| example.data.is_none() || !has_tables)
+            .filter(fits)
+            .collect()
+    }
+
+    /// The same system and clients, with an example's program and data.
+    #[must_use]
+    pub fn with_example(&self, example: &Example, sandbox: &Lesson) -> ProgramSetup {
+        let data = example.data.map_or_else(|| first_data(sandbox, &self.system), String::from);
+        let mut setup = ProgramSetup { data, ..self.clone() };
+        for (index, client) in setup.clients.iter_mut().enumerate() {
+            client.program = (index == 0).then(|| example.program.into());
+        }
+        setup
+    }
+
+    /// The setup on another system. What the learner has typed stays. An example that no longer fits
+    /// gives way to one that does.
+    #[must_use]
+    pub fn on_system(&self, system: &str, sandbox: &Lesson) -> ProgramSetup {
+        let mut setup = ProgramSetup { system: system.into(), ..self.clone() };
+        if self.data == first_data(sandbox, &self.system) {
+            setup.data = first_data(sandbox, system);
+        }
+        let shown = EXAMPLES.iter().find(|example| self.with_example(example, sandbox) == *self);
+        let fitting = setup.examples(sandbox);
+        match (shown, fitting.first()) {
+            (Some(shown), Some(first)) if !fitting.contains(&shown) => {
+                setup.with_example(first, sandbox)
+            }
+            _ => setup,
+        }
+    }
+}

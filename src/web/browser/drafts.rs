@@ -1,0 +1,55 @@
+//! Keeps typed text across a reload and a later visit.
+//!
+//! A tab prefers its own copy, so that two tabs do not overwrite each other.
+
+use std::cell::RefCell;
+
+use lockscope_core::sim::Table;
+use web_sys::Storage;
+use yew::prelude::*;
+
+use super::dom::window;
+
+thread_local! {
+    /// Typing must also work while the storage is blocked or full.
+    static KNOWN: RefCell<Table<String, Option<String>>> = RefCell::default();
+}
+
+fn storages() -> impl Iterator<Item = Storage> {
+    window().into_iter().flat_map(|w| [w.session_storage(), w.local_storage()]).flatten().flatten()
+}
+
+fn name(key: &str) -> String {
+    format!("lockscope.draft.{key}")
+}
+
+/// The draft with this key.
+pub fn draft(key: &str) -> Option<String> {
+    let stored = || storages().find_map(|storage| storage.get_item(&name(key)).ok()?);
+    KNOWN.with_borrow_mut(|known| known.entry(key.into()).or_insert_with(stored).clone())
+}
+
+/// Stores a draft at once. `None` removes it, but leaves what another tab has typed.
+pub fn keep_draft(key: &str, text: Option<String>) {
+    let (name, own) = (name(key), draft(key));
+    for storage in storages() {
+        // The page warns about a storage that refuses, when it saves the learner's work.
+        let _ = match &text {
+            Some(text) => storage.set_item(&name, text),
+            None if storage.get_item(&name).ok().flatten() == own => storage.remove_item(&name),
+            None => Ok(()),
+        };
+    }
+    KNOWN.with_borrow_mut(|known| known.insert(key.into(), text));
+}
+
+/// The draft with this key, and a callback that stores another and renders the component again.
+#[hook]
+pub fn use_draft(key: String) -> (Option<String>, Callback<Option<String>>) {
+    let (now, render) = (draft(&key), use_force_update());
+    let keep = Callback::from(move |text| {
+        keep_draft(&key, text);
+        render.force_update();
+    });
+    (now, keep)
+}

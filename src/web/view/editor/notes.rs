@@ -1,0 +1,67 @@
+//! The list of a program's errors, each with its mend.
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use lockscope_editor::{Change, Mistake, Note, Word, notes, strings};
+use yew::prelude::*;
+
+use super::code_text::with_code;
+use super::field::Field;
+
+/// How long the keys must rest before new notes show, in milliseconds. A half-typed line is no error.
+const REST: u32 = 600;
+/// More notes would push the words out of sight.
+const MOST_LISTED: usize = 3;
+
+/// The notes to show. A new note waits until the keys rest, and a mended one goes at once.
+#[hook]
+pub fn use_notes(
+    text: &AttrValue,
+    mistakes: &[Mistake],
+    words: Option<Rc<Vec<Word>>>,
+) -> Vec<Note> {
+    let now = use_memo((text.clone(), mistakes.to_vec(), words), |(text, mistakes, words)| {
+        notes(text, mistakes, words.as_ref().map(|words| words.as_slice()))
+    });
+    let rested = use_state_eq(|| now.clone());
+    let rest = rested.setter();
+    use_effect_with((text.clone(), now.clone()), |(_, now)| {
+        let now = now.clone();
+        let timer = Timeout::new(REST, move || rest.set(now));
+        move || drop(timer)
+    });
+    now.iter().filter(|note| rested.contains(note)).cloned().collect()
+}
+
+pub fn note_list(notes: &[Note], words: &Rc<Vec<Word>>, field: &Field) -> Html {
+    html! {
+        <div role="status">
+            for note in notes.iter().take(MOST_LISTED) {
+                { item(note, words.clone(), field) }
+            }
+            if notes.len() > MOST_LISTED {
+                <p class="editor-note">{ strings::more_notes(notes.len() - MOST_LISTED) }</p>
+            }
+        </div>
+    }
+}
+
+fn item(note: &Note, words: Rc<Vec<Word>>, field: &Field) -> Html {
+    let line = note.line;
+    let go = field.on_press(move |text, _| Change::to_line(text, line));
+    let mend = note
+        .mend
+        .clone()
+        .map(|mend| (mend.label(), field.on_press(move |text, _| mend.change(text, &words))));
+    html! {
+        <p class="editor-note">
+            <button type="button" class="link" onclick={go}>{ strings::line(line) }</button>
+            { ": " }
+            { with_code(&note.message) }
+            if let Some((label, onclick)) = mend {
+                <button type="button" class="plain" {onclick}>{ with_code(&label) }</button>
+            }
+        </p>
+    }
+}

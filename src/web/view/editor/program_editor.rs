@@ -1,0 +1,85 @@
+//! Arranges the editor: a real text field over coloured lines, then the errors, then the words.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use lockscope_editor::{LineMark, Mistake, Word};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use super::field::Field;
+use super::lines::{lines, marks_in_words};
+use super::notes::{note_list, use_notes};
+use super::words::Words;
+
+#[derive(Properties, PartialEq)]
+pub struct ProgramEditorProps {
+    /// The text field's id. The ids of the other parts begin with it.
+    pub id: AttrValue,
+    /// The text field's name.
+    pub label: AttrValue,
+    /// The caller owns the text. `use_draft` keeps it across visits.
+    pub text: AttrValue,
+    /// Gets the whole text after each key. The caller passes it back unchanged.
+    pub on_change: Callback<String>,
+    /// Ctrl+Enter, or Command+Enter.
+    #[prop_or_default]
+    pub on_submit: Callback<()>,
+    pub words: Rc<Vec<Word>>,
+    /// What the compiler says about `text`.
+    #[prop_or_default]
+    pub mistakes: Vec<Mistake>,
+    #[prop_or_default]
+    pub marks: Vec<LineMark>,
+    /// Whether to offer rewrites. A text that is no program needs none.
+    #[prop_or(true)]
+    pub rewrites: bool,
+}
+
+#[component]
+pub fn ProgramEditor(props: &ProgramEditorProps) -> Html {
+    let ProgramEditorProps { id, label, text, words, mistakes, marks, .. } = props;
+    let (node, has_caret) = (use_node_ref(), use_memo((), |()| Cell::new(false)));
+    // A text from the caller has no caret of the user's.
+    if node.cast::<HtmlTextAreaElement>().is_some_and(|field| field.value() != text.as_str()) {
+        has_caret.set(false);
+    }
+    let field = Field { node, has_caret: has_caret.clone(), on_change: props.on_change.clone() };
+    let notes = use_notes(text, mistakes, props.rewrites.then(|| words.clone()));
+    let on_submit = props.on_submit.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+            event.prevent_default();
+            on_submit.emit(());
+        }
+    });
+    html! {
+        <div class="editor">
+            <div class="editor-field" dir="ltr" translate="no">
+                { lines(text, words, marks, &notes) }
+                <textarea
+                    ref={&field.node}
+                    {id}
+                    value={text}
+                    aria-label={label}
+                    aria-describedby={format!("{id}-notes")}
+                    aria-invalid={(!notes.is_empty()).then_some("true")}
+                    autocapitalize="none"
+                    autocomplete="off"
+                    autocorrect="off"
+                    spellcheck="false"
+                    oninput={field.on_input()}
+                    onfocus={move |_| has_caret.set(true)}
+                    {onkeydown}
+                />
+            </div>
+            <div id={format!("{id}-notes")}>
+                { note_list(&notes, words, &field) }
+                { marks_in_words(marks) }
+            </div>
+            if !words.is_empty() {
+                <Words {id} {words} {field} />
+            }
+        </div>
+    }
+}

@@ -1,0 +1,79 @@
+//! The words to insert, with their help. They are one stop for Tab, and arrows move among them.
+
+use std::rc::Rc;
+
+use lockscope_editor::{Word, insertion, strings};
+use lockscope_narrate::isolated;
+use yew::prelude::*;
+
+use super::code_text::with_code;
+use super::field::Field;
+use crate::browser;
+
+#[derive(Properties, PartialEq)]
+pub struct WordsProps {
+    /// The editor's id.
+    pub id: AttrValue,
+    pub words: Rc<Vec<Word>>,
+    pub field: Field,
+}
+
+#[component]
+pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
+    let (chosen, explains_all) = (use_state_eq(|| None::<usize>), use_state_eq(|| false));
+    let current = chosen.filter(|index| *index < words.len());
+    // Only the focus moves the stop for Tab. A resting pointer must not.
+    let focused = use_state_eq(|| 0);
+    let stop = if *focused < words.len() { *focused } else { 0 };
+    let button = |index: usize, word: &Word| {
+        let (chosen, focused, inserted) = (chosen.setter(), focused.setter(), word.clone());
+        let choose = Callback::from(move |()| chosen.set(Some(index)));
+        html! {
+            <button
+                type="button"
+                id={format!("{id}-word-{index}")}
+                tabindex={if stop == index { "0" } else { "-1" }}
+                title={word.help.replace('`', "")}
+                onfocus={choose.reform(move |_| focused.set(index))}
+                onpointerenter={choose.reform(|_| ())}
+                onkeydown={on_arrow(id.clone(), index, words.len())}
+                onclick={field.on_press(move |text, caret| insertion(text, caret, &inserted))}
+            >
+                { isolated(&word.label) }
+            </button>
+        }
+    };
+    let (all, explain) = (*explains_all, explains_all.setter());
+    html! {
+        <>
+            <div class={classes!("editor-words", all.then_some("is-explained"))} role="toolbar" aria-label={strings::WORDS}>
+                for (index, word) in words.iter().enumerate() {
+                    { button(index, word) }
+                    if all {
+                        <span>{ with_code(&word.help) }</span>
+                    }
+                }
+            </div>
+            <p class="editor-help">
+                <span>{ with_code(current.filter(|_| !all).map_or(strings::PRESS_A_WORD, |index| &words[index].help)) }</span>
+                <button type="button" class="link" aria-expanded={all.to_string()} onclick={move |_| explain.set(!all)}>
+                    { strings::EXPLAIN_WORDS }
+                </button>
+            </p>
+        </>
+    }
+}
+
+fn on_arrow(id: AttrValue, index: usize, count: usize) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let next = match event.key().as_str() {
+            "ArrowRight" | "ArrowDown" => index + 1,
+            "ArrowLeft" | "ArrowUp" => index + count - 1,
+            "Home" => 0,
+            "End" => count - 1,
+            _ => return,
+        };
+        event.prevent_default();
+        browser::focus(&format!("{id}-word-{}", next % count));
+    })
+}

@@ -1,0 +1,103 @@
+//! The sandbox's editors: one for each program, and one for the data.
+
+use std::rc::Rc;
+
+use lockscope_editor::{LineMark, Word};
+use lockscope_lesson::sandbox::{Mistakes, data_words, program_words};
+use lockscope_state::strings;
+use yew::prelude::*;
+
+use super::draft::Draft;
+use crate::view::editor::ProgramEditor;
+
+/// What the editors show beside their texts.
+pub struct Texts {
+    id: &'static str,
+    words: Rc<Vec<Word>>,
+    mistakes: Rc<Mistakes>,
+    /// By client.
+    marks: Rc<Vec<Vec<LineMark>>>,
+}
+
+/// `id` begins the ids of the editors.
+#[hook]
+pub fn use_texts(id: &'static str, draft: &Draft) -> Texts {
+    let state = &draft.page.state;
+    Texts {
+        id,
+        words: use_memo(draft.setup.system.clone(), |system| program_words(&state.lesson, system)),
+        mistakes: use_memo(draft.setup.clone(), |setup| setup.mistakes(&state.lesson)),
+        marks: use_memo(state.clone(), |state| state.line_marks()),
+    }
+}
+
+impl Texts {
+    /// The editor for the own program of the client with this index.
+    pub fn program(&self, draft: &Draft, client: usize) -> Html {
+        let label = strings::program_title(&draft.setup, client);
+        let marks = self.marks.get(client).filter(|_| !draft.is_ahead());
+        html! {
+            <div>
+                { head(draft, &label) }
+                <ProgramEditor
+                    id={format!("{}-program-{client}", self.id)}
+                    {label}
+                    text={draft.setup.program(client).to_owned()}
+                    on_change={draft.typing(move |setup, text| setup.clients[client].program = Some(text))}
+                    on_submit={draft.running(|_, _, ()| ())}
+                    words={&self.words}
+                    mistakes={self.mistakes.programs[client].clone()}
+                    marks={marks.cloned().unwrap_or_default()}
+                />
+            </div>
+        }
+    }
+
+    /// The editor for the cells, tables and rows.
+    pub fn data(&self, draft: &Draft) -> Html {
+        html! {
+            <div class="client">
+                { head(draft, strings::FIRST_DATA) }
+                <ProgramEditor
+                    id={format!("{}-data", self.id)}
+                    label={strings::FIRST_DATA}
+                    text={draft.setup.data.clone()}
+                    on_change={draft.typing(|setup, text| setup.data = text)}
+                    on_submit={draft.running(|_, _, ()| ())}
+                    words={Rc::new(data_words())}
+                    mistakes={self.mistakes.data.clone()}
+                    rewrites=false
+                />
+            </div>
+        }
+    }
+}
+
+/// Each editor has the buttons, because the others may be out of sight.
+fn head(draft: &Draft, title: &str) -> Html {
+    let running = draft.running.clone();
+    let discard = draft.running(move |setup, _, _| setup.clone_from(&running));
+    html! {
+        <>
+            <div class="client-row text-head">
+                <h2>{ title }</h2>
+                if draft.is_ahead() {
+                    <button type="button" class="link" onclick={discard}>{ strings::DISCARD_DRAFT }</button>
+                }
+                <button
+                    type="button"
+                    class="plain"
+                    aria-disabled={(!draft.is_ahead()).then_some("true")}
+                    aria-keyshortcuts="Control+Enter"
+                    title={strings::RUN_KEYS}
+                    onclick={draft.running(|_, _, _| ())}
+                >
+                    { strings::RUN_DRAFT }
+                </button>
+            </div>
+            if let Some(why) = draft.refusal() {
+                <p class="wrong" aria-hidden="true">{ strings::not_built(why) }</p>
+            }
+        </>
+    }
+}
