@@ -157,7 +157,7 @@ impl Arena {
         if !is_whole || referee.is_cut_short && !strikes.is_empty() {
             return None;
         }
-        self.goals.hit(&self.compiled, (&world, referee), strikes.len())
+        self.goals.hit(&self.compiled, (&world, referee), &strikes)
     }
 
     /// The rest of a run, and the world at its end.

@@ -10,6 +10,9 @@ use lockscope_core::sim::{
 };
 use lockscope_core::systems::{Body, Locks};
 
+use crate::faults::Kind;
+use crate::strike::Strike;
+
 /// The goals that have a word of their own.
 pub const GOALS: [&str; 7] =
     ["harm", "corruption", "overlap", "stall", "missed", "final", "unfinished"];
@@ -27,6 +30,7 @@ enum Variable {
     /// An index into the counters of events.
     Events(usize),
     Faults,
+    LateStarts,
 }
 
 /// A kind of event at one node.
@@ -86,12 +90,12 @@ impl Goals {
         }
     }
 
-    /// The first condition that is true at the end of a run with so many faults.
+    /// The first condition that is true at the end of a run with these faults.
     pub fn hit(
         &self,
         compiled: &Compiled,
         (world, referee): (&World<Locks>, Referee),
-        faults: usize,
+        strikes: &[Strike],
     ) -> Option<Hit> {
         let Referee { judge, counts, .. } = referee;
         let needs_verdict = |what| matches!(what, Variable::Verdict(_) | Variable::Figure(_));
@@ -110,7 +114,10 @@ impl Goals {
                 Variable::Unfinished(None) => world.unfinished().len() as i64,
                 Variable::Unfinished(Some(client)) => world.unfinished().contains(&client).into(),
                 Variable::Events(index) => counts[index],
-                Variable::Faults => faults as i64,
+                Variable::Faults => strikes.len() as i64,
+                Variable::LateStarts => {
+                    strikes.iter().filter(|strike| strike.kind == Kind::LateStart).count() as i64
+                }
             };
         }
         let goal = self.conditions.iter().position(|condition| condition.eval(&values) != 0)?;
@@ -141,6 +148,7 @@ fn named_variables(names: &Names) -> Vec<(String, Variable)> {
         ("final", Variable::Verdict(|verdict| verdict.final_broken.unwrap_or(0))),
         ("unfinished", Variable::Unfinished(None)),
         ("faults", Variable::Faults),
+        ("late_starts", Variable::LateStarts),
     ];
     let keys = figures(&Judgement::default()).into_iter().map(|figure| figure.0);
     let cells = names.cells.iter().map(String::as_str).chain(["done"]);

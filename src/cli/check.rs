@@ -9,6 +9,7 @@ use lockscope_site::{Folder, parallel, read_playground};
 use super::args::Args;
 use super::lesson_file::{draft, located};
 use super::output::{Report, clean};
+use super::problem_file::{self, is_problem, objection};
 
 /// The text for `--help`.
 pub const HELP: &str = "\
@@ -17,6 +18,7 @@ lockscope check PATH...
 Checks lesson files, and all lessons in a folder except README.md. Runs every variant and assertion.
 Prints each error as file:line:column, including anything that a published lesson still needs.
 In a folder, it also plays the guided round of playground.toml.
+For a problem, it attacks the starter and each solution. Each of them counts as one assertion.
 `run` and `search` need only a scenario. The last line is
 N lessons, N assertions passed, N failed
 ";
@@ -30,7 +32,7 @@ pub fn command(arguments: &[&str]) -> Report {
         Ok(args) => args.plain,
         Err(message) => return Report::usage(message),
     };
-    let mut totals = CheckTotals::default();
+    let mut totals = CheckTotals { attacks: true, ..CheckTotals::default() };
     for path in paths {
         totals.path(path);
     }
@@ -50,6 +52,8 @@ struct CheckTotals {
     passed: usize,
     failed: usize,
     unreadable: bool,
+    /// Whether to attack the programs of problems. That takes seconds.
+    attacks: bool,
     out: String,
     errors: Vec<String>,
     /// The id, edition and file of each lesson so far.
@@ -58,17 +62,23 @@ struct CheckTotals {
 
 impl CheckTotals {
     fn path(&mut self, path: &str) {
+        if is_problem(path) {
+            return self.problem(path);
+        }
         if path == "-" || !Path::new(path).is_dir() {
             return self.add(CheckTotals::of_file(path));
         }
         let folder = Folder::Disk(path.into());
-        let found = match folder.list() {
+        let mut found = match folder.list() {
             Ok(found) => found,
             Err(why) => {
                 return self.refuse(vec![format!("{path}: this folder cannot be read: {why}")]);
             }
         };
-        if found.lessons.is_empty() {
+        let listed = folder.problem_files().unwrap_or_default();
+        let is_one = |name: &mut String| listed.contains(name) || is_problem(&folder.shown(name));
+        let problems = Vec::from_iter(found.others.extract_if(.., is_one));
+        if found.lessons.is_empty() && problems.is_empty() {
             self.refuse(vec![format!("{path}: there is no lesson in this folder")]);
         }
         for file in parallel::map(&found.lessons, |name| CheckTotals::of_file(&folder.shown(name)))
@@ -76,6 +86,14 @@ impl CheckTotals {
             self.add(file);
         }
         self.playground(&folder);
+        problems.iter().for_each(|name| self.problem(&folder.shown(name)));
+        // Only a repeated id is left to find.
+        if !self.unreadable
+            && let Err(why) = folder.problems()
+        {
+            self.failed += 1;
+            self.refuse(vec![why]);
+        }
         if let [first, more @ ..] = found.others.as_slice() {
             let first = folder.shown(first);
             let more =
@@ -90,6 +108,29 @@ impl CheckTotals {
         if let Err(errors) = read_playground(folder) {
             self.failed += 1;
             self.refuse(errors.lines().map(String::from).collect());
+        }
+    }
+
+    fn problem(&mut self, file: &str) {
+        match problem_file::read(file) {
+            Ok(read) if self.attacks => {
+                let objections =
+                    read.examples.iter().filter_map(|one| objection(file, &read.problem, one));
+                let objections = Vec::from_iter(objections);
+                let (passed, failed) = (read.examples.len() - objections.len(), objections.len());
+                self.add(CheckTotals {
+                    passed,
+                    failed,
+                    errors: objections,
+                    ..CheckTotals::default()
+                });
+                self.say(&format!("{file}: {passed} passed, {failed} failed"));
+            }
+            Ok(_) => {}
+            Err(errors) => {
+                self.failed += 1;
+                self.refuse(errors);
+            }
         }
     }
 

@@ -8,6 +8,7 @@
 //! Results go to standard output. Errors go to standard error, in plain words.
 
 mod args;
+mod attack;
 mod build;
 mod built_in;
 mod check;
@@ -18,6 +19,7 @@ mod list;
 mod new;
 mod output;
 mod pack;
+mod problem_file;
 mod progress;
 mod race;
 mod replay;
@@ -49,6 +51,7 @@ const COMMANDS: &[Subcommand] = &[
     Subcommand { name: "build", help: build::HELP, run: build::command },
     Subcommand { name: "run", help: run::HELP, run: run::command },
     Subcommand { name: "search", help: search::HELP, run: search::command },
+    Subcommand { name: "attack", help: attack::HELP, run: attack::command },
     Subcommand { name: "sweep", help: sweep::HELP, run: sweep::command },
     Subcommand { name: "race", help: race::HELP, run: race::command },
     Subcommand { name: "check", help: check::HELP, run: check::command },
@@ -62,27 +65,29 @@ const HELP: &str = "\
 Lockscope shows why a distributed lock is not a mutex.
 
 lockscope serve [DIR]   Show the lessons in your browser: the built-in ones, or those of a folder.
-lockscope list          List the built-in lessons.
+lockscope list          List the built-in lessons and problems.
 lockscope new           Start a folder of your own lessons.
 lockscope build DIR     Make a site of a folder of lessons.
 
 lockscope run FILE      Run a lesson and print what happens.
 lockscope search FILE   Look for the fewest faults that break a scenario.
+lockscope attack PROBLEM PROGRAM
+                        Attack your own solution of a problem.
 lockscope sweep FILE    Vary a setting or a fault over thousands of runs.
 lockscope race FILE     Apply the same faults to several designs, and print a scoreboard.
-lockscope check PATH... Check lessons and run every assertion in them.
+lockscope check PATH... Check lessons and problems, and run every assertion in them.
 lockscope replay FILE.. Compare the simulated servers with transcripts of real servers.
 lockscope link FILE     Print the address that shows a run.
 lockscope pack FILE     Print a lesson as the page fetches it.
 lockscope schema        Print the grammar of lessons and edits as JSON.
 lockscope help [PAGE]   Print this text, or a page of the manual: own-lessons, writing, format,
                         settings, programs, assertions, teaching-material, examples,
-                        command-line, hosting, sweeps, model, verdict or upgrading.
+                        command-line, hosting, problems, sweeps, model, verdict or upgrading.
 
 `lockscope run --help` says more about one command.
 FILE may be the name of a built-in lesson, an exported run, or `-` for standard input.
 
-Exit code: 0 success; 1 a check or replay failed, or a search reached its goal;
+Exit code: 0 success; 1 a check, replay or solution failed, or a search reached its goal;
            2 bad usage, unreadable input or a bad edit.
 ";
 

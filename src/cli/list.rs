@@ -1,4 +1,4 @@
-//! `lockscope list`: prints the names of the built-in lessons.
+//! `lockscope list`: prints the names of the built-in lessons and problems.
 
 use super::built_in;
 use super::lesson_file::published;
@@ -9,6 +9,7 @@ pub const HELP: &str = "\
 lockscope list [NAME]
 
 Lists the built-in lessons and cases. Each name can stand in place of a FILE.
+Also lists the problems for `lockscope attack`.
 With a NAME or a FILE, lists that lesson's variants.
 ";
 
@@ -31,7 +32,16 @@ fn lessons() -> Result<String, Vec<String>> {
         let list = if lesson.report.is_some() { &mut cases } else { &mut lessons };
         *list += &row(&id, &lesson.title);
     }
-    Ok(format!("Lessons\n{lessons}\nReported cases\n{cases}\nRun one with `lockscope run NAME`.\n"))
+    let problems = folder.problems().map_err(|why| vec![why])?;
+    let problems: String = problems
+        .iter()
+        .zip(1..)
+        .map(|(one, n)| row(&one.id, &format!("{n}. {}", one.title)))
+        .collect();
+    Ok(format!(
+        "Lessons\n{lessons}\nReported cases\n{cases}\nRun one with `lockscope run NAME`.\n\n\
+         Problems\n{problems}\nRead one with `lockscope attack NAME --show task`.\n"
+    ))
 }
 
 fn variants(name: &str) -> Result<String, Vec<String>> {

@@ -36,7 +36,7 @@ pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 pub use figures::{FIGURES, Figure, figures};
 pub use file::{
     Checked, Draft, Located, ReadError, check, draft, draft_of_bytes, id_of_stem, parse,
-    plain_toml, read, read_for_page, schema, schema_of,
+    plain_toml, read, read_for_page, scenario_without_clients, schema, schema_of,
 };
 pub use misconception::{MISCONCEPTIONS, misconception};
 pub use model::{

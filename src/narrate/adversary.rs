@@ -3,11 +3,13 @@
 use lockscope_adversary::{Allowance, Attack, AttackFault, Kind, Scope, Search};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Edit, EditTarget, Names, NodeKind, Run};
-use lockscope_core::sim::Micros;
+use lockscope_core::sim::{MessageInfo, Micros};
+use lockscope_core::systems::Body;
 
 use super::articles::with_article;
 use super::edit::{edit_sentence, edit_text};
-use super::format::{and, capital, count, span, tally};
+pub use super::format::{and, capital};
+use super::format::{count, span, tally};
 use super::result::result;
 
 /// A kind of fault in the plural: `lost messages`.
@@ -43,7 +45,8 @@ pub fn attack_sentence(run: &Run, attack: &Attack) -> String {
     }
 }
 
-fn clause(run: &Run, fault: &AttackFault) -> Option<String> {
+/// One fault, as a part of a sentence.
+pub fn clause(run: &Run, fault: &AttackFault) -> Option<String> {
     let (names, edits) = (run.names(), run.compiled.edits.get(fault.edits.clone())?);
     let first = edits.first()?;
     let text = |template: &str| edit_text(names, first, template);
@@ -69,18 +72,25 @@ fn message(run: &Run, edit: &Edit) -> Option<String> {
     let index = record.messages.iter().position(|m| (m.from, m.to, m.number) == address)?;
     let sent = &record.messages[index];
     let text = |template: &str| edit_text(names, edit, template);
-    let is_for_client = names.node(sent.to).kind == NodeKind::Client;
-    let request = record.messages[..index].iter().rfind(|earlier| {
-        (earlier.from, earlier.conn, earlier.body.request)
-            == (sent.to, sent.conn, sent.body.request)
-    });
-    let named = request.filter(|_| is_for_client && sent.body.request > 0);
+    let named = request_of(run, index);
     let about = named.unwrap_or(sent);
     let (name, at) = (about.body.name, span(record.event(about.sent).at));
     Some(match named {
         Some(_) => format!("{} “{name}” at {at}", text("{node}’s reply to {peer}’s")),
         None => format!("{} “{name}” to {} at {at}", text("{node}’s"), text("{peer}")),
     })
+}
+
+/// The client's request that the message with this index answers.
+pub fn request_of(run: &Run, index: usize) -> Option<&MessageInfo<Body>> {
+    let (names, record) = (run.names(), &run.record);
+    let sent = &record.messages[index];
+    let is_for_client = names.node(sent.to).kind == NodeKind::Client;
+    let request = record.messages[..index].iter().rfind(|earlier| {
+        (earlier.from, earlier.conn, earlier.body.request)
+            == (sent.to, sent.conn, sent.body.request)
+    });
+    request.filter(|_| is_for_client && sent.body.request > 0)
 }
 
 /// What the attack achieves, in a few words.

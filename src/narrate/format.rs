@@ -133,7 +133,7 @@ pub fn stopped(how: Halt) -> &'static str {
 }
 
 /// `A`, `A and B`, `A, B and C`.
-pub(super) fn and(items: &[String]) -> String {
+pub fn and(items: &[String]) -> String {
     match items {
         [] => String::new(),
         [one] => one.clone(),
@@ -150,7 +150,7 @@ pub(super) fn count(n: usize) -> String {
 
 /// Capitalises the first letter if it is ASCII. Unicode case tables would add 20 kB to the page. A
 /// name such as `iOS app` stays unchanged.
-pub(super) fn capital(text: &str) -> String {
+pub fn capital(text: &str) -> String {
     let word = text.split(' ').next().unwrap_or_default();
     if word.chars().any(|c| c.is_ascii_uppercase()) {
         return text.into();

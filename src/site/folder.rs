@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use lockscope_lesson::{self as lesson, Draft, input};
+use lockscope_problem::{Problem, ProblemFile};
 
 use super::files::{Files, about};
 
@@ -79,6 +80,53 @@ impl Folder {
             }
         };
         draft.map_err(|why| format!("{}: {why}", self.shown(name)))
+    }
+
+    /// The TOML files in `problems/`, in the order of their names.
+    ///
+    /// # Errors
+    /// The folder cannot be read.
+    #[doc(hidden)]
+    pub fn problem_files(&self) -> Result<Vec<String>, String> {
+        let is_problem = |name: &String| {
+            let name = name.to_lowercase();
+            name.starts_with("problems/") && name.trim_end_matches(".txt").ends_with(".toml")
+        };
+        Ok(self.list()?.others.into_iter().filter(is_problem).collect())
+    }
+
+    /// Parses a problem file.
+    ///
+    /// # Errors
+    /// One line for each error, with its file and position.
+    #[doc(hidden)]
+    pub fn problem(&self, name: &str) -> Result<ProblemFile, String> {
+        let shown = self.shown(name);
+        let text = self.text(name)?.ok_or_else(|| format!("{shown}: there is no such file"))?;
+        ProblemFile::read(name, text.as_bytes()).map_err(|errors| {
+            Vec::from_iter(errors.iter().map(|error| format!("{shown}:{error}"))).join("\n")
+        })
+    }
+
+    /// All problems in the order of their numbers, without their solutions.
+    ///
+    /// # Errors
+    /// A file is wrong, or two have the same id.
+    #[doc(hidden)]
+    pub fn problems(&self) -> Result<Vec<Problem>, String> {
+        let mut problems: Vec<Problem> = Vec::new();
+        for name in self.problem_files()? {
+            let problem = self.problem(&name)?.problem;
+            if problems.iter().any(|other| other.id == problem.id) {
+                let (file, id) = (self.shown(&name), problem.id);
+                return Err(format!(
+                    "{file}:1:1: another problem has the id `{id}`; rename one file"
+                ));
+            }
+            problems.push(problem);
+        }
+        problems.sort_by_key(|problem| problem.number.unwrap_or(u32::MAX));
+        Ok(problems)
     }
 
     /// The text of a file, or `None` if the folder has no such file.

@@ -4,13 +4,21 @@ use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario, StepSpec};
 use lockscope_core::sim::{Micros, Table};
 use toml::de::DeValue;
 
-use super::toml_reader::{FrontMatterReader, SCENARIO_NAME, TomlValue, short};
+use super::toml_reader::{Fields, FrontMatterReader, SCENARIO_NAME, TomlValue, short};
 
 /// The maximum number of copies of a client. More would exceed a scenario's node limit.
 pub const MOST_COPIES: u32 = 60;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn scenario(&mut self, value: &TomlValue<'_>) -> Option<Scenario> {
+        self.scenario_with(value, |reader, f| reader.required(f, "clients", Self::clients))
+    }
+
+    pub(super) fn scenario_with(
+        &mut self,
+        value: &TomlValue<'_>,
+        clients: fn(&mut Self, &mut Fields<'_, '_>) -> Option<Table<String, ClientSpec>>,
+    ) -> Option<Scenario> {
         let mut f = self.table(value, SCENARIO_NAME)?;
         let system = self.required(&mut f, "system", Self::words);
         let until = self.optional(&mut f, "until", Self::span_text);
@@ -28,7 +36,7 @@ impl FrontMatterReader<'_, '_> {
         let currency = self.optional(&mut f, "currency", Self::words);
         let steps = self.optional(&mut f, "steps", Self::given_steps).unwrap_or_default();
         let hidden = self.optional(&mut f, "hidden", Self::names).unwrap_or_default();
-        let clients = self.required(&mut f, "clients", Self::clients);
+        let clients = clients(self, &mut f);
         self.rest(f);
         Some(Scenario {
             system: system?,

@@ -1,0 +1,111 @@
+//! `lockscope attack`: lets the adversary attack a learner's solution of a problem.
+
+mod json;
+mod text;
+
+use lockscope_editor::notes;
+use lockscope_lesson::input;
+use lockscope_problem::{Problem, RoleMistake, Verdict};
+
+use super::args::Args;
+use super::output::Report;
+use super::problem_file::problem;
+use super::watched_search::watched_search;
+
+/// The text for `--help`.
+pub const HELP: &str = "\
+lockscope attack PROBLEM PROGRAM... [--format FORMAT]
+lockscope attack PROBLEM --show PART
+
+Attacks your solution of a problem. Prints the smallest attack, or the bounds of the pass.
+PROBLEM is a name or number from `lockscope list`, or a problem file.
+PROGRAM is a text file, or `-` for standard input. Give one for each role of the problem.
+
+  --format FORMAT   text; json; or log, which adds the events of the attack to the text. [text]
+  --show PART       Print the task or the hints, and attack nothing.
+
+Exit code: 0 a pass; 1 an attack, or a partial answer; 2 a mistake in a file, or bad usage.
+`lockscope help problems` says more.
+";
+
+/// Runs the command.
+pub fn command(arguments: &[&str]) -> Report {
+    attack(arguments).unwrap_or_else(|refusal| refusal)
+}
+
+fn attack(arguments: &[&str]) -> Result<Report, Report> {
+    let args = Args::parse(arguments, &["--format", "--show"]).map_err(Report::usage)?;
+    let format = args.one("--format").map_err(Report::usage)?.unwrap_or("text");
+    if !["text", "json", "log"].contains(&format) {
+        return Err(Report::usage(format!(
+            "There is no format `{format}`; use text, json or log."
+        )));
+    }
+    let [name, files @ ..] = &args.plain[..] else {
+        return Err(Report::usage("`lockscope attack` takes a PROBLEM and a PROGRAM."));
+    };
+    if args.plain.iter().filter(|file| **file == "-").count() > 1 {
+        return Err(Report::usage("Only one file can come from standard input."));
+    }
+    let problem = problem(name).map_err(Report::refused)?;
+    match (args.one("--show").map_err(Report::usage)?, files, format) {
+        (None, ..) => {}
+        (Some("task"), [], "text") => return Ok(Report::done(text::task(&problem))),
+        (Some("hints"), [], "text") => return Ok(Report::done(text::hints(&problem))),
+        _ => return Err(Report::usage("`--show` takes task or hints, and no PROGRAM or format.")),
+    }
+    if files.len() != problem.roles.len() {
+        let wanted = Vec::from_iter(
+            problem.roles.iter().map(|role| format!("one PROGRAM for the {}", role.name)),
+        );
+        return Err(Report::refused(vec![
+            format!("This problem takes {}.", wanted.join(", then ")),
+            format!("`lockscope attack {name} --show task` prints the task."),
+        ]));
+    }
+    let programs = files.iter().map(|file| program(file)).collect::<Result<Vec<_>, _>>()?;
+    let brief = problem.brief(&programs).map_err(|mistakes| {
+        let errors = complaints(&problem, files, &programs, &mistakes);
+        let out = if format == "json" { json::refusal(&problem, &errors) } else { String::new() };
+        Report { out, ..Report::refused(errors) }
+    })?;
+    let search = watched_search(&brief).map_err(|why| Report::refused(vec![why]))?;
+    let report = lockscope_problem::Report::of(&problem, &programs, &search);
+    let out = match format {
+        "json" => json::report(&problem, &report, &search),
+        "log" => text::events(&search) + &text::report(&problem, &programs, &report),
+        _ => text::report(&problem, &programs, &report),
+    };
+    Ok(Report {
+        out,
+        errors: Vec::new(),
+        code: u8::from(!matches!(report.verdict, Verdict::Passed(_))),
+    })
+}
+
+fn program(file: &str) -> Result<String, Report> {
+    let text = input::bytes(file).and_then(|bytes| input::text(&bytes).map_err(|e| e.message));
+    let text = text.map_err(|why| Report::refused(vec![format!("{file}: {why}")]))?;
+    // A program from a manual or a chat may still have its code fence. The lines keep their numbers.
+    let lines = text.lines().map(|line| if line.starts_with("```") { "" } else { line });
+    Ok(Vec::from_iter(lines).join("\n").replace('\t', "    "))
+}
+
+/// The editor's notes, as `file:line: …`.
+fn complaints(
+    problem: &Problem,
+    files: &[&str],
+    programs: &[String],
+    mistakes: &[RoleMistake],
+) -> Vec<String> {
+    let mut errors = Vec::new();
+    for (role, (file, program)) in files.iter().zip(programs).enumerate() {
+        let own = Vec::from_iter(
+            mistakes.iter().filter(|one| one.role == role).map(|one| one.mistake.clone()),
+        );
+        let notes = notes(program, &own, Some(&problem.words()));
+        errors
+            .extend(notes.iter().map(|note| format!("{file}:{}: {}", note.line + 1, note.message)));
+    }
+    errors
+}

@@ -1,0 +1,61 @@
+//! Loads a problem for a command, and tests what its file claims.
+
+use std::ops::ControlFlow;
+use std::path::Path;
+
+use lockscope_adversary::search_on_all_cores;
+use lockscope_core::sim::meant;
+use lockscope_lesson::{id_of_stem, input};
+use lockscope_problem::{Example, Problem, ProblemFile, Report};
+
+use super::built_in;
+use super::lesson_file::located;
+
+/// Loads a file. If no file has this name, it may be the id or the number of a built-in problem.
+pub fn problem(name: &str) -> Result<Problem, Vec<String>> {
+    if name == "-" || name.contains(['/', '\\', '.']) || Path::new(name).is_file() {
+        return Ok(read(name)?.problem);
+    }
+    let folder = built_in::lessons();
+    let files = folder.problem_files().map_err(|why| vec![why])?;
+    let stems =
+        files.iter().filter_map(|file| Some((Path::new(file).file_stem()?.to_str()?, file)));
+    let number = format!("{name:0>2}-");
+    match stems
+        .clone()
+        .find(|(stem, _)| id_of_stem(stem) == id_of_stem(name) || stem.starts_with(&number))
+    {
+        Some((_, file)) => Ok(folder.problem(file).map_err(|why| vec![why])?.problem),
+        None => {
+            let meant = meant(name, stems.map(|(stem, _)| id_of_stem(stem)));
+            Err(vec![format!(
+                "{name}: there is no such file, and `lockscope list` has no such problem{meant}"
+            )])
+        }
+    }
+}
+
+pub fn read(file: &str) -> Result<ProblemFile, Vec<String>> {
+    let bytes = input::bytes(file).map_err(|why| vec![format!("{file}: {why}")])?;
+    ProblemFile::read(file, &bytes).map_err(|errors| located(file, &errors))
+}
+
+/// Whether a TOML file has a role, which no scenario has. A pipe can be read only once, so it is none.
+pub fn is_problem(file: &str) -> bool {
+    let text = || input::text(&input::bytes(file).ok()?).ok();
+    file.to_lowercase().contains(".toml")
+        && Path::new(file).is_file()
+        && text().is_some_and(|text| text.lines().any(|line| line.trim().starts_with("[[role")))
+}
+
+/// Attacks an example. The result says how it differs from its author's claim.
+pub fn objection(file: &str, problem: &Problem, example: &Example) -> Option<String> {
+    let brief = problem.brief(&example.programs).map_err(|all| all[0].mistake.message.clone());
+    match brief.and_then(|brief| search_on_all_cores(&brief, |_| ControlFlow::Continue(()))) {
+        Ok(search) => Some(format!(
+            "{file}:{}",
+            example.objection(&Report::of(problem, &example.programs, &search))?
+        )),
+        Err(why) => Some(format!("{file}: {why}")),
+    }
+}

@@ -1,0 +1,61 @@
+//! Puts a data set's numbers and the roles' clients into the problem's scenario.
+
+use lockscope_core::run::{ClientSpec, Scenario};
+use lockscope_core::sim::Micros;
+use lockscope_narrate::adversary::capital;
+
+use super::form::{Form, Numbers, numbers_at};
+use super::goals::requirements;
+use super::place::Flaw;
+use crate::model::{DataSet, Role};
+
+pub(super) fn data_set(
+    form: &Form,
+    index: usize,
+    shared: &Scenario,
+    roles: &[Role],
+) -> Result<DataSet, Flaw> {
+    let (data, mut scenario) = (&form.data[index], shared.clone());
+    let path = |key: &str| format!("data.{index}.{key}");
+    let duration = |key: &str, text: &String| {
+        Micros::read(text).map(|_| text.clone()).map_err(|why| Flaw::new(path(key), why))
+    };
+    if let Some(until) = &data.until {
+        scenario.until = duration("until", until)?;
+    }
+    scenario.cells.extend(data.cells.clone());
+    scenario.rows.extend(data.rows.clone());
+    for (name, time) in &data.takes {
+        let unknown =
+            || Flaw::unknown(path("takes"), "step", name, shared.steps.keys().map(String::as_str));
+        let step = scenario.steps.get_mut(name).ok_or_else(unknown)?;
+        step.program.insert(0, format!("work {}", duration("takes", time)?));
+    }
+    // A list may leave out the last roles, but no single client.
+    let fits = |key: &str, length: usize| {
+        let clients =
+            |count: usize| roles[..count].iter().map(|role| role.clients.len()).sum::<usize>();
+        let message = format!("found {length} values, expected one for each client");
+        (0..=roles.len())
+            .find(|count| clients(*count) == length)
+            .ok_or(Flaw::new(path(key), message))
+    };
+    fits("starts", data.starts.len())?;
+    for (name, numbers) in &data.inputs {
+        if let Numbers::Each(list) = numbers {
+            fits(&format!("inputs.{name}"), list.len())?;
+        }
+    }
+    for (place, id) in roles.iter().flat_map(|role| &role.clients).enumerate() {
+        let client = ClientSpec {
+            label: Some(Vec::from_iter(id.split('-').map(capital)).join(" ")),
+            start: data.starts.get(place).map(|start| duration("starts", start)).transpose()?,
+            inputs: numbers_at(&data.inputs, place),
+            program: vec![String::new()],
+            ..ClientSpec::default()
+        };
+        scenario.clients.insert(id.clone(), client);
+    }
+    let requirements = requirements(&form.goal, data, &scenario, roles)?;
+    Ok(DataSet { about: data.about.clone(), scenario, requirements })
+}

@@ -1,0 +1,44 @@
+//! The programs in a problem file, and what their author claims about them.
+
+use lockscope_lesson::{Located, SourcePosition};
+
+use crate::report::{Report, Verdict};
+
+/// The starter, a right solution or a wrong one.
+#[derive(Clone, Debug)]
+pub struct Example {
+    /// The author's name for it.
+    pub title: String,
+    /// One for each role.
+    pub programs: Vec<String>,
+    /// Whether it must pass. Otherwise the adversary must find an attack.
+    pub is_right: bool,
+    /// Words that its report must have.
+    pub(super) words: Option<String>,
+    pub(super) place: SourcePosition,
+}
+
+impl Example {
+    /// How the report on these programs differs from the author's claim.
+    pub fn objection(&self, report: &Report) -> Option<Located> {
+        let (passes, more) = match &report.verdict {
+            Verdict::Passed(pass) => (Some(true), pass.remark.clone().unwrap_or_default()),
+            Verdict::Failed(failure) => (
+                Some(false),
+                format!("{} {} {}", failure.run.attack, failure.result, failure.clues.join(" ")),
+            ),
+            Verdict::Partial(why) => (None, why.clone()),
+        };
+        let said = format!("{} {more}", report.headline);
+        let claim = match &self.words {
+            _ if passes != Some(self.is_right) => {
+                if self.is_right { "pass" } else { "fail" }.into()
+            }
+            Some(words) if !said.contains(words) => format!("get the words “{words}”"),
+            _ => return None,
+        };
+        let message =
+            format!("“{}” should {claim}, but its report is: {}", self.title, said.trim_end());
+        Some(Located { place: self.place, message })
+    }
+}

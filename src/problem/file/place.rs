@@ -1,0 +1,64 @@
+//! Finds the line of a key in a problem file.
+
+use lockscope_core::sim::instead;
+use lockscope_lesson::{Located, SourcePosition};
+use toml::de::{DeTable, DeValue};
+
+/// An error at a key, such as `goal.0.holds`.
+pub(super) struct Flaw {
+    pub path: String,
+    pub message: String,
+}
+
+impl Flaw {
+    pub fn new(path: impl Into<String>, message: impl Into<String>) -> Flaw {
+        Flaw { path: path.into(), message: message.into() }
+    }
+
+    pub fn unknown<'n>(
+        path: String,
+        what: &str,
+        name: &str,
+        known: impl IntoIterator<Item = &'n str>,
+    ) -> Flaw {
+        Flaw::new(
+            path,
+            format!("there is no {what} `{name}`{}", instead(name, &format!("{what}s"), known)),
+        )
+    }
+
+    pub fn located(self, text: &str) -> Located {
+        Located { place: position(text, offset(text, &self.path)), message: self.message }
+    }
+}
+
+/// Where the value at this path begins, or else the nearest value around it.
+pub(super) fn offset(text: &str, path: &str) -> usize {
+    let root = DeValue::Table(DeTable::parse_recoverable(text).0.into_inner());
+    let (mut value, mut offset, mut rest) = (&root, 0, path);
+    loop {
+        let (key, after) = rest.split_once('.').unwrap_or((rest, ""));
+        // The key of a setting has a dot.
+        let inner = key
+            .parse::<usize>()
+            .map_or_else(|_| value.get(key).or(value.get(rest)), |index| value.get(index));
+        let Some(inner) = inner else { return offset };
+        (value, offset, rest) = (inner.get_ref(), inner.span().start, after);
+    }
+}
+
+pub(super) fn position(text: &str, offset: usize) -> SourcePosition {
+    let mut lines = text[..text.floor_char_boundary(offset)].rsplit('\n');
+    let column = lines.next().unwrap_or_default().chars().count() + 1;
+    SourcePosition { line: lines.count() + 1, column }
+}
+
+/// A position inside the program at this path.
+pub(super) fn in_program(text: &str, path: &str, line: usize, at: usize) -> SourcePosition {
+    let offset = offset(text, path);
+    let start = position(text, offset);
+    match ["'''\n", "\"\"\"\n"].iter().any(|quotes| text[offset..].starts_with(quotes)) {
+        true => SourcePosition { line: start.line + 1 + line, column: at + 1 },
+        false => start,
+    }
+}

@@ -1,0 +1,90 @@
+//! Reads a problem file, and gives each error its line.
+
+use lockscope_lesson::{Located, scenario_without_clients};
+
+use super::assemble::problem;
+use super::example::Example;
+use super::form::Form;
+use super::place::{Flaw, in_program, offset, position};
+use super::trial::trial;
+use crate::attempt::RoleMistake;
+use crate::model::Problem;
+
+/// A problem with its solutions.
+#[derive(Clone, Debug)]
+pub struct ProblemFile {
+    /// What the learner gets.
+    pub problem: Problem,
+    /// The starter, the right solutions and the wrong ones. None has a mistake.
+    pub examples: Vec<Example>,
+}
+
+impl ProblemFile {
+    /// Parses a file and compiles its programs, but attacks none. The file's name gives id and number.
+    ///
+    /// # Errors
+    /// The errors with their lines.
+    pub fn read(name: &str, bytes: &[u8]) -> Result<ProblemFile, Vec<Located>> {
+        let (text, scenario) = scenario_without_clients(bytes)?;
+        let form: Form = toml::from_str(&text).map_err(|error| {
+            let place = position(&text, error.span().map_or(0, |span| span.start));
+            let message = error
+                .message()
+                .replace("unknown field", "found the key")
+                .replace("missing field", "expected the key");
+            vec![Located { place, message }]
+        })?;
+        let located = |flaw: Flaw| vec![flaw.located(&text)];
+        let problem = problem(name, &form, &scenario).map_err(located)?;
+        trial(&problem, &form.data).map_err(located)?;
+        let (mut all, mut errors) = (Vec::new(), Vec::new());
+        for (example, paths) in examples(&text, &form, &problem).map_err(located)? {
+            for RoleMistake { role, mistake } in problem.mistakes(&example.programs) {
+                let place = in_program(&text, &paths[role], mistake.line, mistake.at);
+                errors.push(Located { place, message: mistake.message });
+            }
+            all.push(example);
+        }
+        if errors.is_empty() { Ok(ProblemFile { problem, examples: all }) } else { Err(errors) }
+    }
+}
+
+/// Each example, with the path of each of its programs.
+fn examples(
+    text: &str,
+    form: &Form,
+    problem: &Problem,
+) -> Result<Vec<(Example, Vec<String>)>, Flaw> {
+    let place = |path: &str| position(text, offset(text, path));
+    let roles = || problem.roles.iter().map(|role| role.name.as_str());
+    let paths = Vec::from_iter((0..roles().len()).map(|role| format!("role.{role}.starter")));
+    let starter = Example {
+        title: "The starter".into(),
+        programs: problem.starters(),
+        is_right: false,
+        words: None,
+        place: place(&paths[0]),
+    };
+    let mut all = vec![(starter, paths)];
+    for (key, list, is_right) in [("right", &form.right, true), ("wrong", &form.wrong, false)] {
+        for (index, one) in list.iter().enumerate() {
+            let path = |name: &str| format!("{key}.{index}.{name}");
+            if let Some(name) = one.programs.keys().find(|name| roles().all(|role| role != *name)) {
+                return Err(Flaw::unknown(path(name), "role", name, roles()));
+            }
+            let program = |role: &str| {
+                one.programs.get(role).cloned().ok_or(Flaw::new(
+                    path(""),
+                    format!("expected the key `{role}` with that role’s program"),
+                ))
+            };
+            let programs = roles().map(program).collect::<Result<_, _>>()?;
+            let (title, words) = (one.title.clone(), one.report.clone());
+            all.push((
+                Example { title, programs, is_right, words, place: place(&path("title")) },
+                roles().map(path).collect(),
+            ));
+        }
+    }
+    Ok(all)
+}

@@ -1,0 +1,59 @@
+//! Finds the errors in a problem's scenario, faults and goals, by trying them with empty programs.
+
+use lockscope_adversary::{Attacker, Brief, Target};
+use lockscope_core::run::{ScenarioError, compile};
+use lockscope_core::systems::Registry;
+
+use super::form::DataForm;
+use super::place::Flaw;
+use crate::model::Problem;
+
+pub(super) fn trial(problem: &Problem, forms: &[DataForm]) -> Result<(), Flaw> {
+    for (index, (set, form)) in problem.data_sets.iter().zip(forms).enumerate() {
+        // The compiler reads a step only where a program calls it.
+        let calls = set.scenario.steps.iter().map(|(name, step)| {
+            let result = if step.result.is_some() { "let new = " } else { "" };
+            format!("{result}{name}({})\n", if step.parameter.is_some() { "0" } else { "" })
+        });
+        let calling = problem.scenario(&[calls.collect()], index);
+        if let Some(error) =
+            compile(&calling, &[], &Registry::standard()).err().iter().flatten().next()
+        {
+            return Err(Flaw::new(path(error, index, form), &error.message));
+        }
+        let attack = |goals| {
+            let target = Target { scenario: set.scenario.clone(), edits: Vec::new(), goals };
+            Attacker::new(&Brief { targets: vec![target], ..problem.limits.clone() })
+        };
+        attack(Vec::new()).map_err(|why| Flaw::new("adversary.faults", why))?;
+        for one in &set.requirements {
+            for (key, condition) in [("holds", one.holds.clone()), ("fails", one.broken())] {
+                attack(vec![condition]).map_err(|why| {
+                    // The adversary quotes the condition, which the author has not written in that form.
+                    let why = why.split_once(": ").map_or(&*why, |(_, reason)| reason);
+                    Flaw::new(format!("goal.{}.{key}", one.goal), why)
+                })?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The key in the file that a part of the assembled scenario comes from.
+fn path(error: &ScenarioError, data_set: usize, form: &DataForm) -> String {
+    let whole = error.place.path.join(".");
+    match Vec::from_iter(error.place.path.iter().map(String::as_str))[..] {
+        ["rows", table, ..] if form.rows.contains_key(table) => format!("data.{data_set}.{whole}"),
+        ["cells", cell, ..] if form.cells.contains_key(cell) => format!("data.{data_set}.{whole}"),
+        ["until"] if form.until.is_some() => format!("data.{data_set}.until"),
+        ["steps", step, "program", line] if form.takes.contains_key(step) => {
+            format!(
+                "scenario.steps.{step}.program.{}",
+                line.parse().unwrap_or(0_usize).saturating_sub(1)
+            )
+        }
+        ["clients", _, "inputs", name] => format!("data.{data_set}.inputs.{name}"),
+        ["clients", ..] => "role".into(),
+        _ => format!("scenario.{whole}"),
+    }
+}

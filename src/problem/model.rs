@@ -1,0 +1,88 @@
+//! A problem as the page gets it. It has no solutions.
+
+use lockscope_adversary::Brief;
+use lockscope_core::run::Scenario;
+use lockscope_editor::Word;
+use serde::{Deserialize, Serialize};
+
+use crate::requirement::Requirement;
+use crate::words::Offer;
+
+/// A task for the learner.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Problem {
+    /// The file's name without its number: `take-turns`.
+    pub id: String,
+    /// The number in the file's name.
+    pub number: Option<u32>,
+    /// The title.
+    pub title: String,
+    /// One paragraph.
+    pub story: String,
+    /// What a program must achieve. The last entry is the time limit.
+    pub goal: Vec<String>,
+    /// What the servers, the data and the inputs are.
+    pub world: Vec<String>,
+    /// What the adversary may do.
+    pub faults: Vec<String>,
+    /// The learner writes one program for each.
+    pub roles: Vec<Role>,
+    /// The hints, the gentlest first.
+    pub hints: Vec<String>,
+    /// The lines of the author's shortest solution.
+    pub par: usize,
+    /// The id of the lesson that explains the idea.
+    pub lesson: Option<String>,
+    /// A program must pass on each. There is at least one.
+    pub data_sets: Vec<DataSet>,
+    pub(crate) idea: Option<String>,
+    pub(crate) work_first: Option<String>,
+    pub(crate) offers: Vec<Offer>,
+    /// The brief without its targets.
+    pub(crate) limits: Brief,
+}
+
+/// Clients that run the same program.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Role {
+    /// A noun in lower case: `teller`.
+    pub name: String,
+    /// The node ids: `teller-a`.
+    pub clients: Vec<String>,
+    /// The program with which the learner begins.
+    pub starter: String,
+    /// Whether the program may run for ever.
+    pub endless: bool,
+}
+
+/// The numbers and start times of some runs.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct DataSet {
+    /// What is special about it.
+    pub about: String,
+    /// Its clients have no programs.
+    pub(crate) scenario: Scenario,
+    pub(crate) requirements: Vec<Requirement>,
+}
+
+impl Problem {
+    /// The starter of each role.
+    pub fn starters(&self) -> Vec<String> {
+        self.roles.iter().map(|role| role.starter.clone()).collect()
+    }
+
+    /// The words for the editor: the problem's own, its given steps, and then control flow.
+    pub fn words(&self) -> Vec<Word> {
+        self.offers.iter().map(Offer::word).chain(lockscope_editor::Group::Flow.words()).collect()
+    }
+
+    /// The name of the system, whose code the page must load.
+    pub fn system(&self) -> &str {
+        &self.data_sets[0].scenario.system
+    }
+
+    /// The role of the client with this node id.
+    pub fn role_of(&self, client: &str) -> Option<usize> {
+        self.roles.iter().position(|role| role.clients.iter().any(|id| id == client))
+    }
+}

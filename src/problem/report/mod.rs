@@ -1,0 +1,10 @@
+//! Puts the attack on a learner's program into words.
+
+mod answer;
+mod clues;
+mod faults;
+mod model;
+mod progress;
+mod scene;
+
+pub use model::{Failure, Pass, Report, RoleMark, ShownRun, Verdict};

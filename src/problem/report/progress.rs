@@ -1,0 +1,80 @@
+//! Says where a program is that does not end.
+
+use lockscope_core::sim::{Instr, Limit, Line, ProcId, Trigger, What};
+use lockscope_core::systems::Op;
+use lockscope_editor::MarkKind;
+use lockscope_narrate::adversary::{and, capital};
+use lockscope_narrate::span;
+
+use super::scene::{Scene, is_calling};
+
+/// A limit ends all tasks. So many events earlier, they still have their lines.
+const BEFORE_LIMIT: usize = 50;
+
+impl Scene<'_> {
+    pub fn missing_progress(&mut self) -> String {
+        let told = match self.run.limit() {
+            Some((Limit::Steps, client)) => self.spins(client),
+            Some(_) => self.hurries(),
+            None => self.waits(),
+        };
+        capital(&told.unwrap_or_else(|| "The program does not end.".into()))
+    }
+
+    fn spins(&mut self, client: ProcId) -> Option<String> {
+        let world = self.run.world_at(self.events().next_back()?.0);
+        let tasks = self.run.compiled.plan.procs[usize::from(client.0)].tasks.iter();
+        let loops = tasks.enumerate().filter_map(|(index, task)| {
+            let next = world.next_instruction(client, index)?.1;
+            let last = task.lines.get(next.wrapping_sub(1)).map(|line| &line.instr);
+            let may_wait =
+                matches!(last, None | Some(Instr::Call(_) | Instr::Sleep(_) | Instr::Work(_)));
+            let first = if let Trigger::Spawn { line, .. } = task.trigger { line } else { 0 };
+            Some((may_wait, first + loop_around(&task.lines, next)?))
+        });
+        let line = self.mark(client, loops.min()?.1, MarkKind::Client, " loops without waiting");
+        Some(format!("{line} loops without waiting, so {} never gets further.", self.name(client)))
+    }
+
+    fn hurries(&mut self) -> Option<String> {
+        let (id, event) = self.events().rev().skip(BEFORE_LIMIT).find(|(_, event)| {
+            matches!(event.what, What::Sleep(_) | What::Work(_) | What::Send(..))
+                && self.role(event.node).is_some()
+        })?;
+        let line =
+            self.mark(event.node, self.line_of(id)?, MarkKind::Client, " repeats this too often");
+        Some(format!(
+            "{line} repeats too often to simulate. Wait longer in its loop, as with `sleep 1s`."
+        ))
+    }
+
+    fn waits(&mut self) -> Option<String> {
+        let (run, mut all) = (self.run, Vec::new());
+        let world = run.world_at(self.events().next_back()?.0);
+        for &client in &run.cut_off {
+            if !self.problem.roles[self.role(client)?].endless {
+                let line = world.source_line(client, 0).map_or(0, |place| place.1);
+                let line = self.mark(client, line, MarkKind::Client, " is still here at the end");
+                let does = if run.stuck && is_calling(&world, client, 0) {
+                    "still waits"
+                } else {
+                    "is still"
+                };
+                all.push(format!("{} {does} at {line}", self.name(client)));
+            }
+        }
+        Some(format!("After {}, {}.", span(run.end), and(&all)))
+    }
+}
+
+/// The first written line of the innermost loop around an instruction.
+fn loop_around(lines: &[Line<Op>], place: usize) -> Option<usize> {
+    lines.get(place..)?.iter().find_map(|line| match line.instr {
+        Instr::Goto(to) | Instr::Again(to) | Instr::If(_, to) | Instr::OnOutcome(_, _, to)
+            if to <= place =>
+        {
+            Some(lines[to].source)
+        }
+        _ => None,
+    })
+}

@@ -1,0 +1,85 @@
+//! The words that a problem offers, and the refusal of all others.
+
+use lockscope_core::sim::{Lexeme, Scanner, list};
+use lockscope_editor::{CATALOGUE, Group, Mistake, Word};
+use serde::{Deserialize, Serialize};
+
+/// The options that need a word of their own, each with its verb.
+const OPTIONS: [(&str, &str); 10] = [
+    ("set", "px"),
+    ("set", "ifeq"),
+    ("read", "fence"),
+    ("write", "fence"),
+    ("write", "where"),
+    ("select", "for"),
+    ("select", "locked"),
+    ("insert", "conflict"),
+    ("watch", "every"),
+    ("watch", "first"),
+];
+
+/// A word of the editor's catalogue, or a given step.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct Offer {
+    /// The catalogue's key, or a call such as `deposit(x)`.
+    pub key: String,
+    pub lines: String,
+    pub help: String,
+}
+
+impl Offer {
+    pub fn word(&self) -> Word {
+        let own = Word::own(&self.key, &self.lines, &self.help);
+        match Word::of(&self.key) {
+            Some(known) => Word { group: known.group, label: known.label, ..own },
+            None => own,
+        }
+    }
+}
+
+fn tokens(line: &str) -> Vec<Lexeme<'_>> {
+    let mut scanner = Scanner::new(line);
+    std::iter::from_fn(|| scanner.take("").ok()).take_while(|token| token.text != "#").collect()
+}
+
+/// Whether a line of these words begins with the verb, and has this token.
+fn shows(words: &[Word], verb: &str, token: &str) -> bool {
+    words.iter().flat_map(|word| word.lines.lines()).any(|line| {
+        let parts = || line.trim_start().split([' ', '(']);
+        parts().next().is_some_and(|first| first.eq_ignore_ascii_case(verb))
+            && parts().any(|part| part.eq_ignore_ascii_case(token))
+    })
+}
+
+/// Adds a mistake for each line with a word that is not offered. It replaces the compiler's mistake,
+/// which would explain how to use that word.
+pub(crate) fn refuse_others(program: &str, offers: &[Offer], mistakes: &mut Vec<Mistake>) {
+    // The catalogue's lines decide, so that an author's examples allow nothing.
+    let plain =
+        |offer: &Offer| Word::of(&offer.key).unwrap_or(Word::own(&offer.key, &offer.key, ""));
+    let mut allowed = Vec::from_iter(offers.iter().map(plain));
+    let labels = list(allowed.iter().map(|word| &*word.label));
+    allowed.extend(Group::Flow.words());
+    for (line, text) in program.lines().enumerate() {
+        let compiles = mistakes.iter().all(|mistake| mistake.line != line);
+        if let Some(Lexeme { text, at }) = other_word(&tokens(text), &allowed, compiles) {
+            mistakes.retain(|mistake| mistake.line != line);
+            let message = format!("this problem must be solved without `{text}`; it has {labels}");
+            mistakes.push(Mistake { line, at, message });
+        }
+    }
+}
+
+fn other_word<'t>(tokens: &[Lexeme<'t>], allowed: &[Word], compiles: bool) -> Option<Lexeme<'t>> {
+    let verb = tokens.first()?.text.to_ascii_lowercase();
+    if verb == "goto" || tokens.get(1).is_some_and(|second| [":", "="].contains(&second.text)) {
+        return None;
+    }
+    if !shows(allowed, &verb, &verb) {
+        return (compiles || shows(CATALOGUE, &verb, &verb)).then_some(tokens[0]);
+    }
+    tokens.iter().copied().find(|token| {
+        let option = token.text.to_ascii_lowercase();
+        OPTIONS.contains(&(&verb, &option)) && !shows(allowed, &verb, &option)
+    })
+}
