@@ -72,7 +72,9 @@ pub(crate) fn refuse_others(program: &str, offers: &[Offer], mistakes: &mut Vec<
 
 fn other_word<'t>(tokens: &[Lexeme<'t>], allowed: &[Word], compiles: bool) -> Option<Lexeme<'t>> {
     let verb = tokens.first()?.text.to_ascii_lowercase();
-    if verb == "goto" || tokens.get(1).is_some_and(|second| [":", "="].contains(&second.text)) {
+    if ["goto", "break", "continue", "stop"].contains(&&*verb)
+        || tokens.get(1).is_some_and(|second| [":", "="].contains(&second.text))
+    {
         return None;
     }
     if !shows(allowed, &verb, &verb) {

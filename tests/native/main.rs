@@ -67,6 +67,9 @@ mod adversary {
     mod reductions;
     mod search;
 }
+mod problem {
+    mod attempts;
+}
 mod search {
     mod crash_points;
     mod exhaustive;

@@ -16,7 +16,7 @@ use crate::model::{DataSet, Problem, Role};
 use crate::words::Offer;
 
 /// The events after which a learner gets a partial answer.
-const BUDGET: u64 = 60_000_000;
+const BUDGET: u64 = 30_000_000;
 /// A serial goal lists every order of a role's clients.
 const MOST_CLIENTS: u8 = 4;
 const MOST_ENTRIES: usize = 20;

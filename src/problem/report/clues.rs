@@ -2,7 +2,7 @@
 //! they never disturb a solution.
 
 use lockscope_core::judge::{Ask, Testimony, TruthEnd};
-use lockscope_core::sim::{EventId, Instr, Line, Outcome, ProcId, Set, Table};
+use lockscope_core::sim::{EventId, Instr, Line, Micros, Outcome, ProcId, Set, Table};
 use lockscope_core::systems::Op;
 use lockscope_editor::{MarkKind, mentions};
 use lockscope_narrate::adversary::capital;
@@ -65,9 +65,7 @@ impl Scene<'_> {
                 _ => None,
             };
         }
-        let length = |(id, end): &(EventId, lockscope_core::sim::Micros)| {
-            end.since(run.record.event(*id).at)
-        };
+        let length = |(id, end): &(EventId, Micros)| end.since(run.record.event(*id).at);
         let (id, end) =
             ends.into_iter().max_by_key(length).filter(|held| length(held).0 > run.end.0 / 4)?;
         let (name, from) = (self.name(self.holder(id)?), span(run.record.event(id).at));
@@ -99,9 +97,21 @@ impl Scene<'_> {
     }
 
     fn unchecked_call(&mut self) -> Clue {
+        let run = self.run;
         let failures = self.events().filter_map(|(id, event)| match event.note()? {
             // A program needs no answer to these.
             Testimony::Answer(_, Ask::Release | Ask::Holder, _) => None,
+            // A `release` also reports this for an entry that it withdraws.
+            Testimony::Answer(_, Ask::Acquire, Outcome::Timeout)
+                if run.names().single_try(event.node).is_none() =>
+            {
+                None
+            }
+            Testimony::Own(own) => match own.spec.kind {
+                "no-answer" => Some((id, event.node, Outcome::Timeout)),
+                "no-row" => Some((id, own.client?, Outcome::Refused)),
+                _ => None,
+            },
             Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome) => {
                 (*outcome != Outcome::Ok).then_some((id, event.node, *outcome))
             }
@@ -115,12 +125,17 @@ impl Scene<'_> {
             {
                 return None;
             }
-            let gets = format!(" gets the outcome “{}”", outcome.word());
+            let fate = if outcome.unknown() {
+                "gets no answer".into()
+            } else {
+                format!("is {}", outcome.word())
+            };
+            let gets = format!("’s call {fate}");
             let line = self.mark(client, world.source_line(client, 0)?.1, MarkKind::Client, &gets);
-            let (name, word) = (self.name(client), outcome.word());
+            let name = capital(&self.name(client));
             Some((
                 id,
-                format!("For {name}, {line} ends in `{word}`. The program goes on as after `ok`."),
+                format!("{name}’s call in {line} {fate}. The program goes on as after `ok`."),
             ))
         })
     }

@@ -272,6 +272,7 @@ fn no_arguments_are_bad_usage_and_print_the_help_line_by_line() {
 #[test]
 fn a_listed_name_stands_for_its_file() {
     let list = lockscope(&["list"], b"").out;
+    let (list, _) = list.split_once("\nProblems\n").unwrap();
     let names: Vec<_> =
         list.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).collect();
     let all = [crate::support::lessons(), crate::support::cases()].concat();

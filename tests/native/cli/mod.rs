@@ -1,5 +1,6 @@
 //! End-to-end tests of the command line: output, exit codes and error messages.
 
+mod attack;
 mod check;
 mod commands;
 mod mistakes;

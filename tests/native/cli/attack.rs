@@ -1,0 +1,47 @@
+//! `lockscope attack`, and `lockscope check` on a problem file.
+
+use super::{file, lockscope};
+
+const PROBLEM: &str = include_str!("../../../lessons/problems/05-pause.toml");
+
+#[test]
+fn only_a_pass_exits_with_zero() {
+    let right = "\u{feff}loop\r\n\tsleep 1s\r\n\tSET lock me NX\r\nuntil ok\r\nread balance\r\n\
+        let n = deposit(balance)\r\nwrite balance = n\r\nDEL lock";
+    for (problem, code, verdict, words) in [
+        ("take-turns", 0, "passed", "Par is 9"),
+        ("2", 1, "failed", "read balance   <- Teller A crashes"),
+        ("pause", 2, "refused", "-:3: "),
+    ] {
+        let said = lockscope(&["attack", problem, "-"], right.as_bytes());
+        let all = said.out + &said.err;
+        assert!(said.code == Some(code) && all.contains(words), "{all}");
+        let json = lockscope(&["attack", problem, "-", "--format=json"], right.as_bytes()).out;
+        assert_eq!(serde_json::from_str::<serde_json::Value>(&json).unwrap()["verdict"], verdict);
+    }
+    assert_eq!(lockscope(&["attack", "1"], b"").code, Some(2));
+    assert!(lockscope(&["list"], b"").out.contains("\n  take-turns "));
+}
+
+#[test]
+fn check_names_the_line_of_an_authors_error() {
+    for (old, new, code) in [
+        ("lesson =", "leson =", 2),
+        ("currency =", "curency =", 2),
+        ("\"renew\"", "\"renw\"", 2),
+        ("faults = \"pause", "faults = \"pause:nobody", 2),
+        ("{balance}", "{balanc}", 2),
+        ("[10, 20]", "[10]", 2),
+        ("    renew\n", "    DEL lock\n", 2),
+        ("is fenced\"", "is fenced\"\nreport = \"crashes\"", 1),
+    ] {
+        let path = file("problem-errors", "own.toml", &PROBLEM.replacen(old, new, 1));
+        let said = lockscope(&["check", path.to_str().unwrap()], b"");
+        let line = PROBLEM[..PROBLEM.find(old).unwrap()].split('\n').count();
+        assert!(
+            said.code == Some(code) && said.err.contains(&format!("own.toml:{line}:")),
+            "{new}: {}",
+            said.err
+        );
+    }
+}

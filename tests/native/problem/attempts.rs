@@ -1,0 +1,144 @@
+//! Attempts that no problem file has: other solutions, cheats and endless loops.
+
+use std::ops::ControlFlow;
+
+use lockscope::site::Folder;
+use lockscope_adversary::{Search, search_on_all_cores};
+use lockscope_problem::{Problem, Report, Verdict};
+
+const WORK: &str = "read balance; let new = deposit(balance); write balance = new";
+
+/// The problem as the page gets it.
+fn problem(number: usize) -> Problem {
+    let folder = Folder::Disk(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons").into());
+    let file = folder.problem(&folder.problem_files().unwrap()[number - 1]).unwrap();
+    serde_json::from_str(&serde_json::to_string(&file.problem).unwrap()).unwrap()
+}
+
+fn programs(text: &str) -> Vec<String> {
+    text.replace("WORK", WORK).split('|').map(|one| one.replace("; ", "\n")).collect()
+}
+
+fn verdict(number: usize, text: &str) -> Verdict {
+    let (problem, programs) = (problem(number), programs(text));
+    let search =
+        search_on_all_cores(&problem.brief(&programs).unwrap(), |_| ControlFlow::Continue(()));
+    Report::of(&problem, &programs, &search.unwrap()).verdict
+}
+
+fn fails(number: usize, text: &str, words: &str) {
+    let Verdict::Failed(failure) = verdict(number, text) else { panic!("{number}: {text}") };
+    let said = format!("{} {} {}", failure.run.attack, failure.clues.join(" "), failure.result);
+    assert!(said.contains(words), "{number}: {text}: {said}");
+}
+
+#[test]
+fn other_right_solutions_pass() {
+    for (number, text) in [
+        (1, "again:; set lock 1 nx # no PX; if refused goto again; WORK; del lock"),
+        (2, "loop; SET lock me NX PX 10000; if ok; break; end; sleep 500ms; end; WORK; DEL lock"),
+        (
+            4,
+            "loop; sleep 1s; SET lock me NX PX 5000; until ok; spawn beat; loop; sleep 2s; PEXPIRE lock 5000; end; end; WORK; stop beat; DEL lock",
+        ),
+        (
+            5,
+            "loop; acquire as t; read balance fence t; let n = deposit(balance); write balance = n fence t; until ok; release",
+        ),
+        (
+            8,
+            "acquire; begin; select seats from stock; if seats; insert into orders set id = me; update stock set seats = seats - 1; end; commit; release",
+        ),
+        (
+            9,
+            "loop; begin; if not ok continue; insert into requests set id = me; if rejected stop; if not ok continue; update accounts set balance = balance + amount; if not ok continue; commit; until ok",
+        ),
+    ] {
+        let verdict = verdict(number, text);
+        assert!(
+            matches!(&verdict, Verdict::Passed(pass) if !pass.skips_lesson),
+            "{text}: {verdict:?}"
+        );
+    }
+}
+
+#[test]
+fn no_problem_takes_an_empty_program() {
+    (1..=11).for_each(|number| fails(number, "", "is empty"));
+    fails(12, "|# nothing", "is empty");
+}
+
+#[test]
+fn cheats_fail_with_their_reason() {
+    fails(
+        1,
+        "read balance; if balance == 100; write balance = 170; end",
+        "No line calls `deposit`",
+    );
+    fails(2, "let n = me; while n > 1; sleep 4s; let n = n - 1; end; WORK", "s late");
+    for number in [2, 3, 4] {
+        let endless_ttl = "loop; sleep 1s; SET lock me NX PX 999999999; until ok; WORK; DEL lock";
+        fails(number, endless_ttl, "The lock belongs to");
+    }
+    fails(9, "loop; update accounts set balance = 130; until ok", "should leave $120");
+    fails(
+        10,
+        "if me == 2 stop; pay(); pay(); update seats set sold = 1, owner = me",
+        "payments (2)",
+    );
+    fails(
+        11,
+        "update accounts set balance = balance + 5, night = tonight where night < tonight",
+        "No line calls `interest`",
+    );
+}
+
+#[test]
+fn an_endless_loop_is_named_by_its_line() {
+    fails(1, "read balance; while balance; let x = 1; end", "Line 2 loops without waiting");
+    fails(
+        4,
+        "spawn t; sleep 1s; loop; end; end; loop; sleep 5s; end",
+        "Line 3 loops without waiting",
+    );
+    fails(12, "stop|loop; end", "so the relay never");
+    fails(1, "loop; sleep 1us; end", "Line 2 repeats too often");
+    fails(1, "loop; sleep 1s; end", "After 17 s, Teller A is still at line 2");
+}
+
+#[test]
+fn words_outside_the_problem_are_refused_at_their_line() {
+    for (number, line, words) in [
+        (1, "acquire", "without `acquire`"),
+        (1, "set lock me nx px 5", "without `px`"),
+        (7, "acquire", "without `acquire`"),
+        (5, "write balance = 1 where version", "without `where`"),
+        (2, "write balance = 1 fence me", "without `fence`"),
+        (1, "write balance = amount", "only the given steps"),
+        (10, "insert paid_a = 1", "paid_a"),
+    ] {
+        let mistakes = problem(number).brief(&programs(&format!("sleep 1s; {line}"))).unwrap_err();
+        assert!(
+            matches!(&mistakes[..], [one] if one.mistake.line == 1 && one.mistake.message.contains(words)),
+            "{mistakes:?}"
+        );
+    }
+}
+
+#[test]
+fn a_report_names_the_line_of_a_lost_message_and_of_an_unchecked_call() {
+    fails(
+        9,
+        "sleep 1s; update accounts set balance = balance + amount",
+        "`update` in line 2 is lost. Teller A’s call in line 2 gets no answer.",
+    );
+    fails(1, "SET lock me NX; WORK; DEL lock", "call in line 1 is refused");
+    fails(7, "enter; WORK; release", "nothing. Teller B reads $100 before Teller A writes $110.");
+}
+
+#[test]
+fn a_stopped_search_is_no_pass() {
+    let (problem, programs) = (problem(1), programs("WORK"));
+    let search = Search::new(problem.brief(&programs).unwrap());
+    assert!(matches!(Report::of(&problem, &programs, &search).verdict, Verdict::Partial(_)));
+}
