@@ -4,6 +4,10 @@ mod sim {
     mod clocks;
     mod faults;
 }
+mod editor {
+    mod rewrites;
+    mod typing;
+}
 mod judge {
     mod brute_force;
     mod conditions;
@@ -21,6 +25,7 @@ mod systems {
     mod deletion;
     mod etcd;
     mod evidence;
+    mod fence;
     mod handover;
     mod interface;
     mod kafka;
@@ -30,6 +35,7 @@ mod systems {
     mod pretend_system;
     mod records;
     mod redis;
+    pub mod redis_commands;
     mod redis_failover;
     mod redlock;
     mod redlock_validity;
@@ -42,9 +48,12 @@ mod systems {
     mod zookeeper;
     mod zookeeper_lock;
     mod zookeeper_places;
+    mod zookeeper_words;
 }
 mod run {
+    pub mod blocks;
     mod fault_table;
+    pub mod given;
     mod language;
     mod links;
     mod perspective;
@@ -57,6 +66,9 @@ mod adversary {
     mod grid;
     mod reductions;
     mod search;
+}
+mod problem {
+    mod attempts;
 }
 mod search {
     mod crash_points;

@@ -50,7 +50,9 @@ pub use client::{
     CellAccess, CellCall, Client, ClientCx, ClientState, JobSubject, LockCall, LockClient,
     LockStep, Op, Requests, asks, link_origins, link_writes, parse_word,
 };
-pub(crate) use client::{Ways, is_avoidable, is_repeated_work, reachable, round_openers, target};
+pub(crate) use client::{
+    Ways, is_avoidable, is_keyword, is_repeated_work, reachable, round_openers, target,
+};
 pub use deployment::{Deployment, Group};
 pub use domain::Locks;
 pub use facts::{Fact, ON_DISK, Piece, TableRow, UNNUMBERED};
@@ -64,4 +66,5 @@ pub use settings::{COMMON, Preset, Setting, SettingKind, Settings, SettingsError
 pub use stored::{KEY_COLUMN, Stored, TableSpec};
 pub use system::{Example, ServerSpec, System};
 pub use vocabulary::Vocabulary;
-pub use wording::{NumberFormat, UNORDERED, Wording};
+pub(crate) use wording::CHOSEN;
+pub use wording::{NumberFormat, UNORDERED, Wording, is_unordered};

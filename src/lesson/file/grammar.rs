@@ -31,12 +31,12 @@ const fn call(
 /// Lines of a program.
 pub const WORDS: &[Form] = &[
     call(
-        "acquire [LOCK] [shared] [within DURATION]",
+        "acquire [LOCK] [shared] [as LOCAL] [within DURATION]",
         "acquire within 5s",
         &["ok", "timeout", "closed"],
         "Asks for a lock and waits for the grant, at most for the given duration. The default is \
          the first lock. After the grant, the client thinks it holds the lock, and a critical \
-         section begins unless one is open.",
+         section begins unless one is open. The local gets the token.",
     ),
     call(
         "enter [LOCK] [shared]",
@@ -95,13 +95,14 @@ pub const WORDS: &[Form] = &[
          runs no handler.",
     ),
     call(
-        "read CELL [as LOCAL] [under LOCK] [within DURATION]",
+        "read CELL [as LOCAL] [under LOCK] [fence TOKEN] [within DURATION]",
         "read balance as seen",
         &["ok", "rejected", "timeout", "closed"],
-        "Reads a cell into a local of the same name, or of the name after `as`.",
+        "Reads a cell into a local of the same name, or of the name after `as`. With `fence`, \
+         the resource checks that token.",
     ),
     call(
-        "write CELL = EXPRESSION [under LOCK] [where CONDITION] [within DURATION]",
+        "write CELL = EXPRESSION [under LOCK] [fence TOKEN] [where CONDITION] [within DURATION]",
         "write balance = balance - 10 where version",
         &["ok", "rejected", "timeout", "closed"],
         "Writes an expression over locals to a cell. The write carries the client's latest token \
@@ -111,7 +112,7 @@ pub const WORDS: &[Form] = &[
          and the locals.",
     ),
     call(
-        "insert CELL = EXPRESSION [under LOCK] [within DURATION]",
+        "insert CELL = EXPRESSION [under LOCK] [fence TOKEN] [within DURATION]",
         "insert balance = 1",
         &["ok", "rejected", "timeout", "closed"],
         "Writes a cell only if it has never been written, like an insert with a unique key.",
@@ -149,24 +150,60 @@ pub const WORDS: &[Form] = &[
     ),
     form("sleep DURATION", "sleep 250ms", "Waits for a timer on the monotonic clock."),
     form("let LOCAL = EXPRESSION", "let left = 3", "Sets a local, shared by all tasks."),
+    form(
+        "let LOCAL = random()",
+        "let id = random()",
+        "Sets a local to a value that no other call of any client gets.",
+    ),
+    form(
+        "[let LOCAL =] STEP([EXPRESSION])",
+        "let new = deposit(balance)",
+        "Runs a step that the scenario gives.",
+    ),
+    form(
+        "if CONDITION",
+        "if ok and left > 0",
+        "Runs the lines down to `else` or `end` if the condition holds.",
+    ),
+    form("else [if CONDITION]", "else", "Runs its lines if no earlier branch of the `if` ran."),
+    form(
+        "while CONDITION",
+        "while refused",
+        "Repeats the lines down to `end` while the condition holds.",
+    ),
+    form("loop", "loop", "Repeats the lines down to `end` or `until`."),
+    form("repeat NUMBER", "repeat 3", "Repeats those lines at most that many times."),
+    form(
+        "until CONDITION",
+        "until ok or refused",
+        "Closes a `loop` or `repeat`, and leaves it if the condition holds.",
+    ),
+    form(
+        "spawn TASK",
+        "spawn heartbeat",
+        "Starts the lines down to `end` as a task, or starts that task anew.",
+    ),
+    form("end", "end", "Closes the innermost block."),
+    form("break", "break", "Leaves the innermost loop."),
+    form("continue", "continue", "Goes to the first line of the innermost loop."),
+    form("stop [TASK]", "stop", "Ends this task, or the one with that name."),
+    form(
+        "if CONDITION break|continue|stop",
+        "if not ok stop",
+        "Does that if the condition holds. This `if` has no `end`.",
+    ),
     form("LABEL:", "again:", "Marks a target for `goto`."),
     form("goto LABEL", "goto again", "Jumps to the label."),
     form(
-        "if [not] OUTCOME goto LABEL",
+        "if CONDITION goto LABEL",
         "if not ok goto again",
-        "Jumps to the label if this task's last call had that outcome.",
+        "Jumps to the label if the condition holds.",
     ),
     form(
-        "if EXPRESSION goto LABEL",
-        "if left > 0 goto again",
-        "Jumps to the label if the expression is not 0.",
+        "# WORDS",
+        "# a comment",
+        "Comments and empty lines do nothing. A comment can also follow an instruction.",
     ),
-    form("loop", "loop", "Repeats the lines down to `end` forever."),
-    form("repeat NUMBER", "repeat 3", "Repeats the lines down to `end` that many times."),
-    form("end", "end", "Ends the lines of a `loop` or `repeat`."),
-    form("break", "break", "Leaves the innermost loop."),
-    form("stop [TASK]", "stop", "Ends this task, or the one with that name."),
-    form("# WORDS", "# a comment", "Comments and empty lines do nothing."),
 ];
 
 /// Edits.

@@ -1,16 +1,24 @@
 //! Parses the front matter's scenario into the input of [`lockscope_core::run::compile`].
 
-use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario};
+use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario, StepSpec};
 use lockscope_core::sim::{Micros, Table};
 use toml::de::DeValue;
 
-use super::toml_reader::{FrontMatterReader, SCENARIO_NAME, TomlValue, short};
+use super::toml_reader::{Fields, FrontMatterReader, SCENARIO_NAME, TomlValue, short};
 
 /// The maximum number of copies of a client. More would exceed a scenario's node limit.
 pub const MOST_COPIES: u32 = 60;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn scenario(&mut self, value: &TomlValue<'_>) -> Option<Scenario> {
+        self.scenario_with(value, |reader, f| reader.required(f, "clients", Self::clients))
+    }
+
+    pub(super) fn scenario_with(
+        &mut self,
+        value: &TomlValue<'_>,
+        clients: fn(&mut Self, &mut Fields<'_, '_>) -> Option<Table<String, ClientSpec>>,
+    ) -> Option<Scenario> {
         let mut f = self.table(value, SCENARIO_NAME)?;
         let system = self.required(&mut f, "system", Self::words);
         let until = self.optional(&mut f, "until", Self::span_text);
@@ -26,7 +34,9 @@ impl FrontMatterReader<'_, '_> {
         let invariant = self.optional(&mut f, "invariant", Self::words);
         let labels = self.optional(&mut f, "labels", Self::labels).unwrap_or_default();
         let currency = self.optional(&mut f, "currency", Self::words);
-        let clients = self.required(&mut f, "clients", Self::clients);
+        let steps = self.optional(&mut f, "steps", Self::given_steps).unwrap_or_default();
+        let hidden = self.optional(&mut f, "hidden", Self::names).unwrap_or_default();
+        let clients = clients(self, &mut f);
         self.rest(f);
         Some(Scenario {
             system: system?,
@@ -43,6 +53,8 @@ impl FrontMatterReader<'_, '_> {
             final_condition,
             labels,
             currency,
+            steps,
+            hidden,
             clients: clients?,
         })
     }
@@ -150,6 +162,21 @@ impl FrontMatterReader<'_, '_> {
         Some(resources)
     }
 
+    pub(super) fn given_steps(&mut self, value: &TomlValue<'_>) -> Option<Table<String, StepSpec>> {
+        let mut steps = Table::new();
+        for (name, _, value) in self.entries(value)? {
+            let Some(mut f) = self.table(value, format!("the step `{}`", short(&name))) else {
+                continue;
+            };
+            let parameter = self.optional(&mut f, "parameter", Self::words);
+            let program = self.optional(&mut f, "program", Self::codes).unwrap_or_default();
+            let result = self.optional(&mut f, "result", Self::words);
+            self.rest(f);
+            steps.insert(name, StepSpec { parameter, program, result });
+        }
+        Some(steps)
+    }
+
     pub(super) fn clients(&mut self, value: &TomlValue<'_>) -> Option<Table<String, ClientSpec>> {
         let mut clients = Table::new();
         for (id, _, value) in self.entries(value)? {
@@ -161,10 +188,11 @@ impl FrontMatterReader<'_, '_> {
             let program = self.required(&mut f, "program", Self::codes).unwrap_or_default();
             let tasks = self.optional(&mut f, "tasks", Self::tasks).unwrap_or_default();
             let on = self.optional(&mut f, "on", Self::tasks).unwrap_or_default();
+            let inputs = self.optional(&mut f, "inputs", Self::cells).unwrap_or_default();
             let copies = self.optional(&mut f, "copies", Self::copies);
             let every = self.optional(&mut f, "every", Self::span);
             self.rest(f);
-            let one = ClientSpec { label, start, program, tasks, on };
+            let one = ClientSpec { label, start, program, tasks, on, inputs };
             match copies {
                 None if every.is_some() => {
                     self.unexpected(value, "`copies` together with `every`");

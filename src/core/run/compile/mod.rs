@@ -5,6 +5,7 @@ mod builder;
 mod compiled;
 mod conditions;
 mod edits;
+mod given;
 mod judge_setup;
 mod names;
 mod processes;
@@ -24,7 +25,7 @@ use settings::defaults;
 
 use crate::run::scenario::Scenario;
 use crate::sim::{Micros, Plan, list};
-use crate::systems::Registry;
+use crate::systems::{CHOSEN, Registry};
 
 /// The longest run.
 pub const LONGEST: Micros = Micros::from_secs(24 * 60 * 60);
@@ -86,11 +87,17 @@ impl Builder<'_> {
         let texts = edits;
         let edits = self.edits(texts, &names, &|order| system.cannot(&settings, order));
         let settings_then = self.set_from_start(&edits, texts, &mut settings);
+        if self.errors.is_empty() {
+            self.check_calls(&programs, &vocabulary, &|op| system.cannot_run(&settings, op));
+        }
         self.same_nodes(system, &settings, &names);
         if !self.errors.is_empty() {
             return None;
         }
         names.wording = system.wording(&settings);
+        if names.single_tries.iter().any(Option::is_some) {
+            names.wording.token = CHOSEN;
+        }
         let settings = Rc::new(settings);
         let mut setup = setup(system, &initial, conditions, &vocabulary, &programs);
         setup.renews |= system.renews_itself(&settings);

@@ -1,5 +1,6 @@
 //! The client process: passes a program's lock calls to the library, and talks to the resources.
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use super::beliefs::ClientState;
@@ -9,7 +10,7 @@ use super::library::{LockCall, LockClient};
 use super::operations::{JobSubject, Op};
 use super::sections::OperationKind;
 use crate::judge::{
-    BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Targets, Testimony, Write,
+    BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Targets, Testimony, Token, Write,
 };
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Expr, Flow, Micros, Outcome, ProcId, TimerId,
@@ -45,6 +46,8 @@ pub struct Client {
     pub(super) state: ClientState,
     pub(super) library: Box<dyn LockClient>,
     open: Vec<OpenCall>,
+    /// The numbers of the requests from before each task started anew.
+    abandoned: Vec<(usize, RangeInclusive<u64>)>,
     /// The cells that each lock covers.
     under: Rc<[(LockId, CellId)]>,
     homes: Rc<[ProcId]>,
@@ -53,6 +56,8 @@ pub struct Client {
     /// The gateway in front of the resources. This client may bypass it.
     gateway: Option<ProcId>,
     bypasses: bool,
+    /// Where programs fence by themselves, a claim is always checked.
+    fences_claims: bool,
     id: Rc<str>,
     timeout: Micros,
 }
@@ -69,11 +74,13 @@ impl Client {
             state: ClientState::new(settings),
             library,
             open: Vec::new(),
+            abandoned: Vec::new(),
             under: vocabulary.locked().into(),
             homes: vocabulary.homes.as_slice().into(),
             database: vocabulary.database,
             gateway: vocabulary.gateway,
             bypasses: settings.name("gateway.bypass") == id,
+            fences_claims: vocabulary.fences,
             id: id.into(),
             timeout: settings.span("request.timeout"),
         }
@@ -94,7 +101,7 @@ impl Client {
         &mut self,
         cx: &mut Cx<'_, Locks>,
         task: usize,
-        (cell, lock): (CellId, LockId),
+        (cell, lock, fence): (CellId, LockId, Option<&Expr>),
         within: Option<Micros>,
         action: ResourceOp,
     ) -> Flow {
@@ -105,6 +112,9 @@ impl Client {
             ResourceOp::Claim => OperationKind::Other,
         };
         let mut op = self.state.operation(cx, task, (cell, lock), kind);
+        if let Some(token) = fence {
+            (op.token, op.fenced) = (Some(Token(token.eval(cx.locals()))), true);
+        }
         let site = (task, cx.pc(task));
         let (name, request, note, kind) = match action {
             ResourceOp::Read { place } => {
@@ -121,7 +131,7 @@ impl Client {
                 (name, request, Testimony::Write(op, write), kind)
             }
             ResourceOp::Claim => {
-                op.claims = true;
+                (op.claims, op.fenced) = (true, self.fences_claims);
                 ("claim", Request::Claim(op), Testimony::Claim(op), CallKind::Claim)
             }
         };
@@ -156,7 +166,7 @@ impl Client {
         &mut self,
         cx: &mut Cx<'_, Locks>,
         task: usize,
-        cell: (CellId, LockId),
+        cell: (CellId, LockId, Option<&Expr>),
         within: Option<Micros>,
         (value, more, then, from): (&Expr, bool, Targets, Cells),
         condition: &Option<Rc<Condition>>,
@@ -189,7 +199,7 @@ impl Client {
             && let Some(next) = self.next_home(op.lock, Some(op.cell))
         {
             cx.note(Testimony::Told(op.section, Outcome::Ok));
-            self.at_resource(cx, task, (next, op.lock), within, ResourceOp::Claim);
+            self.at_resource(cx, task, (next, op.lock, None), within, ResourceOp::Claim);
         } else {
             ClientCx::new(cx, &mut self.state).cell_answered(call, reply);
         }
@@ -213,27 +223,19 @@ impl Actor<Locks> for Client {
     }
 
     fn on_message(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
-        match body.get::<Reply>() {
-            Some(reply) => {
-                if let Some(open) = self.take(cx, body.request) {
-                    self.answered(cx, open.call, *reply);
-                }
-            }
-            None => {
-                self.library.on_message(&mut ClientCx::new(cx, &mut self.state), (from, conn), body)
-            }
-        }
+        self.for_request(cx, body.request, &mut |me, cx| me.receive(cx, from, conn, body));
     }
 
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
         if self.state.on_timer(cx, key) {
             return;
         }
-        if key & 1 == 0 {
-            self.library.on_timer(&mut ClientCx::new(cx, &mut self.state), key >> 1);
-        } else if let Some(call) = self.take(cx, key >> 1) {
-            self.unanswered(cx, call, Outcome::Timeout);
-        }
+        self.for_request(cx, key >> 1, &mut |me, cx| me.time_out(cx, key));
+    }
+
+    fn on_respawn(&mut self, task: usize) {
+        self.abandoned.retain(|(of, _)| *of != task);
+        self.abandoned.push((task, 0..=self.state.last_request()));
     }
 
     fn task_of(&self, body: &Body) -> Option<usize> {
@@ -246,10 +248,12 @@ impl Actor<Locks> for Client {
 
     fn on_call(&mut self, cx: &mut Cx<'_, Locks>, task: usize, op: &Op) -> Flow {
         let state = &mut self.state;
+        state.token_locals.retain(|own| own.0 != task);
         let call =
             |lock: &LockId| LockCall { task, lock: *lock, mode: Mode::Exclusive, within: None };
         match op {
-            Op::Acquire { lock, mode, within } => {
+            Op::Acquire { lock, mode, within, token } => {
+                state.token_locals.extend(token.map(|place| (task, place)));
                 let call = LockCall { mode: *mode, within: *within, ..call(lock) };
                 self.library.acquire(&mut ClientCx::new(cx, state), call)
             }
@@ -268,19 +272,21 @@ impl Actor<Locks> for Client {
                 state.give_up(cx, *lock);
                 Flow::Done(Outcome::Ok)
             }
-            Op::Read { cell, lock, place, within } => self.at_resource(
+            Op::Read { cell, lock, place, fence, within } => self.at_resource(
                 cx,
                 task,
-                (*cell, *lock),
+                (*cell, *lock, fence.as_ref()),
                 *within,
                 ResourceOp::Read { place: *place },
             ),
-            Op::Write { cell, lock, value, condition, within, more, then, from } => {
+            Op::Write { cell, lock, value, fence, condition, within, more, then, from } => {
                 let write = (value, *more, *then, *from);
-                self.write(cx, task, (*cell, *lock), *within, write, condition)
+                self.write(cx, task, (*cell, *lock, fence.as_ref()), *within, write, condition)
             }
             Op::Claim { lock, within } => match self.next_home(*lock, None) {
-                Some(cell) => self.at_resource(cx, task, (cell, *lock), *within, ResourceOp::Claim),
+                Some(cell) => {
+                    self.at_resource(cx, task, (cell, *lock, None), *within, ResourceOp::Claim)
+                }
                 None => Flow::Done(Outcome::Ok),
             },
             Op::Begin => {
@@ -342,6 +348,44 @@ impl Actor<Locks> for Client {
 }
 
 impl Client {
+    fn receive(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
+        match body.get::<Reply>() {
+            Some(reply) => {
+                if let Some(open) = self.take(cx, body.request) {
+                    self.answered(cx, open.call, *reply);
+                }
+            }
+            None => {
+                self.library.on_message(&mut ClientCx::new(cx, &mut self.state), (from, conn), body)
+            }
+        }
+    }
+
+    fn time_out(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
+        if key & 1 == 0 {
+            self.library.on_timer(&mut ClientCx::new(cx, &mut self.state), key >> 1);
+        } else if let Some(call) = self.take(cx, key >> 1) {
+            self.unanswered(cx, call, Outcome::Timeout);
+        }
+    }
+
+    /// Handles news of a request. A task that has started anew since does not hear of it, nor of
+    /// the requests that follow from it.
+    fn for_request(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        number: u64,
+        act: &mut impl FnMut(&mut Client, &mut Cx<'_, Locks>),
+    ) {
+        let found = self.abandoned.iter().find(|(task, numbers)| {
+            numbers.contains(&number) && self.task_of_request(number) == Some(*task)
+        });
+        let Some(&(task, _)) = found else { return act(self, cx) };
+        let first = self.state.last_request() + 1;
+        cx.without_task(task, &mut |cx| act(self, cx));
+        self.abandoned.push((task, first..=self.state.last_request()));
+    }
+
     fn task_of_request(&self, number: u64) -> Option<usize> {
         let call = self.open.iter().find(|c| c.number == number).map(|c| c.call.task);
         call.or_else(|| self.library.task_of(number))
