@@ -415,6 +415,12 @@ impl Narrator<'_> {
             Fact::Uncommitted { cell, value, .. } => {
                 (self.pieces(&[Piece::Word("uncommitted"), Piece::Cell(*cell)]), value.to_string())
             }
+            Fact::Snapshot { cell, value, client } => (
+                self.pieces(&[Piece::Client(*client), Piece::Word("sees"), Piece::Cell(*cell)]),
+                value.to_string(),
+            ),
+            Fact::HoldCount { count, .. } => ("hold count".into(), count.to_string()),
+            Fact::Watchdog { period } => ("watchdog".into(), format!("every {}", span(*period))),
             Fact::Version { lock, version } => {
                 (format!("record of {}", self.short_lock(*lock)), format!("version {version}"))
             }
@@ -447,12 +453,7 @@ impl Narrator<'_> {
                 let who: Vec<String> = waiting.iter().map(|p| self.label(*p)).collect();
                 (format!("waiting for {}", self.short_lock(*lock)), who.join(", then "))
             }
-            Fact::Watch { watcher, of } => {
-                // A server as the target denotes the parent node of the whole queue.
-                let whole = self.run.names().node(*of).kind == NodeKind::Service;
-                let of = if whole { "the parent".into() } else { self.label(*of) };
-                (format!("{} watches", self.label(*watcher)), of)
-            }
+            Fact::Watch { watcher, of } => self.watch_row(*watcher, *of),
             Fact::Seat { client, name, holds, .. } => {
                 let holds = if *holds { ", holds the lock" } else { "" };
                 (one_line(name), format!("{}{holds}", self.label(*client)))
@@ -465,12 +466,16 @@ impl Narrator<'_> {
                 let left = until.since(world.now());
                 self.session_row(key, (moment(*until), left), (*span, *rounded))
             }
-            Fact::Clock { ahead_us } => {
-                let way = if *ahead_us < 0 { "behind" } else { "ahead" };
-                ("clock".into(), format!("{} {way}", span(Micros(ahead_us.unsigned_abs()))))
-            }
+            Fact::Clock { ahead_us } => clock_row(*ahead_us),
         };
         vec![row]
+    }
+
+    fn watch_row(&self, watcher: ProcId, of: ProcId) -> (String, String) {
+        // A server as the target denotes the parent node of the whole queue.
+        let whole = self.run.names().node(of).kind == NodeKind::Service;
+        let of = if whole { "the parent".into() } else { self.label(of) };
+        (format!("{} watches", self.label(watcher)), of)
     }
 
     fn holding(
@@ -515,4 +520,9 @@ impl Narrator<'_> {
         let up = format!("timeout {}, rounded up by at most {}", span(lasts), span(rounded));
         (key, format!("{left} ({up})"))
     }
+}
+
+fn clock_row(ahead_us: i64) -> (String, String) {
+    let way = if ahead_us < 0 { "behind" } else { "ahead" };
+    ("clock".into(), format!("{} {way}", span(Micros(ahead_us.unsigned_abs()))))
 }

@@ -28,11 +28,13 @@ mod systems {
     mod postgres;
     mod postgres_designs;
     mod postgres_engine;
+    mod postgres_isolation;
     mod pretend_system;
     mod records;
     mod redis;
     pub mod redis_commands;
     mod redis_failover;
+    mod redis_libraries;
     mod redlock;
     mod redlock_validity;
     mod refusals;

@@ -36,6 +36,15 @@ impl Painter<'_> {
                 "value-note is-open",
                 &format!("{}: {} uncommitted", self.name(writer), amount(new)),
             ),
+            _ if !value.snapshots.is_empty() => {
+                let seen = |&(reader, old): &(ProcId, i64)| {
+                    format!("{}’s snapshot: {}", self.name(reader), amount(old))
+                };
+                words(
+                    "value-note is-open",
+                    &Vec::from_iter(value.snapshots.iter().map(seen)).join(", "),
+                )
+            }
             (.., Some(owner)) => {
                 words("value-note is-open", &format!("locked by {}", self.name(owner)))
             }

@@ -32,10 +32,14 @@ impl Reading<'_> {
         let beliefs = self.beliefs.iter().filter(|belief| belief.client == node);
         let held = beliefs.clone().next_back();
         let (mut votes, mut deadline) = (Vec::new(), None::<Micros>);
+        let mut tasks = other_tasks(self.run, self.world, node);
         for fact in self.facts(node).iter().filter(|_| !self.world.is_down(node)) {
             match fact {
                 Fact::Ticks { answers, .. } if held.is_some() || belief == Belief::Waits => {
                     votes.clone_from(answers);
+                }
+                Fact::Watchdog { period } if belief != Belief::Done => {
+                    tasks.push(format!("watchdog: every {}", narrate::span(*period)));
                 }
                 Fact::Ring { until, .. } if held.is_some() => deadline = *until,
                 _ => {}
@@ -63,7 +67,7 @@ impl Reading<'_> {
                 .flatten(),
             steps,
             step,
-            tasks: other_tasks(self.run, self.world, node),
+            tasks,
             votes,
             deadline,
             is_woken,

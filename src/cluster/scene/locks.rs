@@ -22,6 +22,7 @@ impl Key {
             holds: false,
             token,
             vacancy,
+            hold_count: None,
             timer,
             version,
             waiting: Vec::new(),
@@ -82,6 +83,11 @@ impl Reading<'_> {
                 Fact::Ring { lock: of, until, span } if of == lock => {
                     if let Some(key) = keys.last_mut() {
                         key.timer = Some(Timer { until, span });
+                    }
+                }
+                Fact::HoldCount { lock: of, count } if of == lock => {
+                    if let Some(key) = keys.last_mut() {
+                        key.hold_count = Some(count);
                     }
                 }
                 Fact::Queue { lock: of, waiting: ref clients } if of == lock => {

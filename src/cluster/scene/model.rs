@@ -120,6 +120,8 @@ pub struct Key {
     pub vacancy: &'static str,
     /// The time until it expires, or until a closed lock opens.
     pub timer: Option<Timer>,
+    /// The hold count of a re-entrant lock.
+    pub hold_count: Option<i64>,
     /// The version of the record.
     pub version: Option<i64>,
     /// The clients that wait for it at the server, in order.
@@ -175,6 +177,8 @@ pub struct Value {
     pub expected: Option<i64>,
     /// A value that is written and not yet committed, with its writer.
     pub uncommitted: Option<(ProcId, i64)>,
+    /// The values that clients see in their snapshots.
+    pub snapshots: Vec<(ProcId, i64)>,
     /// The client whose transaction has locked its row.
     pub locked_by: Option<ProcId>,
 }

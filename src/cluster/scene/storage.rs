@@ -30,12 +30,18 @@ impl Reading<'_> {
                         version,
                         expected,
                         uncommitted,
+                        snapshots: Vec::new(),
                         locked_by,
                     });
                 }
                 Fact::Uncommitted { cell, value, client } => {
                     if let Some(own) = values.find(|own| own.cell == cell) {
                         own.uncommitted = Some((client, value));
+                    }
+                }
+                Fact::Snapshot { cell, value, client } => {
+                    if let Some(own) = values.find(|own| own.cell == cell) {
+                        own.snapshots.push((client, value));
                     }
                 }
                 Fact::CellLock { cell, client } => {

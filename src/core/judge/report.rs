@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use super::ids::{LockId, Section, Targets};
-use crate::sim::{ConnId, Expr, MsgId, ProcId};
+use crate::sim::{ConnId, EventId, Expr, MsgId, ProcId};
 
 /// One logical write to a table or a queue. Its retries share its number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -27,6 +27,8 @@ pub(crate) struct Attempt {
 pub(crate) struct RowQuery {
     pub section: Section,
     pub table: u16,
+    /// The statement sees no commit after this event.
+    pub snapshot: Option<EventId>,
     /// The condition, over the row's columns alone.
     pub filter: Option<Expr>,
     pub tested: u64,
@@ -69,6 +71,8 @@ pub(crate) enum Report {
     Declines(Rc<RowWrite>),
     /// An insert of these columns and values fails with an error, because the key exists.
     Collides(Rc<RowWrite>, Vec<(usize, i64)>),
+    /// A transaction takes the snapshot for all its statements.
+    TakesSnapshot,
     /// A transaction commits.
     Commits(ConnId, ProcId),
     /// A transaction is rolled back.

@@ -36,6 +36,43 @@ impl RowRead {
         (own.client, own.task, self.query.table) == (other.client, other.task, query.table)
     }
 
+    /// Applies a committed change of these columns.
+    fn apply(&mut self, change: &RowChange, columns: u64, event: EventId) {
+        let query = &change.write.query;
+        if self.query.table != query.table {
+            return;
+        }
+        let is_own = self.is_of_task(query);
+        let affected = match (&mut self.row, &change.values) {
+            (Some(row), _) if row[0] != change.id => 0,
+            (Some(row), new) if is_own => {
+                // The statement has tested some columns again, and the task knows what it wrote.
+                let known = query.tested | change.write.assigned & !change.write.relative;
+                for (column, value) in new.iter().flatten().enumerate().take(64) {
+                    if known >> column & 1 == 1 {
+                        row[column] = *value;
+                    }
+                }
+                let retested = query.tested & !change.write.computed & !1;
+                self.outdated.iter_mut().for_each(|other| other.columns &= !retested);
+                0
+            }
+            (Some(_), _) => columns & self.columns,
+            (None, Some(new)) if !is_own && matches(self.query.filter.as_ref(), new) => columns,
+            (None, _) => 0,
+        };
+        if affected != 0 {
+            self.outdated
+                .retain(|other| other.columns & !affected != 0 || other.by != query.section);
+            self.outdated.push(Outdated {
+                by: query.section,
+                event,
+                columns: affected,
+                is_reported: false,
+            });
+        }
+    }
+
     fn key(&self) -> Option<i64> {
         self.row.as_ref().map(|row| row[0])
     }
@@ -49,14 +86,26 @@ pub(super) struct Overwritten {
 }
 
 #[derive(Clone, Default, Debug)]
-pub(super) struct RowReads(Vec<RowRead>);
+pub(super) struct RowReads {
+    reads: Vec<RowRead>,
+    /// The commits since the run's first snapshot. A read from a snapshot can miss earlier commits.
+    commits: Option<Vec<Commit>>,
+}
+
+#[derive(Clone, Debug)]
+struct Commit {
+    change: RowChange,
+    columns: u64,
+    made: EventId,
+    committed: EventId,
+}
 
 impl RowReads {
     /// Records a read. It replaces the task's reads of that table in earlier sections.
     pub fn read(&mut self, query: &RowQuery, row: Option<&[i64]>) {
         let columns = query.tested | query.returned;
         let key = row.map(|row| row[0]);
-        self.0.retain_mut(|read| {
+        self.reads.retain_mut(|read| {
             let is_declined_write = query.returned == 0 && read.row.is_some();
             if !read.is_of_task(query) || is_declined_write {
                 return true;
@@ -67,16 +116,27 @@ impl RowReads {
             read.query.section == query.section && (read.columns != 0 || read.row.is_none())
         });
         let (query, row) = (query.clone(), row.map(<[i64]>::to_vec));
-        self.0.push(RowRead { query, row, columns, outdated: Vec::new(), is_reservation: false });
+        let mut read = RowRead { query, row, columns, outdated: Vec::new(), is_reservation: false };
+        if let (Some(snapshot), Some(commits)) = (read.query.snapshot, &self.commits) {
+            for unseen in &commits[commits.partition_point(|commit| commit.committed < snapshot)..]
+            {
+                read.apply(&unseen.change, unseen.columns, unseen.made);
+            }
+        }
+        self.reads.push(read);
+    }
+
+    pub fn keep_commits(&mut self) {
+        self.commits.get_or_insert_default();
     }
 
     /// A task that reserves a row relies on the whole row, until it writes the row again.
     pub fn reserve(&mut self, change: &RowChange, is_reservation: bool) {
         let query = change.write.query.clone();
-        self.0.retain(|read| !(read.is_reservation && read.is_of_task(&query)));
+        self.reads.retain(|read| !(read.is_reservation && read.is_of_task(&query)));
         if is_reservation {
             let (row, outdated) = (change.values.clone(), Vec::new());
-            self.0.push(RowRead { query, row, columns: u64::MAX, outdated, is_reservation });
+            self.reads.push(RowRead { query, row, columns: u64::MAX, outdated, is_reservation });
         }
     }
 
@@ -87,7 +147,7 @@ impl RowReads {
 
     fn of_row<'r>(&'r self, change: &'r RowChange) -> impl Iterator<Item = &'r RowRead> {
         let is_own = |read: &&RowRead| read.is_of_task(&change.write.query);
-        self.0.iter().filter(is_own).filter(|read| read.key() == Some(change.id))
+        self.reads.iter().filter(is_own).filter(|read| read.key() == Some(change.id))
     }
 
     /// The change that a write replaces, although its task knows only an older value.
@@ -112,38 +172,10 @@ impl RowReads {
     }
 
     /// Applies a committed change of these columns to every read.
-    pub fn change(&mut self, change: &RowChange, columns: u64, event: EventId) {
-        let query = &change.write.query;
-        for read in self.0.iter_mut().filter(|read| read.query.table == query.table) {
-            let is_own = read.is_of_task(query);
-            let affected = match (&mut read.row, &change.values) {
-                (Some(row), _) if row[0] != change.id => 0,
-                (Some(row), new) if is_own => {
-                    // The statement has tested some columns again, and the task knows what it wrote.
-                    let known = query.tested | change.write.assigned & !change.write.relative;
-                    for (column, value) in new.iter().flatten().enumerate().take(64) {
-                        if known >> column & 1 == 1 {
-                            row[column] = *value;
-                        }
-                    }
-                    let retested = query.tested & !change.write.computed & !1;
-                    read.outdated.iter_mut().for_each(|other| other.columns &= !retested);
-                    0
-                }
-                (Some(_), _) => columns & read.columns,
-                (None, Some(new)) if !is_own && matches(read.query.filter.as_ref(), new) => columns,
-                (None, _) => 0,
-            };
-            if affected != 0 {
-                read.outdated
-                    .retain(|other| other.columns & !affected != 0 || other.by != query.section);
-                read.outdated.push(Outdated {
-                    by: query.section,
-                    event,
-                    columns: affected,
-                    is_reported: false,
-                });
-            }
+    pub fn change(&mut self, change: &RowChange, columns: u64, made: EventId, committed: EventId) {
+        self.reads.iter_mut().for_each(|read| read.apply(change, columns, made));
+        if let Some(commits) = &mut self.commits {
+            commits.push(Commit { change: change.clone(), columns, made, committed });
         }
     }
 
@@ -154,7 +186,7 @@ impl RowReads {
         let mut seen = Vec::new();
         while let Some((path, first)) = paths.pop() {
             let reads = self
-                .0
+                .reads
                 .iter()
                 .filter(|read| !read.is_reservation && Some(&read.query.section) == path.last());
             for next in reads
@@ -164,7 +196,7 @@ impl RowReads {
                 let missed = first.unwrap_or(next.event);
                 if next.by == start {
                     // Each further write of the section would find the same cycle.
-                    let own = self.0.iter_mut().filter(|read| read.query.section == start);
+                    let own = self.reads.iter_mut().filter(|read| read.query.section == start);
                     own.flat_map(|read| &mut read.outdated)
                         .for_each(|other| other.is_reported |= other.event == missed);
                     return Some((path, missed));
@@ -180,6 +212,6 @@ impl RowReads {
 
     /// Drops the knowledge of a restarted client.
     pub fn forget(&mut self, client: ProcId) {
-        self.0.retain(|read| read.query.section.client != client);
+        self.reads.retain(|read| read.query.section.client != client);
     }
 }

@@ -79,6 +79,15 @@ pub enum Fact {
     Version { lock: LockId, version: i64 },
     /// A replica has a copy of the lock's key.
     Copy { lock: LockId, token: Option<Token> },
+    /// How many times the holder of a re-entrant lock has acquired it, less its releases.
+    #[doc(hidden)]
+    HoldCount { lock: LockId, count: i64 },
+    /// A client's library renews its locks at this interval.
+    #[doc(hidden)]
+    Watchdog { period: Micros },
+    /// The value that a client's transaction sees in a cell.
+    #[doc(hidden)]
+    Snapshot { cell: CellId, value: i64, client: ProcId },
 }
 
 /// The newest version of a row in a [`Fact::Table`]. A deleted row stays until the commit.

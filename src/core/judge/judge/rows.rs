@@ -44,6 +44,7 @@ impl Judge {
                     None => self.commit(heard, vec![(heard.id, change.clone())]),
                 }
             }
+            Report::TakesSnapshot => self.tables.reads.keep_commits(),
             Report::Declines(write) => self.decline(heard, write),
             Report::Collides(write, values) => self.collide(heard, write, values),
             Report::Commits(conn, client) => {
@@ -186,7 +187,7 @@ impl Judge {
         if let Some(lost) = lost.map(|lost| lost.event).or(late) {
             self.lost_update(heard.id, lost);
         }
-        self.tables.reads.change(change, changed | computed, made);
+        self.tables.reads.change(change, changed | computed, made, heard.id);
         self.note_committed_row(heard.at, made, section, id);
         let existed = old.is_some();
         self.journal.push((heard.node, section, Applied::Row(id, old)));

@@ -181,7 +181,7 @@ impl ClientState {
         if self.last_grant(lock).is_some() { Outcome::Ok } else { Outcome::Refused }
     }
 
-    /// A task consumes a grant: the client's belief and a section begin.
+    /// A task consumes a grant: the client's belief begins.
     pub(super) fn believe(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -203,7 +203,6 @@ impl ClientState {
         if !again {
             cx.note(Testimony::Believe(lock, grant, mode));
         }
-        self.work.locked(cx, task, lock);
     }
 
     /// Forgets a held lock and cancels its deadline timer.

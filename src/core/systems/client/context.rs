@@ -38,6 +38,7 @@ impl<'a, 'w> ClientCx<'a, 'w> {
         deadline: Option<Local>,
     ) {
         self.state.believe(self.sim, (task, lock), mode, grant, token, deadline);
+        self.state.work.locked(self.sim, task, lock);
     }
 
     /// Ends a successful acquire: reports the answer, begins the belief and resumes the task.
@@ -51,6 +52,19 @@ impl<'a, 'w> ClientCx<'a, 'w> {
     ) {
         self.note(Testimony::Answer(lock, Ask::Acquire, Outcome::Ok));
         self.believe((task, lock), mode, grant, token, deadline);
+        self.finish(task, Outcome::Ok);
+    }
+
+    /// Ends the acquire of a task that holds the lock already. Its section continues.
+    pub(crate) fn reentered(
+        &mut self,
+        (task, lock): (usize, LockId),
+        grant: Grant,
+        token: Option<Token>,
+        deadline: Option<Local>,
+    ) {
+        self.note(Testimony::Answer(lock, Ask::Acquire, Outcome::Ok));
+        self.state.believe(self.sim, (task, lock), Mode::Exclusive, grant, token, deadline);
         self.finish(task, Outcome::Ok);
     }
 

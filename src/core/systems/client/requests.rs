@@ -46,6 +46,17 @@ impl<T> Requests<T> {
         lost.into_iter().filter_map(|number| self.take(cx, number)).collect()
     }
 
+    /// Makes the timer of the first matching request due now. Returns false if none matches.
+    pub(crate) fn hurry(&mut self, cx: &mut Cx<'_, Locks>, matches: impl Fn(&T) -> bool) -> bool {
+        let Some(number) = self.open.iter().find(|r| matches(&r.1)).map(|r| r.0) else {
+            return false;
+        };
+        if let Some(what) = self.take(cx, number) {
+            self.add(cx, number, Some(Micros::ZERO), what);
+        }
+        true
+    }
+
     /// Looks up a pending request.
     pub fn get(&self, number: u64) -> Option<&T> {
         self.open.iter().find(|r| r.0 == number).map(|r| &r.1)

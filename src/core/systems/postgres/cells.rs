@@ -43,7 +43,10 @@ impl Server {
     }
 
     fn precondition(&self, index: usize, op: Operation, terms: &Terms) -> Precondition {
-        let mut cells: Vec<Row> = self.db.committed_rows(self.cell_table()).cloned().collect();
+        let mut cells: Vec<Row> = match &self.connections[index].snapshot {
+            Some(snapshot) => snapshot.tables[self.cell_table().0].clone(),
+            None => self.db.committed_rows(self.cell_table()).cloned().collect(),
+        };
         for own in &self.connections[index].uncommitted {
             cells[usize::from(own.op.cell.0)] = own.row.clone();
         }
@@ -95,7 +98,9 @@ impl Server {
     ) -> Reply {
         Reply::Cell(match (request, row) {
             (Request::Read(op), Some(row)) => {
-                let (value, judged) = (int(&row[VALUE]), self.versions[usize::from(op.cell.0)]);
+                let snapshot = self.connections[index].snapshot.as_ref();
+                let versions = snapshot.map_or(&self.versions, |snapshot| &snapshot.versions);
+                let (value, judged) = (int(&row[VALUE]), versions[usize::from(op.cell.0)]);
                 let served = cx.note(Testimony::Serve(*op, judged, value));
                 resource::Reply::Value(value, int(&row[VERSION]) as u32, served)
             }

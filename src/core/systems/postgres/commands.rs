@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::engine::{
-    Answer, Isolation, Progress, Query, Scope, SessionId, SqlState, Statement, TransactionStatus,
+    Answer, Progress, Query, Scope, SessionId, SqlState, Statement, TransactionStatus,
 };
 use super::events::{self, report};
 use super::protocol::{Command, Patience, Reply, Response};
@@ -16,7 +16,7 @@ impl Server {
     /// The statement for a connection's first command.
     pub(super) fn statement(&self, cx: &Cx<'_, Locks>, index: usize) -> Statement {
         Statement::Query(Rc::new(match &self.connections[index].inbox[0].command {
-            Command::Begin => return Statement::Begin(Isolation::ReadCommitted),
+            Command::Begin => return Statement::Begin(self.isolation()),
             Command::Commit => return Statement::Commit,
             Command::Rollback => return Statement::Rollback,
             Command::Ping => Query::Values(Vec::new()),
@@ -57,6 +57,7 @@ impl Server {
         let status = self.db.status(session).unwrap_or_default();
         let stays_open = status == TransactionStatus::InTransaction;
         if !stays_open {
+            self.connections[index].snapshot = None;
             match undone {
                 true => self.roll_back(cx, index),
                 false => self.commit(cx, index),
@@ -135,7 +136,7 @@ impl Server {
         let (event, meaning) = match (error, &received.command) {
             (SqlState::UNIQUE_VIOLATION, Command::Rows(call)) => {
                 let now = cx.clock(ClockKind::Wall).0 / 1_000;
-                let write = call.write(now, received.msg).map(Rc::new);
+                let write = call.write(now, received.msg, None).map(Rc::new);
                 let meaning =
                     write.map_or(fails, |write| Report::Collides(write, call.inserted(now)));
                 (OwnEvent { text: self.table_name(call), ..events::CONFLICT.event() }, meaning)
@@ -144,6 +145,7 @@ impl Server {
                 (events::DEADLOCK.event(), Report::Sacrifices(client))
             }
             (SqlState::LOCK_NOT_AVAILABLE, _) => (events::LOCK_TIMEOUT.event(), fails),
+            (SqlState::SERIALIZATION_FAILURE, _) => (events::SERIALIZATION_FAILURE.event(), fails),
             // A program's statements can raise only one other error.
             _ => {
                 report(cx, client, events::ABORTED.event());

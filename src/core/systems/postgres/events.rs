@@ -213,6 +213,22 @@ pub(super) const DEADLOCK: EventSpec = EventSpec {
     mark: EventMark::short(MarkIcon::Notice, MarkTone::Stale, "deadlock"),
 };
 
+pub(super) const SNAPSHOT: EventSpec = EventSpec {
+    kind: "snapshot",
+    about: "A REPEATABLE READ transaction takes its snapshot.",
+    weight: Step,
+    says: "{node} takes a snapshot for {client}'s transaction, which will see no later commit.",
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "{client}'s snapshot"),
+};
+
+pub(super) const SERIALIZATION_FAILURE: EventSpec = EventSpec {
+    kind: "serialization-failure",
+    about: "A statement writes or locks a row that is newer than its snapshot.",
+    weight: Decision,
+    says: "{node} rejects {client}'s statement because the row has changed since the snapshot.",
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "row has changed"),
+};
+
 pub(super) const STACK: EventSpec = EventSpec {
     kind: "stack",
     about: "A session locks or unlocks, and then holds the lock `value` times.",
@@ -335,6 +351,8 @@ pub(super) const EVENTS: &[EventSpec] = &[
     DISCARD,
     LOCK_TIMEOUT,
     DEADLOCK,
+    SNAPSHOT,
+    SERIALIZATION_FAILURE,
     STACK,
     SAME_KEY,
     ASSIGN,

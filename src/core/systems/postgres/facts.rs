@@ -30,6 +30,7 @@ impl Server {
         self.table_facts(&mut facts);
         for connection in &self.connections {
             self.connection_facts(connection, &mut facts);
+            self.snapshot_facts(connection, &mut facts);
         }
         for session in &self.pooled {
             facts.push(session_row(*session, vec![Piece::Word("unused, in the pool")]));
@@ -94,7 +95,23 @@ impl Server {
             });
             // Other transactions still read the values that an uncommitted update replaces.
             let replaced = shown().filter_map(|state| state.uncommitted.and(state.committed));
-            facts.extend(replaced.map(|row| committed_row(table, row)));
+            facts.extend(replaced.map(|row| row_fact(table, row, Vec::new())));
+        }
+    }
+
+    /// Shows a snapshot where it differs from the newest data, and all its cells during a wait.
+    fn snapshot_facts(&self, connection: &Connection, facts: &mut Vec<Fact>) {
+        let Connection { snapshot: Some(snapshot), client, waits, .. } = connection else { return };
+        let is_old = |table, row: &Row| self.db.committed_rows(table).all(|now| now != row);
+        for (id, table) in (0..).map(TableId).zip(&self.settings.stored().tables) {
+            let old = snapshot.tables[id.0].iter().filter(|row| is_old(id, row)).take(SHOWN_ROWS);
+            let whose = || vec![Piece::Client(*client), Piece::Word("still sees")];
+            facts.extend(old.map(|row| row_fact(table, row, whose())));
+        }
+        for (cell, row) in (0..).map(CellId).zip(&snapshot.tables[self.cell_table().0]) {
+            if *waits || is_old(self.cell_table(), row) {
+                facts.push(Fact::Snapshot { cell, value: int(&row[VALUE]), client: *client });
+            }
         }
     }
 
@@ -115,7 +132,7 @@ impl Server {
     }
 }
 
-fn committed_row(table: &TableSpec, row: &Row) -> Fact {
+fn row_fact(table: &TableSpec, row: &Row, mut key: Vec<Piece>) -> Fact {
     let mut value = Vec::new();
     for (column, content) in table.columns.iter().zip(row) {
         value.push(Piece::Name(column.as_str().into()));
@@ -123,7 +140,8 @@ fn committed_row(table: &TableSpec, row: &Row) -> Fact {
         value.push(Piece::Word("·"));
     }
     value.pop();
-    Fact::Row { key: vec![Piece::Name(table.name.clone()), Piece::Word("row")], value }
+    key.extend([Piece::Name(table.name.clone()), Piece::Word("row")]);
+    Fact::Row { key, value }
 }
 
 fn session_row(session: SessionId, value: Vec<Piece>) -> Fact {

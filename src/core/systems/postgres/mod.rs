@@ -29,6 +29,7 @@ mod rules;
 mod server;
 mod sessions;
 mod settings;
+mod snapshots;
 mod state;
 mod system;
 mod tables;

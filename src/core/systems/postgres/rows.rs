@@ -7,7 +7,7 @@ use super::engine::{
     WaitPolicy,
 };
 use crate::judge::{Attempt, Mode, RowQuery, RowWrite, Section};
-use crate::sim::{self, MsgId};
+use crate::sim::{self, EventId, MsgId};
 
 /// Columns with their new values.
 pub(super) type Assignments = Vec<(usize, sim::Expr)>;
@@ -66,10 +66,11 @@ fn inputs(expr: &sim::Expr, width: usize) -> (u64, bool) {
 
 impl RowCall {
     /// What the statement reads, for the judge.
-    pub fn query(&self, now_ms: i64) -> RowQuery {
+    pub fn query(&self, now_ms: i64, snapshot: Option<EventId>) -> RowQuery {
         let RowStatement { table, width, filter, outputs, .. } = &*self.statement;
         RowQuery {
             section: self.section,
+            snapshot,
             table: *table as u16,
             filter: self.statement.bound_filter(now_ms, &self.locals),
             tested: filter.as_ref().map_or(0, |filter| inputs(filter, *width).0),
@@ -86,7 +87,7 @@ impl RowCall {
     }
 
     /// What the statement writes, for the judge.
-    pub fn write(&self, now_ms: i64, msg: MsgId) -> Option<RowWrite> {
+    pub fn write(&self, now_ms: i64, msg: MsgId, snapshot: Option<EventId>) -> Option<RowWrite> {
         let (attempt, verb) = (self.attempt?, &self.statement.verb);
         let (mut assigned, mut relative, mut computed) = (0, 0, 0);
         match verb {
@@ -101,7 +102,7 @@ impl RowCall {
             }
             _ => assigned = u64::MAX,
         }
-        let (query, inserts) = (self.query(now_ms), matches!(verb, RowVerb::Insert(..)));
+        let (query, inserts) = (self.query(now_ms, snapshot), matches!(verb, RowVerb::Insert(..)));
         Some(RowWrite { attempt, msg, query, assigned, relative, computed, inserts })
     }
 }

@@ -179,4 +179,24 @@ const LIST: &[Rule] = &[
         "PostgreSQL manual, “Sequence Manipulation Functions”",
     )
     .under(&["grant lock.token=sequence"]),
+    Rule::recorded(
+        "A REPEATABLE READ transaction takes its snapshot when its first query starts, even if \
+         that query then waits for an advisory lock.",
+        "PostgreSQL 15.18",
+        &[
+            steps("more-postgres-15/write_skew", 3, 13),
+            steps("more-postgres-15/write_skew", 46, 48),
+        ],
+    )
+    .under(&["snapshot"]),
+    Rule::recorded(
+        "Under REPEATABLE READ, a statement fails with error 40001 if it writes or locks a row \
+         that has changed since the snapshot.",
+        "PostgreSQL 15.18",
+        &[
+            steps("more-postgres-15/write_skew", 24, 30),
+            steps("more-postgres-15/write_skew", 41, 44),
+        ],
+    )
+    .under(&["serialization-failure"]),
 ];

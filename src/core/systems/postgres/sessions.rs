@@ -32,6 +32,7 @@ impl Server {
                 inbox: Vec::new(),
                 waits: false,
                 in_transaction: false,
+                snapshot: None,
                 uncommitted: Vec::new(),
                 row_writes: Vec::new(),
             });
@@ -70,6 +71,7 @@ impl Server {
         let session = self.connections[index].session.unwrap_or_else(|| self.assign(cx, index));
         self.cancel_session_timers(cx, session);
         let statement = self.statement(cx, index);
+        self.note_snapshot(cx, (index, session), &statement);
         let progress = self.db.execute(session, &statement);
         self.advance(cx, session, progress);
         true

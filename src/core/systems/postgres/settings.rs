@@ -31,6 +31,15 @@ pub(super) const SETTINGS: &[Setting] = &[
                 task has its own.",
     },
     Setting {
+        key: "postgres.isolation",
+        kind: SettingKind::Choice(&["read-committed", "repeatable-read"]),
+        default: "read-committed",
+        fixed: false,
+        about: "The isolation level that `begin` asks for. With `repeatable-read`, a transaction \
+                reads from the snapshot of its first statement. It is `rejected` if it writes or \
+                locks a row that has changed since.",
+    },
+    Setting {
         key: "postgres.deadlock_timeout",
         kind: SettingKind::Span,
         default: "1s",

@@ -7,7 +7,7 @@ use super::events::{DISCARD, report};
 use super::protocol::{Command, Hold};
 use super::settings::keeps_cells;
 use crate::judge::{Grant, LockId, Operation, OwnEvent, Report, Testimony, Token, Write};
-use crate::sim::{ClockKind, ConnId, Cx, Micros, MsgId, ProcId, TimerId};
+use crate::sim::{ClockKind, ConnId, Cx, EventId, Micros, MsgId, ProcId, TimerId};
 use crate::systems::{Locks, Settings, resource};
 
 /// The columns of a cell's row, after its id. `FENCE` is the highest token.
@@ -64,6 +64,15 @@ pub(super) struct Uncommitted {
     pub row: Row,
 }
 
+/// What was committed when a REPEATABLE READ transaction ran its first query.
+pub(super) struct Snapshot {
+    pub event: EventId,
+    /// The rows of each table, with that of the cells last.
+    pub tables: Vec<Vec<Row>>,
+    /// The judge's version of each cell.
+    pub versions: Vec<u32>,
+}
+
 #[derive(Clone)]
 pub(super) struct Connection {
     pub id: ConnId,
@@ -75,6 +84,7 @@ pub(super) struct Connection {
     pub waits: bool,
     /// A transaction block is open and has not failed.
     pub in_transaction: bool,
+    pub snapshot: Option<Rc<Snapshot>>,
     pub uncommitted: Vec<Uncommitted>,
     /// The request behind each uncommitted change of a row.
     pub row_writes: Vec<MsgId>,

@@ -34,11 +34,12 @@ impl Server {
         };
         let (client, text) = (self.connections[index].client, self.table_name(call));
         let now = cx.clock(ClockKind::Wall).0 / 1_000;
-        let write = call.write(now, received.msg).map(Rc::new);
+        let snapshot = self.connections[index].snapshot.as_ref().map(|snapshot| snapshot.event);
+        let write = call.write(now, received.msg, snapshot).map(Rc::new);
         self.report_skipped(cx, client, call, rows.first());
         if rows.is_empty() {
-            let meaning =
-                write.map_or_else(|| Report::Finds(call.query(now), None), Report::Declines);
+            let meaning = write
+                .map_or_else(|| Report::Finds(call.query(now, snapshot), None), Report::Declines);
             report(cx, client, OwnEvent { text, report: meaning.sealed(), ..none.event() });
             return Reply::NoRow;
         }
@@ -46,7 +47,7 @@ impl Server {
             let values: Vec<i64> = row.iter().map(int).collect();
             let (id, detail) = (values[0], self.detail(call, &values));
             let meaning = match &write {
-                None => Report::Finds(call.query(now), Some(values)),
+                None => Report::Finds(call.query(now, snapshot), Some(values)),
                 Some(write) => {
                     let connection = &mut self.connections[index];
                     connection.row_writes.push(received.msg);
@@ -90,7 +91,7 @@ impl Server {
             return;
         }
         let table = TableId(call.statement.table);
-        let filter = call.query(cx.clock(ClockKind::Wall).0 / 1_000).filter;
+        let filter = call.query(cx.clock(ClockKind::Wall).0 / 1_000, None).filter;
         for state in self.db.row_states(table) {
             let Some(row) = state.committed else { continue };
             let values: Vec<i64> = row.iter().map(int).collect();

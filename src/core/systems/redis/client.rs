@@ -7,97 +7,51 @@
 //! - Release and extension use scripts that compare the value.
 //! - After a timeout, the client deletes its value in case it was set.
 
-use super::client_options::{AcquireMethod, ExtendMethod, RedisOptions, ReleaseMethod};
+use super::client_options::{AcquireMethod, RedisOptions, ReleaseMethod};
 use super::lock_value::LockValues;
 use super::named_calls::NamedCall;
 use super::observer::RedisObserver;
-use super::protocol::{
-    Bounds, Command, Lifetime, Packet, Refusal, Reply, ScriptCall, SetCommand, SetCondition,
-    SetReply,
-};
-use super::scripts::Script;
+use super::pending_call::{CallPurpose, PendingCall};
+use super::protocol::{Command, Packet, Refusal, Reply};
 use super::string::Text;
 use super::testimony::LockKeys;
 use super::wording::request;
 use super::words::Instruction;
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, Testimony, Token};
 use crate::sim::{
-    ClockKind, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
+    ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
 };
 use crate::systems::{
-    Body, ClientCx, LockCall, LockClient, Locks, OwnOp, Requests, Settings, asks,
+    Body, ClientCx, Fact, LockCall, LockClient, Locks, OwnOp, Requests, Settings, asks,
 };
 
-/// The purpose of a pending request.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum CallPurpose {
-    /// Sets the key.
-    Set,
-    /// Sets the key's expiry in a second request.
-    Expire,
-    /// Increments the token counter in a second request.
-    Count,
-    /// Waits until replicas have the key.
-    Wait,
-    /// Reads the key's value before deleting it.
-    Look,
-    /// Extends the lock.
-    Extend,
-    /// Releases the lock.
-    Release,
-    /// Backs off before the next attempt.
-    Rest,
-    /// Deletes the key that an unanswered attempt may have set. No task waits for the reply.
-    Clean,
-    /// Releases a lock that too few replicas have. No task waits for the reply.
-    Return,
-    /// Asks a server that turned out to be a replica for its master. No task waits for the reply.
-    Role,
-    /// Runs a command that the program names.
-    Named(NamedCall),
-}
-
-/// A pending request.
+/// A client's subscription to the channel of one lock.
 #[derive(Clone, Copy, Debug)]
-struct PendingCall {
-    task: usize,
-    lock: LockId,
-    step: CallPurpose,
-    /// The lock value of this attempt.
-    value: i64,
-    /// The start of the attempt, on the clock that measures the client's own deadline.
-    sent: Local,
-    /// The requested TTL, fixed at the start of the attempt. `None` for a key without expiry.
-    ttl: Option<Micros>,
-    /// The deadline of the whole acquire.
-    until: Option<Local>,
-    /// The number of earlier attempts.
-    tries: u64,
-    /// The connection that carried the request.
-    conn: Option<ConnId>,
-    /// The counter value, if it serves as the token.
-    counted: Option<i64>,
-}
-
-impl PendingCall {
-    /// The requested TTL in whole milliseconds.
-    fn ms(&self) -> i64 {
-        i64::try_from(self.ttl.unwrap_or_default().0 / 1_000).unwrap_or(i64::MAX)
-    }
+pub(super) struct Subscription {
+    pub lock: LockId,
+    /// A connection that has subscribed can send no other commands.
+    pub conn: ConnId,
+    /// A message arrived while no task was asleep.
+    pub has_news: bool,
 }
 
 /// The library of one client.
 #[derive(Clone, Debug)]
 pub(super) struct RedisClient {
     /// The master, as far as this client knows.
-    server: ProcId,
+    pub(super) server: ProcId,
     /// The number of the failover that promoted that master.
     number: u32,
-    open: Requests<PendingCall>,
+    pub(super) open: Requests<PendingCall>,
     /// The value of each lock's latest acquire. A careless client keeps using it.
     values: Vec<(LockId, i64)>,
     drawn: LockValues,
-    options: RedisOptions,
+    pub(super) options: RedisOptions,
+    /// The successful acquires that the program has not released.
+    pub(super) holds: Vec<PendingCall>,
+    /// The value that stands for each task in a re-entrant lock.
+    owners: Vec<(usize, i64)>,
+    pub(super) subscriptions: Vec<Subscription>,
 }
 
 impl RedisClient {
@@ -109,10 +63,13 @@ impl RedisClient {
             values: Vec::new(),
             drawn: LockValues::default(),
             options: RedisOptions::of(settings),
+            holds: Vec::new(),
+            owners: Vec::new(),
+            subscriptions: Vec::new(),
         }
     }
 
-    fn send(
+    pub(super) fn send(
         &mut self,
         cx: &mut ClientCx,
         command: Command,
@@ -137,50 +94,20 @@ impl RedisClient {
         }
     }
 
-    fn take(&mut self, cx: &mut ClientCx, open: PendingCall) {
-        let value = self.drawn.value(cx);
-        let open = PendingCall { ttl: self.options.ttl, ..open };
-        let keys = LockKeys::of(open.lock);
-        let (key, text) = (keys.lock.clone(), Text::Number(value));
-        let command = match self.options.taking {
-            AcquireMethod::SetNxPx | AcquireMethod::SetThenIncr if open.ttl.is_some() => {
-                Command::set_for(key, text, SetCondition::Absent, open.ms())
-            }
-            AcquireMethod::Script => {
-                let (script, args) = match open.ttl {
-                    Some(_) => (Script::Acquire, vec![text, Text::Number(open.ms())]),
-                    None => (Script::AcquireForever, vec![text]),
-                };
-                Command::Eval(script, ScriptCall { keys: vec![key, keys.counter], args })
-            }
-            _ => {
-                let (only, life, reply) =
-                    (SetCondition::Absent, Lifetime::Forever, SetReply::Count);
-                Command::Set(Box::new(SetCommand { key, value: text, only, life, reply }))
-            }
-        };
+    pub(super) fn take(&mut self, cx: &mut ClientCx, open: PendingCall) {
+        // Each attempt draws, because the number of draws also seeds the backoff.
+        let fresh = self.drawn.value(cx);
+        let value = self.owner(cx, open.task).unwrap_or(fresh);
+        let open = PendingCall { ttl: self.options.ttl, value, ..open };
+        let command = open.acquire(&self.options);
         let (sent, first) = (cx.deadline_clock(), open.tries == 0);
-        let open = PendingCall { step: CallPurpose::Set, value, sent, ..open };
+        let open = PendingCall { step: CallPurpose::Set, sent, ..open };
         let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
         let within = Some(left.map_or(self.options.timeout, |left| left.min(self.options.timeout)));
         self.send(cx, command, open, asks(open.lock, Ask::Acquire, first, within));
     }
 
-    /// Builds the call of the release or extension script.
-    fn script(script: Script, open: &PendingCall) -> Command {
-        let mut args = vec![Text::Number(open.value)];
-        if script == Script::Extend {
-            args.push(Text::Number(open.ms()));
-        }
-        Command::Eval(script, ScriptCall { keys: vec![LockKeys::of(open.lock).lock], args })
-    }
-
-    fn pexpire(open: &PendingCall) -> Command {
-        let (key, only) = (LockKeys::of(open.lock).lock, Bounds::default());
-        Command::Expire { key, life: Lifetime::For(open.ms()), only }
-    }
-
-    fn blank(&self, cx: &ClientCx, task: usize, lock: LockId) -> PendingCall {
+    pub(super) fn blank(&self, cx: &ClientCx, task: usize, lock: LockId) -> PendingCall {
         PendingCall {
             task,
             lock,
@@ -200,11 +127,35 @@ impl RedisClient {
         Flow::Wait(Waiting { verb, on: self.server, until })
     }
 
-    /// Ends the belief and sends the release.
+    /// A task's lasting value, if locks are re-entrant.
+    fn owner(&mut self, cx: &ClientCx, task: usize) -> Option<i64> {
+        if !self.options.is_reentrant() {
+            return None;
+        }
+        if self.owners.iter().all(|owner| owner.0 != task) {
+            self.owners.push((task, self.drawn.value(cx)));
+        }
+        self.owners.iter().find(|owner| owner.0 == task).map(|owner| owner.1)
+    }
+
+    pub(super) fn hold(&self, lock: LockId, value: i64) -> Option<usize> {
+        self.holds.iter().rposition(|hold| (hold.lock, hold.value) == (lock, value))
+    }
+
+    /// Sends the release. The belief ends with the last hold.
     fn give(&mut self, cx: &mut ClientCx, open: PendingCall) {
-        cx.doubt(open.lock, BeliefEnd::Released);
+        let hold = self.hold(open.lock, open.value).map(|index| self.holds.remove(index));
+        if self.holds.iter().all(|hold| hold.lock != open.lock) {
+            cx.doubt(open.lock, BeliefEnd::Released);
+            self.stop_watchdog(cx, open.lock);
+        }
+        let shortest = self.options.shortest_hold;
+        let rest = hold.map(|hold| cx.deadline_clock().until(hold.sent.plus(shortest)));
+        let rest = rest.filter(|rest| shortest > Micros::ZERO && *rest >= Micros::from_millis(1));
         let command = match self.options.giving {
-            ReleaseMethod::Compare => RedisClient::script(Script::Release, &open),
+            _ if self.options.is_reentrant() => open.release(&self.options),
+            _ if rest.is_some() => PendingCall { ttl: rest, ..open }.extend(&self.options),
+            ReleaseMethod::Compare => open.release(&self.options),
             ReleaseMethod::Del | ReleaseMethod::GetThenDel => {
                 Command::Del(vec![LockKeys::of(open.lock).lock])
             }
@@ -232,18 +183,29 @@ impl RedisClient {
         let jitter = up_to(cx.random(Purpose::Backoff, ordinal), self.options.jitter.0);
         let wait = self.options.retry.plus(Micros(jitter));
         let now = cx.clock(ClockKind::Mono);
-        if open.until.is_some_and(|until| now.plus(wait) >= until) {
-            return cx.too_late(open.task, open.lock, how);
+        if self.is_last_try(&open) || open.until.is_some_and(|until| now.plus(wait) >= until) {
+            return self.give_up(cx, open, how);
         }
         let number = cx.state.request();
         let open = PendingCall { step: CallPurpose::Rest, tries: open.tries + 1, ..open };
         self.open.add(cx, number, Some(wait), open);
     }
 
+    fn is_last_try(&self, open: &PendingCall) -> bool {
+        (1..=open.tries + 1).contains(&self.options.tries)
+    }
+
+    pub(super) fn give_up(&mut self, cx: &mut ClientCx, open: PendingCall, how: Outcome) {
+        self.unsubscribe(cx, open.lock);
+        cx.too_late(open.task, open.lock, how);
+    }
+
     /// The key is set. Sends any further request that the acquire needs.
     fn taken(&mut self, cx: &mut ClientCx, mut open: PendingCall, reply: &Reply) {
-        let counts =
-            matches!(self.options.taking, AcquireMethod::Script | AcquireMethod::SetThenIncr);
+        let counts = matches!(
+            self.options.taking,
+            AcquireMethod::Script | AcquireMethod::SetThenIncr | AcquireMethod::ReentrantFenced
+        );
         if let (true, CallPurpose::Set | CallPurpose::Count, Reply::Number(count)) =
             (counts, open.step, reply)
         {
@@ -251,7 +213,7 @@ impl RedisClient {
         }
         let (command, step) = match (self.options.taking, open.step) {
             (AcquireMethod::SetnxThenExpire, CallPurpose::Set) if open.ttl.is_some() => {
-                (RedisClient::pexpire(&open), CallPurpose::Expire)
+                (open.pexpire(), CallPurpose::Expire)
             }
             (AcquireMethod::SetThenIncr, CallPurpose::Set) => {
                 (Command::Add(LockKeys::of(open.lock).counter, 1), CallPurpose::Count)
@@ -275,6 +237,7 @@ impl RedisClient {
     }
 
     fn holds(&mut self, cx: &mut ClientCx, open: PendingCall, token: Option<Token>) {
+        self.unsubscribe(cx, open.lock);
         // Look up the consumed grant, for testimony.
         let grant = cx.observer::<RedisObserver>().grant_of(open.lock, &Text::Number(open.value));
         let Some(grant) = grant.filter(|_| cx.waits(open.task)) else {
@@ -284,10 +247,17 @@ impl RedisClient {
         };
         self.remember(open.lock, open.value);
         let deadline = open.ttl.and_then(|ttl| self.options.counts.deadline(cx, open.sent, ttl));
+        let is_nested = self.hold(open.lock, open.value).is_some();
+        self.holds.push(open);
+        self.start_watchdog(cx, open);
+        if is_nested && cx.state.believes(open.lock) {
+            return cx.reentered((open.task, open.lock), grant, token, deadline);
+        }
         cx.acquired((open.task, open.lock), Mode::Exclusive, grant, token, deadline);
     }
 
     fn remember(&mut self, lock: LockId, value: i64) {
+        self.holds.retain(|hold| hold.lock != lock || hold.value == value);
         self.values.retain(|value| value.0 != lock);
         self.values.push((lock, value));
     }
@@ -310,7 +280,7 @@ impl RedisClient {
     }
 
     fn give_back(&mut self, cx: &mut ClientCx, open: PendingCall) {
-        let command = RedisClient::script(Script::Release, &open);
+        let command = open.release(&self.options);
         let note = asks(open.lock, Ask::Release, true, Some(self.options.timeout));
         self.send(
             cx,
@@ -328,6 +298,7 @@ impl RedisClient {
                 cx.answer(open.task, open.lock, call.ask, Outcome::Rejected)
             }
             CallPurpose::Extend => cx.answer(open.task, open.lock, Ask::Renew, Outcome::Closed),
+            CallPurpose::WatchdogExtend => self.watchdog_answered(cx, open, Outcome::Closed),
             CallPurpose::Release => cx.answer(open.task, open.lock, Ask::Release, Outcome::Closed),
             CallPurpose::Return => {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, Outcome::Closed));
@@ -343,7 +314,8 @@ impl RedisClient {
             return;
         }
         cx.abandon(old);
-        for open in self.open.take_where(cx, |open| open.step != CallPurpose::Rest) {
+        self.drop_subscriptions(cx, &|_| true);
+        for open in self.open.take_where(cx, |open| open.step.is_sent()) {
             self.unknown(cx, open, Outcome::Closed);
         }
     }
@@ -355,16 +327,18 @@ impl RedisClient {
         if open.step == CallPurpose::Count && cx.waits(open.task) {
             cx.note(Testimony::Answer(open.lock, Ask::Token, Outcome::Ok));
         }
-        let no = matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_));
+        let no = is_no(reply);
         match open.step {
-            CallPurpose::Named(call) => {
-                if !no {
-                    self.remember_named(open.lock, call);
+            CallPurpose::Named(call) => self.named_answered(cx, open, call, reply),
+            CallPurpose::Set if let Some(ms) = reply.taken_for() => {
+                match self.options.subscribes && !self.is_last_try(&open) {
+                    true => self.await_release(cx, open, ms),
+                    false => self.again_later(cx, open, Outcome::Refused),
                 }
-                let own = self.values.iter().find(|own| own.0 == open.lock).map(|own| own.1);
-                let deadline =
-                    call.ttl.and_then(|ttl| self.options.counts.deadline(cx, open.sent, ttl));
-                call.answered(cx, (open.task, open.lock), reply, own, deadline);
+            }
+            CallPurpose::Subscribe => self.retry(cx, open),
+            CallPurpose::WatchdogExtend => {
+                self.watchdog_answered(cx, open, if no { Outcome::Refused } else { Outcome::Ok })
             }
             CallPurpose::Set if no => self.again_later(cx, open, Outcome::Refused),
             CallPurpose::Wait if self.options.minds && self.is_short(reply) => {
@@ -392,10 +366,12 @@ impl RedisClient {
             CallPurpose::Look => cx.refused(open.task, open.lock, Ask::Holder),
             CallPurpose::Extend if no => cx.refused(open.task, open.lock, Ask::Renew),
             CallPurpose::Extend => {
-                let deadline =
-                    open.ttl.and_then(|ttl| self.options.counts.deadline(cx, open.sent, ttl));
-                cx.extend(open.lock, deadline);
+                self.move_deadline(cx, open);
                 cx.answer(open.task, open.lock, Ask::Renew, Outcome::Ok);
+            }
+            // An inner release has found that the lock is gone.
+            CallPurpose::Release if no && self.hold(open.lock, open.value).is_some() => {
+                cx.refused(open.task, open.lock, Ask::Release)
             }
             CallPurpose::Release => {
                 let outcome = if no { Outcome::Refused } else { cx.state.released(open.lock) };
@@ -404,14 +380,39 @@ impl RedisClient {
             CallPurpose::Return => {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, Outcome::Ok));
             }
-            CallPurpose::Rest | CallPurpose::Clean => {}
+            _ => {}
         }
+    }
+
+    fn named_answered(
+        &mut self,
+        cx: &mut ClientCx,
+        open: PendingCall,
+        call: NamedCall,
+        reply: &Reply,
+    ) {
+        if !is_no(reply) {
+            self.remember_named(open.lock, call);
+        }
+        let own = self.values.iter().find(|own| own.0 == open.lock).map(|own| own.1);
+        let deadline = call.ttl.and_then(|ttl| self.options.counts.deadline(cx, open.sent, ttl));
+        call.answered(cx, (open.task, open.lock), reply, own, deadline);
+    }
+
+    pub(super) fn move_deadline(&self, cx: &mut ClientCx, open: PendingCall) {
+        let deadline = open.ttl.and_then(|ttl| self.options.counts.deadline(cx, open.sent, ttl));
+        cx.extend(open.lock, deadline);
     }
 
     /// Handles a request without a reply. The command may or may not have run.
     fn unknown(&mut self, cx: &mut ClientCx, open: PendingCall, outcome: Outcome) {
         match open.step {
             CallPurpose::Role => return,
+            CallPurpose::WatchdogExtend => return self.watchdog_answered(cx, open, outcome),
+            CallPurpose::Subscribe => {
+                self.drop_subscriptions(cx, &|own| own.lock == open.lock);
+                return self.again_later(cx, open, outcome);
+            }
             CallPurpose::Named(call) => {
                 self.remember_named(open.lock, call);
                 return cx.answer(open.task, open.lock, call.ask, outcome);
@@ -438,11 +439,15 @@ impl RedisClient {
         if self.options.cleans && open.step == CallPurpose::Wait {
             self.give_back(cx, open);
         } else if self.options.cleans {
-            let command = RedisClient::script(Script::Release, &open);
+            let command = open.release(&self.options);
             self.send(cx, command, PendingCall { step: CallPurpose::Clean, ..open }, None);
         }
         self.again_later(cx, open, outcome);
     }
+}
+
+fn is_no(reply: &Reply) -> bool {
+    matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_))
 }
 
 impl LockClient for RedisClient {
@@ -469,22 +474,16 @@ impl LockClient for RedisClient {
         let value = self.own(cx, lock);
         let open =
             PendingCall { step: CallPurpose::Extend, value, ..self.blank(cx, call.task, lock) };
-        let command = match self.options.extending {
-            ExtendMethod::Compare => RedisClient::script(Script::Extend, &open),
-            ExtendMethod::Pexpire => RedisClient::pexpire(&open),
-            ExtendMethod::Set => {
-                let (key, value) = (LockKeys::of(lock).lock, Text::Number(open.value));
-                Command::set_for(key, value, SetCondition::Always, open.ms())
-            }
-        };
+        let command = open.extend(&self.options);
         self.send(cx, command, open, asks(lock, Ask::Renew, true, Some(self.options.timeout)));
         self.waiting(cx, "renew")
     }
 
     fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let lock = call.lock;
-        let open = PendingCall { value: self.own(cx, lock), ..self.blank(cx, call.task, lock) };
-        if self.options.giving == ReleaseMethod::GetThenDel {
+        let value = self.owner(cx, call.task).unwrap_or_else(|| self.own(cx, lock));
+        let open = PendingCall { value, ..self.blank(cx, call.task, lock) };
+        if self.options.giving == ReleaseMethod::GetThenDel && !self.options.is_reentrant() {
             let command = Command::Get(LockKeys::of(lock).lock);
             let note = asks(lock, Ask::Holder, true, Some(self.options.timeout));
             self.send(cx, command, PendingCall { step: CallPurpose::Look, ..open }, note);
@@ -507,13 +506,14 @@ impl LockClient for RedisClient {
         self.waiting(cx, call.ask.kind())
     }
 
-    fn on_message(&mut self, cx: &mut ClientCx, (from, _): (ProcId, ConnId), body: &Body) {
+    fn on_message(&mut self, cx: &mut ClientCx, (from, conn): (ProcId, ConnId), body: &Body) {
         match body.get::<Packet>() {
             Some(Packet::Answer(reply)) => {
                 if let Some(open) = self.open.take(cx, body.request) {
                     self.answered(cx, open, reply);
                 }
             }
+            Some(Packet::Push(_)) => self.hear_release(cx, conn),
             // The master from the later failover wins.
             Some(Packet::Moved(number)) if *number > self.number => {
                 self.number = *number;
@@ -525,17 +525,21 @@ impl LockClient for RedisClient {
 
     fn on_timer(&mut self, cx: &mut ClientCx, request: u64) {
         let Some(open) = self.open.take(cx, request) else { return };
-        if open.step == CallPurpose::Rest {
-            return self.take(cx, open);
+        match open.step {
+            CallPurpose::Rest => self.take(cx, open),
+            CallPurpose::Listen => self.retry(cx, open),
+            CallPurpose::WatchdogRest => self.watchdog_renews(cx, open),
+            _ => {
+                cx.hang_up(self.server, open.conn);
+                self.unknown(cx, open, Outcome::Timeout);
+            }
         }
-        cx.hang_up(self.server, open.conn);
-        self.unknown(cx, open, Outcome::Timeout);
     }
 
     fn on_closed(&mut self, cx: &mut ClientCx, peer: ProcId, conn: ConnId) {
         let here = peer == self.server;
-        let on_it =
-            |open: &PendingCall| here && open.step != CallPurpose::Rest && open.conn <= Some(conn);
+        self.drop_subscriptions(cx, &|own| here && own.conn <= conn);
+        let on_it = |open: &PendingCall| here && open.step.is_sent() && open.conn <= Some(conn);
         for open in self.open.take_where(cx, on_it) {
             self.unknown(cx, open, Outcome::Closed);
         }
@@ -545,12 +549,20 @@ impl LockClient for RedisClient {
         self.open
             .get(request)
             .filter(|open| !matches!(open.step, CallPurpose::Role | CallPurpose::Return))
+            .filter(|open| !open.step.is_watchdog())
             .map(|open| open.task)
+    }
+
+    fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
+        Vec::from_iter(self.watchdog_fact())
     }
 
     fn on_crash(&mut self) {
         self.open.clear();
         self.values.clear();
+        self.holds.clear();
+        self.owners.clear();
+        self.subscriptions.clear();
     }
 
     fn on_settings(&mut self, settings: &Settings) {

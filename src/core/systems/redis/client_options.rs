@@ -11,6 +11,8 @@ pub(super) enum AcquireMethod {
     SetnxThenExpire,
     SetThenIncr,
     Script,
+    Reentrant,
+    ReentrantFenced,
 }
 
 /// The way a client releases a lock.
@@ -27,6 +29,7 @@ pub(super) enum ExtendMethod {
     Compare,
     Pexpire,
     Set,
+    SetIfPresent,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -36,6 +39,11 @@ pub(super) struct RedisOptions {
     pub(super) jitter: Micros,
     pub(super) timeout: Micros,
     pub(super) cleans: bool,
+    /// The most attempts of one acquire. 0 sets no limit.
+    pub(super) tries: u64,
+    pub(super) has_watchdog: bool,
+    pub(super) subscribes: bool,
+    pub(super) shortest_hold: Micros,
     pub(super) counts: DeadlineStart,
     pub(super) taking: AcquireMethod,
     pub(super) giving: ReleaseMethod,
@@ -48,6 +56,10 @@ pub(super) struct RedisOptions {
 }
 
 impl RedisOptions {
+    pub(super) fn is_reentrant(&self) -> bool {
+        matches!(self.taking, AcquireMethod::Reentrant | AcquireMethod::ReentrantFenced)
+    }
+
     pub(super) fn of(settings: &Settings) -> RedisOptions {
         RedisOptions {
             ttl: settings.lifetime("lock.ttl"),
@@ -57,12 +69,18 @@ impl RedisOptions {
             replicas: settings.word("lock.wait").parse().unwrap_or(0),
             wait: settings.span("lock.wait_timeout"),
             minds: settings.word("lock.wait_rule") != "careless",
+            tries: settings.number("lock.tries"),
+            has_watchdog: settings.word("lock.watchdog") == "on",
+            subscribes: settings.word("acquire.wait") == "queue",
+            shortest_hold: settings.span("lock.shortest_hold"),
             cleans: settings.word("lock.unknown") == "delete",
             counts: DeadlineStart::of(settings.word("lock.deadline")),
             taking: match settings.word("lock.acquire") {
                 "setnx-then-expire" => AcquireMethod::SetnxThenExpire,
                 "set-then-incr" => AcquireMethod::SetThenIncr,
                 "script" => AcquireMethod::Script,
+                "reentrant" => AcquireMethod::Reentrant,
+                "reentrant-fenced" => AcquireMethod::ReentrantFenced,
                 _ => AcquireMethod::SetNxPx,
             },
             giving: match settings.word("lock.release") {
@@ -73,6 +91,7 @@ impl RedisOptions {
             extending: match settings.word("lock.extend") {
                 "pexpire" => ExtendMethod::Pexpire,
                 "set" => ExtendMethod::Set,
+                "set-xx" => ExtendMethod::SetIfPresent,
                 _ => ExtendMethod::Compare,
             },
         }

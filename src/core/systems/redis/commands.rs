@@ -79,7 +79,7 @@ impl Engine<'_> {
         match self.find(key).map(|entry| &entry.value) {
             None => Ok(None),
             Some(KeyValue::Text(text)) => Ok(Some(text.clone())),
-            Some(KeyValue::List(_)) => Err(Refusal::WrongType),
+            Some(_) => Err(Refusal::WrongType),
         }
     }
 

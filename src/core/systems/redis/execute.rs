@@ -3,6 +3,7 @@
 use super::keyspace::KeyEvent;
 use super::persistence::{batch, next_save};
 use super::protocol::{Command, Refusal, Reply};
+use super::scripts::Script;
 use super::server::{Server, alarm, place_of};
 use super::string::Text;
 use super::testimony::CommandContext;
@@ -54,6 +55,11 @@ impl Server {
                 let mut changes = Vec::new();
                 let reply = self.carry_out(cx, command, &mut changes);
                 self.changed(cx, &changes);
+                if let (Command::Eval(Script::DropHold, call), Reply::Number(1)) = (command, &reply)
+                    && let Some(channel) = call.keys.get(1)
+                {
+                    self.publish(cx, channel, &Text::Number(0));
+                }
                 return Some(reply);
             }
         }
@@ -84,7 +90,7 @@ impl Server {
                 Reply::Array(scripts.iter().map(|s| Reply::yes(has(s))).collect())
             }
             Command::ScriptFlush => {
-                self.scripts = [false; 5];
+                self.scripts = Default::default();
                 Reply::OK
             }
             Command::Role => self.role(),

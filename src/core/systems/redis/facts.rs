@@ -76,6 +76,7 @@ impl Witness {
                 continue;
             };
             facts.push(Fact::holder(lock, held.client, held.token));
+            facts.extend(held.holds.map(|count| Fact::HoldCount { lock, count }));
             if let Some(end) = held.expires {
                 facts.push(Fact::Ring { lock, until: wall.when(now, gone_at(end)), span: ttl });
             }

@@ -12,6 +12,7 @@ mod client_options;
 mod commands;
 mod config;
 mod connection;
+mod events;
 mod execute;
 mod expiry;
 mod facts;
@@ -21,12 +22,14 @@ mod lock_value;
 mod named_calls;
 mod observer;
 mod other_commands;
+mod pending_call;
 mod persistence;
 mod presets;
 mod protocol;
 pub mod redlock;
 mod redlock_client;
 mod redlock_options;
+mod redlock_presets;
 mod redlock_round;
 mod replication;
 mod replication_stream;
@@ -36,10 +39,12 @@ mod scripts;
 mod server;
 mod settings;
 mod string;
+mod subscriptions;
 mod system;
 mod testimony;
 mod version;
 mod wait;
+mod watchdog;
 mod wording;
 mod words;
 
@@ -47,11 +52,11 @@ pub use commands::Engine;
 pub use config::{ConfigParameter, Notify, Policy, Start};
 pub use keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
 pub use persistence::{DEFAULT_FSYNC, Fsync, Persistence, default_save};
-pub use presets::PROFILES;
 pub use protocol::{
     Bounds, Command, Lifetime, Packet, Refusal, Reply, ScriptCall, SetCommand, SetCondition,
     SetReply,
 };
+pub use redlock_presets::PROFILES;
 pub use replication_stream::ReplicationMessage;
 pub use rules::{REDLOCK_RULES, SERVER_RULES};
 pub use scripts::Script;

@@ -36,6 +36,7 @@ impl Engine<'_> {
                 None => "none",
                 Some(KeyValue::Text(_)) => "string",
                 Some(KeyValue::List(_)) => "list",
+                Some(KeyValue::Holds(..)) => "hash",
             })),
             Command::Strlen(key) => {
                 self.string(key).map(|text| Reply::Number(text.map_or(0, |t| t.bytes())))
@@ -46,7 +47,7 @@ impl Engine<'_> {
             Command::ListLen(key) => match self.find(key).map(|e| &e.value) {
                 None => Ok(Reply::Number(0)),
                 Some(KeyValue::List(list)) => Ok(Reply::Number(list.len() as i64)),
-                Some(KeyValue::Text(_)) => Err(Refusal::WrongType),
+                Some(KeyValue::Text(_) | KeyValue::Holds(..)) => Err(Refusal::WrongType),
             },
             Command::Rename { from, to, only_absent } => self.rename(from, to, *only_absent),
             Command::DbSize => Ok(Reply::Number(self.keys.len() as i64)),
@@ -158,7 +159,7 @@ impl Engine<'_> {
         let there = self.keys.live(key, self.now);
         let expires = there.and_then(|entry| entry.expires);
         let mut list = match there.map(|entry| &entry.value) {
-            Some(KeyValue::Text(_)) => return Err(Refusal::WrongType),
+            Some(KeyValue::Text(_) | KeyValue::Holds(..)) => return Err(Refusal::WrongType),
             Some(KeyValue::List(list)) => list.clone(),
             None if only_present => return Ok(Reply::Number(0)),
             None => VecDeque::new(),
@@ -264,7 +265,12 @@ impl Server {
         }
     }
 
-    fn publish(&mut self, cx: &mut Cx<'_, Locks>, channel: &Text, message: &Text) -> i64 {
+    pub(super) fn publish(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        channel: &Text,
+        message: &Text,
+    ) -> i64 {
         let mut heard = 0;
         let word = |word: &str| Text::Word(word.into());
         for session in &self.sessions {
@@ -278,7 +284,8 @@ impl Server {
                 };
                 parts.extend([channel.clone(), message.clone()]);
                 let push = Reply::Array(parts.into_iter().map(Reply::Bulk).collect());
-                cx.send(session.conn, Body::new("message", 0, Packet::Push(push)), None);
+                let note = self.witness.wakes(channel, session.peer);
+                cx.send(session.conn, Body::new("message", 0, Packet::Push(push)), note);
             }
         }
         heard

@@ -409,6 +409,17 @@ impl Reply {
         text.map_or(Reply::Nil, Reply::Bulk)
     }
 
+    /// The refusal of a re-entrant lock, with the holder's TTL as `PTTL` gives it.
+    pub(super) fn taken(ms: i64) -> Reply {
+        Reply::Array(vec![Reply::Word("taken"), Reply::Number(ms)])
+    }
+
+    /// The TTL in such a refusal.
+    pub(super) fn taken_for(&self) -> Option<i64> {
+        let Reply::Array(parts) = self else { return None };
+        if let [Reply::Word("taken"), Reply::Number(ms)] = parts[..] { Some(ms) } else { None }
+    }
+
     /// 1 or 0.
     pub fn yes(yes: bool) -> Reply {
         Reply::Number(i64::from(yes))
@@ -423,6 +434,7 @@ impl Reply {
             Reply::Number(_) => "number",
             Reply::Bulk(_) => "value",
             Reply::Nil | Reply::NilArray => "nil",
+            Reply::Array(_) if self.taken_for().is_some() => "taken",
             Reply::Array(_) => "array",
             Reply::Error(refusal) => refusal.kind(),
         }

@@ -11,6 +11,10 @@ pub const SERVER_RULES: Rules =
 pub const REDLOCK_RULES: Rules =
     Rules { name: "redlock", title: "Redlock, its Redis nodes and its clients", list: REDLOCK };
 
+/// The rules of the libraries for one Redis.
+pub(super) const LIBRARY_RULES: Rules =
+    Rules { name: "redis-libraries", title: "Libraries for a lock on one Redis", list: LIBRARIES };
+
 const SERVER: &[Rule] = &[
     Rule::recorded(
         "SET NX PX sets a key that does not exist. If the key exists, the command returns nil \
@@ -344,4 +348,52 @@ const REDLOCK: &[Rule] = &[
         "Experts disagree on whether Redlock is safe enough for a correctness lock.",
         "Martin Kleppmann, “How to do distributed locking”, 2016; antirez, “Is Redlock safe?”, 2016",
     ),
+];
+
+const LIBRARIES: &[Rule] = &[
+    Rule::source(
+        "Redisson stores the owning thread and its hold count. Each acquire by that thread \
+         raises the count and resets the TTL. Any other thread is told the remaining TTL.",
+        "Redisson 4.7.0, RedissonLock.java: tryLockInnerAsync",
+    )
+    .under(&["add hold OK", "add hold taken", "hold-count"]),
+    Rule::source(
+        "An unlock by the owner lowers the hold count and resets the TTL. At 0, it deletes the \
+         key and publishes a message. An unlock by any other thread fails.",
+        "Redisson 4.7.0, RedissonLock.java: unlockInnerAsync",
+    )
+    .under(&["drop hold OK", "drop hold 1", "drop hold 0", "hold-count", "wake-up"]),
+    Rule::source(
+        "A refused client subscribes to the lock’s channel and tries again. Then it sleeps until \
+         a message arrives or the holder’s TTL has passed.",
+        "Redisson 4.7.0, RedissonLock.java: lock",
+    )
+    .under(&["SUBSCRIBE array", "UNSUBSCRIBE array", "subscribe", "wake-up"]),
+    Rule::source(
+        "The watchdog runs only for a lock without a given lease time. It renews after a third \
+         of the TTL, also after an error. If the lock is gone, it stops and does not tell the \
+         thread.",
+        "Redisson 4.7.0, RedissonLock.java, RenewalTask.java and LockTask.java",
+    )
+    .under(&["extend hold OK", "extend hold 0", "extend lock.watchdog=on"]),
+    Rule::source(
+        "RFencedLock increments its token in the script that takes the lock, also at a re-entry.",
+        "Redisson 4.7.0, RedissonFencedLock.java: tryLockInnerAsync",
+    )
+    .under(&["add hold 1", "add hold number", "mint lock.acquire=reentrant-fenced"]),
+    Rule::source(
+        "By default, the Lock of redis-py sets no TTL and retries every 0.1 s.",
+        "redis-py 8.1.0, redis/lock.py",
+    )
+    .under(&["grant redis.profile=redis-py"]),
+    Rule::source(
+        "ShedLock makes one attempt. A release before lockAtLeastFor shortens the TTL with SET \
+         XX, and a later one sends DEL. Only with safeUpdate does it compare the owner.",
+        "ShedLock 7.9.0, InternalRedisLockProvider.java",
+    )
+    .under(&[
+        "grant redis.profile=shedlock",
+        "extend lock.extend=set-xx",
+        "SET nil lock.extend=set-xx",
+    ]),
 ];

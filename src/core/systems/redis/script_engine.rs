@@ -1,6 +1,7 @@
 //! Runs the lock scripts. Rust code takes the place of a Lua interpreter.
 
 use super::commands::Engine;
+use super::keyspace::{KeyEvent, KeyValue};
 use super::protocol::{Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply};
 use super::scripts::Script;
 use super::string::Text;
@@ -19,6 +20,9 @@ impl Script {
         let key = call.keys.first().ok_or(Refusal::ScriptArguments)?;
         let second = || call.args.get(1).ok_or(Refusal::ScriptArguments);
         match self {
+            Script::AddHold | Script::ExtendHold | Script::DropHold => {
+                self.count_holds(engine, key, call)
+            }
             Script::Refresh if engine.string(key)?.is_none() => {
                 let (Some(value), Some(ms)) = (call.args.first(), second()?.number()) else {
                     return Err(Refusal::ScriptArguments);
@@ -68,6 +72,39 @@ impl Script {
                 let counter: &Text = call.keys.get(1).ok_or(Refusal::ScriptArguments)?;
                 engine.add(counter, 1).map(|count| Reply::Number(through_lua(count)))
             }
+        }
+    }
+
+    /// The scripts of a re-entrant lock. Their arguments are the owner and, if there is one, the TTL.
+    fn count_holds(
+        self,
+        engine: &mut Engine<'_>,
+        key: &Text,
+        call: &ScriptCall,
+    ) -> Result<Reply, Refusal> {
+        let (me, now) = (call.args.first().ok_or(Refusal::ScriptArguments)?, engine.now);
+        let holds = match (engine.find(key).map(|entry| (&entry.value, entry.expires)), self) {
+            (Some((KeyValue::Holds(owner, holds), _)), _) if owner == me => *holds,
+            (Some((KeyValue::Text(_) | KeyValue::List(_), _)), _) => {
+                return Err(Refusal::WrongType);
+            }
+            (Some((_, end)), Script::AddHold) => {
+                return Ok(Reply::taken(end.map_or(-1, |end| end - now)));
+            }
+            (None, Script::AddHold) => 0,
+            _ => return Ok(Reply::Number(0)),
+        };
+        engine.may_write()?;
+        let holds =
+            holds + i64::from(self == Script::AddHold) - i64::from(self == Script::DropHold);
+        if holds == 0 {
+            return Ok(Reply::yes(engine.delete(key)));
+        }
+        let life = call.args.get(1).and_then(Text::number).map_or(Lifetime::Forever, Lifetime::For);
+        engine.place(key, KeyValue::Holds(me.clone(), holds), engine.end(life)?, KeyEvent::Expire);
+        match call.keys.get(1).filter(|_| self == Script::AddHold) {
+            Some(counter) => engine.add(counter, 1).map(Reply::Number),
+            None => Ok(Reply::OK),
         }
     }
 }

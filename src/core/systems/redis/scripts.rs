@@ -1,8 +1,7 @@
 //! The Lua scripts for Redis locks: their texts, hashes and names.
 //!
-//! Three scripts are recognised by their exact text. Two more have no text: an extension that some
-//! libraries use, and an acquire without a TTL. There is no Lua interpreter, so any other text is
-//! not modelled.
+//! Three scripts are recognised by their exact text. The others stand for the scripts of libraries,
+//! and have no text. There is no Lua interpreter, so any other text is not modelled.
 
 /// A script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -17,9 +16,20 @@ pub enum Script {
     Refresh,
     /// Like `Acquire`, but the key never expires.
     AcquireForever,
+    /// Raise the hold count of a re-entrant lock. A second key counts tokens.
+    #[doc(hidden)]
+    AddHold,
+    /// Give a re-entrant lock another time to live.
+    #[doc(hidden)]
+    ExtendHold,
+    /// Lower the hold count. At 0, delete the lock and publish on the second key.
+    #[doc(hidden)]
+    DropHold,
 }
 
 impl Script {
+    pub(super) const COUNT: usize = Script::DropHold as usize + 1;
+
     /// The scripts that are recognised by their text.
     pub const ALL: [Script; 3] = [Script::Release, Script::Extend, Script::Acquire];
 
@@ -36,7 +46,7 @@ impl Script {
                 r#"if redis.call("set",KEYS[1],ARGV[1],"NX","PX",ARGV[2]) then return redis.call("incr",KEYS[2]) else return nil end"#
             }
             // Each library writes it in its own way.
-            Script::Refresh | Script::AcquireForever => "",
+            _ => "",
         }
     }
 
@@ -46,7 +56,7 @@ impl Script {
             Script::Release => "b70c2384248f88e6b75b9f89241a180f856ad852",
             Script::Extend => "36e94d1c6e02fcefaa7ee5d79eee614dbac55f10",
             Script::Acquire => "707d6587b4946f852e177a8c8127bc2b93aa653f",
-            Script::Refresh | Script::AcquireForever => "",
+            _ => "",
         }
     }
 
@@ -57,6 +67,9 @@ impl Script {
             Script::Extend => "compare and extend",
             Script::Acquire | Script::AcquireForever => "set and count",
             Script::Refresh => "extend or set",
+            Script::AddHold => "add hold",
+            Script::ExtendHold => "extend hold",
+            Script::DropHold => "drop hold",
         }
     }
 

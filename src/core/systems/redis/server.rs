@@ -32,7 +32,7 @@ pub struct Server {
     pub(super) files: Files,
     pub(super) sessions: Vec<Connection>,
     /// Which scripts are in the script cache.
-    pub(super) scripts: [bool; 5],
+    pub(super) scripts: [bool; Script::COUNT],
     /// The replication offset.
     pub(super) offset: u64,
     pub(super) upstream: Option<Upstream>,
@@ -104,7 +104,7 @@ impl Server {
             keys: Keyspace::default(),
             files: Files::empty(),
             sessions: Vec::new(),
-            scripts: [false; 5],
+            scripts: Default::default(),
             offset: 0,
             upstream: None,
             replicas: Vec::new(),
@@ -391,7 +391,7 @@ impl Server {
         self.sessions.clear();
         self.replicas.clear();
         self.postponed.clear();
-        self.scripts = [false; 5];
+        self.scripts = Default::default();
         (self.paused, self.handing_to, self.saves_on_exit) = (None, None, None);
         self.alarms = Timers::default();
         self.upstream = None;

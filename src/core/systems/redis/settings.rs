@@ -1,6 +1,7 @@
 //! The settings of Redis and of Redlock.
 
-use super::presets::WORDS;
+use super::presets::NAMES;
+use super::redlock_presets::WORDS;
 use crate::systems::{Setting, SettingKind};
 
 pub(super) const SETTINGS: &[Setting] = &[
@@ -11,13 +12,31 @@ pub(super) const SETTINGS: &[Setting] = &[
         ..TTL
     },
     Setting {
+        key: "redis.profile",
+        kind: SettingKind::Choice(NAMES),
+        default: "by-the-book",
+        fixed: false,
+        about: "Which client library to simulate. The profile sets the client settings, but a \
+                scenario can override them.",
+    },
+    Setting {
         key: "lock.acquire",
-        kind: SettingKind::Choice(&["set-nx-px", "setnx-then-expire", "set-then-incr", "script"]),
+        kind: SettingKind::Choice(&[
+            "set-nx-px",
+            "setnx-then-expire",
+            "set-then-incr",
+            "script",
+            "reentrant",
+            "reentrant-fenced",
+        ]),
         default: "set-nx-px",
         fixed: false,
         about: "How a client acquires a lock: SET NX PX; SETNX, then a second request for the \
                 TTL; SET NX PX, then a second request that increments the token counter; a script \
-                that sets the key and increments the counter atomically.",
+                that sets the key and increments the counter atomically; a script that counts \
+                the holds of one task; the same with a token. The last two always compare the \
+                owner when they renew or release, and wait by pub/sub unless `acquire.wait` is \
+                `retry`.",
     },
     Setting {
         key: "lock.release",
@@ -29,12 +48,12 @@ pub(super) const SETTINGS: &[Setting] = &[
     },
     Setting {
         key: "lock.extend",
-        kind: SettingKind::Choice(&["compare", "pexpire", "set"]),
+        kind: SettingKind::Choice(&["compare", "pexpire", "set", "set-xx"]),
         default: "compare",
         fixed: false,
         about: "How a client renews a lock: a script that renews only the client’s own value; \
                 PEXPIRE, which ignores the holder; SET PX, which recreates an expired key or \
-                overwrites another client’s key.",
+                overwrites another client’s key; SET XX PX, which only overwrites.",
     },
     Setting {
         key: "lock.deadline",
@@ -51,6 +70,30 @@ pub(super) const SETTINGS: &[Setting] = &[
         fixed: false,
         about: "What a client does when an attempt gets no reply: it deletes its value in case \
                 the key was set; it does nothing.",
+    },
+    Setting {
+        key: "lock.watchdog",
+        kind: SettingKind::Choice(&["off", "on"]),
+        default: "off",
+        fixed: false,
+        about: "Whether the library renews a lock after each third of its TTL. It does not tell \
+                the program of a failure.",
+    },
+    Setting {
+        key: "lock.tries",
+        kind: SettingKind::Number,
+        default: "0",
+        fixed: false,
+        about: "How many attempts a client makes before `acquire` ends in `timeout`. With 0, it \
+                retries forever.",
+    },
+    Setting {
+        key: "lock.shortest_hold",
+        kind: SettingKind::Span,
+        default: "0s",
+        fixed: false,
+        about: "How long a key stays at least. An earlier release sets the TTL to the rest of \
+                that time, by the method of `lock.extend`. A re-entrant lock ignores this.",
     },
     JITTER,
     Setting {

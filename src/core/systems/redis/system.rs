@@ -7,15 +7,18 @@ use std::rc::Rc;
 
 use super::client::RedisClient;
 use super::config::Start;
+use super::events::EVENTS;
 use super::persistence::{Fsync, Persistence, default_save};
-use super::presets::PROFILES;
+use super::presets::LIBRARIES;
 use super::redlock_client::RedlockClient;
-use super::rules::{REDLOCK_RULES, SERVER_RULES};
+use super::redlock_presets::PROFILES;
+use super::rules::{LIBRARY_RULES, REDLOCK_RULES, SERVER_RULES};
 use super::server::Server;
 use super::settings::{REDLOCK_SETTINGS, SETTINGS};
 use super::version::Version;
 use super::wording::wording;
 use super::words::{WORDS, missing};
+use crate::judge::EventSpec;
 use crate::sim::ProcId;
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, OwnOp, OwnWord, Preset, Rules,
@@ -37,12 +40,27 @@ impl System for Redis {
     }
 
     fn wording(&self, settings: &Settings) -> Wording {
-        let counts = matches!(settings.word("lock.acquire"), "script" | "set-then-incr");
+        let counts = matches!(
+            settings.word("lock.acquire"),
+            "script" | "set-then-incr" | "reentrant-fenced"
+        );
         wording(if counts { "token" } else { UNORDERED })
     }
 
     fn settings(&self) -> &'static [Setting] {
         SETTINGS
+    }
+
+    fn presets(&self) -> &'static [Preset] {
+        LIBRARIES
+    }
+
+    fn events(&self) -> &'static [EventSpec] {
+        EVENTS
+    }
+
+    fn renews_itself(&self, settings: &Settings) -> bool {
+        settings.word("lock.watchdog") == "on"
     }
 
     fn words(&self) -> &'static [OwnWord] {
@@ -54,7 +72,7 @@ impl System for Redis {
     }
 
     fn rules(&self) -> &'static [Rules] {
-        &[SERVER_RULES]
+        &[SERVER_RULES, LIBRARY_RULES]
     }
 
     fn examples(&self) -> &'static [Example] {

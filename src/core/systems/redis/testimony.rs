@@ -4,12 +4,13 @@
 //! The server's record is the truth. A lock is held from the command that sets its key. It ends
 //! when the key is deleted, gets another value or expires on the server's clock.
 
+use super::events::HOLD_COUNT;
 use super::keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
 use super::observer::{Agreed, MasterVote, RedisObserver};
 use super::protocol::{Command, Reply, SetCondition};
 use super::scripts::Script;
 use super::string::Text;
-use crate::judge::{Ask, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
+use crate::judge::{Ask, Grant, LockId, Mode, OwnEvent, Reason, Testimony, Token, TruthEnd};
 use crate::sim::{ClockKind, Cx, Local, Micros, ProcId};
 use crate::systems::Locks;
 
@@ -23,6 +24,11 @@ pub struct LockKeys {
 }
 
 impl LockKeys {
+    /// The channel that announces a lock's release.
+    pub(super) fn channel(lock: LockId) -> Text {
+        Text::new(&format!("lock:{}:channel", lock.0))
+    }
+
     /// The keys of the n-th lock of a scenario.
     pub fn of(lock: LockId) -> LockKeys {
         let number = lock.0;
@@ -39,6 +45,8 @@ pub(super) struct HeldKey {
     value: Text,
     pub(super) expires: Option<i64>,
     pub(super) token: Option<Token>,
+    /// The hold count of a re-entrant lock.
+    pub(super) holds: Option<i64>,
 }
 
 /// The state of one lock on this server.
@@ -79,7 +87,7 @@ impl CommandContext {
         let asks = match command {
             Command::Set(set) => set.only == SetCondition::Absent,
             Command::Eval(script, _) | Command::EvalSha(Some(script), _) => {
-                matches!(script, Script::Acquire | Script::AcquireForever)
+                matches!(script, Script::Acquire | Script::AcquireForever | Script::AddHold)
             }
             Command::Exec => true,
             _ => false,
@@ -92,7 +100,8 @@ impl CommandContext {
             }
             _ => false,
         };
-        CommandContext { by, asks, extends: !asks && !gives_back, request }
+        let may_reenter = matches!(command, Command::Eval(Script::AddHold, _));
+        CommandContext { by, asks, extends: may_reenter || !asks && !gives_back, request }
     }
 
     /// The context of a change that no client requested.
@@ -108,9 +117,13 @@ pub(super) fn gone_at(end: i64) -> Local {
 
 pub(super) fn text(entry: Option<&KeyEntry>) -> Option<&Text> {
     match entry.map(|entry| &entry.value) {
-        Some(KeyValue::Text(text)) => Some(text),
+        Some(KeyValue::Text(text) | KeyValue::Holds(text, _)) => Some(text),
         _ => None,
     }
+}
+
+fn holds(entry: Option<&KeyEntry>) -> Option<i64> {
+    if let KeyValue::Holds(_, holds) = entry?.value { Some(holds) } else { None }
 }
 
 impl Witness {
@@ -123,6 +136,12 @@ impl Witness {
             owners: Vec::new(),
         };
         Witness { seats: (0..locks).map(seat).collect(), masters }
+    }
+
+    /// The testimony for a message to a subscriber, if the channel is a lock's.
+    pub(super) fn wakes(&self, channel: &Text, client: ProcId) -> Option<Testimony> {
+        let mut locks = (0..self.seats.len() as u16).map(LockId);
+        Some(Testimony::Wake(locks.find(|lock| LockKeys::channel(*lock) == *channel)?, client))
     }
 
     /// Reports changed keys.
@@ -157,6 +176,7 @@ impl Witness {
     ) {
         let error = match reply {
             Reply::Nil | Reply::Number(0) => None,
+            _ if reply.taken_for().is_some() => None,
             Reply::Error(refusal) => Some(Reason::Error(refusal.text())),
             _ => return,
         };
@@ -169,9 +189,9 @@ impl Witness {
             Command::DelIf(key, _) => (Some(key), Ask::Release),
             Command::Eval(script, call) | Command::EvalSha(Some(script), call) => {
                 let ask = match script {
-                    Script::Acquire | Script::AcquireForever => Ask::Acquire,
-                    Script::Extend | Script::Refresh => Ask::Renew,
-                    Script::Release => Ask::Release,
+                    Script::Acquire | Script::AcquireForever | Script::AddHold => Ask::Acquire,
+                    Script::Extend | Script::Refresh | Script::ExtendHold => Ask::Renew,
+                    Script::Release | Script::DropHold => Ask::Release,
                 };
                 (call.keys.first(), ask)
             }
@@ -205,7 +225,7 @@ impl Witness {
             let owner = |value: &Text| seat.owners.iter().find(|o| o.0 == *value).map(|o| o.1);
             seat.held = value.and_then(|value| {
                 let token = value.number().map(Token);
-                Some(HeldKey { client: owner(&value)?, value, expires, token })
+                Some(HeldKey { client: owner(&value)?, value, expires, token, holds: holds(there) })
             });
             let context = CommandContext::nobodys(cx.me());
             seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, context);
@@ -224,7 +244,7 @@ impl Witness {
             seat.held = text(there).cloned().map(|value| {
                 let (client, token) =
                     cx.observer::<RedisObserver>().owner_of(lock, &value).unwrap_or((me, None));
-                HeldKey { client, value, expires, token }
+                HeldKey { client, value, expires, token, holds: holds(there) }
             });
             let context = CommandContext::nobodys(me);
             seat.vote(cx, (lock, masters), TruthEnd::Forgotten, context);
@@ -276,16 +296,20 @@ impl LockKeyState {
             _ if own => TruthEnd::Released,
             _ => TruthEnd::Removed(context.by),
         };
+        let (holds, held_before) = (holds(there), old.as_ref().and_then(|held| held.holds));
+        // An owner keeps its value, so only the count tells a new grant from a re-entry.
+        let old = old.filter(|_| !(context.asks && holds == Some(1)));
+        let is_recount = old.is_some() && holds.is_some() && holds != held_before;
         self.held = text(there).cloned().map(|value| match old {
             // Programs may all use one value. A successful `NX` still makes its sender the holder.
             Some(held) if held.value == value && (own || !context.asks) => {
-                HeldKey { expires, ..held }
+                HeldKey { expires, holds, ..held }
             }
             _ => {
                 let count = keys.raw(&self.keys.counter);
                 let number = text(count).filter(|_| counted).and_then(Text::number);
                 let token = number.or(value.number()).map(Token);
-                HeldKey { client: context.by, value, expires, token }
+                HeldKey { client: context.by, value, expires, token, holds }
             }
         });
         if let Some(held) = &self.held {
@@ -293,6 +317,13 @@ impl LockKeyState {
             self.owners.push((held.value.clone(), held.client));
         }
         self.vote(cx, lock, why, context);
+        if is_recount {
+            let (client, lock) = (Some(context.by), Some(lock.0));
+            cx.note(Testimony::Own(OwnEvent { client, lock, value: holds, ..HOLD_COUNT.event() }));
+        }
+        if is_recount && counted {
+            self.mint(cx, keys, lock.0, context.by);
+        }
     }
 
     /// Reports the key's state to the observer, and the consequences to the judge.
@@ -377,7 +408,8 @@ impl LockKeyState {
     fn unheard(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, context: CommandContext) {
         let Some(held) = self.held.as_ref().filter(|_| context.asks) else { return };
         let (client, value, token) = (held.client, held.value.clone(), held.token);
-        if cx.observer::<RedisObserver>().grant_of(lock, &value).is_some() {
+        if held.holds != Some(1) && cx.observer::<RedisObserver>().grant_of(lock, &value).is_some()
+        {
             return;
         }
         let term = term(cx, held.expires);

@@ -20,6 +20,8 @@ fn spell(body: &Body, locks: &[String]) -> Option<String> {
             format!("PEXPIRE {} {ms}", key(of))
         }
         Command::Add(of, 1) => format!("INCR {}", key(of)),
+        Command::Subscribe(channels, _) => format!("SUBSCRIBE {}", key(channels.first()?)),
+        Command::Unsubscribe(channels, _) => format!("UNSUBSCRIBE {}", key(channels.first()?)),
         Command::Wait { replicas, timeout } => format!("WAIT {replicas} {timeout}"),
         Command::Eval(script, call) => {
             let mut words = format!("EVAL “{}” {}", script.name(), call.keys.len());
@@ -40,6 +42,7 @@ fn set_in_full(set: &SetCommand, key: &str) -> String {
     }
     let only = match &set.only {
         SetCondition::Absent => " NX".into(),
+        SetCondition::Present => " XX".into(),
         SetCondition::Equal(old) => format!(" IFEQ {old}"),
         _ => String::new(),
     };
@@ -59,6 +62,9 @@ fn name_of(key: &Text, locks: &[String]) -> String {
         match key {
             _ if *key == keys.lock => Some(format!("{first}{name}")),
             _ if *key == keys.counter => Some(format!("{first}{name}:token")),
+            _ if *key == LockKeys::channel(LockId(number as u16)) => {
+                Some(format!("{first}{name}:channel"))
+            }
             _ => None,
         }
     });

@@ -177,6 +177,11 @@ impl Database {
         Some(self.sessions[self.index(session)?].transaction.status)
     }
 
+    /// Whether a session's transaction uses one snapshot for all its queries.
+    pub(crate) fn keeps_snapshot(&self, session: SessionId) -> bool {
+        self.index(session).is_some_and(|index| self.sessions[index].transaction.keeps_snapshot())
+    }
+
     /// The sessions that a session waits for, holders first: `pg_blocking_pids`.
     pub fn blockers(&self, session: SessionId) -> Vec<SessionId> {
         let request = self.locks.request_of(session);

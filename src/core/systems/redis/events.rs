@@ -1,0 +1,21 @@
+//! Redis's own events, with their sentences and marks.
+
+use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, Weight};
+
+pub(super) const HOLD_COUNT: EventSpec = EventSpec {
+    kind: "hold-count",
+    about: "The holder of a re-entrant lock locks or unlocks, and then holds it `value` times.",
+    weight: Weight::Step,
+    says: "{node} sets {client}'s hold count for {lock} to {value}.",
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Hold, "hold count {value}"),
+};
+
+pub(super) const SUBSCRIBE: EventSpec = EventSpec {
+    kind: "subscribe",
+    about: "A waiting client subscribes to a lock’s channel.",
+    weight: Weight::Step,
+    says: "{node} subscribes to the channel that announces the release of {lock}.",
+    mark: None,
+};
+
+pub(super) const EVENTS: &[EventSpec] = &[HOLD_COUNT, SUBSCRIBE];
