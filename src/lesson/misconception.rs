@@ -1,7 +1,7 @@
 //! Common misconceptions about locks. Wrong answers to predictions refer to them.
 
 /// The misconceptions from `M1` on, each phrased as a learner would state it.
-pub const MISCONCEPTIONS: [&str; 31] = [
+pub const MISCONCEPTIONS: [&str; 34] = [
     "A distributed lock gives the same guarantees as a mutex.",
     "Doing the work twice does no harm.",
     "A client is safe if it checks its lease right before it writes.",
@@ -33,6 +33,9 @@ pub const MISCONCEPTIONS: [&str; 31] = [
     "A lock always has a TTL, even if the client sets none.",
     "Reading a value reserves it for the reader.",
     "Fencing tokens must follow each other without a gap.",
+    "A transaction keeps other clients out until it ends.",
+    "The holder of a lock always reads what the previous holder wrote.",
+    "A library renews every lock, however the program took it.",
 ];
 
 /// The text of the misconception with this id.

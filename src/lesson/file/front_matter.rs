@@ -146,7 +146,7 @@ impl FrontMatterReader<'_, '_> {
 
 /// Whether the text is a curriculum id such as `A4` or `B15.1`.
 fn is_atom(text: &str) -> bool {
-    let Some(rest) = text.strip_prefix(['A', 'B']) else {
+    let Some(rest) = text.strip_prefix(['A', 'B', 'C']) else {
         return false;
     };
     let number = |n: &str| (1..=2).contains(&n.len()) && n.bytes().all(|b| b.is_ascii_digit());

@@ -281,7 +281,7 @@ pub const KEYS: &[Key] = &[
     ),
     key(
         "predict[].answers[].misconception",
-        "M1 to M30",
+        "M1 to M34",
         Some("none"),
         "The misconception behind this answer. Every wrong answer needs one.",
     ),
@@ -332,7 +332,7 @@ pub const KEYS: &[Key] = &[
     ),
     key(
         "card[].misconception",
-        "M1 to M30",
+        "M1 to M34",
         None,
         "The misconception behind choosing the other tray.",
     ),

@@ -178,6 +178,9 @@ fn it_shows_the_cause_beside_an_outcome() {
     let all = Vec::from_iter(lessons().into_iter().chain(cases()));
     for (id, variant, event, wanted) in [
         ("break-it", "paused", "accept client-a", "was paused 12 s"),
+        ("redisson", "base", "work client-a", "hold count 2"),
+        ("redisson", "base", "work client-a", "watchdog: every 10 s"),
+        ("write-skew", "snapshot", "work client-b", "checking -50 B’s snapshot: 50"),
         ("outbox", "twice", "accept mail#2", "restarted"),
         ("outbox", "early", "rollback client-a", "A’s transaction undone"),
         ("outbox", "keyed", "reject mail", "rejected: exists already"),
