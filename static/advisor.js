@@ -5,27 +5,26 @@ import { saveAfterFirstUse } from "./offline.js";
 import { applyTheme } from "./site.js";
 
 const WORDS = {
-  question: (number) => `Question ${number} of at most 6`,
+  question: (number, most) => `Question ${number} of at most ${most}`,
+  assumed: "(assumed)",
   change: "Change",
   copied: "Copied as Markdown.",
   notCopied: "The browser refused to copy. The statement is selected, so press Ctrl+C or ⌘C.",
   todo: "To do",
+  run: "run",
   source: "Answers and runs",
 };
 
-/** The job whose words the user has typed. */
-const OWN_JOB = "own";
+// The page names the module with its version.
+const { JOB, OWN_JOB, follow, mostLeft } = await import(document.getElementById("rules").href);
 
 const advisor = document.querySelector(".advisor");
 const all = (selector, within = advisor) => [...within.querySelectorAll(selector)];
 const questions = all("section[data-question]");
+const sectionOf = (id) => questions.find(({ dataset }) => dataset.question === id);
+const rules = JSON.parse(advisor.dataset.rules);
 const ownJob = advisor.querySelector(".own-job form");
 const element = (name, properties) => Object.assign(document.createElement(name), properties);
-
-/**
- * @typedef {{ id: string, answer: string, question: HTMLElement, text: string }} Step
- * @typedef {{ steps: Step[], words: Record<string, string>, todos: string[], design?: string, open?: HTMLElement }} Path
- */
 
 /** The typed words of the user's own job. An empty field keeps the usual word. */
 function ownWords(answers) {
@@ -33,29 +32,8 @@ function ownWords(answers) {
   return Object.fromEntries(typed.filter(([, text]) => text));
 }
 
-/**
- * Follows the answers from the first question on, up to the first one that is still open.
- * @returns {Path}
- */
-function follow(answers) {
-  const path = { steps: [], words: JSON.parse(advisor.dataset.words), todos: [] };
-  for (let question = questions[0]; question;) {
-    const { question: id } = question.dataset;
-    const answer = answers.get(id);
-    const button = all(".choices button", question).find(({ value }) => value === answer);
-    const isJob = question === questions[0];
-    if (!button && !(isJob && answer === OWN_JOB)) return { ...path, open: question };
-    const { next, design, todo, words } = button?.dataset ?? {};
-    Object.assign(path.words, button ? JSON.parse(words) : ownWords(answers));
-    path.steps.push({ id, answer, question, text: button?.textContent ?? path.words.action });
-    if (todo) path.todos.push(todo);
-    path.design ??= design;
-    question = isJob ? questions[1] : questions.find(({ dataset }) => dataset.question === next);
-  }
-  return path;
-}
-
 const answersInAddress = () => new URLSearchParams(location.hash.slice(1));
+const pathInAddress = () => follow(rules, answersInAddress(), ownWords(answersInAddress()));
 
 /** The address with these steps, and with the user's own words if they belong to them. */
 function addressOf(steps, words) {
@@ -64,15 +42,15 @@ function addressOf(steps, words) {
 }
 
 function answer(id, value, words = ownWords(answersInAddress())) {
-  location.hash = addressOf([...follow(answersInAddress()).steps, { id, answer: value }], words);
+  location.hash = addressOf([...pathInAddress().steps, { id, answer: value }], words);
 }
 
 function listAnswers({ steps }) {
   const words = ownWords(answersInAddress());
-  const rows = steps.map(({ question, text }, index) => {
+  const rows = steps.map(({ id, text, isAssumed }, index) => {
     const link = element("a", { href: addressOf(steps.slice(0, index), words), textContent: WORDS.change, ariaLabel: `${WORDS.change}: ${text}` });
-    const row = element("li", { textContent: `${question.querySelector(".asks").textContent} ` });
-    row.append(element("strong", { textContent: text }), " ", link);
+    const row = element("li", { textContent: `${sectionOf(id).querySelector(".asks").textContent} ` });
+    row.append(element("strong", { textContent: text }), isAssumed ? ` ${WORDS.assumed} ` : " ", link);
     return row;
   });
   advisor.querySelector(".answered").hidden = steps.length === 0;
@@ -80,12 +58,14 @@ function listAnswers({ steps }) {
 }
 
 function show() {
-  const path = follow(answersInAddress());
-  const shown = path.open ?? all(".design").find(({ dataset }) => dataset.design === path.design);
+  const path = pathInAddress();
+  const shown = sectionOf(path.open) ?? all(".design").find(({ dataset }) => dataset.design === path.design);
   for (const section of [...questions, ...all(".design")]) section.hidden = section !== shown;
   for (const span of all("[data-word]")) span.textContent = path.words[span.dataset.word];
   for (const hint of all("[data-job]", shown)) hint.hidden = hint.dataset.job !== path.steps[0].answer;
-  if (path.open && path.steps.length > 0) shown.querySelector(".kicker").textContent = WORDS.question(path.steps.length);
+  for (const code of all("[data-when]", shown)) code.hidden = Object.entries(JSON.parse(code.dataset.when)).some(([name, text]) => path.words[name] !== text);
+  const number = path.steps.length;
+  if (path.open && number > 0) shown.querySelector(".kicker").textContent = WORDS.question(number, number - 1 + mostLeft(rules, path.open));
   for (const list of all(".todo", shown)) {
     list.replaceChildren(...path.todos.map((todo) => element("li", { textContent: `${WORDS.todo}: ${todo}` })));
     list.hidden = path.todos.length === 0;
@@ -98,7 +78,8 @@ function show() {
 }
 
 function markdownOf(design) {
-  const lines = all("dt", design).map((title) => `- **${title.textContent}.** ${title.nextElementSibling.textContent.trim()}`);
+  const sentence = ({ href, textContent }) => (href ? `${textContent} ([${WORDS.run}](${href}))` : textContent);
+  const lines = all("dt", design).map((title) => `- **${title.textContent}.** ${[...title.nextElementSibling.children].map(sentence).join(" ").trim()}`);
   const todos = all(".todo li", design).map(({ textContent }) => `- [ ] ${textContent}`);
   const parts = [`## ${design.querySelector("h1").textContent}`, lines.join("\n"), todos.join("\n"), `[${WORDS.source}](${location.href})`];
   return `${parts.filter(Boolean).join("\n\n")}\n`;
@@ -123,7 +104,7 @@ advisor.addEventListener("click", ({ target, detail }) => {
 });
 ownJob.addEventListener("submit", (event) => {
   event.preventDefault();
-  answer(questions[0].dataset.question, OWN_JOB, ownWords(new FormData(ownJob)));
+  answer(JOB, OWN_JOB, ownWords(new FormData(ownJob)));
 });
 addEventListener("hashchange", show);
 

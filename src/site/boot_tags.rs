@@ -2,7 +2,6 @@
 
 use lockscope_diagram::Element;
 use lockscope_lesson::Lesson;
-use lockscope_lesson::sandbox::SANDBOX;
 
 use super::files::{Files, content_hash, versioned};
 use super::lessons;
@@ -65,12 +64,17 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
         Ok(tool_style("")? + &html(&script) + &html(&from_file("", files)?))
     };
     let id = path.strip_prefix("lessons/").and_then(|file| file.strip_suffix(".html"));
-    let lesson = release.lessons.iter().find(|lesson| Some(lesson.id.as_str()) == id);
+    let mut playable = release.lessons.iter().chain(&release.tools.designs);
+    let lesson = playable.find(|lesson| Some(lesson.id.as_str()) == id);
     let sandbox = release.tools.sandbox.as_ref().filter(|_| path == Tool::Sandbox.page());
     match path {
         "index.html" => tags(release, None, files),
         CHEAT_SHEET => tool_style(""),
-        _ if path == Tool::Advisor.page() => own_script("advisor.js"),
+        _ if path == Tool::Advisor.page() => {
+            let rules = Element::new("link").with("rel", "modulepreload").with("id", "rules");
+            Ok(html(&rules.with("href", versioned("advisor-rules.js", files)?))
+                + &own_script("advisor.js")?)
+        }
         _ if path == Tool::Interview.page() => own_script("interview.js"),
         _ if sandbox.is_some() => Ok(tool_style("../")? + &tags(release, sandbox, files)?),
         _ if lesson.is_some() => tags(release, lesson, files),
@@ -156,6 +160,7 @@ fn boot_script(
     };
     let chunks = Vec::from_iter(program.chunks_of(lesson)).join(" ");
     tag = tag.with("data-lesson", &lesson.id).with("data-chunks", chunks);
-    let is_in_course = lesson.report.is_none() && lesson.id != SANDBOX;
+    let is_in_course =
+        lesson.report.is_none() && release.lessons.iter().any(|listed| listed.id == lesson.id);
     Ok(if is_in_course { tag.with("data-in-course", "") } else { tag })
 }

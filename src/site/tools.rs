@@ -1,5 +1,6 @@
 //! Adds the advisor, the interview room and the sandbox, each if the folder of lessons has its file.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lockscope_lesson::sandbox::SANDBOX;
@@ -15,6 +16,9 @@ use crate::unwritten::Unwritten;
 /// The style sheet that only these pages load.
 pub const STYLE: &str = "tools.css";
 
+const ADVISOR: &str = "advisor.toml";
+const DESIGNS: &str = "designs/";
+
 /// The tools that a site has.
 #[derive(Default)]
 pub struct Tools {
@@ -24,6 +28,8 @@ pub struct Tools {
     pub interview: Option<Interview>,
     /// The sandbox's lesson.
     pub sandbox: Option<Lesson>,
+    /// The scenarios of the advisor's designs.
+    pub designs: Vec<Lesson>,
 }
 
 /// Adds the pages.
@@ -34,7 +40,18 @@ pub fn add(
     unwritten: &mut Unwritten,
 ) -> Result<Tools, String> {
     let mut all = Vec::new();
-    let advisor = ToolFile::read(folders, "advisor.toml", lessons, Advisor::parse)?;
+    let designs = designs(folders)?;
+    for design in designs.iter().cloned() {
+        let id = &design.id;
+        if files.insert(format!("lessons/{id}.json"), lesson::pack(&design).into()).is_some() {
+            return Err(format!("A file in {DESIGNS} has the id `{id}`, which is taken."));
+        }
+        unwritten.add(format!("lessons/{id}.html"), move |shell| {
+            Ok(tools::scenario_page(&design, shell))
+        });
+    }
+    let lessons: &Arc<[Lesson]> = &lessons.iter().chain(&designs).cloned().collect();
+    let advisor = ToolFile::read(folders, ADVISOR, lessons, Advisor::parse)?;
     if let Some(file) = advisor.clone() {
         all.push(Tool::Advisor);
         unwritten.add(Tool::Advisor.page(), move |shell| {
@@ -60,7 +77,7 @@ pub fn add(
         files.insert(format!("lessons/{SANDBOX}.json"), lesson::pack(&sandbox).into());
         unwritten.add(Tool::Sandbox.page(), move |shell| Ok(tools::sandbox_page(&sandbox, shell)));
     }
-    Ok(Tools { all, interview, sandbox })
+    Ok(Tools { all, interview, sandbox, designs })
 }
 
 /// The page of the interview room's answers.
@@ -100,11 +117,29 @@ impl<T> ToolFile<T> {
     }
 }
 
-/// The sandbox is a scenario without a story, so it only has to run.
 fn sandbox(folders: &[&Folder]) -> Result<Option<Lesson>, String> {
     let name = "sandbox.toml";
     let Some((folder, _)) = find(folders, name)? else { return Ok(None) };
-    let lesson = folder.draft(name)?.runnable();
-    let lesson = lesson.map_err(|errors| complaint(&folder.shown(name), &errors))?;
-    Ok(Some(Lesson { id: SANDBOX.into(), ..lesson }))
+    Ok(Some(Lesson { id: SANDBOX.into(), ..scenario(folder, name)? }))
+}
+
+/// The scenarios beside each advisor's file. An earlier folder hides the same file of a later one.
+fn designs(folders: &[&Folder]) -> Result<Vec<Lesson>, String> {
+    let mut designs = BTreeMap::new();
+    for folder in folders.iter().rev() {
+        if folder.text(ADVISOR)?.is_none() {
+            continue;
+        }
+        for name in folder.list()?.others {
+            if name.starts_with(DESIGNS) && name.rsplit('.').next() == Some("toml") {
+                designs.insert(name.clone(), scenario(folder, &name)?);
+            }
+        }
+    }
+    Ok(designs.into_values().collect())
+}
+
+/// A scenario has no story, so it only has to run.
+fn scenario(folder: &Folder, name: &str) -> Result<Lesson, String> {
+    folder.draft(name)?.runnable().map_err(|errors| complaint(&folder.shown(name), &errors))
 }

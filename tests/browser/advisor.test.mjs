@@ -16,9 +16,9 @@ async function choose(tab, answers) {
 }
 
 const JOBS = [
-  [["Charge a card once", /costs money/, /idempotency key/, "Not yet"], /^An idempotency key/, /the payment provider/],
-  [[/nightly digest/, /annoying/, /^No/, "Up to a minute", /not built/, /^Yes/], /^One Redis lock/, /a TTL of 3 min/],
-  [[/object storage/, /overwrites/, /ETags/, /^Yes/], /^A conditional write/, /write the file/],
+  [["Charge a card once", /costs money/, /idempotency key/, /^No, the caller/, "Not yet"], /^An idempotency key/, /the payment provider/],
+  [[/nightly digest/, /annoying/, /^The effect/, /^No/, "Redis.", "Up to a minute", /not built/, /^Yes/], /^One Redis lock/, /a TTL of 3 min/],
+  [[/object storage/, /overwrites/, /reads, decides/, /ETags/, /^Rarely/, /^Yes/], /^A conditional write/, /write the file/],
 ];
 
 test("the third door leads three jobs to their designs, each with a filled statement and two runs", page(async ({ open }) => {
@@ -47,7 +47,7 @@ test("own words stay text, Back and Change return to a question, and the stateme
   await tab.getByLabel("The workers have to").fill("<b>ship</b> & bill");
   await tab.keyboard.press("Enter");
   await heading(tab).getByText("Two workers <b>ship</b> & bill at the same time.").waitFor();
-  await choose(tab, [/overwrites/, /^No/, /accepts every write/, /do not know/, /^It deletes/, "Not yet"]);
+  await choose(tab, [/overwrites/, /start over/, /takes over/, /^etcd/, /accepts every write/, /do not know/, /^It deletes/, "Not yet"]);
   await tab.reload();
   await tab.getByRole("button", { name: "Copy the statement" }).click();
   await tab.getByText("Copied as Markdown.").waitFor();
@@ -59,14 +59,23 @@ test("own words stay text, Back and Change return to a question, and the stateme
   await heading(tab).getByText(/What is the damage/).waitFor();
 }));
 
+test("the answers choose the code, and a risk opens its run", page(async ({ open }) => {
+  const tab = await openAdvisor(open, "#job=own&damage=waste&waste=work&runs=documents&duration=minute&release=new&monitoring=no");
+  assert.match(await design(tab).locator("pre:visible").innerText(), /find_one_and_update/);
+  await tab.getByRole("link", { name: /^Work that no token guards/ }).click();
+  await tab.waitForURL(/design-lease/);
+  await running(tab);
+  await heading(tab).getByText("Work that no token guards").waitFor();
+}));
+
 test("each screen is accessible, and a page without scripts has all designs", page(async ({ open }) => {
   for (const options of [{ colorScheme: "dark" }, PHONE]) {
     const tab = await openAdvisor(open, "", options);
-    for (const answers of [[], [/object storage/, /overwrites/], [/ETags/, "Not yet"]]) {
+    for (const answers of [[], [/object storage/, /overwrites/], [/reads, decides/, /ETags/, /^Rarely/, "Not yet"]]) {
       await choose(tab, answers);
       await accessible(tab);
       assert.ok((await sideways(tab)) <= 0);
     }
   }
-  assert.equal(await design(await openAdvisor(open, "", { javaScriptEnabled: false })).count(), 9);
+  assert.equal(await design(await openAdvisor(open, "", { javaScriptEnabled: false })).count(), 20);
 }));

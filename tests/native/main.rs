@@ -57,6 +57,7 @@ mod run {
     pub mod random_scripts;
 }
 mod adversary {
+    mod advisor;
     mod cases;
     mod checks;
     mod grid;

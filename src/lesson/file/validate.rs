@@ -311,7 +311,8 @@ impl Checker<'_, '_, '_> {
             (None, Some(_)) => "at",
             (None, None) => return,
         };
-        if lesson.links_to(&variant.name).is_none() {
+        // A scenario has no parts, so its links come from other pages.
+        if !lesson.beats.is_empty() && lesson.links_to(&variant.name).is_none() {
             let link = format!("expected a link `[words](run:{})` in a part", variant.name);
             let message = format!("no link leads to this run, so learners never see this; {link}");
             self.wrong(&["variants", &variant.name, key], 0, message);

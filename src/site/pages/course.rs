@@ -31,7 +31,7 @@ pub struct Course {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Tool {
-    /// Leads from six questions to a design.
+    /// Leads from a few questions to a design.
     Advisor,
     /// Asks an interviewer's questions.
     Interview,

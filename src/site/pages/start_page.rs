@@ -210,7 +210,7 @@ fn tool_words(tool: Tool) -> [&'static str; 3] {
         Tool::Advisor => [
             "Advisor",
             "Get a design for your job, and what it guarantees",
-            "Up to six questions, 3 min",
+            "A few questions, 3 min",
         ],
         Tool::Interview => [
             "Interview room",

@@ -46,6 +46,13 @@ pub fn cases() -> Vec<Lesson> {
     lessons_in(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons/cases"))
 }
 
+/// The scenario of each design of the advisor.
+pub fn designs() -> Vec<Lesson> {
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons/designs")).unwrap();
+    let read = |path: PathBuf| lesson::draft(path.to_str().unwrap()).unwrap().runnable().unwrap();
+    files.flatten().map(|file| read(file.path())).collect()
+}
+
 /// Every earlier edition that the site keeps.
 pub fn earlier() -> Vec<Lesson> {
     lessons_in(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons/earlier"))

@@ -7,6 +7,7 @@ use serde::Deserialize;
 
 use super::comparison::Comparison;
 use super::lesson_run::{LessonRun, lesson_named};
+use super::statement::{Claim, Statement};
 
 /// The texts for the names that stand between braces.
 pub(super) type Words = BTreeMap<String, String>;
@@ -22,6 +23,9 @@ pub struct Advisor {
     pub questions: Vec<Question>,
     pub(super) designs: Vec<Design>,
     pub(super) comparison: Comparison,
+    /// Where the sentences about vendors and the code come from, by a short name.
+    #[serde(default)]
+    pub(super) sources: BTreeMap<String, String>,
 }
 
 /// A job to choose a design for. It changes the words, but answers no question.
@@ -44,6 +48,8 @@ pub struct Question {
     pub id: String,
     pub(super) text: String,
     pub(super) why: String,
+    /// The answer of a finished link that is older than this question.
+    pub(super) assumed: Option<String>,
     /// The answers.
     pub answers: Vec<Answer>,
 }
@@ -78,6 +84,13 @@ pub(super) struct Design {
     pub shown: Example,
     pub cheaper: Example,
     pub statement: Statement,
+    /// The id of the scenario that the statement's claims are about.
+    pub scenario: Option<String>,
+    #[serde(default)]
+    pub code: Vec<Code>,
+    /// Names from the table `sources`.
+    #[serde(default)]
+    pub sources: Vec<String>,
 }
 
 /// A run with its caption.
@@ -90,36 +103,15 @@ pub(super) struct Example {
     pub says: String,
 }
 
-/// What a design guarantees, for a design document.
+/// A few lines of SQL, or of a library's calls.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Statement {
-    protected: String,
-    means: String,
-    pause: String,
-    crash: String,
-    partition: String,
-    clock: String,
-    check: String,
-    monitored: String,
-    risk: String,
-}
-
-impl Statement {
-    /// Each line's heading and text.
-    pub fn lines(&self) -> [(&'static str, &str); 9] {
-        [
-            ("What is protected", &self.protected),
-            ("By what", &self.means),
-            ("At a pause", &self.pause),
-            ("At a crash", &self.crash),
-            ("At a partition", &self.partition),
-            ("At a clock jump", &self.clock),
-            ("Who checks", &self.check),
-            ("What is monitored", &self.monitored),
-            ("What is still possible", &self.risk),
-        ]
-    }
+pub(super) struct Code {
+    pub title: String,
+    pub text: String,
+    /// The page shows the code only if the answers have led to these words.
+    #[serde(default)]
+    pub when: Words,
 }
 
 impl Advisor {
@@ -138,9 +130,22 @@ impl Advisor {
         Ok(advisor)
     }
 
+    /// Each design's scenario, with the claims of its statement.
+    #[doc(hidden)]
+    pub fn claims(&self) -> impl Iterator<Item = (Option<&str>, Vec<Claim>)> {
+        self.designs.iter().map(|design| {
+            let claims = design.statement.lines().into_iter().flat_map(|(_, claims)| claims);
+            (design.scenario.as_deref(), claims.collect())
+        })
+    }
+
     /// Every path from this question on must end, and must decide on a design exactly once.
     fn check_paths(&self, index: usize, is_decided: bool) -> Result<(), String> {
         let question = self.questions.get(index).ok_or("expected at least one question")?;
+        let is_unknown = |id: &String| question.answers.iter().all(|answer| answer.id != *id);
+        if question.assumed.as_ref().is_some_and(is_unknown) {
+            return Err(format!("the question `{}` assumes an unknown answer", question.id));
+        }
         for answer in &question.answers {
             let wrong =
                 |why: &str| format!("the answer `{}` to `{}` {why}", answer.id, question.id);
@@ -181,11 +186,15 @@ impl Advisor {
         }
         let is_damaged = |example: &Example| {
             let verdict = LessonRun::of(lessons, &example.run)?.run.judgement.verdict;
-            Ok::<_, String>(verdict.lost_updates > 0 || verdict.duplicate_work > Some(0))
+            Ok::<_, String>(
+                verdict.lost_updates > 0
+                    || verdict.duplicate_work > Some(0)
+                    || verdict.final_broken > Some(0),
+            )
         };
         if is_damaged(&design.shown)? || !is_damaged(&design.cheaper)? {
             return Err(
-                "expected a lost update or duplicate work in `cheaper`, and none in `shown`".into(),
+                "expected a lost update or duplicate work or a false `final` in `cheaper`, and none in `shown`".into(),
             );
         }
         Ok(())

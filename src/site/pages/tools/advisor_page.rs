@@ -5,21 +5,22 @@
 use lockscope_diagram::{Element, Still, StoryLayout, layout_story, still};
 use lockscope_documents::film_strip::verdict;
 use lockscope_documents::prose::{plain, said, tag};
-use lockscope_lesson::Lesson;
-use serde_json::json;
+use lockscope_lesson::{BASE, Lesson};
+use serde_json::{Value, json};
 
-use super::advisor::{Advisor, Design, Example, Question, Words};
+use super::advisor::{Advisor, Design, Example, Question};
 use super::lesson_run::{LessonRun, lesson_named};
+use super::statement::Claim;
 use crate::pages::static_page::{Shell, page};
 
 const TITLE: &str = "Choose a design";
-const ABOUT: &str =
-    "Answer up to six questions. You get a design, a guarantee statement and two runs.";
+const ABOUT: &str = "Answer a few questions. You get a design, its code and a guarantee statement.";
 const WHICH_JOB: &str = "What do your workers have to do?";
 const OWN_JOB: &str = "Something else";
 const OWN_ACTION: &str = "The workers have to…";
 const OWN_RESOURCE: &str = "The system that they change is…";
 const STATEMENT: &str = "Guarantee statement";
+const SCENARIO: &str = "Open the scenario that tests this statement";
 const SIDE_BY_SIDE: &str = "The designs side by side";
 const LINKS_ARE_RUNS: &str = "Each link opens a run that shows it.";
 
@@ -53,7 +54,26 @@ pub fn advisor_page(
         advisor.comparison.table(lessons)?,
     ];
     main.children.push(tag("section", "comparison", comparison));
-    Ok(page(shell, TITLE, ABOUT, main.with("data-words", json!(advisor.words))))
+    Ok(page(shell, TITLE, ABOUT, main.with("data-rules", rules(advisor))))
+}
+
+/// What `static/advisor-rules.js` follows.
+fn rules(advisor: &Advisor) -> Value {
+    let jobs = advisor
+        .jobs
+        .iter()
+        .map(|job| json!({ "id": job.id, "text": job.title, "words": job.words }));
+    let questions = advisor.questions.iter().map(|question| {
+        let answers = Value::from_iter(question.answers.iter().map(|answer| {
+            json!({
+                "id": answer.id, "text": answer.text, "words": answer.words,
+                "next": answer.next, "design": answer.design, "todo": answer.todo,
+            })
+        }));
+        json!({ "id": question.id, "assumed": question.assumed, "answers": answers })
+    });
+    let (jobs, questions) = (Value::from_iter(jobs), Value::from_iter(questions));
+    json!({ "words": advisor.words, "jobs": jobs, "questions": questions })
 }
 
 struct Writer<'a> {
@@ -79,7 +99,7 @@ impl Writer<'_> {
     }
 
     fn jobs(&self) -> Element {
-        let jobs = self.advisor.jobs.iter().map(|job| choice(&job.id, &job.title, &job.words));
+        let jobs = self.advisor.jobs.iter().map(|job| choice(&job.id, &job.title));
         let field = |label: &str, name: &str, example: &str| {
             let input = Element::new("input")
                 .with("type", "text")
@@ -98,7 +118,7 @@ impl Writer<'_> {
         ];
         let own = tag("details", "own-job", [said("summary", "", OWN_JOB), tag("form", "", own)]);
         let asking =
-            tag("div", "", [said("h2", "asks", WHICH_JOB), tag("ul", "choices", jobs), own]);
+            tag("div", "", [said("h2", "asks", WHICH_JOB), tag("ul", "choices jobs", jobs), own]);
         tag(
             "section",
             "",
@@ -115,18 +135,7 @@ impl Writer<'_> {
         let hints = self.advisor.jobs.iter().filter_map(|job| {
             Some(said("p", "note", job.hints.get(&question.id)?).with("data-job", &job.id))
         });
-        let answers = question.answers.iter().map(|answer| {
-            let mut item = choice(&answer.id, &answer.text, &answer.words);
-            let effects = [
-                ("data-next", &answer.next),
-                ("data-design", &answer.design),
-                ("data-todo", &answer.todo),
-            ];
-            item.children[0].attributes.extend(
-                effects.into_iter().filter_map(|(name, value)| Some((name, value.clone()?))),
-            );
-            item
-        });
+        let answers = question.answers.iter().map(|answer| choice(&answer.id, &answer.text));
         let top = [
             tag("p", "kicker", []),
             heading(self.filled("h1", "asks", &question.text)?),
@@ -137,20 +146,66 @@ impl Writer<'_> {
         Ok(section.with("data-question", &question.id).with("hidden", ""))
     }
 
-    fn design(&self, design: &Design) -> Result<Element, String> {
+    /// A remaining risk links to the run that shows it.
+    fn claim(&self, design: &Design, claim: &Claim) -> Result<Element, String> {
+        if claim.may.is_none() {
+            return self.filled("span", "", &claim.text);
+        }
+        let scenario = design
+            .scenario
+            .as_ref()
+            .ok_or_else(|| format!("the design `{}` needs a `scenario`", design.id))?;
+        let run = format!("{scenario}/{}", claim.variant.as_deref().unwrap_or(BASE));
+        Ok(self.filled("a", "", &claim.text)?.with("href", LessonRun::of(self.lessons, &run)?.href))
+    }
+
+    fn statement(&self, design: &Design) -> Result<Element, String> {
         let mut statement = tag("dl", "statement", []);
-        for (title, text) in design.statement.lines() {
-            statement.children.extend([said("dt", "", title), self.filled("dd", "", text)?]);
+        for (title, claims) in design.statement.lines() {
+            let mut line = tag("dd", "", []);
+            for claim in &claims {
+                line.children.extend([self.claim(design, claim)?, plain(" ")]);
+            }
+            statement.children.extend([said("dt", "", title), line]);
         }
         let copy = said("button", "plain needs-script", "Copy the statement")
             .with("type", "button")
             .with("data-copy", "");
         let status = tag("p", "quiet", []).with("role", "status");
-        let statement = tag(
-            "div",
-            "",
-            [tag("div", "panel-head", [said("h2", "", STATEMENT), copy]), status, statement],
-        );
+        let head = tag("div", "panel-head", [said("h2", "", STATEMENT), copy]);
+        let mut all = tag("div", "", [head, status, statement]);
+        if let Some(scenario) = &design.scenario {
+            let href = LessonRun::of(self.lessons, &format!("{scenario}/{BASE}"))?.href;
+            all.children.push(tag(
+                "p",
+                "more screen",
+                [said("a", "", SCENARIO).with("href", href)],
+            ));
+        }
+        Ok(all)
+    }
+
+    /// The design's code, and its folded sources.
+    fn code(&self, design: &Design) -> Result<Element, String> {
+        let samples = design.code.iter().map(|code| {
+            let parts = [said("h2", "", &code.title), said("pre", "", code.text.trim_end())];
+            tag("div", "", parts).with("data-when", json!(code.when))
+        });
+        let mut list = tag("ul", "", []);
+        for name in &design.sources {
+            let source = self
+                .advisor
+                .sources
+                .get(name)
+                .ok_or_else(|| format!("`[sources]` lacks `{name}`"))?;
+            list.children.push(said("li", "", source));
+        }
+        let sources = tag("details", "", [said("summary", "", "Sources"), list]);
+        Ok(tag("div", "design-code", samples)
+            .holding((!design.sources.is_empty()).then_some(sources)))
+    }
+
+    fn design(&self, design: &Design) -> Result<Element, String> {
         let mut more = tag("p", "more", [plain("Lessons: ")]);
         for id in &design.lessons {
             let title = &lesson_named(self.lessons, id)?.title;
@@ -165,7 +220,8 @@ impl Writer<'_> {
                 "div",
                 "outcome",
                 [
-                    statement,
+                    self.statement(design)?,
+                    self.code(design)?,
                     self.example("A run of this design", &design.shown)?,
                     self.example("A run of the cheaper choice", &design.cheaper)?,
                 ],
@@ -203,7 +259,7 @@ fn heading(heading: Element) -> Element {
     heading.with("tabindex", "-1")
 }
 
-fn choice(id: &str, text: &str, words: &Words) -> Element {
+fn choice(id: &str, text: &str) -> Element {
     let button = said("button", "", text).with("type", "button").with("value", id);
-    tag("li", "", [button.with("data-words", json!(words))])
+    tag("li", "", [button])
 }

@@ -21,6 +21,9 @@ pub struct Comparison {
 struct Row {
     id: String,
     title: String,
+    /// Whether the row appears only below its own design, which keeps the table short.
+    #[serde(default)]
+    extra: bool,
     cells: Vec<Cell>,
 }
 
@@ -50,7 +53,8 @@ impl Comparison {
         if row.cells.len() != self.columns.len() {
             return Err(format!("the row `{}` needs one cell for each column", row.id));
         }
-        let mut line = tag("tr", "", [said("th", "", &row.title).with("scope", "row")]);
+        let class = if row.extra { "extra-row" } else { "" };
+        let mut line = tag("tr", class, [said("th", "", &row.title).with("scope", "row")]);
         for (cell, column) in row.cells.iter().zip(&self.columns) {
             let content = match &cell.run {
                 Some(run) => {

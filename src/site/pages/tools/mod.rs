@@ -9,10 +9,14 @@ mod comparison;
 mod interview;
 mod interview_page;
 mod lesson_run;
-mod sandbox_page;
+mod scenario_page;
+mod statement;
 
 pub use advisor::{Advisor, Answer, Question};
 pub use advisor_page::advisor_page;
 pub use interview::Interview;
 pub use interview_page::{cheat_sheet, interview_page};
-pub use sandbox_page::sandbox_page;
+pub use scenario_page::sandbox_page;
+pub(crate) use scenario_page::scenario_page;
+#[doc(hidden)]
+pub use statement::Claim;

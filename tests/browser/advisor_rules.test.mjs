@@ -1,0 +1,90 @@
+// The advisor's rules, with the questions of the built page. These tests start no browser.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { DIST, ROOT } from "./lib.mjs";
+
+const read = (...path) => readFileSync(join(...path), "utf8");
+// Node takes a `.js` file outside a package for CommonJS.
+const { follow, mostLeft } = await import(`data:text/javascript,${encodeURIComponent(read(ROOT, "static/advisor-rules.js"))}`);
+const rules = JSON.parse(/data-rules="([^"]*)"/.exec(read(DIST, "advisor.html"))[1].replaceAll("&quot;", '"'));
+const pathOf = (address) => follow(rules, new URLSearchParams(address));
+
+/** Jobs from public threads: the presses up to the last question, the design, and a piece of advice that must come with it. */
+const JOBS = [
+  ["charge once: stripe/stripe-java#389", "card twice key no", "key"],
+  ["cache stampede: omegaup/omegaup#8962", "cache waste result redis seconds new", "redis", /poll for the new one/],
+  ["commit on S3: delta-io/delta-rs#2843", "file overwrite no version rarely", "version"],
+  ["single-use token: neondatabase/mcp-server-neon#233", "own twice once", "refresh"],
+  ["migration: flwrlabs/flower#7285", "migration steps session", "session"],
+  ["cron on MongoDB: airqo-platform/AirQo-api#6125", "own waste work documents minute new", "lease", /"store":"documents"/],
+  ["standby: hashicorp/consul#9788", "leader steps takeover consul", "consul"],
+  ["flash sale: nopSolutions/nopCommerce#4184", "row overwrite yes yes", "guarded"],
+  ["Terraform state: hashicorp/terraform#15429", "file overwrite steps person", "manual"],
+  ["leader on Kafka: eventuate-foundation/eventuate-cdc#54", "leader steps takeover kafka", "group"],
+  ["rows in MySQL: redisson/redisson#2183", "row overwrite no transaction yes", "transaction", /request’s key/],
+  ["seat hold: calcom/cal.diy#5386", "seat hold", "reservation"],
+  ["invoice lines: useautumn/autumn#3473", "own twice key no", "key"],
+  ["repeated webhook: stellarBank/StellarBank#39", "own twice table request", "constraint"],
+  ["invoice number: Paymenter/Paymenter#1244", "own overwrite no version often no", "transaction"],
+  ["find or create: stripe/sync-engine-fork#45", "own twice no lookup", "refresh", /Look the result up/],
+  ["webhook queue: LepistaBioinformatics/mycelium#192", "own twice no again", "outbox"],
+  ["coupon counter: MahoCommerce/maho#1378", "own overwrite yes yes", "guarded"],
+  ["single coupon: macrozheng/mall#1003", "own twice table unit no", "guarded"],
+  ["booking limit: calcom/cal.diy#29605", "own overwrite no transaction yes", "transaction"],
+  ["overlapping bookings: jericho0521/reservation-app#77", "seat twice table rule yes", "transaction"],
+  ["scheduler: mlflow/mlflow#25200", "leader steps takeover sql long new", "lease"],
+  ["clean-up jobs: BerriAI/litellm#36618", "own waste work redis long compare", "redis", /renews the lock every/],
+  ["two runs on one host: certbot/certbot#933", "own steps takeover host", "host"],
+];
+
+/** Every way from an address to a result. */
+function ways(address) {
+  const path = pathOf(address);
+  const question = rules.questions.find(({ id }) => id === path.open);
+  return question ? question.answers.flatMap(({ id }) => ways(`${address}&${path.open}=${id}`)) : [{ address, ...path }];
+}
+
+test("real jobs end in their designs", () => {
+  for (const [job, presses, design, advice] of JOBS) {
+    const path = pathOf(`${presses} no`.split(" ").reduce((address, press) => `${address}&${pathOf(address).open}=${press}`, ""));
+    assert.deepEqual([path.open, path.design, path.steps.length], [undefined, design, presses.split(" ").length + 1], job);
+    if (advice) assert.match(JSON.stringify([path.words, path.todos]), advice, job);
+  }
+});
+
+test("every way takes at most 12 presses, and none gives an efficiency lock for correctness", () => {
+  const all = ways("job=own");
+  assert.equal(Math.max(...all.map(({ steps }) => steps.length - 1)), mostLeft(rules, "damage"));
+  for (const { address, steps, design, todos } of all) {
+    // The door on the start page and “Something else” are two more presses.
+    assert.ok(steps.length + 2 <= 12 && steps.at(-1).id === "monitoring" && !steps.some((step) => step.isAssumed), address);
+    if (design === "redis") assert.match(address, /damage=waste.*runs=redis/);
+    if (design === "transaction") assert.match(todos.join(), /idle_in_transaction_session_timeout/);
+    const isOnEtcd = ["fenced", "gateway", "unfenced"].includes(design);
+    assert.equal(isOnEtcd, /=etcd|platform=none/.test(address), address);
+    assert.equal(design === "gateway", address.includes("fence=gateway"), address);
+    assert.equal(isOnEtcd || ["redis", "lease"].includes(design), /duration=.*release=/.test(address), address);
+    if (isOnEtcd) assert.match(todos.join(), /stuck worker/);
+  }
+});
+
+test("every finished link of the first advisor shows its design without a new question", () => {
+  const links = read(ROOT, "tests/released/advisor.tsv").trim().split("\n").map((line) => line.split("\t"));
+  assert.equal(links.length, 84);
+  for (const job of ["card", "digest", "file", "row", "own"]) {
+    for (const [answers, design] of links) {
+      const path = pathOf(`job=${job}&${answers}`);
+      const used = path.steps.slice(1).filter((step) => !step.isAssumed).map(({ id, answer }) => `${id}=${answer}`);
+      assert.deepEqual([path.open, path.design, used.join("&")], [undefined, design, answers]);
+    }
+  }
+});
+
+test("an unfinished link or an unknown answer opens its question", () => {
+  assert.equal(pathOf("job=row&damage=overwrite").open, "statement");
+  assert.equal(pathOf("job=row&damage=overwrite&statement=maybe&monitoring=no").open, "statement");
+  assert.equal(pathOf("monitoring=no").open, "job");
+});
