@@ -11,6 +11,7 @@ const SAVED_SITE_ANSWERS_MS = 1000;
 
 const WORDS = {
   done: "Done",
+  solved: "Solved",
   saving: "Saving for offline use…",
   offline: "Ready offline",
   system: "System",
@@ -64,10 +65,11 @@ function cardToGoOnWith() {
 }
 
 function showProgress() {
-  for (const card of home.querySelectorAll(".card-link[data-lesson]")) {
+  for (const card of home.querySelectorAll(".card-link[data-lesson], .problems a")) {
     card.querySelector(".card-done")?.remove();
     if (!isDone(card)) continue;
-    card.querySelector(".card-facts").append(element("span", { className: "card-done", textContent: WORDS.done }));
+    const facts = card.querySelector(".card-facts");
+    (facts ?? card).append(element("span", { className: "card-done", textContent: facts ? WORDS.done : WORDS.solved }));
   }
   if (!startButton) return;
   const card = cardToGoOnWith();

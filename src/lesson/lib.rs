@@ -22,6 +22,7 @@ mod position;
 mod race;
 mod restriction;
 pub mod sandbox;
+mod single_run;
 mod standings;
 mod sweep;
 mod sweep_plan;

@@ -1,12 +1,16 @@
 //! Writes the build's own tags into each page: the release, the preview, and the way to the program.
 
+use std::collections::BTreeSet;
+
 use lockscope_diagram::Element;
 use lockscope_lesson::Lesson;
+use lockscope_problem::Problem;
+use lockscope_state::problem::page_id;
 
 use super::files::{Files, content_hash, versioned};
 use super::lessons;
 use super::playground::{PACKED, Playground};
-use super::program::Program;
+use super::program::{Program, WORKBENCH};
 use super::scripts::Imports;
 use super::tools::{self, CHEAT_SHEET, Tools};
 use crate::pages::{BUILD_TAGS, Tool, html};
@@ -21,12 +25,48 @@ pub struct Release<'r> {
     pub lessons: &'r [Lesson],
     /// The pages beside the lessons.
     pub tools: &'r Tools,
+    /// The problems.
+    pub problems: &'r [Problem],
     /// The playground of the start page.
     pub playground: Option<&'r Playground>,
     /// The site's public address, if the course names it.
     pub address: Option<&'r str>,
     /// Whether the pages save the site for offline use.
     pub offline: bool,
+}
+
+/// A page in `lessons/` that the program takes over.
+struct ProgramPage<'r> {
+    id: String,
+    chunks: BTreeSet<&'r str>,
+    /// More attributes of the boot script.
+    facts: Vec<(&'static str, String)>,
+    preview: Option<String>,
+}
+
+impl<'r> Release<'r> {
+    fn page(&self, id: &str) -> Option<ProgramPage<'r>> {
+        if let Some(problem) = self.problems.iter().find(|problem| page_id(&problem.id) == id) {
+            let chunks = self.program.files_of([problem.system(), WORKBENCH].into_iter());
+            let facts = vec![("data-kind", "problem".into())];
+            return Some(ProgramPage { id: id.into(), chunks, facts, preview: None });
+        }
+        let has_id = |lesson: &&Lesson| lesson.id == id;
+        let listed = self.lessons.iter().find(has_id);
+        let lesson =
+            self.tools.sandbox.iter().chain(&self.tools.designs).find(has_id).or(listed)?;
+        let problem = self.problems.iter().find(|problem| problem.lesson.as_deref() == Some(id));
+        let facts = [
+            listed.filter(|one| one.report.is_none()).map(|_| ("data-in-course", String::new())),
+            problem.map(|one| ("data-problem", format!("#/lesson/{}", page_id(&one.id)))),
+        ];
+        Some(ProgramPage {
+            id: id.into(),
+            chunks: self.program.chunks_of(lesson),
+            facts: facts.into_iter().flatten().collect(),
+            preview: Some(preview_file(lesson)),
+        })
+    }
 }
 
 /// The path of the picture that a link to this lesson shows, if the site has one.
@@ -64,9 +104,7 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
         Ok(tool_style("")? + &html(&script) + &html(&from_file("", files)?))
     };
     let id = path.strip_prefix("lessons/").and_then(|file| file.strip_suffix(".html"));
-    let mut playable = release.lessons.iter().chain(&release.tools.designs);
-    let lesson = playable.find(|lesson| Some(lesson.id.as_str()) == id);
-    let sandbox = release.tools.sandbox.as_ref().filter(|_| path == Tool::Sandbox.page());
+    let page = id.and_then(|id| release.page(id));
     match path {
         "index.html" => tags(release, None, files),
         CHEAT_SHEET => tool_style(""),
@@ -76,9 +114,11 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
                 + &own_script("advisor.js")?)
         }
         _ if path == Tool::Interview.page() => own_script("interview.js"),
-        _ if sandbox.is_some() => Ok(tool_style("../")? + &tags(release, sandbox, files)?),
-        _ if lesson.is_some() => tags(release, lesson, files),
-        _ => Ok(String::new()),
+        _ if page.is_none() => Ok(String::new()),
+        _ if path == Tool::Sandbox.page() => {
+            Ok(tool_style("../")? + &tags(release, page.as_ref(), files)?)
+        }
+        _ => tags(release, page.as_ref(), files),
     }
 }
 
@@ -86,13 +126,17 @@ fn meta(kind: &'static str, name: &str, content: &str) -> Element {
     Element::new("meta").with(kind, name).with("content", content)
 }
 
-/// The tags of a lesson's page, or else of the start page.
-fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result<String, String> {
-    let up = if lesson.is_some() { "../" } else { "" };
-    let mut boot = boot_script(release, lesson, files)?
+/// The tags of a page in `lessons/`, or else of the start page.
+fn tags(
+    release: &Release<'_>,
+    page: Option<&ProgramPage<'_>>,
+    files: &Files,
+) -> Result<String, String> {
+    let up = if page.is_some() { "../" } else { "" };
+    let mut boot = boot_script(release, page, files)?
         .with("src", format!("{up}{}", versioned("boot.js", files)?));
     let mut scripts = Vec::new();
-    let playground = release.playground.filter(|_| lesson.is_none());
+    let playground = release.playground.filter(|_| page.is_none());
     if let Some(Playground { system, .. }) = playground {
         let chunks = release.program.chunks.get(system).map(|files| files.join(" "));
         boot = boot.with("data-playground", versioned(PACKED, files)?);
@@ -105,16 +149,17 @@ fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result
         Element::new("link").with("rel", rel).with("href", format!("{up}{to}"))
     };
     let mut ahead = Vec::new();
-    if lesson.is_none() {
+    if page.is_none() {
         // An old address waits for these before it can redirect.
         ahead.extend(release.imports.iter().map(|address| link("modulepreload", address)));
     }
-    if (lesson.is_some() || playground.is_some()) && !release.program.wasm.is_empty() {
+    if (page.is_some() || playground.is_some()) && !release.program.wasm.is_empty() {
         // The main module takes longest, so its download begins before any script has arrived.
         let module = link("preload", &release.program.wasm).with("as", "fetch");
         ahead.push(module.with("fetchpriority", "low").with("media", "(scripting: enabled)"));
     }
-    let picture = lesson.or(release.lessons.first()).map(preview_file);
+    let picture =
+        page.map_or(release.lessons.first().map(preview_file), |page| page.preview.clone());
     let preview = picture.filter(|picture| files.contains_key(picture)).map(|picture| {
         let site =
             release.address.map_or(up.into(), |site| format!("{}/", site.trim_end_matches('/')));
@@ -135,7 +180,7 @@ fn from_file(up: &str, files: &Files) -> Result<Element, String> {
 /// The boot script's tag. Its paths start at the site's folder.
 fn boot_script(
     release: &Release<'_>,
-    lesson: Option<&Lesson>,
+    page: Option<&ProgramPage<'_>>,
     files: &Files,
 ) -> Result<Element, String> {
     let program = release.program;
@@ -155,12 +200,10 @@ fn boot_script(
     if release.offline {
         tag = tag.with("data-offline", "");
     }
-    let Some(lesson) = lesson else {
+    let Some(page) = page else {
         return Ok(tag.with("data-lesson-style", versioned("style.css", files)?));
     };
-    let chunks = Vec::from_iter(program.chunks_of(lesson)).join(" ");
-    tag = tag.with("data-lesson", &lesson.id).with("data-chunks", chunks);
-    let is_in_course =
-        lesson.report.is_none() && release.lessons.iter().any(|listed| listed.id == lesson.id);
-    Ok(if is_in_course { tag.with("data-in-course", "") } else { tag })
+    let chunks = Vec::from_iter(page.chunks.iter().copied()).join(" ");
+    tag = tag.with("data-lesson", &page.id).with("data-chunks", chunks);
+    Ok(page.facts.iter().fold(tag, |tag, (name, value)| tag.with(name, value)))
 }

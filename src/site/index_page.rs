@@ -2,6 +2,7 @@
 
 use lockscope_diagram::{Element, escape};
 use lockscope_lesson::Lesson;
+use lockscope_problem::Problem;
 
 use super::files::{Files, integrity, versioned};
 use super::folder::Folder;
@@ -23,6 +24,7 @@ pub fn add(
     course: &Course,
     lessons: &[Lesson],
     tools: &[Tool],
+    problems: &[Problem],
     playground: Option<&Element>,
     files: &mut Files,
 ) -> Result<(), String> {
@@ -38,7 +40,7 @@ pub fn add(
     let parts = [
         ("style hash", integrity(style.as_bytes())),
         ("style", style),
-        ("views", pages::start_page_with(course, lessons, tools, playground)),
+        ("views", pages::start_page_with(course, lessons, tools, problems, playground)),
         ("navigation", pages::navigation(lessons, tools)),
         ("title", or(&course.title, "Lockscope")),
         ("preview title", or(&course.title, "Lockscope: break a distributed lock")),

@@ -20,6 +20,7 @@ pub mod pages;
 pub mod parallel;
 mod playground;
 mod preview;
+mod problems;
 mod program;
 mod scripts;
 mod style_sheet;

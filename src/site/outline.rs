@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use lockscope_lesson::Lesson;
+use lockscope_problem::Problem;
 
 use crate::base::Base;
 use crate::boot_tags::Release;
@@ -14,7 +15,7 @@ use crate::program::Program;
 use crate::scripts::{self, Imports};
 use crate::tools::{self, Tools};
 use crate::unwritten::Unwritten;
-use crate::{index_page, lessons};
+use crate::{index_page, lessons, problems};
 
 /// A site before any run has been simulated.
 pub struct Outline {
@@ -31,6 +32,7 @@ pub struct Outline {
 pub(crate) struct Layout {
     course: Course,
     tools: Tools,
+    problems: Vec<Problem>,
     playground: Option<Playground>,
     pub imports: Imports,
 }
@@ -52,6 +54,7 @@ impl Outline {
         if course.built_in_lessons {
             course.borrow_groups(index_page::course(built_in)?, &lessons);
         }
+        let problems = problems::add(&folders, &lessons, &mut files, &mut unwritten)?;
         let tools = tools::add(&folders, &lessons, &mut files, &mut unwritten)?;
         let playground = playground::add(&folders, &mut files)?;
         let place = folder.shown(index_page::COURSE);
@@ -63,8 +66,8 @@ impl Outline {
         let index = search_index(&course, &lessons, tools.interview.as_ref());
         files.insert(SEARCH_INDEX.into(), index.into());
         let still = playground.as_ref().map(|playground| &playground.still);
-        index_page::add(&course, &lessons, &tools.all, still, &mut files)?;
-        let layout = Layout { course, tools, playground, imports };
+        index_page::add(&course, &lessons, &tools.all, &problems, still, &mut files)?;
+        let layout = Layout { course, tools, problems, playground, imports };
         Ok(Outline { files, unwritten, lessons, warnings, layout })
     }
 }
@@ -76,8 +79,8 @@ impl Layout {
         program: &'r Program,
         offline: bool,
     ) -> Release<'r> {
-        let Layout { course, tools, playground, imports } = self;
+        let Layout { course, tools, problems, playground, imports } = self;
         let (playground, address) = (playground.as_ref(), course.address.as_deref());
-        Release { program, imports, lessons, tools, playground, address, offline }
+        Release { program, imports, lessons, tools, problems, playground, address, offline }
     }
 }

@@ -11,6 +11,9 @@ use super::files::Files;
 /// The file of a bundle that holds the [`Program`]. No site publishes it.
 const MANIFEST: &str = "program.json";
 
+/// The name of the workbench's chunk.
+pub const WORKBENCH: &str = "workbench";
+
 /// The files that each chunk needs, by its name. Chunks share the files with their common code.
 pub type ChunkFiles = BTreeMap<String, Vec<String>>;
 
@@ -34,7 +37,11 @@ impl Program {
     pub fn chunks_of(&self, lesson: &Lesson) -> BTreeSet<&str> {
         // The workbench's chunk has the race's page and the sandbox.
         let needs_workbench = lesson.race.is_some() || lesson.id == SANDBOX;
-        let names = lesson.systems().chain(needs_workbench.then_some("workbench"));
+        self.files_of(lesson.systems().chain(needs_workbench.then_some(WORKBENCH)))
+    }
+
+    /// The files of the chunks with these names.
+    pub(crate) fn files_of<'n>(&self, names: impl Iterator<Item = &'n str>) -> BTreeSet<&str> {
         names.filter_map(|name| self.chunks.get(name)).flatten().map(String::as_str).collect()
     }
 

@@ -72,10 +72,14 @@ impl State {
     pub(super) fn watch(&mut self, variant: usize, edits: Vec<String>) {
         self.edit(variant, edits, None, String::new());
         (self.story.run_id, self.story.fit) = (self.run_key().id(), Fit::Other);
-        let first = self.show.run.edit_events.iter().flatten().min();
-        self.jump(self.show.head(first.and_then(|event| event.0.checked_sub(1))));
         (self.dialog, self.workbench, self.selection.perspective) = (None, false, None);
         self.choose_picture(View::Cluster);
+        self.play_from_first_fault();
+    }
+
+    pub(super) fn play_from_first_fault(&mut self) {
+        let first = self.show.run.edit_events.iter().flatten().min();
+        self.jump(self.show.head(first.and_then(|event| event.0.checked_sub(1))));
         self.playback.playing = true;
     }
 }

@@ -34,6 +34,8 @@ mod playback;
 pub mod playhead;
 mod prediction;
 mod presenter;
+#[doc(hidden)]
+pub mod problem;
 pub mod progress;
 pub mod race;
 #[doc(hidden)]

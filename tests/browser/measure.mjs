@@ -4,6 +4,7 @@
 //     cargo xtask build && node tests/browser/measure.mjs [line | start | cluster | frames | long | crowd | sweep | adversary]
 
 import { DIST, TESTED, launch } from "./lib.mjs";
+import { problemFiles, problemPage } from "./problems.mjs";
 import { compressingHost, slowDown } from "./slow_line.mjs";
 import { showTools, tool } from "./workbench.mjs";
 
@@ -404,6 +405,27 @@ const parts = {
       }
       const median = (key) => percentile(rounds.map((round) => round[key] ?? Infinity), 0.5);
       console.log(`${lesson}: first attack ${median("first")} ms, all kinds ${median("all")} ms, slowest press ${median("press")} ms`);
+    }
+    site.close();
+  },
+  async problems() {
+    const site = await compressingHost(DIST);
+    for (const { id, examples } of problemFiles()) {
+      const times = { right: [], wrong: [] };
+      for (const { kind, programs } of examples) {
+        const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
+        await tab.goto(site.url + problemPage(id, programs));
+        await tab.locator("#main").waitFor();
+        await tab.waitForTimeout(500);
+        times[kind].push(await tab.evaluate(async () => {
+          const start = performance.now();
+          document.getElementById("main").click();
+          while (!document.querySelector("#report p")) await new Promise(requestAnimationFrame);
+          return Math.round(performance.now() - start);
+        }));
+        await tab.close();
+      }
+      console.log(`${id}: wrong ${times.wrong.join(" ")} ms, right ${times.right.join(" ")} ms`);
     }
     site.close();
   },

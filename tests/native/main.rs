@@ -72,6 +72,7 @@ mod adversary {
 }
 mod problem {
     mod attempts;
+    mod page;
 }
 mod search {
     mod crash_points;

@@ -6,6 +6,8 @@ use lockscope_core::run::Link;
 use lockscope_diagram::Element;
 use lockscope_documents::prose::{said, tag};
 use lockscope_lesson::Lesson;
+use lockscope_problem::Problem;
+use lockscope_state::problem::page_id;
 
 use super::card_picture::{HEIGHT, card_picture_file};
 use super::course::{Course, Group, LearningPath, Tool};
@@ -19,20 +21,24 @@ const CASES_LEAD: &str = "Each case retells a public bug report, incident or que
     that you can change. The cases are grouped by cause.";
 const TEACHERS_LEAD: &str = "Each lesson comes with a projector view, a teacher’s script and a \
     printable hand-out. In a lesson, “Share” copies it for a course page.";
+const PROBLEMS: &str = "Write the lock yourself";
+const PROBLEMS_LEAD: &str = "You write a few lines, and an adversary attacks them with pauses, \
+    crashes and lost messages.";
 const PLAYGROUND: &str = "Playground";
 const PRESENT: &str = "Present";
 const READ: &str = "Read and print";
 
 /// The HTML of all views. Outdated editions are not listed.
 pub fn start_page(course: &Course, lessons: &[Lesson], tools: &[Tool]) -> String {
-    start_page_with(course, lessons, tools, None)
+    start_page_with(course, lessons, tools, &[], None)
 }
 
-/// Like [`start_page`], with the first moment of a playground beside the heading.
+/// Like [`start_page`], with problems, and with the first moment of a playground beside the heading.
 pub fn start_page_with(
     course: &Course,
     lessons: &[Lesson],
     tools: &[Tool],
+    problems: &[Problem],
     playground: Option<&Element>,
 ) -> String {
     let (cases, lessons): (Vec<_>, Vec<_>) = lessons
@@ -41,7 +47,7 @@ pub fn start_page_with(
         .partition(|lesson| lesson.report.is_some());
     let paths: Vec<_> = course.paths.iter().filter(|p| !p.required(&lessons).is_empty()).collect();
     let hero = hero(course, &lessons, playground);
-    let mut views = vec![lessons_view(hero, course, &paths, &lessons, tools)];
+    let mut views = vec![lessons_view(hero, course, &paths, &lessons, tools, problems)];
     views.extend(paths.iter().map(|path| path_view(path, &lessons, tools)));
     views.extend([cases_view(course, &cases), teachers_view(&lessons, &cases)]);
     views.iter().map(html).collect()
@@ -65,6 +71,7 @@ fn lessons_view(
     paths: &[&LearningPath],
     lessons: &[&Lesson],
     tools: &[Tool],
+    problems: &[Problem],
 ) -> Element {
     let doors = paths.iter().map(|path| {
         if let Some(tool) = path.door.filter(|tool| tools.contains(tool)) {
@@ -78,7 +85,7 @@ fn lessons_view(
         let link = tag("a", "", []).with("href", format!("#/path/{}", path.id));
         card(link, &path.title, &path.hook, length(&path.required(lessons)))
     });
-    let groups = course.groups.iter().filter_map(|group| {
+    let mut groups = course.groups.iter().filter_map(|group| {
         section(
             &group.title,
             "cards",
@@ -90,8 +97,23 @@ fn lessons_view(
     let rest_title = if rest.len() == lessons.len() { "Lessons" } else { "More lessons" };
     tag("div", "home-view", [hero])
         .holding((!paths.is_empty()).then(|| tag("ul", "doors", doors)))
+        // The first lessons are enough for the first problems.
+        .holding(groups.next())
+        .holding(problem_section(problems))
         .holding(groups)
         .holding(section(rest_title, "cards", rest.into_iter().map(lesson_card)))
+}
+
+/// `static/home.js` marks the solved ones.
+fn problem_section(problems: &[Problem]) -> Option<Element> {
+    let item = |problem: &Problem| {
+        let id = page_id(&problem.id);
+        let link = said("a", "", &problem.title).with("href", format!("lessons/{id}.html"));
+        tag("li", "", [link.with("data-lesson", id)])
+    };
+    let mut section = section(PROBLEMS, "problems", problems.iter().map(item))?;
+    section.children.insert(1, said("p", "problems-lead", PROBLEMS_LEAD));
+    Some(section)
 }
 
 /// The heading, the main button and the playground.

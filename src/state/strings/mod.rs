@@ -27,6 +27,8 @@ mod own_file;
 mod perspective;
 mod playback;
 mod prediction;
+#[doc(hidden)]
+pub mod problem;
 mod program;
 mod race;
 mod sandbox;

@@ -4,24 +4,19 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use lockscope_adversary::{Brief, Search};
-use yew::Callback;
 
 use super::device::now;
+use super::news::News;
 use super::worker_pool::{self, Workload};
-
-/// Drawing takes time from the workers, so the progress moves in steps.
-const REDRAW_MS: u64 = 250;
 
 /// A search during or after its work.
 pub struct SearchProgress {
     pub search: RefCell<Search>,
     /// The workers did not load, or one has failed.
     pub has_failed: Cell<bool>,
-    /// Called when there is something new to draw.
-    pub on_news: RefCell<Callback<()>>,
+    pub news: News,
     order: String,
     begun: u64,
-    told: Cell<u64>,
 }
 
 impl SearchProgress {
@@ -32,9 +27,8 @@ impl SearchProgress {
             order: format!("{{\"attack\":{json}}}"),
             search: Search::new(brief).into(),
             has_failed: false.into(),
-            on_news: RefCell::default(),
+            news: News::default(),
             begun: now(),
-            told: now().into(),
         });
         worker_pool::start(&(progress.clone() as Rc<dyn Workload>));
         progress
@@ -46,12 +40,6 @@ impl SearchProgress {
 
     pub fn spent_ms(&self) -> u64 {
         now().saturating_sub(self.begun)
-    }
-
-    fn tell(&self) {
-        self.told.set(now());
-        let on_news = self.on_news.borrow().clone();
-        on_news.emit(());
     }
 }
 
@@ -73,15 +61,17 @@ impl Workload for SearchProgress {
         }
         if self.has_failed.get() || self.search.borrow().is_over() {
             self.stop();
-        } else if found() > before || now() >= self.told.get() + REDRAW_MS {
-            self.tell();
+        } else if found() > before {
+            self.news.tell();
+        } else {
+            self.news.tell_progress();
         }
     }
 
     fn stop(&self) {
         if self.is_running() {
             worker_pool::release(!self.search.borrow().is_complete());
-            self.tell();
+            self.news.tell();
         }
     }
 }

@@ -15,10 +15,10 @@ use lockscope_state::progress::{Progress, time_at, y_at};
 use lockscope_state::time_scale::percent;
 use lockscope_state::{Action, State};
 use web_sys::{Element, HtmlElement};
-use yew::{Callback, NodeRef};
+use yew::{Callback, NodeRef, hook, use_effect, use_memo, use_state};
 
 use super::diagram_scroll::Viewport;
-use super::dispatch::{Dispatcher, Shared};
+use super::dispatch::{Dispatcher, Shared, StateProps};
 use super::frames::Frames;
 use super::panel_feed::PanelFeed;
 use crate::browser;
@@ -113,6 +113,17 @@ pub struct Player {
     /// Tells the cluster the count of jumps and the time of each frame.
     pub on_frame: RefCell<Callback<(u32, Micros)>>,
     frames: Frames,
+}
+
+/// A player that follows the state, and the nodes that it writes to.
+#[hook]
+pub fn use_player(props: &StateProps) -> (Rc<Nodes>, Shared<Player>) {
+    let StateProps { state, to } = props;
+    let nodes = use_memo((), |()| Nodes::default());
+    let player = use_state(|| Player::new((*nodes).clone(), to.clone(), state.clone()));
+    let (synced, latest) = ((*player).clone(), state.clone());
+    use_effect(move || synced.sync(&latest));
+    (nodes, Shared((*player).clone()))
 }
 
 impl Player {

@@ -16,7 +16,7 @@ pub fn document() -> Option<Document> {
 }
 
 /// A fact that the site build left in an attribute of the boot script.
-pub(super) fn built(attribute: &str) -> Option<String> {
+pub fn built(attribute: &str) -> Option<String> {
     document()?.get_element_by_id("boot")?.get_attribute(attribute)
 }
 

@@ -2,7 +2,7 @@
 //!
 //! A tab prefers its own copy, so that two tabs do not overwrite each other.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 use lockscope_core::sim::Table;
 use web_sys::Storage;
@@ -13,6 +13,7 @@ use super::dom::window;
 thread_local! {
     /// Typing must also work while the storage is blocked or full.
     static KNOWN: RefCell<Table<String, Option<String>>> = RefCell::default();
+    static REFUSED: Cell<bool> = const { Cell::new(false) };
 }
 
 fn storages() -> impl Iterator<Item = Storage> {
@@ -32,15 +33,21 @@ pub fn draft(key: &str) -> Option<String> {
 /// Stores a draft at once. `None` removes it, but leaves what another tab has typed.
 pub fn keep_draft(key: &str, text: Option<String>) {
     let (name, own) = (name(key), draft(key));
+    REFUSED.set(storages().next().is_none());
     for storage in storages() {
-        // The page warns about a storage that refuses, when it saves the learner's work.
-        let _ = match &text {
+        let stored = match &text {
             Some(text) => storage.set_item(&name, text),
             None if storage.get_item(&name).ok().flatten() == own => storage.remove_item(&name),
             None => Ok(()),
         };
+        REFUSED.set(REFUSED.get() || stored.is_err());
     }
     KNOWN.with_borrow_mut(|known| known.insert(key.into(), text));
+}
+
+/// Whether the browser has refused to store the last draft.
+pub fn is_refused() -> bool {
+    REFUSED.get()
 }
 
 /// The draft with this key, and a callback that stores another and renders the component again.

@@ -1,7 +1,8 @@
-//! Fetches an edition of a lesson from the site, and the chunks of its systems.
+//! Fetches an edition of a lesson or a problem from the site, and the chunks of its systems.
 
 use lockscope_core::systems::Registry;
 use lockscope_lesson::{self as lesson, Lesson};
+use lockscope_state::problem::PackedProblem;
 use lockscope_state::strings;
 
 use super::site;
@@ -31,6 +32,18 @@ async fn packed(id: &str, stem: &str) -> Result<Lesson, String> {
     let text = text_of(site::fetch_lesson(stem)).await;
     let text = text.map_err(|why| strings::not_loaded(&strings::lesson(id), &why))?;
     lesson::unpack(&text).map_err(|why| strings::not_readable(&strings::lesson(id), &why))
+}
+
+/// Fetches the problem of the page with this id, and its system.
+///
+/// # Errors
+/// Tells the learner what did not arrive.
+pub async fn problem(id: &str) -> Result<PackedProblem, String> {
+    let (what, text) = (strings::problem::THE_PROBLEM, text_of(site::fetch_lesson(id)).await);
+    let text = text.map_err(|why| strings::not_loaded(what, &why))?;
+    let packed = PackedProblem::unpack(&text).map_err(|why| strings::not_readable(what, &why))?;
+    Registry::load(packed.problem.system()).await.map_err(|_| strings::SYSTEM_NOT_LOADED)?;
+    Ok(packed)
 }
 
 /// Fetches the scenario of the start page's playground.

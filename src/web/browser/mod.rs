@@ -14,6 +14,7 @@ pub(super) mod lessons;
 pub(super) mod live_region;
 mod location;
 mod measure;
+mod news;
 pub(super) mod own_file;
 mod page_scroll;
 pub(super) mod panel_feed;
@@ -31,7 +32,8 @@ pub(super) mod worker_pool;
 
 pub use device::{apple, is_dark, is_framed, is_narrow, now, reduced_motion, use_media};
 pub use dom::{
-    Listener, capture_pointer, document, has_pointer, marked, scroll_to_nearest, typed, window,
+    Listener, built, capture_pointer, document, has_pointer, marked, scroll_to_nearest, typed,
+    window,
 };
 pub use flush::{flush_before_input, flush_renders};
 pub use focus::{
@@ -41,5 +43,5 @@ pub use focus::{
 pub use location::{forget_address, replace_route_soon, set_title, visit};
 pub use measure::{use_box, use_width};
 pub use page_scroll::{center_line_soon, reveal, reveal_log_entry};
-pub use preferences::{change_settings, forgets, load_settings, mark_done, settings};
+pub use preferences::{change_settings, forgets, is_done, load_settings, mark_done, settings};
 pub use transfer::{copy, print, save};

@@ -69,7 +69,12 @@ fn store(key: &str, value: &str) {
     FORGETFUL.set(!kept);
 }
 
-/// Notes for the start page that the learner has reached a lesson's end.
+/// Notes for the start page that the learner has reached a lesson's end, or solved a problem.
 pub fn mark_done(lesson: &str) {
     store(&format!("lockscope.done.{lesson}"), "1");
+}
+
+/// Whether the page with this id has that mark.
+pub fn is_done(id: &str) -> bool {
+    stored(&format!("lockscope.done.{id}")).is_some()
 }

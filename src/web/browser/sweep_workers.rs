@@ -1,18 +1,14 @@
 //! Measures a sweep's points in the pool of workers.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use lockscope_narrate::plan_json;
 use lockscope_state::strings;
 use lockscope_sweep::Results;
-use yew::Callback;
 
-use super::device::now;
+use super::news::News;
 use super::worker_pool::{self, Workload};
-
-/// Drawing takes time from the workers, so the chart grows in steps.
-const REDRAW_MS: u64 = 350;
 
 /// A sweep before, during or after its measurement.
 pub struct SweepProgress {
@@ -20,12 +16,10 @@ pub struct SweepProgress {
     pub results: RefCell<Results>,
     /// Why the sweep has stopped early.
     pub problem: RefCell<Option<String>>,
-    /// Called when there is something new to draw.
-    pub on_news: RefCell<Callback<()>>,
+    pub news: News,
     order: String,
     /// The points that no worker has, the next one last.
     waiting: RefCell<Vec<usize>>,
-    told: Cell<u64>,
 }
 
 impl SweepProgress {
@@ -35,9 +29,8 @@ impl SweepProgress {
             order: format!("{{\"sweep\":{}}}", plan_json(&results)),
             results: results.into(),
             problem: RefCell::default(),
-            on_news: RefCell::default(),
+            news: News::default(),
             waiting: RefCell::default(),
-            told: Cell::new(0),
         })
     }
 
@@ -56,13 +49,7 @@ impl SweepProgress {
         self.waiting.replace(missing);
         self.problem.take();
         worker_pool::start(&(self.clone() as Rc<dyn Workload>));
-        self.tell();
-    }
-
-    fn tell(&self) {
-        self.told.set(now());
-        let on_news = self.on_news.borrow().clone();
-        on_news.emit(());
+        self.news.tell();
     }
 }
 
@@ -81,15 +68,15 @@ impl Workload for SweepProgress {
         if problem.is_some() || self.results.borrow().is_complete() {
             self.problem.replace(problem);
             self.stop();
-        } else if now() >= self.told.get() + REDRAW_MS {
-            self.tell();
+        } else {
+            self.news.tell_progress();
         }
     }
 
     fn stop(&self) {
         if self.is_running() {
             worker_pool::release(!self.results.borrow().is_complete());
-            self.tell();
+            self.news.tell();
         }
     }
 }

@@ -140,6 +140,9 @@ fn Loader(props: &LoaderProps) -> Html {
 
 /// The page that a link leads to.
 async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
+    if let Some(kind) = browser::built("data-kind").filter(|_| !place.own_file) {
+        return (chunk().await?.other_page)(&kind, id.into()).await.map_err(Failure::Broken);
+    }
     let (mut lesson, file) = load(id, place).await?;
     lessons::load_systems(&lesson).await.map_err(Failure::Broken)?;
     tab_memory::follow_path(&mut lesson);

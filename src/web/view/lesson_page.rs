@@ -19,7 +19,7 @@ use super::story::controls::story_controls;
 use super::story::words::words;
 use super::widgets::toggle_with_subtitle;
 use super::workbench_chunk::{self, use_workbench_chunk};
-use crate::browser::animation::{Nodes, Player};
+use crate::browser::animation::{Nodes, use_player};
 use crate::browser::dispatch::{PageStore, Shared, StateProps, on_click};
 use crate::browser::storage::{has_work, keeping, use_store};
 
@@ -33,11 +33,7 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let store = use_reducer(|| PageStore { state: opened.state.0.clone(), waiting: Vec::new() });
     let props = &StateProps { state: Shared(store.state.clone()), to: store.dispatcher() };
     let StateProps { state, to } = props;
-    let nodes = use_memo((), |()| Nodes::default());
-    let player = use_state(|| Player::new((*nodes).clone(), to.clone(), state.clone()));
-    let player = Shared((*player).clone());
-    let (synced, latest) = (player.clone(), state.clone());
-    use_effect(move || synced.sync(&latest));
+    let (nodes, player) = use_player(props);
     use_store(state, to);
     let is_returning = *use_memo((), |()| has_work());
     let has_begun = use_address(state) || is_returning;

@@ -16,6 +16,7 @@ mod live_number;
 mod open_file;
 mod page_effects;
 mod playground;
+mod problem;
 mod race_page;
 mod race_track;
 mod sandbox;

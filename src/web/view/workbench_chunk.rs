@@ -1,4 +1,4 @@
-//! The story's only way to the code that loads later: workbench, dialogs, hand-out and race.
+//! The story's only way to the code that loads later: workbench, dialogs, hand-out, race and problems.
 //!
 //! The build moves all code that only [`WorkbenchChunk`] reaches into a file of its own. A direct
 //! call from the story's code moves it back, and `cargo xtask test` then reports the larger download.
@@ -20,11 +20,16 @@ use crate::browser::site;
 /// The time value whose field is open beside its drag handle.
 pub type OpenNumber = UseStateHandle<Option<Number>>;
 
+/// A page on its way, or the words that say why it did not open.
+pub type Opening = Pin<Box<dyn Future<Output = Result<Html, String>>>>;
+
 /// The entry points of the chunk. `workbench_entries.rs` fills them in.
 pub struct WorkbenchChunk {
     pub(super) open: fn(Lesson, &Destination) -> Result<State, String>,
     pub(super) after: Reducer,
     pub(super) race_page: fn(&Lesson, &Destination) -> Html,
+    /// Opens a page that is no lesson. It gets the page's kind and its id.
+    pub(super) other_page: fn(&str, String) -> Opening,
     pub(super) ask_for_file: fn(&str) -> Html,
     pub(super) workbench: fn(&StateProps, Shared<Player>) -> Html,
     pub(super) dialogs: fn(&StateProps) -> Html,

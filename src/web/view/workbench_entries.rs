@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::dialogs::current::dialogs;
 use super::handout::handout;
 use super::open_file::OpenFile;
+use super::problem;
 use super::race_page::RacePage;
 use super::sandbox::panel::sandbox;
 use super::stage::perspective::perspective_card;
@@ -27,6 +28,7 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     open: State::open,
     after: State::after,
     race_page,
+    other_page: |_, id| Box::pin(problem::page::open(id)),
     ask_for_file: |id| {
         html! { <OpenFile needed={id.to_owned()} /> }
     },

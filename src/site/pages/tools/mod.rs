@@ -17,6 +17,6 @@ pub use advisor_page::advisor_page;
 pub use interview::Interview;
 pub use interview_page::{cheat_sheet, interview_page};
 pub use scenario_page::sandbox_page;
-pub(crate) use scenario_page::scenario_page;
+pub(crate) use scenario_page::{program_page, scenario_page};
 #[doc(hidden)]
 pub use statement::Claim;

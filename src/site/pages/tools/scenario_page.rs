@@ -14,14 +14,19 @@ pub fn sandbox_page(sandbox: &Lesson, shell: &Shell<'_>) -> String {
 }
 
 pub fn scenario_page(scenario: &Lesson, shell: &Shell<'_>) -> String {
+    program_page(&scenario.title, &scenario.hook, shell)
+}
+
+/// A page that has only its title and one paragraph without the program.
+pub fn program_page(title: &str, about: &str, shell: &Shell<'_>) -> String {
     let parts = [
-        said("h1", "", &scenario.title),
-        said("p", "", &scenario.hook),
+        said("h1", "", title),
+        said("p", "", about),
         loading().with("class", "needs-script"),
         said("noscript", "", NO_SCRIPTS),
         trouble_note(),
     ];
     let static_part = tag("div", "static-part", [header(shell), tag("main", "shell", parts)]);
     let app = tag("div", "", []).with("id", "app").with("hidden", "");
-    document(shell, &scenario.title, &scenario.hook, [static_part, app])
+    document(shell, title, about, [static_part, app])
 }

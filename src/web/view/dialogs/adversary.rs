@@ -53,11 +53,11 @@ pub fn AdversaryDialog(AdversaryProps { page, linked }: &AdversaryProps) -> Html
         Shared(search_for(&run, choices, *attempt == 0))
     });
     let redraw = use_force_update();
-    progress.on_news.replace(Callback::from(move |()| redraw.force_update()));
+    progress.news.listen(move || redraw.force_update());
     use_effect_with((*progress).clone(), |progress| {
         let progress = progress.clone();
         move || {
-            progress.on_news.take();
+            progress.news.stop_listening();
             progress.stop();
         }
     });

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::prose::{blocks, evidence};
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::{built, site};
 use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::threshold::shortest_pause_button;
 use crate::view::workbench::tasks::task_links;
@@ -48,7 +49,12 @@ pub fn story_end(props: &StateProps) -> Html {
                 { say }
             }
             { task_links(props) }
-            <p>{ break_button(props) }</p>
+            <p class="own-ways">
+                { break_button(props) }
+                if let Some(route) = built("data-problem").filter(|_| state.own_file.is_none()) {
+                    <a href={site::url_of(&route)}>{ strings::problem::WRITE_IT }</a>
+                }
+            </p>
             if !lesson.remember.is_empty() {
                 <details open=true>
                     <summary>{ strings::REMEMBER }</summary>

@@ -63,12 +63,13 @@ pub struct SweepChartProps {
 pub fn SweepChart(SweepChartProps { page, open, children }: &SweepChartProps) -> Html {
     let again = use_force_update();
     let redraw = Callback::from(move |()| again.force_update());
-    open.progress.on_news.replace(redraw.clone());
+    let listener = redraw.clone();
+    open.progress.news.listen(move || listener.emit(()));
     use_effect_with(open.clone(), |open| {
         let progress = open.progress.clone();
         progress.start();
         move || {
-            progress.on_news.take();
+            progress.news.stop_listening();
             progress.stop();
         }
     });

@@ -1,0 +1,41 @@
+//! Adds a page for each problem. No solution reaches the site.
+
+use lockscope_lesson::{Lesson, NextLesson};
+use lockscope_problem::Problem;
+use lockscope_state::problem::{PackedProblem, page_id};
+
+use crate::files::Files;
+use crate::folder::Folder;
+use crate::pages::tools::program_page;
+use crate::unwritten::Unwritten;
+
+/// A problem of an earlier folder hides those with its id in later ones.
+pub fn add(
+    folders: &[&Folder],
+    lessons: &[Lesson],
+    files: &mut Files,
+    unwritten: &mut Unwritten,
+) -> Result<Vec<Problem>, String> {
+    let mut problems: Vec<Problem> = Vec::new();
+    for folder in folders {
+        let mut more = folder.problems()?;
+        more.retain(|problem| problems.iter().all(|earlier| earlier.id != problem.id));
+        problems.append(&mut more);
+    }
+    let page = |one: &Problem| NextLesson { id: page_id(&one.id), title: one.title.clone() };
+    let ladder = Vec::from_iter(problems.iter().map(page));
+    for problem in problems.iter().cloned() {
+        let id = page_id(&problem.id);
+        let lesson = lessons.iter().find(|lesson| Some(&lesson.id) == problem.lesson.as_ref());
+        let lesson = lesson.map(|one| NextLesson { id: one.id.clone(), title: one.title.clone() });
+        let packed = PackedProblem { problem, ladder: ladder.clone(), lesson };
+        if files.insert(format!("lessons/{id}.json"), packed.pack().into()).is_some() {
+            return Err(format!("A lesson has the id `{id}`, which a problem needs; rename one."));
+        }
+        let Problem { title, story, .. } = packed.problem;
+        unwritten.add(format!("lessons/{id}.html"), move |shell| {
+            Ok(program_page(&title, &story.replace('`', ""), shell))
+        });
+    }
+    Ok(problems)
+}

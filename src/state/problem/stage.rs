@@ -1,0 +1,34 @@
+//! Puts a run of the learner's programs on the stage, and finds each client's line in it.
+
+use lockscope_core::run::NodeKind;
+use lockscope_editor::{LineMark, MarkKind};
+use lockscope_lesson::Lesson;
+use lockscope_problem::{Problem, RoleMark, ShownRun};
+
+use super::packed::page_id;
+use crate::{Destination, State};
+
+/// The stage for a run of a report, which plays at once. Without one, the first data set stands at
+/// its start. `None` if the programs do not compile.
+pub fn stage_of(problem: &Problem, programs: &[String], run: Option<&ShownRun>) -> Option<State> {
+    let scenario = problem.scenario(programs, run.map_or(0, |run| run.data_set));
+    let edits = run.map_or(&[][..], |run| &run.edits);
+    let lesson = Lesson::of_run(&page_id(&problem.id), &problem.title, scenario, edits);
+    let mut state = State::open(lesson, &Destination::default()).ok()?;
+    if run.is_some() {
+        state.play_from_first_fault();
+    }
+    Some(state)
+}
+
+/// Marks the line of each living client at the playhead.
+pub fn client_marks(problem: &Problem, state: &State) -> Vec<RoleMark> {
+    let (names, world) = (state.show.run.names(), state.show.world(state.head));
+    let mark = |client| {
+        let line = world.source_line(client, 0).filter(|_| !world.is_down(client))?.1;
+        let label = state.show.cluster().name(client);
+        let role = problem.role_of(&names.node(client).id)?;
+        Some(RoleMark { role, mark: LineMark { line, kind: MarkKind::Client, label } })
+    };
+    names.of_kind(NodeKind::Client).filter_map(mark).collect()
+}

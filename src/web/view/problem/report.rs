@@ -1,0 +1,116 @@
+//! The adversary's answer, above the run that shows it.
+
+use lockscope_narrate::{adversary as words, isolated};
+use lockscope_problem::{Failure, Pass, Report, Verdict};
+use lockscope_state::problem::{PackedProblem, ProblemLink};
+use lockscope_state::strings::{ADVERSARY_FAILED, problem as strings};
+use yew::prelude::*;
+
+use super::attempt::Attempt;
+use super::header::question_link;
+use super::task::{lesson_link, page_url};
+use crate::view::editor::with_code;
+
+/// What the answer is made of.
+pub struct Answer<'a> {
+    pub packed: &'a PackedProblem,
+    pub link: &'a ProblemLink,
+    pub attempt: Option<&'a Attempt>,
+    pub report: Option<&'a Report>,
+    /// The sample on the stage.
+    pub sample: &'a UseStateHandle<usize>,
+    pub is_outdated: bool,
+}
+
+impl Answer<'_> {
+    /// A screen reader hears the result, and not the count of runs.
+    pub fn view(&self) -> Html {
+        let running = self.attempt.filter(|_| self.report.is_none()).map(|one| &one.progress);
+        html! {
+            <div class={classes!("problem-report", self.is_outdated.then_some("is-outdated"))}>
+                <div role="status" id="report">{ self.result() }</div>
+                if let Some(progress) = running {
+                    <progress aria-label={strings::ATTACKING} value={progress.search.borrow().percent().to_string()} max="100" />
+                    <p class="quiet">{ words::progress(&progress.search.borrow(), progress.spent_ms()) }</p>
+                }
+                if let Some(Verdict::Passed(pass)) = self.report.map(|report| &report.verdict) {
+                    { self.ways_on(pass) }
+                }
+                if let Some(report) = self.report.filter(|report| !report.bounds.is_empty()) {
+                    <details>
+                        <summary>{ strings::BOUNDS }</summary>
+                        <p>{ with_code(&report.bounds.join(" ")) }</p>
+                    </details>
+                }
+            </div>
+        }
+    }
+
+    fn result(&self) -> Html {
+        let Some(attempt) = self.attempt else { return html! {} };
+        let Some(report) = self.report else { return html! { <h2>{ strings::ATTACKING }</h2> } };
+        let headline = report.headline.trim_end_matches('.');
+        match &report.verdict {
+            Verdict::Failed(found) => failure(headline, found),
+            Verdict::Passed(pass) => html! {
+                <>
+                    <h2 class="word-fenced">{ strings::SOLVED }</h2>
+                    <p>{ &report.headline }{ " " }{ &pass.against_par }</p>
+                    if let Some(remark) = &pass.remark {
+                        <p><strong>{ with_code(remark) }</strong></p>
+                    }
+                </>
+            },
+            Verdict::Partial(why) => html! {
+                <>
+                    <h2>{ headline }</h2>
+                    <p>{ with_code(if attempt.progress.has_failed.get() { ADVERSARY_FAILED } else { why }) }</p>
+                </>
+            },
+        }
+    }
+
+    fn ways_on(&self, pass: &Pass) -> Html {
+        let next = self.packed.ladder.get(self.packed.place() + 1);
+        let choose = |index| {
+            let sample = self.sample.setter();
+            move |_| sample.set(index)
+        };
+        html! {
+            <>
+                <p class="problem-ways">
+                    { question_link(self.link, Some("next")) }
+                    if let Some(next) = next.filter(|_| self.link.question.is_none()) {
+                        <a class="next" href={page_url(&next.id)}>{ isolated(&strings::next_problem(&next.title)) }</a>
+                    }
+                    { lesson_link(self.packed.lesson.as_ref().filter(|_| pass.skips_lesson)) }
+                </p>
+                <fieldset>
+                    <legend>{ strings::WITHSTOOD }</legend>
+                    for (index, run) in pass.samples.iter().enumerate() {
+                        <label>
+                            <input type="radio" name="sample" checked={index == **self.sample} onchange={choose(index)} />
+                            <span>{ with_code(&run.attack) }</span>
+                        </label>
+                    }
+                </fieldset>
+            </>
+        }
+    }
+}
+
+fn failure(headline: &str, Failure { run, result, clues, .. }: &Failure) -> Html {
+    html! {
+        <>
+            <h2 class="word-harm">{ headline }</h2>
+            <p>
+                if !run.edits.is_empty() {
+                    { with_code(&run.attack) }{ " " }
+                }
+                { with_code(&clues.join(" ")) }
+            </p>
+            <p><strong>{ with_code(result) }</strong></p>
+            <p class="quiet">{ with_code(&run.data) }</p>
+        </>
+    }
+}

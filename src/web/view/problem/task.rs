@@ -1,0 +1,92 @@
+//! What a problem tells the learner: its story, its rules and its hints.
+
+use lockscope_lesson::NextLesson;
+use lockscope_narrate::isolated;
+use lockscope_problem::Problem;
+use lockscope_state::problem::{PackedProblem, ProblemLink, page_id};
+use lockscope_state::strings::problem as strings;
+use yew::prelude::*;
+
+use crate::browser::dispatch::Shared;
+use crate::browser::site::url_of;
+use crate::browser::{self, drafts};
+use crate::view::editor::with_code;
+
+/// The URL of the lesson or problem page with this id.
+pub fn page_url(id: &str) -> String {
+    url_of(&format!("#/lesson/{id}"))
+}
+
+pub fn story(problem: &Problem, link: &ProblemLink) -> Html {
+    html! {
+        <>
+            <h1>{ isolated(&problem.title) }</h1>
+            <p class="problem-story">{ with_code(&problem.story) }</p>
+            if let Some(note) = &link.note {
+                <p class="note" role="alert">{ note }</p>
+            }
+            if !link.programs.is_empty() {
+                <p class="note">
+                    { strings::FROM_LINK }{ " " }
+                    <a href={page_url(&page_id(&problem.id))}>{ strings::OPEN_MY_OWN }</a>
+                </p>
+            }
+            if drafts::is_refused() {
+                <p class="note" role="alert">{ strings::NOT_KEPT }</p>
+            }
+        </>
+    }
+}
+
+pub fn rules(problem: &Problem) -> Html {
+    let Problem { goal, world, faults, .. } = problem;
+    let parts = [(strings::GOAL, goal), (strings::WORLD, world), (strings::FAULTS, faults)];
+    html! {
+        <dl class="problem-rules">
+            for (title, sentences) in parts.into_iter().filter(|part| !part.1.is_empty()) {
+                <dt>{ title }</dt>
+                <dd>{ with_code(&sentences.join(" ")) }</dd>
+            }
+        </dl>
+    }
+}
+
+pub fn lesson_link(lesson: Option<&NextLesson>) -> Html {
+    html! {
+        if let Some(lesson) = lesson {
+            <a href={page_url(&lesson.id)}>{ isolated(&strings::lesson_link(&lesson.title)) }</a>
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct HintsProps {
+    pub packed: Shared<PackedProblem>,
+}
+
+/// The hints, one for each press.
+#[component]
+pub fn Hints(HintsProps { packed }: &HintsProps) -> Html {
+    let (hints, shown) = (&packed.problem.hints, use_state(|| 0));
+    let count = *shown;
+    let onclick = move |_| {
+        shown.set(count + 1);
+        browser::focus_soon("newest-hint");
+        browser::reveal("newest-hint");
+    };
+    html! {
+        <div class="problem-hints">
+            <ol>
+                for (index, hint) in hints.iter().enumerate().take(count) {
+                    <li id={(index + 1 == count).then_some("newest-hint")} tabindex="-1">{ with_code(hint) }</li>
+                }
+            </ol>
+            <p class="problem-ways">
+                if count < hints.len() {
+                    <button type="button" class="plain" {onclick}>{ strings::next_hint(count, hints.len()) }</button>
+                }
+                { lesson_link(packed.lesson.as_ref()) }
+            </p>
+        </div>
+    }
+}

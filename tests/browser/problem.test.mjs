@@ -1,0 +1,119 @@
+// A problem's page: write a program, see it broken, mend it.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { lockscope } from "./cli.mjs";
+import { page, shot } from "./lib.mjs";
+import { problemFiles, problemPage } from "./problems.mjs";
+import { openToday } from "./story.mjs";
+
+const PROBLEMS = problemFiles();
+const [TURNS, PAUSE] = [PROBLEMS[0], PROBLEMS[4]];
+const [SOLUTION] = TURNS.examples.find(({ kind }) => kind === "right").programs;
+
+const button = (tab, name) => tab.getByRole("button", { name, exact: true });
+const field = (tab) => tab.locator("#program-0");
+const plain = (text) => text.replaceAll("`", "").replaceAll(/\s+/g, " ");
+
+async function openProblem(open, { id }, programs, options) {
+  const tab = await openToday(open, problemPage(id, programs), { started: false, ...options });
+  await field(tab).waitFor();
+  return tab;
+}
+
+async function attack(tab) {
+  await button(tab, "Attack my program").click();
+  await tab.locator("#report p").first().waitFor({ timeout: 120_000 });
+  return plain(await tab.locator("#report").innerText());
+}
+
+test("an attack is the terminal's, marks its line and plays to the harm", page(async ({ open }) => {
+  const tab = await openProblem(open, PAUSE);
+  await accessible(tab);
+  const report = await attack(tab);
+  const { failed } = await lockscope(["attack", PAUSE.id, "-"], await field(tab).inputValue()).catch((error) => JSON.parse(error.stdout));
+  for (const words of [failed.run.attack, failed.result]) assert.ok(report.includes(plain(words)), report);
+  const line = await tab.locator(".editor-lines .has-fault").first().getAttribute("data-line");
+  assert.match(failed.run.attack, new RegExp(`line ${line}\\b`));
+  await tab.locator(".editor-lines .has-client").first().waitFor();
+  await tab.locator(".problem-remark .word-harm").waitFor({ timeout: 60_000 });
+  await accessible(tab);
+  await shot(tab, "problem-failed");
+  await field(tab).press("Enter");
+  assert.equal(await tab.locator(".editor-lines .has-fault").count(), 0);
+}));
+
+test("a solution outlasts a reload, passes by keyboard, and is marked on the start page", page(async ({ open }) => {
+  const tab = await openProblem(open, TURNS);
+  await field(tab).fill(SOLUTION);
+  await button(tab, "Start again").click();
+  await tab.reload();
+  await button(tab, "Bring my program back").click();
+  await tab.reload();
+  await field(tab).press("Control+Enter");
+  await tab.getByRole("heading", { name: "Solved" }).waitFor({ timeout: 120_000 });
+  assert.match(await tab.locator("#report").innerText(), /No attack found in [\d,]+ runs.*Par is \d+/s);
+  const run = await tab.locator(".stage").getAttribute("data-run-hash");
+  await tab.getByRole("radio").last().check();
+  await tab.locator(`.stage:not([data-run-hash="${run}"])`).waitFor();
+  await button(tab, "Stop").click();
+  await accessible(tab);
+  await tab.getByRole("link", { name: /^Next: / }).click();
+  await tab.getByRole("heading", { name: "The holder crashes" }).waitFor();
+  await tab.getByRole("link", { name: "Lockscope" }).click();
+  await tab.getByRole("link", { name: /Take turns\s*Solved/ }).waitFor();
+  assert.equal(await tab.locator(".problems .card-done").count(), 1);
+}));
+
+test("every starter is broken on its page, and the answer fits the window", page(async ({ open }) => {
+  for (const problem of PROBLEMS) {
+    const tab = await openProblem(open, problem, [], { viewport: { width: 1280, height: 720 } });
+    assert.match(await attack(tab), /breaks? your program|Your program fails/, problem.id);
+    const hidden = await tab.locator("html, .problem-words").evaluateAll((all) => all.map((one) => one.scrollHeight - one.clientHeight));
+    assert.deepEqual(hidden, [0, 0], problem.id);
+    await tab.close();
+  }
+}));
+
+test("a link carries a program as text, and leaves the learner's own alone", page(async ({ open }) => {
+  const tab = await openProblem(open, TURNS);
+  await tab.evaluate(() => { navigator.clipboard.writeText = () => Promise.reject(new Error("refused")); });
+  const shared = `# <img src=x> & 100%\n${SOLUTION}`;
+  await field(tab).fill(shared);
+  await button(tab, "Copy a link to my program").click();
+  const link = await tab.getByLabel("Copy this link").inputValue();
+  await field(tab).fill("read balance");
+  await tab.goto(`${link}&attack=1`);
+  await tab.getByRole("heading", { name: "Solved" }).waitFor({ timeout: 120_000 });
+  assert.equal(await field(tab).inputValue(), shared);
+  assert.equal(await tab.locator(".problem img, .ladder .is-solved").count(), 0);
+  await tab.getByRole("link", { name: "Open my own" }).click();
+  await tab.waitForFunction(() => document.getElementById("program-0")?.value === "read balance");
+}));
+
+test("a linked endless loop fails with its reason, and a huge program is refused", page(async ({ open }) => {
+  const tab = await openProblem(open, TURNS, ["loop\nlet x = 0\nwhile x < 200\nlet x = x + 1\nend\nsleep 1ms\nend"]);
+  assert.match(await attack(tab), /fails without any fault.*line \d/);
+  const other = await openProblem(open, TURNS, ["read balance\n".repeat(5000)]);
+  await other.getByRole("alert").filter({ hasText: "too long" }).waitFor();
+}));
+
+test("on a phone, hints come one at a time, and a press leads to the mistake or the answer", page(async ({ open }) => {
+  const tab = await openProblem(open, TURNS, [], { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  await button(tab, "Show hint 1 of 3").tap();
+  assert.equal(await tab.locator(".problem-hints li").count(), 1);
+  await field(tab).fill("reed balance");
+  await button(tab, "Attack my program").tap();
+  await tab.locator("#program-0:focus[aria-invalid]").waitFor();
+  await field(tab).fill("");
+  assert.match(await attack(tab), /Your program is empty/);
+  await tab.waitForFunction(() => Math.abs(document.getElementById("answer").getBoundingClientRect().top) < 100);
+  assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), 390);
+}));
+
+test("a lesson's end leads to its problem", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/fencing-tokens?part=end");
+  await tab.getByRole("link", { name: "Write the program yourself" }).click();
+  await tab.getByRole("heading", { name: "A pause", exact: true }).waitFor();
+}));
