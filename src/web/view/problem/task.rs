@@ -45,7 +45,13 @@ pub fn rules(problem: &Problem) -> Html {
         <dl class="problem-rules">
             for (title, sentences) in parts.into_iter().filter(|part| !part.1.is_empty()) {
                 <dt>{ title }</dt>
-                <dd>{ with_code(&sentences.join(" ")) }</dd>
+                <dd>
+                    <ul>
+                        for sentence in sentences {
+                            <li>{ with_code(sentence) }</li>
+                        }
+                    </ul>
+                </dd>
             }
         </dl>
     }
