@@ -22,7 +22,6 @@ mod position;
 mod race;
 mod restriction;
 pub mod sandbox;
-mod single_run;
 mod standings;
 mod sweep;
 mod sweep_plan;

@@ -231,7 +231,7 @@ pub struct Typed {
 }
 
 /// The scenario with some edits, and the expected results.
-#[derive(Clone, PartialEq, Eq, Default, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Variant {
     /// The variant's name: `base`, `fixed`, or one that the author chooses.
     pub name: String,

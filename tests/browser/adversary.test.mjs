@@ -32,6 +32,13 @@ test("the page finds the terminal's attacks, and plays one on the cluster", page
   await tab.locator("#verdict .tone-harm").waitFor({ timeout: 60_000 });
 }));
 
+test("an attack from a lesson's end is told as it plays", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/fencing-tokens?part=story.end");
+  await button(tab, "Try to break this").click();
+  await button(tab, /^Watch: /).first().click({ timeout: 60_000 });
+  await tab.locator("#words h1.word-harm").waitFor({ timeout: 60_000 });
+}));
+
 test("each link that the terminal prints opens its harm", page(async ({ open }) => {
   for (const { link } of (await inTerminal()).attacks.slice(0, 3)) {
     const tab = await openToday(open, `${link}&event=9999`);

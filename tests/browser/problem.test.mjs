@@ -113,7 +113,7 @@ test("on a phone, hints come one at a time, and a press leads to the mistake or 
 }));
 
 test("a lesson's end leads to its problem", page(async ({ open }) => {
-  const tab = await openToday(open, "#/lesson/fencing-tokens?part=end");
+  const tab = await openToday(open, "#/lesson/fencing-tokens?part=story.end");
   await tab.getByRole("link", { name: "Write the program yourself" }).click();
   await tab.getByRole("heading", { name: "A pause", exact: true }).waitFor();
 }));

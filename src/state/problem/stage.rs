@@ -2,18 +2,18 @@
 
 use lockscope_core::run::NodeKind;
 use lockscope_editor::{LineMark, MarkKind};
-use lockscope_lesson::Lesson;
+use lockscope_lesson::{Lesson, PictureKind, SourceText};
 use lockscope_problem::{Problem, RoleMark, ShownRun};
 
-use super::packed::page_id;
 use crate::{Destination, State};
 
 /// The stage for a run of a report, which plays at once. Without one, the first data set stands at
 /// its start. `None` if the programs do not compile.
 pub fn stage_of(problem: &Problem, programs: &[String], run: Option<&ShownRun>) -> Option<State> {
     let scenario = problem.scenario(programs, run.map_or(0, |run| run.data_set));
-    let edits = run.map_or(&[][..], |run| &run.edits);
-    let lesson = Lesson::of_run(&page_id(&problem.id), &problem.title, scenario, edits);
+    let mut lesson = Lesson { picture: PictureKind::Cluster, ..Lesson::of_scenario(scenario) };
+    let edit = |text: &String| SourceText { text: text.clone(), ..SourceText::default() };
+    lesson.variants[0].edits = run.iter().flat_map(|run| &run.edits).map(edit).collect();
     let mut state = State::open(lesson, &Destination::default()).ok()?;
     if run.is_some() {
         state.play_from_first_fault();
