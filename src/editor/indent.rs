@@ -41,6 +41,7 @@ impl Role {
             ["}", ..] => Role::Closes,
             [.., "{"] | ["for" | "loop", .., ":"] => Role::Opens,
             [.., ";" | "}"] => Role::Step,
+            [ref head @ .., _] if head.contains(&":") => Role::Step,
             _ => Role::of(line),
         }
     }
@@ -115,10 +116,15 @@ pub fn after_backspace(text: &str, caret: usize) -> Option<Change> {
     })
 }
 
-/// Inserts a word below the caret's line, or in that line if it is blank.
+/// Inserts a word below the caret's line, or in that line if it is blank. With the caret at the
+/// very start, the word becomes the first line.
 ///
 /// Without a caret, the word goes to the end. A task would do nothing there, so it follows `acquire`.
 pub fn insertion(text: &str, caret: Option<usize>, word: &Word) -> Change {
+    if caret == Some(0) && text.lines().next().is_some_and(|line| !line.trim().is_empty()) {
+        let alone = insertion("", caret, word);
+        return Change { text: alone.text + "\n", ..alone };
+    }
     let acquire = text.lines().position(|line| split_first(line).0 == "acquire");
     let acquire = acquire.filter(|_| word.lines.starts_with("spawn"));
     let caret = caret.or(acquire.map(|line| Change::to_line(text, line).caret));

@@ -63,13 +63,15 @@ pub fn notes(text: &str, mistakes: &[Mistake], words: Option<&[Word]>) -> Vec<No
     let mut reasons = words.map(|words| rewrite(text, words).1).unwrap_or_default();
     // What compiles needs no rewrite, unless it means something else than it seems to.
     reasons.retain(|(_, reason)| !mistakes.is_empty() || *reason == LABEL_ONLY);
+    let false_blocks = words.map(|_| Mistake::of_false_blocks(text)).unwrap_or_default();
     let mut notes = Vec::new();
     for (line, code) in text.split('\n').enumerate() {
         if let Some((_, reason)) = reasons.iter().find(|(at, _)| *at == line) {
             let mend = notes.is_empty().then_some(Mend::Rewrite);
             notes.push(Note { line, message: (*reason).into(), mend });
         } else if reasons.is_empty() {
-            notes.extend(mistakes.iter().find(|m| m.line == line).map(|m| note(code, m)));
+            let mistake = false_blocks.iter().chain(mistakes).find(|m| m.line == line);
+            notes.extend(mistake.map(|m| note(code, m)));
         }
     }
     notes

@@ -41,7 +41,7 @@ pub fn add(
         ("style hash", integrity(style.as_bytes())),
         ("style", style),
         ("views", pages::start_page_with(course, lessons, tools, problems, playground)),
-        ("navigation", pages::navigation(lessons, tools)),
+        ("navigation", pages::navigation_with(lessons, tools, problems)),
         ("title", or(&course.title, "Lockscope")),
         ("preview title", or(&course.title, "Lockscope: break a distributed lock")),
         ("description", or(&course.lead, about)),

@@ -1,5 +1,6 @@
 //! The rewrites of a single statement.
 
+use super::commands;
 use super::statements::split_parentheses;
 use crate::catalogue::{FLOW, MODIFIERS, Word, is_own, is_verb};
 use crate::tokens::{is_name, pieces, split_first, tokens};
@@ -9,7 +10,7 @@ type Rule = fn(&str) -> Option<String>;
 pub(super) const CAPITALS: &str = "Words have small letters. Only Redis commands have capitals.";
 
 /// Each rule with its reason, in the order in which they apply.
-pub(super) const RULES: [(&str, Rule); 9] = [
+pub(super) const RULES: [(&str, Rule); 12] = [
     ("Write `else if` as two words.", else_if),
     ("`loop` repeats forever, and `repeat 3` three times.", loops),
     ("`end` closes every block, and `stop` ends the program.", endings),
@@ -19,6 +20,15 @@ pub(super) const RULES: [(&str, Rule); 9] = [
     ("Set a local with `let`, as in `let x = x + 1`.", assignment),
     ("This step has no parentheses, as in `sleep 1s` or `read balance`.", call),
     ("A duration has a unit, as in `1s` or `500ms`.", duration),
+    (
+        "Redis has `SET lock me NX PX 5000`, `PEXPIRE` and `DEL` here. Times are milliseconds.",
+        commands::redis,
+    ),
+    (
+        "An insert is written like an update here: `insert into requests set id = me`.",
+        commands::insert,
+    ),
+    ("A select names its columns. It ends in `refused` if it finds no row.", commands::select),
 ];
 
 /// Python sleeps in seconds and JavaScript in milliseconds. From here on, milliseconds are likelier.
@@ -27,7 +37,8 @@ const LEAST_MILLISECONDS: u64 = 100;
 pub(super) fn capitals(code: &str, program: &str, words: &[Word]) -> Option<String> {
     let (first, rest) = split_first(code);
     let (small, large) = (first.to_ascii_lowercase(), first.to_ascii_uppercase());
-    if rest.starts_with(['=', '+', '-', '*']) {
+    let is_sql = ["select", "insert", "update", "delete"].contains(&&*small);
+    if rest.starts_with(['=', '+', '-', '*']) && !is_sql {
         // A keyboard changes only the start of a line. A capital elsewhere is meant.
         let is_meant =
             || program.lines().any(|line| tokens(line).iter().skip(1).any(|t| *t == first));
@@ -39,7 +50,7 @@ pub(super) fn capitals(code: &str, program: &str, words: &[Word]) -> Option<Stri
             || ["elif", "for", "return", "const", "var"].contains(&&**word)
     };
     let verb = [first.into(), small, large].into_iter().find(is_known);
-    let verb = verb.filter(|verb| verb != first && rest != ":")?;
+    let verb = verb.filter(|verb| (verb != first || is_sql) && rest != ":")?;
     let rest = pieces(code).into_iter().skip(1).map(|piece| {
         MODIFIERS.into_iter().find(|word| word.eq_ignore_ascii_case(piece)).unwrap_or(piece)
     });
@@ -103,7 +114,7 @@ fn truth(code: &str) -> Option<String> {
 }
 
 /// The name that a statement may assign, and what follows it.
-fn target(code: &str) -> Option<(&str, &str)> {
+pub(super) fn target(code: &str) -> Option<(&str, &str)> {
     let (first, rest) = split_first(code);
     let is_declared = ["let", "const", "var"].contains(&first) && is_name(rest);
     Some(if is_declared { split_first(rest) } else { (first, rest) })
@@ -111,7 +122,7 @@ fn target(code: &str) -> Option<(&str, &str)> {
 }
 
 /// `old = read(balance)`
-fn result(code: &str) -> Option<String> {
+pub(super) fn result(code: &str) -> Option<String> {
     let (name, rest) = target(code)?;
     let value = rest.strip_prefix('=')?.trim();
     let value = call(value).unwrap_or(value.into());
@@ -147,10 +158,11 @@ fn assignment(code: &str) -> Option<String> {
 }
 
 /// `await lock.acquire()`
-fn call(code: &str) -> Option<String> {
+pub(super) fn call(code: &str) -> Option<String> {
     let (path, rest) = split_first(code.strip_prefix("await ").unwrap_or(code));
     let name = path.rsplit('.').next()?;
-    let verb = [name.into(), name.to_ascii_uppercase()].into_iter().find(|verb| is_verb(verb))?;
+    let is_known = |verb: &String| is_verb(verb) || commands::OTHER_COMMANDS.contains(&&**verb);
+    let verb = [name.into(), name.to_ascii_uppercase()].into_iter().find(is_known)?;
     let (arguments, after) = split_parentheses(rest)?;
     if !after.is_empty() || (FLOW.contains(&name) && !["repeat", "stop"].contains(&name)) {
         return None;
@@ -158,6 +170,12 @@ fn call(code: &str) -> Option<String> {
     let arguments: Vec<_> = arguments.split(',').map(str::trim).collect();
     let line = match arguments[..] {
         [cell, value] if verb == "write" => format!("write {cell} = {value}"),
+        [cell, value, token] if verb == "write" => {
+            format!("write {cell} = {value} fence {}", token.rsplit('=').next()?.trim())
+        }
+        _ if verb == "SET" => {
+            format!("SET {}", Vec::from_iter(arguments.into_iter().map(commands::option)).join(" "))
+        }
         _ => format!("{verb} {}", arguments.join(" ")),
     };
     Some(line.trim().into())

@@ -1,6 +1,8 @@
 //! Rewrites what people type from Python, JavaScript and SQL, and what a phone's keyboard adds.
 
 mod blocks;
+mod calls;
+mod commands;
 mod forms;
 mod statements;
 
@@ -19,7 +21,8 @@ pub fn rewritten(text: &str, words: &[Word]) -> String {
 /// The new text, and why lines of the old one have changed.
 pub(crate) fn rewrite(text: &str, words: &[Word]) -> (String, Reasons) {
     let mut reasons = Reasons::new();
-    let mut statements = statements::split(text, &mut reasons);
+    let statements = statements::split(text, &mut reasons);
+    let mut statements = calls::set_apart(statements, &mut reasons);
     for statement in statements.iter_mut().filter(|statement| statement.is_code()) {
         let mut apply = |reason, rule: &dyn Fn(&str) -> Option<String>| {
             if let Some(new) = rule(&statement.code).filter(|new| *new != statement.code) {

@@ -104,7 +104,7 @@ fn parts<'a>(code: &'a str, say: &mut impl FnMut(&'static str)) -> Vec<&'a str> 
 fn head_and_body<'a>(code: &'a str, program: &str) -> Option<(&'a str, &'a str, &'static str)> {
     let (first, rest) = split_first(code);
     HEADS.iter().find(|head| head.eq_ignore_ascii_case(first))?;
-    if let Some((head, body)) = code.split_once(':') {
+    if let Some((head, body)) = code.split_once(':').filter(|(head, _)| !head.contains('{')) {
         let is_label = rest == ":";
         if is_label && program.lines().any(|line| tokens(line).ends_with(&["goto", first])) {
             return None;

@@ -20,6 +20,7 @@ pub use html::html;
 pub use opening::Opening;
 pub use read_and_print::lesson_page;
 pub(crate) use search_index::{SEARCH_INDEX, search_index};
+pub(crate) use start_page::navigation_with;
 pub use start_page::{navigation, start_page, start_page_with};
 pub use static_page::{BUILD_TAGS, Shell};
 pub use teacher::{teacher, teacher_page};

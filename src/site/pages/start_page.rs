@@ -55,8 +55,15 @@ pub fn start_page_with(
 
 /// The HTML of the links in the start page's header.
 pub fn navigation(lessons: &[Lesson], tools: &[Tool]) -> String {
+    navigation_with(lessons, tools, &[])
+}
+
+/// Like [`navigation`], with a link to the first problem.
+pub(crate) fn navigation_with(lessons: &[Lesson], tools: &[Tool], problems: &[Problem]) -> String {
+    let first = problems.first().map(|first| format!("lessons/{}.html", page_id(&first.id)));
     let links = [
         (true, "Lessons", "#/"),
+        (first.is_some(), "Problems", first.as_deref().unwrap_or_default()),
         (lessons.iter().any(|lesson| lesson.report.is_some()), "Cases", "#/cases"),
         (tools.contains(&Tool::Sandbox), "Sandbox", Tool::Sandbox.page()),
         (true, "Teachers", "#/teachers"),

@@ -22,6 +22,26 @@ const FORMS: &[(&str, &str)] = &[
     ("write('balance', old – 1)", "write balance = old - 1"),
     ("Acquire\nSet lock me nx\nTries = 0", "acquire\nSET lock me NX\nlet tries = 0"),
     ("UPDATE jobs SET n = 1 WHERE id = 2;", "update jobs set n = 1 where id == 2"),
+    (
+        "while not r.set('lock', me, nx=True, ex=5):\n  sleep(1)\nr.delete('lock')",
+        "loop\n    SET lock me NX PX 5000\n    if ok break\n    sleep 1s\nend\nDEL lock",
+    ),
+    (
+        "do {\n} while (!(await r.set(lock, me, { NX: true })));",
+        "loop\n    SET lock me NX\nuntil ok",
+    ),
+    ("if SET NX lock me break", "SET lock me NX\nif ok break"),
+    ("got = r.setnx(lock, me)", "SET lock me NX\nlet got = 0\nif ok\n    let got = 1\nend"),
+    (
+        "if r.get(lock) == me: r.expire(lock, 3)",
+        "GET lock as owner\nif ok and owner == me\n    PEXPIRE lock 3000\nend",
+    ),
+    ("SELECT * FROM jobs WHERE id = me", "select id from jobs where id == me"),
+    ("INSERT INTO jobs (id, n) VALUES (me, 1)", "insert into jobs set id = me, n = 1"),
+    (
+        "insert into jobs values (me) ON CONFLICT (id) DO NOTHING",
+        "insert into jobs set id = me on conflict do nothing",
+    ),
     ("for i in range(3): renew", "repeat 3\n    renew\nend"),
     ("for (let i = 0; i < 3; i++) { renew() }", "repeat 3\n    renew\nend"),
     ("do {\nrenew();\n} while (!ok);", "loop\n    renew\nuntil ok"),
@@ -62,6 +82,13 @@ fn else_with_a_colon_gets_a_note_although_it_compiles_unless_a_goto_names_it() {
     assert_eq!((note.line, &note.mend), (2, &Some(Mend::Rewrite)));
     assert_eq!(notes("if ok goto else\nrenew\nelse:", &[], Some(&[])), []);
     assert_eq!(notes("let true = 1", &[], Some(&[])), []);
+}
+
+#[test]
+fn exceptions_get_a_note_although_they_compile() {
+    let found = notes("try:\nrenew\nfinally:\nrelease", &[], Some(&[]));
+    assert_eq!(Vec::from_iter(found.iter().map(|note| note.line)), [0, 2]);
+    assert_eq!(notes("try:\nrenew\nif not ok goto try", &[], Some(&[])), []);
 }
 
 #[test]

@@ -52,6 +52,7 @@ fn a_word_gets_a_line_of_its_own_at_the_caret() {
         ("acq|uire\nrelease", "renew", "acquire\nrenew|\nrelease"),
         ("loop\n|\nend", "if", "loop\n    if ok\n        |\n    end\nend"),
         ("if ok\n    renew|\nend", "else", "if ok\n    renew\nelse|\nend"),
+        ("|release", "acquire", "acquire|\nrelease"),
         ("acquire\nrelease", "spawn", "acquire\nspawn heartbeat\n    |\nend\nrelease"),
     ] {
         let text = before.replace('|', "");

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockscope_editor::{Word, insertion, strings};
+use lockscope_editor::{Group, Word, insertion, strings};
 use lockscope_narrate::isolated;
 use yew::prelude::*;
 
@@ -44,24 +44,37 @@ pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
         }
     };
     let (all, explain) = (*explains_all, explains_all.setter());
+    let help = match current.filter(|_| !all) {
+        Some(index) => help_of(&words[index]),
+        None if words.iter().any(|word| word.group == Group::Flow) => {
+            strings::ABOUT_OUTCOMES.into()
+        }
+        None => strings::PRESS_A_WORD.into(),
+    };
     html! {
         <>
             <div class={classes!("editor-words", all.then_some("is-explained"))} role="toolbar" aria-label={strings::WORDS}>
                 for (index, word) in words.iter().enumerate() {
                     { button(index, word) }
                     if all {
-                        <span>{ with_code(&word.help) }</span>
+                        <span>{ with_code(&help_of(word)) }</span>
                     }
                 }
             </div>
             <p class="editor-help">
-                <span>{ with_code(current.filter(|_| !all).map_or(strings::PRESS_A_WORD, |index| &words[index].help)) }</span>
+                <span>{ with_code(&help) }</span>
                 <button type="button" class="link" aria-expanded={all.to_string()} onclick={move |_| explain.set(!all)}>
                     { strings::EXPLAIN_WORDS }
                 </button>
             </p>
         </>
     }
+}
+
+/// What the word inserts, if that is one line, and what it does.
+fn help_of(word: &Word) -> String {
+    let example = if word.lines.contains('\n') { &word.label } else { &word.lines };
+    format!("`{example}`: {}", word.help)
 }
 
 fn on_arrow(id: AttrValue, index: usize, count: usize) -> Callback<KeyboardEvent> {
