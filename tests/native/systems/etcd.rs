@@ -167,3 +167,14 @@ fn whatever_happens_to_the_servers_revisions_rise_and_all_clients_get_their_turn
         assert_eq!(unexplained(&run), None, "{edits:?}");
     }
 }
+
+#[test]
+fn a_grant_that_arrives_after_the_sessions_end_keeps_that_sessions_deadline() {
+    let case = counters("etcd", "acquire; check; if lost stop; write x = 1", "500ms");
+    let case = case
+        .set("etcd.servers", "1")
+        .set("lease.ttl", "6s")
+        .edits("at 200ms cut client-a etcd-a for 6s");
+    case.expect("write client-a");
+    case.set("lease.deadline", "send").expect("check client-a; no write client-a");
+}

@@ -100,7 +100,14 @@ impl LockClient for EtcdClient {
     fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let (LockCall { task, lock, .. }, until) = (call, call.deadline(cx));
         self.attempts.retain(|attempt| attempt.task != task);
-        self.attempts.push(Attempt { task, lock, has_asked: false, contender: None, watch: None });
+        self.attempts.push(Attempt {
+            task,
+            lock,
+            has_asked: false,
+            contender: None,
+            watch: None,
+            last_deadline: None,
+        });
         if let Some(until) = until {
             self.set_timer(cx, until, Awaited::Limit(task));
         }

@@ -83,7 +83,8 @@ impl EtcdClient {
     }
 
     fn win(&mut self, cx: &mut ClientCx, task: usize) {
-        let Some(Attempt { lock, contender: Some(winner), .. }) = self.remove_attempt(cx, task)
+        let Some(Attempt { lock, contender: Some(winner), last_deadline, .. }) =
+            self.remove_attempt(cx, task)
         else {
             return;
         };
@@ -93,7 +94,8 @@ impl EtcdClient {
         let session = self.session.filter(|session| session.lease == winner.lease);
         self.won.retain(|(known, _)| *known != lock);
         self.won.push((lock, winner));
-        cx.acquired((task, lock), Mode::Exclusive, grant, token, session.and_then(|s| s.deadline));
+        let deadline = session.map_or(last_deadline, |session| session.deadline);
+        cx.acquired((task, lock), Mode::Exclusive, grant, token, deadline);
     }
 
     /// The library returns an error, and the program tries again after `acquire.retry`.

@@ -100,7 +100,12 @@ impl EtcdClient {
 
     /// Closes `Session.Done`. A task that waits in the queue does not notice.
     pub(super) fn end_session(&mut self, cx: &mut ClientCx, why: BeliefEnd) {
-        let Some(Session { lease, .. }) = self.session.take() else { return };
+        let Some(Session { lease, deadline, .. }) = self.session.take() else { return };
+        for attempt in &mut self.attempts {
+            if attempt.contender.as_ref().is_some_and(|contender| contender.lease == lease) {
+                attempt.last_deadline = deadline;
+            }
+        }
         self.awaited.take_where(cx, |awaited| {
             matches!(
                 awaited,

@@ -49,6 +49,8 @@ pub(super) struct Attempt {
     pub contender: Option<Contender>,
     /// The id of the open watch.
     pub watch: Option<u64>,
+    /// The program's own deadline for the contender's lease, once that session has ended.
+    pub last_deadline: Option<Local>,
 }
 
 #[derive(Clone)]
