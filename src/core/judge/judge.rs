@@ -23,7 +23,7 @@ use super::spans::Span;
 use super::stalls::Progress;
 use super::table_state::{Applied, TableState};
 use super::tasks::Tasks;
-use super::terms::{Ask, Mode, Operation, TruthEnd};
+use super::terms::{Ask, BeliefEnd, Mode, Operation, TruthEnd};
 use super::testimony::Testimony;
 use super::verdict::{Finding, Judgement, Verdict};
 use super::work::{Ahead, Duty, Ledger, Subject, Work};
@@ -324,6 +324,12 @@ impl Judge {
             Testimony::Answer(lock, ask, outcome) => self.answer(at, node, *lock, *ask, *outcome),
             Testimony::Believe(lock, grant, mode) => {
                 self.believe(id, at, node, *lock, *grant, *mode)
+            }
+            // Without a belief, the client withdraws its request.
+            Testimony::Doubt(lock, BeliefEnd::Released)
+                if !self.beliefs.contains_key(&(*lock, node)) =>
+            {
+                self.answer(at, node, *lock, Ask::Acquire, Outcome::Refused);
             }
             Testimony::Doubt(lock, why) => self.doubt(id, at, node, *lock, *why),
             Testimony::Begin(section) => _ = self.sections.state(*section),

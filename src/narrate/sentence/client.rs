@@ -79,7 +79,14 @@ impl Narrator<'_> {
 
     pub(super) fn doubt(&self, id: EventId, node: ProcId, which: LockId, why: BeliefEnd) -> String {
         let (me, lock) = (self.name(node), self.lock(which));
+        let ends_belief = || {
+            self.judged
+                .intervals
+                .iter()
+                .any(|i| i.kind == IntervalKind::Belief && i.ended == Some(id))
+        };
         match why {
+            BeliefEnd::Released if !ends_belief() => format!("{me} stops waiting for {lock}."),
             BeliefEnd::Released => format!("{me} stops using {lock}."),
             // A refused client concludes that it lost the lock. The service may disagree.
             BeliefEnd::Refused if self.holds_at(node, which, id) => {

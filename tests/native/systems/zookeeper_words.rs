@@ -1,6 +1,6 @@
-//! Tests of `watch every entry` and `watch first entry`.
+//! Tests of the words for the recipe's single steps.
 
-use crate::support::{Case, counters};
+use crate::support::{Case, counters, sentences};
 
 fn queue(watch: &str) -> Case {
     let program =
@@ -22,4 +22,14 @@ fn a_lock_can_still_be_named_first() {
     let mut case = queue("watch first");
     case.scenario.locks = vec!["first".into()];
     assert_eq!(case.run().hash(), queue("watch").run().hash());
+}
+
+#[test]
+fn a_release_from_the_queue_is_no_timeout() {
+    let case = counters("zookeeper", "enter; release; sleep 50s", "500ms");
+    case.expect("failed_attempts == 0");
+    assert_eq!(
+        sentences(&case.run(), "doubt", "client-a"),
+        ["Client A stops waiting for the lock."]
+    );
 }

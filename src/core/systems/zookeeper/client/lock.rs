@@ -398,7 +398,10 @@ impl LockClient for ZooKeeperClient {
     fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let lock = call.lock;
         cx.doubt(lock, BeliefEnd::Released);
-        self.told(cx, lock, Outcome::Timeout);
+        // The client withdraws from the queue. Nothing has timed out.
+        if std::mem::take(&mut self.place(lock).wants) {
+            cx.note(Testimony::Doubt(lock, BeliefEnd::Released));
+        }
         if self.place(lock).znode.is_none() {
             // The client has no znode to delete (Curator throws an exception, kazoo returns
             // `False`).
