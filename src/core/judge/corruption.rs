@@ -10,7 +10,7 @@
 use std::collections::VecDeque;
 
 use super::ids::{CellId, Section};
-use crate::sim::{EventId, Set, Table, sort};
+use crate::sim::{EventId, Set, Table};
 
 /// An accepted operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -73,6 +73,10 @@ impl SectionSet {
         self.0.get(index / 64).is_some_and(|word| word >> (index % 64) & 1 == 1)
     }
 
+    fn word(&self, index: usize) -> u64 {
+        self.0.get(index).copied().unwrap_or(0)
+    }
+
     fn iter(&self) -> impl Iterator<Item = usize> + '_ {
         members(self.0.iter().copied())
     }
@@ -80,7 +84,7 @@ impl SectionSet {
     /// The members of this set that are not in `other`, and not `but`.
     fn without(&self, other: &SectionSet, but: usize) -> Vec<usize> {
         let words = self.0.iter().enumerate();
-        let left = words.map(|(n, w)| w & !other.0.get(n).copied().unwrap_or(0));
+        let left = words.map(|(n, w)| w & !other.word(n));
         members(left).filter(|index| *index != but).collect()
     }
 }
@@ -94,6 +98,22 @@ fn members(words: impl Iterator<Item = u64>) -> impl Iterator<Item = usize> {
             Some(n * 64 + bit)
         })
     })
+}
+
+/// The sections to which these edges lead from `start`, through those whose bits `allowed` has.
+fn reached(edges: &[SectionSet], start: usize, allowed: impl Fn(usize) -> u64) -> SectionSet {
+    let (mut seen, mut open) = (vec![0; edges.len().div_ceil(64)], vec![start]);
+    while let Some(here) = open.pop() {
+        for (index, (seen, next)) in seen.iter_mut().zip(&edges[here].0).enumerate() {
+            let mut new = next & !*seen & allowed(index);
+            *seen |= new;
+            while new != 0 {
+                open.push(index * 64 + new.trailing_zeros() as usize);
+                new &= new - 1;
+            }
+        }
+    }
+    SectionSet(seen)
 }
 
 /// The history so far.
@@ -161,8 +181,6 @@ impl History {
         let mut fresh: Vec<(usize, usize)> = earlier.into_iter().map(|other| (other, me)).collect();
         fresh.extend(later.into_iter().map(|other| (me, other)));
         fresh.retain(|(from, to)| from != to && !self.after[*from].has(*to));
-        sort(&mut fresh);
-        fresh.dedup();
         for (from, to) in &fresh {
             self.after[*from].set(*to);
             self.before[*to].set(*from);
@@ -216,10 +234,15 @@ impl History {
     /// Finds a cycle through one of the new edges, starting at section `me`. Every new edge touches
     /// `me`. A section without successors, as in any serial run, therefore needs no search.
     fn cycle(&self, me: usize, fresh: &[(usize, usize)]) -> Option<Vec<Section>> {
-        if self.after[me].0.is_empty() {
+        if fresh.is_empty() || self.after[me].0.is_empty() {
             return None;
         }
-        let mut path = fresh.iter().find_map(|(from, to)| self.path(*to, *from))?;
+        // An edge lies on a cycle if both its ends come after `me`, and also before it.
+        let later = reached(&self.after, me, |_| u64::MAX);
+        let around = reached(&self.before, me, |word| later.word(word));
+        let (from, to) =
+            fresh.iter().filter(|(from, to)| around.has(*from) && around.has(*to)).min()?;
+        let mut path = self.path(*to, *from)?;
         if let Some(at) = path.iter().position(|s| *s == me) {
             path.rotate_left(at);
         }
@@ -232,8 +255,8 @@ impl History {
         let mut queue = VecDeque::from([from]);
         came[from] = from;
         while let Some(here) = queue.pop_front() {
-            if here == to {
-                let mut path = vec![here];
+            if self.after[here].has(to) {
+                let mut path = vec![to, here];
                 while path[path.len() - 1] != from {
                     path.push(came[path[path.len() - 1]]);
                 }
