@@ -122,7 +122,6 @@ fn link(
     edits.extend_from_slice(&lesson_args.edits);
     let seed = lesson.scenario.seed;
     let link = Link {
-        lesson: lesson.id.clone(),
         variant: (!first).then(|| lesson_args.variant.into()),
         level: options.level.map(|l| l.word().into()),
         seed: (seed != own_seed).then_some(seed),
@@ -130,20 +129,22 @@ fn link(
         edits: (!lesson_args.edits.is_empty()).then_some(edits),
         ..Link::default()
     };
-    let nodes = node_ids(&lesson.scenario_of(variant), &Registry::standard());
     let base = options.base.split('#').next().unwrap_or_default();
-    format!("{base}{}", link.of_edition(lesson.edition).write(&nodes, run.hash()))
+    format!("{base}{}", fragment(lesson, run, link))
 }
 
 /// The fragment that opens a run with any edits. `None` for a bare scenario, which has no page.
 pub(crate) fn link_to(lesson: &Lesson, args: &LessonArgs<'_>, run: &Run) -> Option<String> {
     let link = Link {
-        lesson: lesson.id.clone(),
         variant: Some(args.variant.into()),
         seed: args.seed,
         edits: Some(run.compiled.edits.iter().map(ToString::to_string).collect()),
         ..Link::default()
     };
+    (!lesson.beats.is_empty()).then(|| fragment(lesson, run, link))
+}
+
+fn fragment(lesson: &Lesson, run: &Run, link: Link) -> String {
     let nodes = node_ids(&run.compiled.scenario, &Registry::standard());
-    (!lesson.beats.is_empty()).then(|| link.of_edition(lesson.edition).write(&nodes, run.hash()))
+    Link { lesson: lesson.id.clone(), ..link }.of_edition(lesson.edition).write(&nodes, run.hash())
 }
