@@ -43,6 +43,7 @@ fn scenario(rounds: u32) -> Compiled {
         currency: None,
         steps: Default::default(),
         hidden: Vec::new(),
+        typed: false,
         invariant: None,
         clients: [("client-a".to_string(), client("0s")), ("client-b".to_string(), client("1ms"))]
             .into(),
@@ -196,6 +197,7 @@ fn crowded() {
         currency: None,
         steps: Default::default(),
         hidden: Vec::new(),
+        typed: false,
         invariant: None,
         clients: (0..50).map(|n| (format!("client-{:02}", n + 1), client(n))).collect(),
     };

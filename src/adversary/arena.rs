@@ -167,11 +167,11 @@ impl Arena {
         (trace, world)
     }
 
-    /// Charges the budget for the events that `run` simulates.
+    /// Charges the budget for the events and the computing that `run` simulates.
     pub fn counted(&self, world: &mut World<Locks>, run: impl FnOnce(&mut World<Locks>)) {
-        let before = world.events();
+        let before = world.cost();
         run(world);
-        let events = u64::from(world.events() - before);
+        let events = u64::from(world.cost() - before);
         self.work.update(|work| work + Work { events, ..Work::default() });
     }
 }

@@ -12,6 +12,7 @@ use crate::lengths::strikes_at;
 use crate::places::places;
 use crate::shrink::{Found, attack};
 use crate::strike::Strike;
+use crate::trace::Trace;
 
 /// The compiled targets of a brief. A reply depends on its job alone, so any attacker can take any job.
 pub struct Attacker {
@@ -82,8 +83,8 @@ impl Surveyed {
             !arena.is_client(place.node.min(place.peer().unwrap_or(place.node)))
         });
         let mut shapes = Set::new();
-        traced.0.steps.iter().for_each(|step| _ = shapes.insert(step.shape));
-        Surveyed { fine, coarse, shapes, events: traced.1.events(), budget, arena }
+        traced.0.steps.iter().for_each(|step| _ = shapes.insert(step.shape.sum()));
+        Surveyed { fine, coarse, shapes, events: traced.1.cost(), budget, arena }
     }
 
     fn fine_of(&self, kind: Kind) -> impl Iterator<Item = &Strike> {
@@ -121,11 +122,19 @@ impl Surveyed {
     fn open(&self, job: &Job, reply: &mut Reply) {
         let arena = &self.arena;
         let mut fork = arena.start();
+        let mut past = Trace::default();
         for place in job.places.clone() {
+            arena.counted(&mut fork.world.clone(), |world| {
+                past.follow(world, self.coarse[place].at)
+            });
             arena.advance(&mut fork, self.coarse[place].at);
             let mut sample = (0, self.coarse[place]);
             for strike in strikes_at(arena, &fork, self.coarse[place], Grain::Coarse) {
-                let lead = self.lead(Opening { place, length_us: strike.length.0 }, strike);
+                let lead = self.lead(
+                    Opening { place, length_us: strike.length.0 },
+                    strike,
+                    (&fork, &past),
+                );
                 if lead.novelty > sample.0 {
                     sample = (lead.novelty, strike);
                 }
@@ -137,17 +146,22 @@ impl Surveyed {
         }
     }
 
-    fn lead(&self, opening: Opening, strike: Strike) -> Lead {
-        let (arena, fork) = (&self.arena, self.opened(opening));
-        // Only traces from the start compare.
-        let (whole, ended) = arena.trace(arena.with(&arena.start(), strike).world);
+    /// Only fingerprints from the start compare, so this one continues that of the `past`.
+    fn lead(&self, opening: Opening, strike: Strike, (fork, past): (&Fork, &Trace)) -> Lead {
+        let (arena, mut trace) = (&self.arena, past.sequel());
+        let mut world = arena.struck(&fork.world, &[strike]);
+        arena.counted(&mut world, |world| trace.follow(world, Micros(u64::MAX)));
         let mut shapes = self.shapes.clone();
         Lead {
             task: Task::Combine(opening, 1),
-            places: self.next_places(&fork).len(),
-            events: ended.events() - fork.world.events(),
-            fingerprint: whole.fingerprint ^ (u64::from(strike.node.0) << 8 | strike.kind as u64),
-            novelty: whole.steps.iter().filter(|step| shapes.insert(step.shape)).count(),
+            events: world.cost() - fork.world.cost(),
+            fingerprint: trace
+                .fingerprint
+                .with(strike.node.0.into())
+                .with(strike.kind as u64)
+                .sum(),
+            novelty: trace.steps.iter().filter(|step| shapes.insert(step.shape.sum())).count(),
+            places: places(arena, &(trace, world), &[strike], Grain::Coarse).len(),
         }
     }
 

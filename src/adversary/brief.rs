@@ -23,8 +23,10 @@ pub struct Brief {
     pub most_faults: usize,
     /// The longest pause, delay, cut or late start. By default it exceeds every TTL.
     pub longest_us: Option<u64>,
-    /// The most events to simulate.
+    /// The most events to simulate. A program's computing counts as further events.
     pub budget: u64,
+    /// One attack is enough, so the search does not try the other kinds of single faults.
+    pub wants_one: bool,
 }
 
 /// A scenario, and what counts as breaking it.
@@ -41,7 +43,15 @@ pub struct Target {
 impl Brief {
     /// A brief with the usual limits.
     pub fn new(targets: Vec<Target>, faults: Vec<Allowance>, most_faults: usize) -> Brief {
-        Brief { targets, faults, alone: Vec::new(), most_faults, longest_us: None, budget: BUDGET }
+        Brief {
+            targets,
+            faults,
+            alone: Vec::new(),
+            most_faults,
+            longest_us: None,
+            budget: BUDGET,
+            wants_one: false,
+        }
     }
 }
 

@@ -11,11 +11,39 @@ use lockscope_core::sim::{
 use lockscope_core::systems::{Body, Locks};
 
 use crate::faults::Kind;
+use crate::job::Attack;
 use crate::strike::Strike;
 
-/// The goals that have a word of their own.
-pub const GOALS: [&str; 7] =
-    ["harm", "corruption", "overlap", "stall", "missed", "final", "unfinished"];
+/// A goal that has a word of its own.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "`docs/adversary.md` explains each word")]
+pub enum NamedGoal {
+    Harm,
+    Corruption,
+    Overlap,
+    Stall,
+    Missed,
+    Final,
+    Unfinished,
+}
+
+const GOALS: [(&str, NamedGoal); 7] = [
+    ("harm", NamedGoal::Harm),
+    ("corruption", NamedGoal::Corruption),
+    ("overlap", NamedGoal::Overlap),
+    ("stall", NamedGoal::Stall),
+    ("missed", NamedGoal::Missed),
+    ("final", NamedGoal::Final),
+    ("unfinished", NamedGoal::Unfinished),
+];
+
+impl Attack {
+    /// The goal that the run meets, if its only variable has a word of its own.
+    pub fn named_goal(&self) -> Option<NamedGoal> {
+        let [(name, _)] = &self.values[..] else { return None };
+        GOALS.iter().find(|goal| goal.0 == name).map(|goal| goal.1)
+    }
+}
 
 /// A number that a condition can name.
 #[derive(Clone, Copy)]
@@ -196,7 +224,10 @@ fn one_of(s: &mut Scanner<'_>, known: &[&str], what: &str) -> Result<usize, Line
 
 fn complaint(text: &str, error: &LineError) -> String {
     if text.chars().all(char::is_alphabetic) {
-        return format!("There is no goal `{text}`{}", instead(text, "goals", GOALS));
+        return format!(
+            "There is no goal `{text}`{}",
+            instead(text, "goals", GOALS.map(|goal| goal.0))
+        );
     }
     format!("The goal `{text}`, character {}: {}", error.at + 1, error.message)
 }
@@ -208,13 +239,18 @@ pub(crate) struct Referee {
     counters: Rc<[Counter]>,
     counts: Vec<i64>,
     heard: u32,
-    /// The run has reached the simulator's limit of events.
+    /// The run has reached the simulator's limit of events or of instructions.
     pub is_cut_short: bool,
 }
 
 impl Sink<Locks> for Referee {
     fn event(&mut self, event: Event<Testimony>) {
-        self.is_cut_short = matches!(event.what, What::Limit(Limit::Events));
+        self.is_cut_short |= match event.what {
+            What::Limit(Limit::Events) => true,
+            // For a goal that asks about limits, such a program is a finding.
+            What::Limit(Limit::Budget) => self.counters.iter().all(|counter| counter.0 != "limit"),
+            _ => false,
+        };
         for ((kind, node), count) in self.counters.iter().zip(&mut self.counts) {
             *count += i64::from(*node == event.node && *kind == event::kind(&event));
         }

@@ -24,7 +24,7 @@ mod trace;
 pub use attacker::Attacker;
 pub use brief::{BUDGET, Brief, MOST_FAULTS, Target, without_faults};
 pub use faults::{Allowance, Kind, Scope};
-pub use goal::GOALS;
+pub use goal::NamedGoal;
 pub use job::{Attack, AttackFault, Job, Reply};
 pub use search::Search;
 pub use threads::search_on_all_cores;

@@ -86,7 +86,7 @@ impl Search {
         self.work.events
     }
 
-    /// The runs that reached the simulator's limit of events, and so have no result.
+    /// The runs that reached the simulator's limit of events or instructions, and so have no result.
     pub fn cut_short(&self) -> u64 {
         self.work.cut_short
     }
@@ -198,19 +198,26 @@ impl Search {
         self.samples.dedup_by_key(|sample| sample.0);
         self.samples.truncate(MOST_SAMPLES);
         if let Some(attack) = reply.attack {
-            self.add_attack(job.task, attack);
+            self.add_attack(job, attack);
         }
     }
 
-    fn add_attack(&mut self, found_by: Task, attack: Attack) {
+    fn add_attack(&mut self, found_by: &Job, attack: Attack) {
         let goal = attack.goal;
-        let is_needed =
-            |task| matches!(task, Task::Single(_)) && (task != found_by || goal > Some(0));
-        if self.waiting.front().is_some_and(|front| !is_needed(front.1.task)) {
+        let wants_one = self.brief.wants_one;
+        let is_needed = |target, task| {
+            let may_improve = task == found_by.task && goal > Some(0);
+            matches!(task, Task::Single(_))
+                && match wants_one {
+                    true => may_improve && target == found_by.target,
+                    false => may_improve || task != found_by.task,
+                }
+        };
+        if self.waiting.front().is_some_and(|front| !is_needed(front.0, front.1.task)) {
             self.next_place = 0;
         }
-        self.waiting.retain(|waiting| is_needed(waiting.1.task));
-        self.open.retain(|open| is_needed(open.0.task));
+        self.waiting.retain(|waiting| is_needed(waiting.0, waiting.1.task));
+        self.open.retain(|open| is_needed(open.0.target, open.0.task));
         self.weigh();
         self.attacks.retain(|other| other.kind() != attack.kind() || other.goal <= goal);
         if self.attacks.iter().all(|other| other.kind() != attack.kind()) {

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use lockscope_core::judge::{Testimony, Weight};
 use lockscope_core::run::event;
+use lockscope_core::search::Mix;
 use lockscope_core::sim::{
     ConnId, Event, Execution, MessageInfo, Micros, ProcId, Sink, Table, What, World,
 };
@@ -19,7 +20,9 @@ pub(crate) struct Step {
     /// The id of its first event.
     pub event: u32,
     /// A hash of what happens, without times and values. A poll has the same shape each time.
-    pub shape: u64,
+    pub shape: Mix,
+    /// What tells equal shapes apart: the grants since the trace began, or the moves of other tasks.
+    context: Mix,
     pub bearing: Bearing,
     pub sends: Range<usize>,
     pub executions: Range<usize>,
@@ -53,24 +56,22 @@ pub(crate) struct Trace {
     /// The longest TTL of a grant.
     pub longest_term: Micros,
     /// A hash of all statements and sends, with their times and values.
-    pub fingerprint: u64,
+    pub fingerprint: Mix,
     next_event: u32,
     /// The steps before this index are complete.
     closed: usize,
     grants: u64,
-    message_shape: u64,
-}
-
-fn mix(hash: u64, word: u64) -> u64 {
-    (hash ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29)
-}
-
-fn mix_text(hash: u64, text: &str) -> u64 {
-    let word = |bytes: &[u8]| bytes.iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte));
-    text.as_bytes().chunks(8).map(word).fold(hash, mix)
+    /// The next instruction of each task beside a main program.
+    tasks: Table<(ProcId, usize), usize>,
+    message_shape: Mix,
 }
 
 impl Trace {
+    /// An empty trace that continues this one's fingerprint.
+    pub fn sequel(&self) -> Trace {
+        Trace { fingerprint: self.fingerprint, ..Trace::default() }
+    }
+
     /// Runs a world up to `end`, and adds its steps.
     pub fn follow(&mut self, world: &mut World<Locks>, end: Micros) {
         self.next_event = world.events();
@@ -81,14 +82,19 @@ impl Trace {
             let Some(step) = self.steps[self.closed..].last_mut() else { continue };
             step.executions = self.executions.len()..self.executions.len() + executed.len();
             self.executions.extend_from_slice(executed);
-            let context = match world.task(step.node, 0) {
-                Some((_, line)) => {
-                    step.bearing = step.bearing.min(Bearing::Slight);
-                    line as u64
+            if let Some((_, next)) = world.next_instruction(step.node, 0) {
+                step.bearing = step.bearing.min(Bearing::Slight);
+                step.shape.add(next as u64);
+                // Another task counts only where it moves. Else each of its places would make all steps new.
+                for task in 1.. {
+                    let Some((_, next)) = world.next_instruction(step.node, task) else { break };
+                    if self.tasks.insert((step.node, task), next).is_some_and(|last| last != next) {
+                        step.context = step.context.with(task as u64).with(next as u64);
+                    }
                 }
-                None => self.grants.min(DISTINCT_HOLDERS),
-            };
-            step.shape = mix(step.shape, context);
+            } else {
+                step.context.add(self.grants.min(DISTINCT_HOLDERS));
+            }
             self.closed = self.steps.len();
         }
     }
@@ -102,9 +108,10 @@ impl Trace {
         let mut keys = vec![0; self.steps.len()];
         let mut seen: Table<u64, (u32, usize)> = Table::new();
         for (index, step) in self.steps.iter().enumerate().rev() {
+            let shape = step.shape.with(step.context.sum());
             let follower = next.get_mut(usize::from(step.node.0));
-            let follower = follower.map_or(0, |next| std::mem::replace(next, step.shape));
-            keys[index] = mix(mix(0, step.shape), follower);
+            let follower = follower.map_or(0, |next| std::mem::replace(next, shape.sum()));
+            keys[index] = shape.with(follower).sum();
             seen.entry(keys[index]).or_insert((0, index));
         }
         let mut stays = |index: &usize| {
@@ -125,9 +132,9 @@ impl Trace {
     }
 
     /// The shape of a statement.
-    fn hear(&mut self, note: &Testimony) -> u64 {
-        let shape = note.client().map_or(0, |client| u64::from(client.0) + 1);
-        self.fingerprint = mix(self.fingerprint, note.value().unwrap_or(0).cast_unsigned());
+    fn hear(&mut self, note: &Testimony) -> Mix {
+        let shape = Mix::default().with(note.client().map_or(0, |client| u64::from(client.0) + 1));
+        self.fingerprint.add(note.value().unwrap_or(0).cast_unsigned());
         match note {
             Testimony::Grant { term, .. } | Testimony::Extend(_, term, ..) => {
                 self.grants += u64::from(matches!(note, Testimony::Grant { .. }));
@@ -136,11 +143,11 @@ impl Trace {
             }
             Testimony::Own(own) => {
                 for (_, value) in own.detail.iter().flat_map(|row| row.iter()) {
-                    self.fingerprint = mix(self.fingerprint, value.cast_unsigned());
+                    self.fingerprint.add(value.cast_unsigned());
                 }
-                mix_text(shape, own.text.as_deref().unwrap_or_default())
+                shape.with_text(own.text.as_deref().unwrap_or_default())
             }
-            _ => mix(mix(0, shape), note.operation().map_or(0, |op| op.cell.0.into())),
+            _ => shape.with(note.operation().map_or(0, |op| op.cell.0.into())),
         }
     }
 }
@@ -171,16 +178,17 @@ impl Sink<Locks> for Trace {
         if !acts && !is_send {
             return;
         }
-        let mut shape = mix_text(std::mem::take(&mut self.message_shape), event::kind(&event));
-        shape = mix(shape, event.note().map_or(0, |note| self.hear(note)));
-        self.fingerprint = mix(mix(mix(self.fingerprint, shape), at.0), node.0.into());
+        let mut shape = std::mem::take(&mut self.message_shape).with_text(event::kind(&event));
+        shape.add(event.note().map_or(0, |note| self.hear(note).sum()));
+        self.fingerprint = self.fingerprint.with(shape.sum()).with(at.0).with(node.0.into());
         if self.steps[self.closed..].last().is_none_or(|step| step.node != *node) {
             let sent = self.sends.len() - usize::from(is_send);
             self.steps.push(Step {
                 at: *at,
                 node: *node,
                 event: id,
-                shape: mix(0, node.0.into()),
+                shape: Mix::default().with(node.0.into()),
+                context: Mix::default(),
                 bearing: Bearing::None,
                 sends: sent..sent,
                 executions: 0..0,
@@ -188,7 +196,7 @@ impl Sink<Locks> for Trace {
             });
         }
         let Some(step) = self.steps.last_mut() else { return };
-        step.shape = mix(step.shape, shape);
+        step.shape.add(shape.sum());
         step.bearing = step.bearing.max(event.note().map_or(Bearing::None, bearing));
         step.sends.end = self.sends.len();
         step.exits |= matches!(event.what, What::End(0));
@@ -196,7 +204,7 @@ impl Sink<Locks> for Trace {
 
     fn message(&mut self, message: MessageInfo<Body>) {
         if let MessageInfo { to, number, conn, sent, copy_of: None, .. } = message {
-            self.message_shape = mix_text(mix(0, to.0.into()), message.body.name);
+            self.message_shape = Mix::default().with(to.0.into()).with_text(message.body.name);
             self.sends.push(Sent { to, number, conn, event: sent.0 });
         }
     }

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use lockscope_conformance as conformance;
 use lockscope_lesson::{self as lesson, Checked, Lesson, Located, SourcePosition};
+use lockscope_problem::ProblemFile;
 use lockscope_site::{Folder, parallel, read_playground};
 
 use super::args::Args;
@@ -63,7 +64,7 @@ struct CheckTotals {
 impl CheckTotals {
     fn path(&mut self, path: &str) {
         if is_problem(path) {
-            return self.problem(path);
+            return self.problem(path, None);
         }
         if path == "-" || !Path::new(path).is_dir() {
             return self.add(CheckTotals::of_file(path));
@@ -86,7 +87,11 @@ impl CheckTotals {
             self.add(file);
         }
         self.playground(&folder);
-        problems.iter().for_each(|name| self.problem(&folder.shown(name)));
+        let ids = Vec::from_iter(self.seen.iter().map(|seen| seen.0.clone()));
+        let ids = Vec::from_iter(ids.iter().map(String::as_str));
+        // A folder of only problems is a part of a site, and a broken lesson has no id.
+        let lessons = (!found.lessons.is_empty() && !self.unreadable).then_some(&ids[..]);
+        problems.iter().for_each(|name| self.problem(&folder.shown(name), lessons));
         // Only a repeated id is left to find.
         if !self.unreadable
             && let Err(why) = folder.problems()
@@ -111,8 +116,12 @@ impl CheckTotals {
         }
     }
 
-    fn problem(&mut self, file: &str) {
-        match problem_file::read(file) {
+    fn problem(&mut self, file: &str, lessons: Option<&[&str]>) {
+        let linked = |read: ProblemFile| match lessons.and_then(|ids| read.unknown_lesson(ids)) {
+            Some(error) => Err(vec![format!("{file}:{error}")]),
+            None => Ok(read),
+        };
+        match problem_file::read(file).and_then(linked) {
             Ok(read) if self.attacks => {
                 let objections =
                     read.examples.iter().filter_map(|one| objection(file, &read.problem, one));

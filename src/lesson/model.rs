@@ -237,6 +237,10 @@ pub struct Variant {
     pub name: String,
     /// The title on the variant's tab.
     pub title: String,
+    /// See [`Scenario::typed`].
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub typed: bool,
     /// A system in place of the scenario's. It makes the variant a design of its own, which
     /// inherits less: see [`Lesson::scenario_of`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -436,6 +440,7 @@ impl Variant {
     /// A variant that leaves the scenario unchanged.
     pub fn plain(name: &str, title: String) -> Variant {
         Variant {
+            typed: false,
             name: name.into(),
             title,
             system: None,
@@ -587,6 +592,7 @@ impl Lesson {
     /// if it has none, and the data only if it has neither cells nor resources.
     pub fn scenario_of(&self, variant: &Variant) -> Scenario {
         let mut scenario = self.scenario.clone();
+        scenario.typed |= variant.typed;
         if let Some(system) = &variant.system {
             scenario.system.clone_from(system);
             (scenario.settings, scenario.gateway) = (Table::new(), false);

@@ -1,6 +1,6 @@
 //! The adversary's results in words: an attack, a pass, and the bounds of the search.
 
-use lockscope_adversary::{Allowance, Attack, AttackFault, Kind, Scope, Search};
+use lockscope_adversary::{Allowance, Attack, AttackFault, Kind, NamedGoal, Scope, Search};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Edit, EditTarget, Names, NodeKind, Run};
 use lockscope_core::sim::{MessageInfo, Micros};
@@ -95,19 +95,19 @@ pub fn request_of(run: &Run, index: usize) -> Option<&MessageInfo<Body>> {
 
 /// What the attack achieves, in a few words.
 pub fn outcome(run: &Run, attack: &Attack) -> String {
-    match &attack.values[..] {
-        [(goal, _)] if goal == "overlap" => "Two holders at once.".into(),
-        [(goal, _)] if goal == "stall" => "No progress.".into(),
-        [(goal, _)] if goal == "missed" => "Missed work.".into(),
-        [(goal, _)] if goal == "unfinished" => "A program does not end.".into(),
-        [(goal, _)] if goal == "final" => "The final condition is false.".into(),
-        [(goal, _)] if goal == "harm" || goal == "corruption" => match blind_write(run) {
+    match attack.named_goal() {
+        Some(NamedGoal::Overlap) => "Two holders at once.".into(),
+        Some(NamedGoal::Stall) => "No progress.".into(),
+        Some(NamedGoal::Missed) => "Missed work.".into(),
+        Some(NamedGoal::Unfinished) => "A program does not end.".into(),
+        Some(NamedGoal::Final) => "The final condition is false.".into(),
+        Some(NamedGoal::Harm | NamedGoal::Corruption) => match blind_write(run) {
             Some(slip) => format!("{}: {slip}.", result(run).word.trim_end_matches('.')),
             None => result(run).word,
         },
-        [] => result(run).word,
-        values => {
-            let values = values.iter().map(|(name, value)| format!("{name} is {value}"));
+        None if attack.values.is_empty() => result(run).word,
+        None => {
+            let values = attack.values.iter().map(|(name, value)| format!("{name} is {value}"));
             format!("At the end, {}.", and(&Vec::from_iter(values)))
         }
     }
@@ -146,7 +146,7 @@ pub fn answer(search: &Search) -> String {
             format!("No attack found in {runs} with {most}{}.", fault_count(faults))
         }
         None if search.is_complete() => format!(
-            "This answer is partial. No attack found in {runs}, but {} had too many events to judge.",
+            "This answer is partial. No attack found in {runs}, but {} ran too long to judge.",
             search.cut_short()
         ),
         None => format!(

@@ -78,9 +78,9 @@ impl Problem {
         if !mistakes.is_empty() {
             return Err(mistakes);
         }
-        let target = |(index, data_set)| Target {
+        let target = |(index, data_set): (usize, &DataSet)| Target {
             scenario: self.scenario(programs, index),
-            edits: Vec::new(),
+            edits: data_set.edits.clone(),
             goals: self.goals(data_set),
         };
         let targets = self.data_sets.iter().enumerate().map(target).collect();
@@ -94,7 +94,7 @@ impl Problem {
         for role in &self.roles {
             signs.extend(role.clients.iter().map(|id| match role.endless {
                 true => format!("events(limit {id})"),
-                false => format!("unfinished({id})"),
+                false => format!("events(limit {id}) or unfinished({id})"),
             }));
         }
         let stuck = signs.join(" or ");

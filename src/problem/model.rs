@@ -62,6 +62,8 @@ pub struct DataSet {
     pub about: String,
     /// Its clients have no programs.
     pub(crate) scenario: Scenario,
+    /// What happens in each of its runs, such as a slow request.
+    pub(crate) edits: Vec<String>,
     pub(crate) requirements: Vec<Requirement>,
 }
 

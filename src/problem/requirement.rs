@@ -2,6 +2,7 @@
 
 use lockscope_core::run::Run;
 use lockscope_core::sim::sort;
+use lockscope_editor::mentions;
 use lockscope_narrate::amount;
 use serde::{Deserialize, Serialize};
 
@@ -36,6 +37,13 @@ impl Requirement {
         variables.fold(format!("not ({})", self.holds), |all, (name, _)| {
             format!("{all} and {name} == {name}")
         })
+    }
+
+    /// Whether the run's data explains a miss. A count of notifications or requests speaks for itself.
+    pub fn is_about_data(&self, run: &Run) -> bool {
+        let cells = &run.names().cells;
+        !run.compiled.scenario.tables.is_empty()
+            || cells.iter().any(|cell| mentions(&self.holds, cell))
     }
 
     pub fn sentence(&self, run: &Run, values: &[(String, i64)]) -> String {

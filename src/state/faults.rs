@@ -1,11 +1,11 @@
 //! Faults that the learner injects, and their conversion to edits.
 
-use lockscope_core::judge::{IntervalKind, Testimony};
+use lockscope_core::judge::IntervalKind;
 use lockscope_core::run::{
-    Edit, EditArgument, EditTarget, FaultSpec, MenuButton, MenuSlot, NodeKind, Ways, When, event,
+    Edit, EditArgument, EditTarget, FaultSpec, MenuButton, MenuSlot, NodeKind, Ways, When,
     parse_edit,
 };
-use lockscope_core::sim::{Micros, ProcId, Ratio, What};
+use lockscope_core::sim::{EventId, Micros, ProcId, Ratio, sort_by_key};
 use lockscope_narrate as narrate;
 
 use super::State;
@@ -48,7 +48,7 @@ pub struct Injection {
 pub enum MenuChoice {
     /// The slot has no field.
     None,
-    /// One of [`OCCASIONS`].
+    /// A word of the client's program.
     Instruction(&'static str),
     /// The name of a task.
     Task(String),
@@ -171,27 +171,19 @@ impl State {
 
     /// The ordinal of the client's next execution of an instruction, if this run has one.
     pub fn next_time(&self, client: ProcId, word: &str) -> Option<u32> {
-        let events = self.show.run.record.events.iter().enumerate();
-        let (mut number, mut paused, mut resumed) = (0, None, None);
-        for (index, event) in events.filter(|(_, e)| e.node == client) {
-            match &event.what {
-                What::Halt(..) => paused = paused.or(Some(index)),
-                What::Resume => resumed = paused.take().map(|since| (since, event.at)),
-                _ => {}
-            }
-            let again = matches!(event.note(), Some(Testimony::Ask { first: false, .. }));
-            if event::kind(event) != word || again {
-                continue;
-            }
-            number += 1;
-            // The client may have been paused just before the instruction that it executes on
-            // resume.
-            let stood = resumed.filter(|r| r.1 == event.at).map_or(index, |r| r.0);
-            if stood >= self.happened() {
-                return Some(number);
-            }
-        }
-        None
+        let coming = self.show.run.compiled.coming_words(client, EventId(self.happened() as u32));
+        coming.iter().find(|next| next.0 == word).map(|next| next.1)
+    }
+
+    /// The words before which the client can still be paused, [`OCCASIONS`] first. A pause before a
+    /// wait is like one before the next word.
+    #[doc(hidden)]
+    pub fn occasions(&self, client: ProcId) -> Vec<&'static str> {
+        let coming = self.show.run.compiled.coming_words(client, EventId(self.happened() as u32));
+        let mut words = Vec::from_iter(coming.iter().map(|next| next.0));
+        words.retain(|word| !["work", "sleep"].contains(word));
+        sort_by_key(&mut words, |word| OCCASIONS.iter().take_while(|usual| *usual != word).count());
+        words
     }
 
     /// The ordinal of the next message from one node to another, if this run has one.

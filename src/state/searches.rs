@@ -2,14 +2,16 @@
 
 use std::rc::Rc;
 
+use lockscope_core::sim::EventId;
+
 use super::State;
 use super::action::SearchAction;
 use super::model::{Comparison, ThresholdResult};
 use crate::strings;
 
 /// The event limit for a threshold search, which blocks the page while it simulates hundreds of
-/// runs.
-const MOST_SOUGHT: usize = 4_000;
+/// runs. Computing counts too.
+const MOST_SOUGHT: u32 = 4_000;
 
 impl State {
     pub(super) fn reduce_search(&mut self, action: SearchAction) {
@@ -32,7 +34,8 @@ impl State {
     /// Runs the threshold search, if the run is short enough to simulate hundreds of times.
     fn find(&mut self, search: &dyn Fn(&State) -> Option<ThresholdResult>) {
         self.playback.playing = false;
-        if self.show.run.record.events.len() > MOST_SOUGHT {
+        let last = EventId(self.show.run.record.events.len().saturating_sub(1) as u32);
+        if self.show.run.world_at(last).cost() > MOST_SOUGHT {
             self.notices.notice = Some(strings::TOO_LONG_TO_SEARCH);
             self.done(strings::TOO_LONG_TO_SEARCH.into());
             return;

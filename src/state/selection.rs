@@ -260,29 +260,26 @@ impl State {
     pub fn line_of(&self, event: u32) -> Option<(usize, usize)> {
         let run = &self.show.run;
         let happened = run.record.events.get(event as usize)?;
-        let word = event::kind(happened);
         let world = run.world_at(EventId(event));
         let programs = run.names().programs.get(usize::from(happened.node.0))?;
-        programs.iter().enumerate().find_map(|(task, lines)| {
+        (0..programs.len()).find_map(|task| {
             let (state, next) = world.task(happened.node, task)?;
             let waits = matches!(
                 state,
                 TaskState::Waiting(_) | TaskState::Working(..) | TaskState::Sleeping(_)
             );
             let line = if waits { next.checked_sub(1)? } else { next };
-            let says = lines.get(line).is_some_and(|l| l.trim_start().starts_with(word));
-            says.then_some((task, line))
+            run.compiled.can_make((task, line), happened).then_some((task, line))
         })
     }
 
     /// The latest event that a program line produced, up to the playhead.
     fn event_of(&self, node: ProcId, task: usize, line: usize) -> Option<u32> {
         let run = &self.show.run;
-        let text = run.names().programs.get(usize::from(node.0))?.get(task)?.get(line)?;
-        let word = text.split_whitespace().next()?;
         let last = self.head.event?;
         let events = run.record.events.iter().enumerate().take(last as usize + 1).rev();
-        let mut own = events.filter(|(_, e)| e.node == node && event::kind(e) == word);
+        let mut own =
+            events.filter(|(_, e)| e.node == node && run.compiled.can_make((task, line), e));
         // Limit the candidates, because each one requires rebuilding its world.
         let found = own.by_ref().take(40).find(|(index, _)| {
             let place = self.line_of(*index as u32);

@@ -54,6 +54,7 @@ mod systems {
 }
 mod run {
     pub mod blocks;
+    mod budget;
     mod fault_table;
     pub mod given;
     mod language;

@@ -77,8 +77,10 @@ impl Run {
         let mut record = Record::default();
         let mut keyframes = vec![world.clone()];
         let (mut every, mut next) = (KEYFRAME_EVERY, KEYFRAME_EVERY);
+        let mut known = 0;
         while world.step(&mut record) {
-            if world.events() >= next {
+            // Seeking goes by events, so it cannot find a step that has none.
+            if std::mem::replace(&mut known, world.events()) < known && world.cost() >= next {
                 if keyframes.len() >= MOST_KEYFRAMES {
                     // In a long run, drop every other keyframe and double the interval.
                     let mut index = 0;
@@ -89,7 +91,7 @@ impl Run {
                     every *= 2;
                 }
                 keyframes.push(world.clone());
-                next = world.events() + every;
+                next = world.cost() + every;
             }
         }
         let end = world.now();

@@ -59,6 +59,10 @@ pub struct Scenario {
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hidden: Vec<String>,
+    /// The programs come from the editor or from a link, so a run has a small budget.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub typed: bool,
     /// The clients, by node id.
     #[serde(default)]
     pub clients: Table<String, ClientSpec>,

@@ -1,41 +1,11 @@
 //! An event sink for searches. It keeps a fingerprint of the event order instead of the full
 //! record.
 
+use super::mix::Mix;
 use crate::judge::{Judge, Judgement, Setup, Testimony};
 use crate::run::event;
 use crate::sim::{Event, EventId, MessageInfo, Micros, MsgId, ProcId, Sink, What};
 use crate::systems::{Body, Locks};
-
-/// FNV-1a over 64-bit words. The hash distinguishes event orders and never leaves the program.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Mix(u64);
-
-impl Default for Mix {
-    fn default() -> Mix {
-        START
-    }
-}
-
-impl Mix {
-    /// The current hash value.
-    pub fn sum(self) -> u64 {
-        self.0
-    }
-
-    /// Adds a number.
-    pub fn add(&mut self, word: u64) {
-        self.0 = (self.0 ^ word).wrapping_mul(0x0100_0000_01B3).rotate_left(29);
-    }
-
-    /// Adds a string. The first eight bytes and the length are enough to distinguish all common
-    /// event kinds.
-    pub fn word(&mut self, text: &str) {
-        let bytes = text.bytes().take(8).fold(0, |sum, byte| sum << 8 | u64::from(byte));
-        self.add(bytes ^ (text.len() as u64) << 56);
-    }
-}
-
-const START: Mix = Mix(0xCBF2_9CE4_8422_2325);
 
 /// A sink that fingerprints the event order at each node and at the judge. It can also judge the
 /// run.
@@ -57,8 +27,8 @@ impl Fingerprint {
     /// Creates a sink for `nodes` nodes. With a `setup`, the sink also judges the run.
     pub fn new(nodes: usize, setup: Option<&Setup>) -> Fingerprint {
         Fingerprint {
-            lanes: vec![START; nodes],
-            weighed: START,
+            lanes: vec![Mix::default(); nodes],
+            weighed: Mix::default(),
             weighings: 0,
             addresses: Vec::with_capacity(32),
             next: 0,
@@ -69,9 +39,7 @@ impl Fingerprint {
     /// The fingerprint of the run so far. Two runs match if every node and the judge saw the same
     /// events in the same order.
     pub fn order(&self) -> u64 {
-        let mut all = self.weighed;
-        self.lanes.iter().for_each(|lane| all.add(lane.0));
-        all.0
+        self.lanes.iter().fold(self.weighed, |all, lane| all.with(lane.sum())).sum()
     }
 
     /// The address of a message by its number in the run.
@@ -97,19 +65,14 @@ impl Fingerprint {
 
 impl Sink<Locks> for Fingerprint {
     fn event(&mut self, event: Event<Testimony>) {
-        let mut word = START;
-        match event.note() {
-            // A system's own kinds may differ only after their first eight bytes.
-            Some(Testimony::Own(own)) => own.spec.kind.bytes().for_each(|b| word.add(b.into())),
-            _ => word.word(event::kind(&event)),
-        }
+        let mut word = Mix::default().with_text(event::kind(&event));
         word.add(event.message().map_or(0, |m| self.address(m)));
         if let Some(lane) = self.lanes.get_mut(usize::from(event.node.0)) {
-            lane.add(word.0);
+            lane.add(word.sum());
         }
         if event.note().is_some_and(Testimony::is_weighed) || matches!(event.what, What::Lose(_)) {
             word.add(u64::from(event.node.0));
-            self.weighed.add(word.0);
+            self.weighed.add(word.sum());
             self.weighings += 1;
         }
         if let Some(judge) = &mut self.judge {

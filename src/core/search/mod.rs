@@ -5,6 +5,7 @@ mod crash_points;
 mod exhaustive;
 mod fingerprint;
 mod harm_counts;
+mod mix;
 mod periodicity;
 mod reorderings;
 mod schedules;
@@ -13,6 +14,7 @@ mod threshold;
 pub use crash_points::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME};
 pub use exhaustive::{CHECKS, ExhaustiveSearch, MOST_WORK};
 pub use harm_counts::{HarmCount, HarmCounter, HarmCounts};
+pub use mix::Mix;
 pub use schedules::{CheckResult, PauseOutcome, ScannedPlace, Schedule, SearchGoal, TriedSchedule};
 pub use threshold::{
     Compile, Goal, NoThreshold, Swap, Threshold, find_threshold, find_threshold_between,

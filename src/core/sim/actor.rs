@@ -156,6 +156,16 @@ impl<D: Domain> Cx<'_, D> {
         }
     }
 
+    /// Charges the run's budget for work that grows with the data.
+    pub(crate) fn charge_scan(&mut self, units: u64) {
+        self.kernel.budget.charge_scan(units);
+    }
+
+    /// Charges the run's budget as for so many further calls.
+    pub(crate) fn charge_calls(&mut self, calls: u64) {
+        self.kernel.budget.charge_calls(calls);
+    }
+
     /// Records a note. The note becomes the cause of the following events.
     pub fn note(&mut self, note: D::Note) -> EventId {
         let id = self.kernel.emit(self.me, What::Note(note), self.causes, self.sink);

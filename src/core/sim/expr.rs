@@ -57,6 +57,15 @@ impl Expr {
         first
     }
 
+    /// The number of operands and operators.
+    pub(crate) fn size(&self) -> u64 {
+        match self {
+            Expr::Const(_) | Expr::Var(_) => 1,
+            Expr::Binary(_, a, b) => 1 + a.size() + b.size(),
+            Expr::Not(inner) => 1 + inner.size(),
+        }
+    }
+
     pub(crate) fn last_var(&self) -> Option<usize> {
         let mut last = None;
         self.places(&mut |place| last = last.max(Some(place)));

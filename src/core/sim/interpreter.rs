@@ -41,6 +41,10 @@ impl<D: Domain> World<D> {
             if self.stop_before(p, task, &line.instr, causes, sink) {
                 return;
             }
+            self.kernel.budget.charge(&line.instr);
+            if self.kernel.budget.is_spent() {
+                return self.limit(p, Limit::Budget, sink);
+            }
             causes = self.execute(p, task, &line.instr, causes, sink);
             let proc = &mut self.kernel.procs[usize::from(p.0)];
             proc.tasks[task].last = causes.iter().next();

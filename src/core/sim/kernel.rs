@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::budget::Budget;
 use super::connections::Network;
 use super::domain::{Domain, EventId, ProcId};
 use super::plan::Plan;
@@ -28,6 +29,7 @@ pub(super) struct Kernel<D: Domain> {
     pub(super) resets_left: u32,
     pub(super) programs_left: u32,
     pub(super) over: bool,
+    pub(super) budget: Budget,
     /// The first event of the present moment.
     pub(super) moment: u32,
     /// The run ended because no live entry was left in the queue.
@@ -35,8 +37,8 @@ pub(super) struct Kernel<D: Domain> {
     pub(super) observers: D::Observers,
     /// The instructions that main tasks executed, if a search enabled this log.
     pub(super) executions: Option<Vec<Execution>>,
-    /// The written line of each of them.
-    pub(super) execution_lines: Vec<usize>,
+    /// The written line of each of them, and the first event after its turn has come.
+    pub(super) execution_places: Vec<(usize, EventId)>,
 }
 
 impl<D: Domain> Kernel<D> {

@@ -6,6 +6,7 @@
 //! byte-identical [`Event`]s, natively and in the browser.
 
 mod actor;
+mod budget;
 mod collections;
 mod connections;
 mod control;
@@ -33,6 +34,7 @@ mod timers;
 mod world;
 
 pub use actor::{Actor, Cx, Flow};
+pub use budget::RUN_BUDGET;
 pub use collections::{Set, Table, TableEntry, sort, sort_by, sort_by_key};
 pub use control::Pending;
 pub use disk::Disk;

@@ -44,7 +44,7 @@ impl<D: Domain> Kernel<D> {
             let same_line = lines[..pc].iter().rev().take_while(|l| l.source == lines[pc].source);
             if same_line.filter_map(|line| line.instr.verb(D::verb)).count() != 1 {
                 executions.push((p, verb, count));
-                self.execution_lines.push(lines[pc].source);
+                self.execution_places.push((lines[pc].source, EventId(self.next_event)));
             }
         }
         Some((verb, count))

@@ -113,6 +113,9 @@ pub enum Limit {
     Events,
     /// [`super::MOST_AT_ONCE`] events happened without time advancing.
     AtOnce,
+    /// The programs have used up the run's budget of instructions.
+    #[doc(hidden)]
+    Budget,
 }
 
 /// One event of a run.

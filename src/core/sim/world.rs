@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::actor::{Actor, Cx};
+use super::budget::Budget;
 use super::connections::Network;
 use super::domain::{CrashKind, Domain, EventId, Halt, ProcId, TimerId};
 use super::kernel::Kernel;
@@ -18,6 +19,8 @@ pub const MOST_EVENTS: u32 = 200_000;
 /// The maximum number of events at one instant. With zero delays, processes could exchange messages
 /// forever without time advancing. Fifty clients that wake together produce a few hundred events.
 pub const MOST_AT_ONCE: u32 = 2_000;
+/// A longer queue means that requests pile up, and each step then searches through them.
+const USUAL_QUEUE: usize = 200;
 
 /// The simulated world at one moment. Cloning it is a keyframe or a fork.
 #[derive(Clone, Debug)]
@@ -43,11 +46,12 @@ impl<D: Domain> World<D> {
             resets_left: 0,
             programs_left: plan.procs.iter().filter(|p| !p.tasks.is_empty()).count() as u32,
             over: false,
+            budget: Budget::default(),
             moment: 0,
             dry: false,
             observers: D::Observers::default(),
             executions: None,
-            execution_lines: Vec::new(),
+            execution_places: Vec::new(),
             procs,
             plan: plan.clone(),
         };
@@ -58,6 +62,12 @@ impl<D: Domain> World<D> {
             kernel.schedule(proc.start, Due::Start(index as u16));
         }
         World { kernel, actors }
+    }
+
+    /// Chooses between the budget of typed programs and that of a file.
+    pub(crate) fn with_budget(mut self, is_typed: bool) -> World<D> {
+        self.kernel.budget.is_typed = is_typed;
+        self
     }
 
     /// Handles the next queue entry. Returns false when the run is over.
@@ -84,6 +94,11 @@ impl<D: Domain> World<D> {
         }
         if self.kernel.next_event - self.kernel.moment >= MOST_AT_ONCE {
             self.limit(ProcId(0), Limit::AtOnce, sink);
+        }
+        let backlog = self.kernel.queue.heap.len().saturating_sub(USUAL_QUEUE);
+        self.kernel.budget.charge_scan(backlog as u64 / 4);
+        if self.kernel.budget.is_spent() {
+            self.limit(ProcId(0), Limit::Budget, sink);
         }
         self.kernel.over |= self.quiet();
         true
@@ -125,6 +140,12 @@ impl<D: Domain> World<D> {
         self.kernel.next_event
     }
 
+    /// What the run has cost so far: its events, and as many more as its computing is worth.
+    #[doc(hidden)]
+    pub fn cost(&self) -> u32 {
+        self.events() + self.kernel.budget.computing_in_events()
+    }
+
     /// The first event that each edit has caused. `None` for an edit that has not applied.
     pub fn used_edits(&self) -> &[Option<EventId>] {
         &self.kernel.used
@@ -164,10 +185,9 @@ impl<D: Domain> World<D> {
         })
     }
 
-    /// The main program's written line for each of [`World::executions`].
-    #[doc(hidden)]
-    pub fn execution_lines(&self) -> &[usize] {
-        &self.kernel.execution_lines
+    /// The written line of each of [`World::executions`], and the first event from there on.
+    pub(crate) fn execution_places(&self) -> &[(usize, EventId)] {
+        &self.kernel.execution_places
     }
 
     /// A task's state, and the index of its next instruction in the plan.

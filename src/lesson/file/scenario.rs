@@ -39,6 +39,7 @@ impl FrontMatterReader<'_, '_> {
         let clients = clients(self, &mut f);
         self.rest(f);
         Some(Scenario {
+            typed: false,
             system: system?,
             until: until.unwrap_or_else(|| "60s".into()),
             seed: seed.unwrap_or(1),

@@ -5,7 +5,7 @@ use lockscope_core::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP
 use lockscope_core::search::MOST_WORK;
 use lockscope_core::sim::{
     LONGEST_LINE, MOST_AT_ONCE, MOST_EVENTS, MOST_INSTRUCTIONS, MOST_LINES, MOST_NESTED,
-    MOST_STEPS, Outcome,
+    MOST_STEPS, Outcome, RUN_BUDGET,
 };
 use lockscope_core::systems::{
     COMMON, Example, Preset, RESOURCE_RULES, Registry, Rule, Rules, Setting, SettingKind, Settings,
@@ -204,6 +204,7 @@ fn limits() -> Value {
         "edits": MOST_EDITS,
         "events": MOST_EVENTS,
         "events_at_one_moment": MOST_AT_ONCE,
+        "instructions_in_a_run": RUN_BUDGET,
         "lines_in_a_row": MOST_STEPS,
         "run_s": LONGEST.0 / 1_000_000,
         "clock_step_s": MOST_STEP / 1_000_000,

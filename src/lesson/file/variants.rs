@@ -54,6 +54,7 @@ impl FrontMatterReader<'_, '_> {
         self.rest(f);
         let title = title.unwrap_or_else(|| default_title(&name));
         Some(Variant {
+            typed: false,
             name,
             title,
             system,

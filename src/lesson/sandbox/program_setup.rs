@@ -95,7 +95,8 @@ impl ProgramSetup {
         let service = services(sandbox).find(|service| service.name == self.system)?;
         let Data { cells, tables, rows } = Data::parse(&self.data).0;
         let (name, title) = (self.to_string(), titled(&service.title, self.clients.len()));
-        let mut variant = Variant { name, title, cells, tables, rows, ..service.clone() };
+        let mut variant =
+            Variant { name, title, cells, tables, rows, typed: true, ..service.clone() };
         for (index, client) in self.clients.iter().enumerate() {
             let spec = ClientSpec {
                 start: Some(client.start.to_string()),

@@ -40,6 +40,7 @@ impl Narrator<'_> {
             Limit::AtOnce => {
                 format!("{} events happened without any time passing", thousands(MOST_AT_ONCE))
             }
+            Limit::Budget => "the programs executed more lines than one run allows".into(),
             Limit::Events => {
                 format!("it reached the limit of {} events", thousands(MOST_EVENTS))
             }

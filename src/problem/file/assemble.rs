@@ -116,7 +116,15 @@ fn limits(form: &AdversaryForm) -> Result<Brief, Flaw> {
     let (faults, alone, most_faults) =
         if faults.is_empty() { (late, faults, 1) } else { (faults, late, most) };
     let (longest_us, budget) = (longest.map(|longest| longest.0), form.budget.unwrap_or(BUDGET));
-    Ok(Brief { targets: Vec::new(), faults, alone, most_faults, longest_us, budget })
+    Ok(Brief {
+        targets: Vec::new(),
+        faults,
+        alone,
+        most_faults,
+        longest_us,
+        budget,
+        wants_one: true,
+    })
 }
 
 fn fault_sentences(form: &AdversaryForm, limits: &Brief, first: &Role) -> Vec<String> {

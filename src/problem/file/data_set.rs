@@ -15,7 +15,7 @@ pub(super) fn data_set(
     shared: &Scenario,
     roles: &[Role],
 ) -> Result<DataSet, Flaw> {
-    let (data, mut scenario) = (&form.data[index], shared.clone());
+    let (data, mut scenario) = (&form.data[index], Scenario { typed: true, ..shared.clone() });
     let path = |key: &str| format!("data.{index}.{key}");
     let duration = |key: &str, text: &String| {
         Micros::read(text).map(|_| text.clone()).map_err(|why| Flaw::new(path(key), why))
@@ -57,5 +57,5 @@ pub(super) fn data_set(
         scenario.clients.insert(id.clone(), client);
     }
     let requirements = requirements(&form.goal, data, &scenario, roles)?;
-    Ok(DataSet { about: data.about.clone(), scenario, requirements })
+    Ok(DataSet { about: data.about.clone(), scenario, edits: data.edits.clone(), requirements })
 }

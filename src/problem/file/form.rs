@@ -79,6 +79,8 @@ pub(super) struct DataForm {
     #[serde(default)]
     pub starts: Vec<String>,
     #[serde(default)]
+    pub edits: Vec<String>,
+    #[serde(default)]
     pub inputs: Table<String, Numbers>,
     #[serde(default)]
     pub numbers: Table<String, Numbers>,

@@ -1,6 +1,7 @@
 //! Reads a problem file, and gives each error its line.
 
-use lockscope_lesson::{Located, scenario_without_clients};
+use lockscope_core::sim::meant;
+use lockscope_lesson::{Located, SourcePosition, scenario_without_clients};
 
 use super::assemble::problem;
 use super::example::Example;
@@ -17,6 +18,7 @@ pub struct ProblemFile {
     pub problem: Problem,
     /// The starter, the right solutions and the wrong ones. None has a mistake.
     pub examples: Vec<Example>,
+    lesson_place: SourcePosition,
 }
 
 impl ProblemFile {
@@ -45,7 +47,19 @@ impl ProblemFile {
             }
             all.push(example);
         }
-        if errors.is_empty() { Ok(ProblemFile { problem, examples: all }) } else { Err(errors) }
+        let lesson_place = position(&text, offset(&text, "lesson"));
+        if errors.is_empty() {
+            Ok(ProblemFile { problem, examples: all, lesson_place })
+        } else {
+            Err(errors)
+        }
+    }
+
+    /// The error if the problem names a lesson that has none of these ids.
+    pub fn unknown_lesson(&self, ids: &[&str]) -> Option<Located> {
+        let id = self.problem.lesson.as_deref().filter(|id| !ids.contains(id))?;
+        let message = format!("this folder has no lesson `{id}`{}", meant(id, ids.iter().copied()));
+        Some(Located { place: self.lesson_place, message })
     }
 }
 

@@ -21,6 +21,10 @@ pub(super) fn trial(problem: &Problem, forms: &[DataForm]) -> Result<(), Flaw> {
         {
             return Err(Flaw::new(path(error, index, form), &error.message));
         }
+        // An edit must fit every program, so also the empty one.
+        if let Err(errors) = compile(&set.scenario, &set.edits, &Registry::standard()) {
+            return Err(Flaw::new(format!("data.{index}.edits"), &errors[0].message));
+        }
         let attack = |goals| {
             let target = Target { scenario: set.scenario.clone(), edits: Vec::new(), goals };
             Attacker::new(&Brief { targets: vec![target], ..problem.limits.clone() })

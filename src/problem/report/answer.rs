@@ -31,7 +31,8 @@ impl Report {
             let verdict = Verdict::Failed(failure(problem, programs, &run, attack));
             return Report { headline, verdict, bounds: Vec::new() };
         }
-        let calm = Attack { target: 0, edits: vec![], faults: vec![], goal: None, values: vec![] };
+        let edits = problem.data_sets[0].edits.clone();
+        let calm = Attack { target: 0, edits, faults: vec![], goal: None, values: vec![] };
         let (run, answer) = (search.run_of(&calm), words::answer(search));
         let bounds = run.iter().flat_map(|run| words::bounds(search, run.names())).collect();
         let Some(run) = run.filter(|_| search.has_passed()) else {
@@ -77,7 +78,7 @@ fn failure(problem: &Problem, programs: &[String], run: &Run, attack: &Attack) -
         Some(missed) => (
             missed.goal,
             capital(&missed.sentence(run, &attack.values)),
-            scene.data_clues(programs),
+            if missed.is_about_data(run) { scene.data_clues(programs) } else { Vec::new() },
         ),
         None => (problem.goal.len() - 1, scene.missing_progress(), scene.progress_clues()),
     };

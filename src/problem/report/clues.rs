@@ -1,8 +1,8 @@
 //! Finds what leads from an attack to its result. Only a failed attempt gets these warnings, so
 //! they never disturb a solution.
 
-use lockscope_core::judge::{Ask, Testimony, TruthEnd};
-use lockscope_core::sim::{EventId, Instr, Line, Micros, Outcome, ProcId, Set, Table};
+use lockscope_core::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
+use lockscope_core::sim::{Event, EventId, Instr, Line, Micros, Outcome, ProcId, Set, Table};
 use lockscope_core::systems::Op;
 use lockscope_editor::{MarkKind, mentions};
 use lockscope_narrate::adversary::capital;
@@ -26,12 +26,56 @@ impl Scene<'_> {
                 "No line calls `{step}`. Its result differs between the data sets."
             )];
         }
-        in_order([self.lost_lock(), self.unchecked_call(), self.overwrite()])
+        let (lost, unchecked, overwrite) =
+            (self.lost_lock(), self.unchecked_call(), self.overwrite());
+        if let Some((event, _)) = overwrite {
+            in_order([lost, unchecked, self.unlocked_write(event), overwrite])
+        } else if unchecked.is_some() && self.run.compiled.scenario.tables.is_empty() {
+            in_order([lost, unchecked])
+        } else {
+            self.trail(Table::from_iter(lost.into_iter().chain(unchecked)))
+        }
     }
 
     /// Why a client does not end.
     pub fn progress_clues(&mut self) -> Vec<String> {
-        if self.run.limit().is_some() { Vec::new() } else { in_order([self.kept_lock()]) }
+        if self.run.limit().is_some() {
+            return Vec::new();
+        }
+        self.unanswered()
+            .or_else(|| self.kept_lock())
+            .map_or_else(|| self.trail(Table::new()), |clue| vec![clue.1])
+    }
+
+    /// A write by one of the two clients of an overwrite, which does not even think it holds the lock.
+    fn unlocked_write(&mut self, overwrite: EventId) -> Clue {
+        let writers = self.events().rev().filter_map(|(id, event)| match event.note()? {
+            Testimony::Accept(op, ..) if id <= overwrite => Some(op.section.client),
+            _ => None,
+        });
+        let writers = Vec::from_iter(writers.take(2));
+        let mut flaws = Table::new();
+        self.events().find_map(|(id, event)| {
+            match event.note()? {
+                Testimony::Ask { ask: Ask::Acquire, .. } => {
+                    flaws.insert(event.node, "although nothing has told it that it holds the lock")
+                }
+                Testimony::Doubt(_, BeliefEnd::Released) => {
+                    flaws.insert(event.node, "after it has released the lock")
+                }
+                Testimony::Believe(..) => flaws.remove(&event.node),
+                _ => None,
+            };
+            let Testimony::Write(..) = event.note()? else { return None };
+            let flaw = flaws.get(&event.node).filter(|_| writers.contains(&event.node))?;
+            let line = self.mark(
+                event.node,
+                self.line_of(id)?,
+                MarkKind::Client,
+                " writes without the lock",
+            );
+            Some((id, format!("{} writes in {line}, {flaw}.", capital(&self.name(event.node)))))
+        })
     }
 
     fn holder(&self, grant: EventId) -> Option<ProcId> {
@@ -41,10 +85,13 @@ impl Scene<'_> {
     fn lost_lock(&mut self) -> Clue {
         self.events().find_map(|(id, event)| {
             let Testimony::Free(grant, end) = event.note()? else { return None };
-            let how = match end {
-                TruthEnd::Expired(_) => "expires",
-                TruthEnd::Removed(_) => "is removed by somebody else",
-                TruthEnd::Forgotten => "is forgotten by the server",
+            let how = match (end, self.run.record.event(grant.0).note()?) {
+                (TruthEnd::Expired(_), Testimony::Grant { term: Some(ttl), .. }) => {
+                    format!("expires (TTL {})", span(*ttl))
+                }
+                (TruthEnd::Expired(_), _) => "expires".into(),
+                (TruthEnd::Removed(other), _) => format!("is removed by {}", self.name(*other)),
+                (TruthEnd::Forgotten, _) => "is forgotten by the server".into(),
                 _ => return None,
             };
             let holder = self.holder(grant.0)?;
@@ -53,6 +100,16 @@ impl Scene<'_> {
             let (at, name) = (span(event.at), self.name(holder));
             Some((id, format!("At {at}, {name} is at {line}, and its lock {how}.")))
         })
+    }
+
+    /// A client's last request, if its server is down.
+    fn unanswered(&self) -> Clue {
+        let (run, end) = (self.run, self.run.world_at(self.events().next_back()?.0));
+        let client = *run.cut_off.first()?;
+        let last = run.record.messages.iter().rfind(|message| message.from == client)?;
+        let (name, server) = (capital(&self.name(client)), self.name(last.to));
+        end.is_down(last.to)
+            .then(|| (last.sent, format!("{name} keeps asking {server}, which stays down.")))
     }
 
     /// The grant that lasts longest, if it lasts for a large part of the run.
@@ -68,9 +125,25 @@ impl Scene<'_> {
         let length = |(id, end): &(EventId, Micros)| end.since(run.record.event(*id).at);
         let (id, end) =
             ends.into_iter().max_by_key(length).filter(|held| length(held).0 > run.end.0 / 4)?;
-        let (name, from) = (self.name(self.holder(id)?), span(run.record.event(id).at));
+        let holder = self.holder(id).filter(|holder| run.cut_off != [*holder])?;
+        let (name, from) = (self.name(holder), span(run.record.event(id).at));
         let to = if end == run.end { "the end".into() } else { span(end) };
-        Some((id, format!("The lock belongs to {name} from {from} until {to}.")))
+        let renewer = self.events().find_map(|(_, event)| match event.note()? {
+            Testimony::Extend(grant, .., by) if grant.0 == id && *by != holder => Some(*by),
+            _ => None,
+        });
+        let leaves = |(_, event): (_, &Event<Testimony>)| {
+            event.node == holder
+                && matches!(event.note(), Some(Testimony::Doubt(_, BeliefEnd::Exited)))
+        };
+        let why = match (renewer, run.record.event(id).note()?) {
+            (Some(other), _) => format!(" {} renews it for {name}.", capital(&self.name(other))),
+            _ if self.events().any(leaves) => " Its holder ends without a release.".into(),
+            (_, Testimony::Grant { term: Some(ttl), .. }) => format!(" Its TTL is {}.", span(*ttl)),
+            _ if run.names().single_try(holder).is_some() => " It was taken without a TTL.".into(),
+            _ => String::new(),
+        };
+        Some((id, format!("The lock belongs to {name} from {from} until {to}.{why}")))
     }
 
     /// The first write whose client has not read the value that it replaces.
@@ -97,16 +170,9 @@ impl Scene<'_> {
     }
 
     fn unchecked_call(&mut self) -> Clue {
-        let run = self.run;
         let failures = self.events().filter_map(|(id, event)| match event.note()? {
             // A program needs no answer to these.
             Testimony::Answer(_, Ask::Release | Ask::Holder, _) => None,
-            // A `release` also reports this for an entry that it withdraws.
-            Testimony::Answer(_, Ask::Acquire, Outcome::Timeout)
-                if run.names().single_try(event.node).is_none() =>
-            {
-                None
-            }
             Testimony::Own(own) => match own.spec.kind {
                 "no-answer" => Some((id, event.node, Outcome::Timeout)),
                 "no-row" => Some((id, own.client?, Outcome::Refused)),

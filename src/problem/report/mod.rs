@@ -6,5 +6,6 @@ mod faults;
 mod model;
 mod progress;
 mod scene;
+mod trail;
 
 pub use model::{Failure, Pass, Report, RoleMark, ShownRun, Verdict};

@@ -15,13 +15,34 @@ impl Scene<'_> {
     pub fn missing_progress(&mut self) -> String {
         let told = match self.run.limit() {
             Some((Limit::Steps, client)) => self.spins(client),
+            Some((Limit::Budget, client)) if self.mostly_computes() => self.computes(client),
             Some(_) => self.hurries(),
             None => self.waits(),
         };
-        capital(&told.unwrap_or_else(|| "The program does not end.".into()))
+        capital(
+            &told.unwrap_or_else(|| "The program executes more lines than one run allows.".into()),
+        )
+    }
+
+    fn mostly_computes(&self) -> bool {
+        let end = self.events().next_back().map(|last| self.run.world_at(last.0));
+        end.is_some_and(|end| end.cost() > 8 * end.events())
+    }
+
+    fn computes(&mut self, client: ProcId) -> Option<String> {
+        let line =
+            self.mark(client, self.busy_loop(client)?, MarkKind::Client, " computes too much");
+        Some(format!("the loop in {line} computes more than one run allows."))
     }
 
     fn spins(&mut self, client: ProcId) -> Option<String> {
+        let line =
+            self.mark(client, self.busy_loop(client)?, MarkKind::Client, " loops without waiting");
+        Some(format!("{line} loops without waiting, so {} never gets further.", self.name(client)))
+    }
+
+    /// The first line of the loop in which a limit has stopped the client.
+    fn busy_loop(&self, client: ProcId) -> Option<usize> {
         let world = self.run.world_at(self.events().next_back()?.0);
         let tasks = self.run.compiled.plan.procs[usize::from(client.0)].tasks.iter();
         let loops = tasks.enumerate().filter_map(|(index, task)| {
@@ -32,8 +53,7 @@ impl Scene<'_> {
             let first = if let Trigger::Spawn { line, .. } = task.trigger { line } else { 0 };
             Some((may_wait, first + loop_around(&task.lines, next)?))
         });
-        let line = self.mark(client, loops.min()?.1, MarkKind::Client, " loops without waiting");
-        Some(format!("{line} loops without waiting, so {} never gets further.", self.name(client)))
+        Some(loops.min()?.1)
     }
 
     fn hurries(&mut self) -> Option<String> {

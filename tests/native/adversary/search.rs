@@ -121,3 +121,20 @@ fn the_result_does_not_depend_on_the_order_of_the_replies() {
         assert_eq!((search.events(), &search.attacks), (in_order.events(), &in_order.attacks));
     }
 }
+
+#[test]
+fn an_outcome_names_a_write_that_follows_a_failed_read() {
+    let mut search = searched(&brief(&tellers(DEPOSIT), "pause", 1, "harm"));
+    search.attacks[0].edits = vec!["drop resource>client-b#1".into()];
+    let attack = &search.attacks[0];
+    let said = words::outcome(&search.run_of(attack).unwrap(), attack);
+    assert!(said.ends_with(": Client B writes although its read failed."), "{said}");
+}
+
+#[test]
+fn computing_uses_up_the_budget_too() {
+    let plain = searched(&brief(&tellers(DEPOSIT), "kill", 1, "harm"));
+    let busy = brief(&tellers(&format!("repeat 4000; end; {DEPOSIT}")), "kill", 1, "harm");
+    assert!(plain.has_passed());
+    assert!(!searched(&Brief { budget: 2 * plain.events(), ..busy }).is_complete());
+}

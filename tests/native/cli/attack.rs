@@ -45,3 +45,16 @@ fn check_names_the_line_of_an_authors_error() {
         );
     }
 }
+
+#[test]
+fn check_refuses_a_problem_whose_lesson_the_folder_lacks() {
+    file("unknown-lesson", "own.toml", PROBLEM);
+    let path =
+        file("unknown-lesson", "mine.md", include_str!("../../../src/cli/template/lesson.md"));
+    let said = lockscope(&["check", path.parent().unwrap().to_str().unwrap()], b"");
+    assert!(
+        said.code == Some(2) && said.err.contains("no lesson `fencing-tokens`"),
+        "{}",
+        said.err
+    );
+}

@@ -37,6 +37,7 @@ fn scenario(settings: &[(&str, &str)], clients: &[(&str, &str, &[&str])]) -> Sce
         currency: None,
         steps: Default::default(),
         hidden: Vec::new(),
+        typed: false,
         invariant: Some("balance == 100 - 10 * done".into()),
         clients: clients.iter().map(client).collect(),
     }

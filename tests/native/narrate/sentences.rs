@@ -265,6 +265,7 @@ fn rare_events(grant: Grant) -> Vec<What<Testimony>> {
         What::Limit(Limit::Steps),
         What::Limit(Limit::Events),
         What::Limit(Limit::AtOnce),
+        What::Limit(Limit::Budget),
     ]
 }
 

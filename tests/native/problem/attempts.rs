@@ -84,7 +84,7 @@ fn cheats_fail_with_their_reason() {
     fails(
         10,
         "if me == 2 stop; pay(); pay(); update seats set sold = 1, owner = me",
-        "payments (2)",
+        "paid for 2 and owns 1",
     );
     fails(
         11,
@@ -101,6 +101,9 @@ fn an_endless_loop_is_named_by_its_line() {
         "spawn t; sleep 1s; loop; end; end; loop; sleep 5s; end",
         "Line 3 loops without waiting",
     );
+    fails(1, "loop; repeat 4000; end; sleep 1ms; end", "computes more than one run allows");
+    let after_a_crash = "repeat 12; sleep 1s; SET lock me NX; until ok; while refused; sleep 1us; end; WORK; DEL lock";
+    fails(2, after_a_crash, "Line 6 repeats too often");
     fails(12, "stop|loop; end", "so the relay never");
     fails(1, "loop; sleep 1us; end", "Line 2 repeats too often");
     fails(1, "loop; sleep 1s; end", "After 17 s, Teller A is still at line 2");
@@ -130,10 +133,14 @@ fn a_report_names_the_line_of_a_lost_message_and_of_an_unchecked_call() {
     fails(
         9,
         "sleep 1s; update accounts set balance = balance + amount",
-        "`update` in line 2 is lost. Teller A’s call in line 2 gets no answer.",
+        "`update` in line 2 is lost. Teller B sets row 1 of `accounts` to `balance = 120` (line 2) and ends its program. Teller A’s call in line 2 gets no answer.",
     );
     fails(1, "SET lock me NX; WORK; DEL lock", "call in line 1 is refused");
-    fails(7, "enter; WORK; release", "nothing. Teller B reads $100 before Teller A writes $110.");
+    fails(
+        7,
+        "enter; WORK; release",
+        "that it holds the lock. Teller B reads $100 before Teller A writes $110.",
+    );
 }
 
 #[test]

@@ -45,12 +45,14 @@ fn a_step_is_a_place_for_edits_and_shows_only_its_call() {
     }
     assert_eq!(run.names().locals[0], ["", "me", "x", "", "new"]);
 
-    let mut world = teller("read x; pay()").run().compiled.world();
+    let run = teller("read x; pay()").run();
+    let mut world = run.compiled.world();
     world.log_executions();
     world.run(&mut Discard);
     let places = Vec::from_iter(world.executions().iter().map(|e| format!("{}#{}", e.1, e.2)));
     assert_eq!(places, ["read#1", "pay#1", "read#2", "write#1"]);
-    assert_eq!(world.execution_lines(), [0, 1, 1, 1]);
+    let lines = world.executions().iter().filter_map(|e| run.compiled.line_of(e.0, e.1, e.2));
+    assert_eq!(Vec::from_iter(lines), [0, 1, 1, 1]);
     for place in places {
         teller("read x; pay()").edits(&format!("kill client-a before {place}")).expect("paid == 0");
     }

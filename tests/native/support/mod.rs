@@ -111,6 +111,7 @@ impl Case {
             currency: None,
             steps: Default::default(),
             hidden: Vec::new(),
+            typed: false,
             invariant: None,
             final_condition: None,
             rows: Default::default(),

@@ -9,7 +9,7 @@ use lockscope::sandbox::{
     Client, Incident, Job, PIECES, ProgramSetup, Setup, Step, Trouble, program_words, services,
     systems,
 };
-use lockscope::sim::Micros;
+use lockscope::sim::{Limit, Micros};
 use lockscope::ui::state::action::{EditAction, WorkAction};
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::{Action, State};
@@ -321,7 +321,7 @@ fn a_link_carries_any_text_within_the_limits() {
         ("\n".repeat(121), "too long"),
         ("(".repeat(1_000_000), "too long"),
         ("work 1s\nfly".into(), "line 2"),
-        ("loop\nsleep 1ms\nend".into(), "events"),
+        ("loop\nread balance\nend".into(), "events"),
     ] {
         let text = lockscope::run::link::encode(&with_program("redis", &program).to_string());
         let state = following(&format!("#/lesson/sandbox?run={text}"));
@@ -340,4 +340,10 @@ fn another_system_replaces_an_example_but_nothing_typed() {
     assert!(!stage.loses_typed(&typed, &typed.on_system("postgres-tables", &lesson)));
     assert!(stage.loses_typed(&typed, &example));
     assert!(!ran(&typed, &[]).loses_typed(&typed, &example));
+}
+
+#[test]
+fn a_program_from_a_link_has_the_small_budget() {
+    let state = built(&opened(sandbox()), "redis~balance = 1~0s:loop\nsleep 1ms\nend~", &[]);
+    assert_eq!(state.show.run.limit().map(|limit| limit.0), Some(Limit::Budget));
 }

@@ -1,11 +1,15 @@
 //! Tests of the workbench's tools: adding faults, the shortest pause, seeds and comparisons.
 
-use lockscope::sim::Micros;
-use lockscope::ui::state::action::{Against, EditAction, SearchAction};
+use lockscope::lesson::Lesson;
+use lockscope::sim::{Micros, ProcId};
+use lockscope::ui::state::action::{
+    Against, EditAction, PlaybackAction, SearchAction, SelectAction,
+};
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::{Action, Destination, State};
 
-use super::support::race;
+use super::support::{opened, race};
+use crate::run::given::teller;
 use crate::support::lessons;
 
 fn edited(state: &State, action: EditAction) -> State {
@@ -85,4 +89,19 @@ fn a_comparison_counts_wakeups_where_they_differ() {
     let comparison = state.comparison.unwrap();
     assert!(comparison.wakeups(0).unwrap() < comparison.wakeups(1).unwrap());
     assert_eq!(race().after(compare).comparison.unwrap().wakeups(0), None);
+}
+
+#[test]
+fn the_menu_and_the_program_know_redis_commands_and_given_steps() {
+    let case = teller("set lock me nx; read x; let n = deposit(x); write x = n; DEL lock");
+    let (state, client) = (opened(Lesson::of_scenario(case.system("redis").scenario)), ProcId(0));
+    let go_to = |event| state.after(Action::Playback(PlaybackAction::GoTo(event)));
+    assert_eq!(go_to(None).occasions(client), ["write", "read", "SET", "deposit", "DEL"]);
+    let end = go_to(state.show.stops.last().copied());
+    assert!(end.occasions(client).is_empty());
+    for line in 0..5 {
+        let chosen =
+            end.after(Action::Select(SelectAction::Line(client, 0, line))).selection.chosen;
+        assert_eq!(chosen.and_then(|event| end.line_of(event)), Some((0, line)));
+    }
 }

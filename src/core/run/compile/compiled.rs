@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use super::processes::Actors;
-use crate::judge::Setup;
+use crate::judge::{Setup, Testimony};
 use crate::run::edit::Edit;
+use crate::run::event;
 use crate::run::names::Names;
 use crate::run::scenario::Scenario;
-use crate::sim::{Discard, Plan, ProcId, Record, World};
-use crate::systems::{Locks, Settings};
+use crate::sim::{Discard, Event, EventId, Instr, Plan, ProcId, Record, What, World};
+use crate::systems::{Locks, Op, Settings};
 
 /// A scenario with its edits, ready to run.
 #[derive(Clone, Debug)]
@@ -32,19 +33,49 @@ pub struct Compiled {
 impl Compiled {
     /// The world before anything happens.
     pub fn world(&self) -> World<Locks> {
-        World::new(self.plan.clone(), self.actors.to_vec())
+        World::new(self.plan.clone(), self.actors.to_vec()).with_budget(self.scenario.typed)
     }
 
     /// The index of the main program's line that is `WORD#N` for a client in this run.
     #[doc(hidden)]
     pub fn line_of(&self, client: ProcId, word: &str, number: u32) -> Option<usize> {
-        let mut world = self.world();
-        world.log_executions();
-        world.run(&mut Discard);
+        let world = self.logged();
         let mut executions = world.executions().iter();
         let index = executions
             .position(|e| (e.0, e.2) == (client, number) && e.1.eq_ignore_ascii_case(word))?;
-        world.execution_lines().get(index).copied()
+        Some(world.execution_places().get(index)?.0)
+    }
+
+    /// The next `WORD#N` of each word that a client's main program reaches from this event on.
+    #[doc(hidden)]
+    pub fn coming_words(&self, client: ProcId, from: EventId) -> Vec<(&'static str, u32)> {
+        let (world, mut coming) = (self.logged(), Vec::new());
+        for (&(node, word, number), place) in
+            world.executions().iter().zip(world.execution_places())
+        {
+            if node == client && place.1 >= from && coming.iter().all(|(other, _)| *other != word) {
+                coming.push((word, number));
+            }
+        }
+        coming
+    }
+
+    fn logged(&self) -> World<Locks> {
+        let mut world = self.world();
+        world.log_executions();
+        world.run(&mut Discard);
+        world
+    }
+
+    /// Whether an instruction of this written line begins with such an event.
+    #[doc(hidden)]
+    pub fn can_make(&self, (task, line): (usize, usize), made: &Event<Testimony>) -> bool {
+        let task = self.plan.procs[usize::from(made.node.0)].tasks.get(task);
+        let mut own = task.iter().flat_map(|task| &task.lines).filter(|own| own.source == line);
+        own.any(|own| match &own.instr {
+            Instr::Call(Op::Own(..)) => matches!(made.what, What::Send(_, Some(_))),
+            instr => instr.verb(Op::verb) == Some(event::kind(made)),
+        })
     }
 
     /// Whether a notice starts this task.

@@ -171,6 +171,8 @@ impl Client {
         (value, more, then, from): (&Expr, bool, Targets, Cells),
         condition: &Option<Rc<Condition>>,
     ) -> Flow {
+        // Each write can make the judge search all earlier ones for a cycle.
+        cx.charge_calls(5);
         let value = value.eval(cx.locals());
         let condition = condition.as_ref().map(|condition| match condition.as_ref() {
             // The client binds its locals before sending. The resource reads the cells on arrival.

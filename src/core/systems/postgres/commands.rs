@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::engine::{
-    Answer, Progress, Query, Scope, SessionId, SqlState, Statement, TransactionStatus,
+    Answer, Progress, Query, Scope, SessionId, SqlState, Statement, TableId, TransactionStatus,
 };
 use super::events::{self, report};
 use super::protocol::{Command, Patience, Reply, Response};
@@ -14,7 +14,7 @@ use crate::systems::Locks;
 
 impl Server {
     /// The statement for a connection's first command.
-    pub(super) fn statement(&self, cx: &Cx<'_, Locks>, index: usize) -> Statement {
+    pub(super) fn statement(&self, cx: &mut Cx<'_, Locks>, index: usize) -> Statement {
         Statement::Query(Rc::new(match &self.connections[index].inbox[0].command {
             Command::Begin => return Statement::Begin(self.isolation()),
             Command::Commit => return Statement::Commit,
@@ -25,6 +25,8 @@ impl Server {
             Command::Cell(request) => self.cell_query(index, request),
             Command::LockRow(cell) => self.lock_row_query(*cell),
             Command::Rows(call) => {
+                let versions = self.db.versions(TableId(call.statement.table));
+                cx.charge_scan(call.statement.cost(versions as u64));
                 call.statement.query(cx.clock(ClockKind::Wall).0 / 1_000, &call.locals)
             }
         }))

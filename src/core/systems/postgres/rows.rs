@@ -108,6 +108,16 @@ impl RowCall {
 }
 
 impl RowStatement {
+    /// The work of scanning a table of this size, in instructions.
+    pub fn cost(&self, rows: u64) -> u64 {
+        const COPY_OF_ROW: u64 = 4;
+        let write = match &self.verb {
+            RowVerb::Update(set) => set.iter().map(|set| set.1.size()).sum(),
+            _ => 0,
+        };
+        rows * (COPY_OF_ROW + self.filter.as_ref().map_or(0, sim::Expr::size) + write)
+    }
+
     /// The condition over the row's columns alone. A local without a value is 0.
     pub fn bound_filter(&self, now_ms: i64, locals: &[i64]) -> Option<sim::Expr> {
         let known = |place: usize| match place.checked_sub(self.width)? {

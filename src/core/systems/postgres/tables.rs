@@ -43,6 +43,8 @@ impl Server {
             report(cx, client, OwnEvent { text, report: meaning.sealed(), ..none.event() });
             return Reply::NoRow;
         }
+        // The judge follows each further row as it follows a call.
+        cx.charge_calls(rows.len() as u64 - 1);
         for row in rows {
             let values: Vec<i64> = row.iter().map(int).collect();
             let (id, detail) = (values[0], self.detail(call, &values));

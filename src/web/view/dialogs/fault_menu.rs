@@ -364,8 +364,7 @@ fn break_process(
 
 /// The controls that pause a client before one of its coming instructions.
 fn before_instruction(menu: &Menu<'_>, word: &UseStateHandle<String>) -> Html {
-    let comes = |w: &&str| menu.then.next_time(menu.me, w).is_some();
-    let coming: Vec<&'static str> = OCCASIONS.iter().copied().filter(comes).collect();
+    let coming = menu.then.occasions(menu.me);
     let chosen = coming.iter().find(|w| **w == **word).or(coming.first());
     let Some(&chosen) = chosen else { return html! {} };
     let setter = word.setter();

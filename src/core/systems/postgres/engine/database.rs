@@ -213,6 +213,11 @@ impl Database {
         self.storage.log_position
     }
 
+    /// What a scan of the table goes through. A row that was rolled back leaves an empty slot.
+    pub(crate) fn versions(&self, table: TableId) -> usize {
+        self.storage.tables[table.0].slots.iter().map(|slot| slot.len().max(1)).sum()
+    }
+
     fn index(&self, session: SessionId) -> Option<usize> {
         self.sessions.iter().position(|other| other.id == session)
     }

@@ -1,0 +1,178 @@
+//! Tells what each line did to the data, in the order of time. That shows a cause for which no clue
+//! looks, such as a decision on an old row, or a retry of a change that had arrived.
+
+use lockscope_core::judge::{Ask, OwnEvent, Testimony};
+use lockscope_core::sim::{Event, EventId, Outcome, ProcId, Set, Table, What};
+use lockscope_editor::mentions;
+use lockscope_narrate::adversary::{and, capital};
+use lockscope_narrate::{amount, span};
+
+use super::scene::Scene;
+
+const MOST_DEEDS: usize = 16;
+/// A longer trail begins so many deeds before the first fault.
+const BEFORE_FAULT: usize = 5;
+const MOST_IN_SENTENCE: usize = 3;
+
+/// Something that a client does or learns.
+struct Deed {
+    event: EventId,
+    client: ProcId,
+    /// `commits`. It is empty for a write that only a given step can name.
+    does: String,
+    sort: Sort,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Sort {
+    /// Only the first of its kind is told, so that polls do not fill the trail.
+    Look,
+    Change,
+    /// A commit or a release. An end after it is no news.
+    Close,
+    End,
+    /// No line asks for it.
+    Fate,
+}
+
+impl Scene<'_> {
+    /// The trail's sentences, with these clues in their places.
+    pub fn trail(&self, mut told: Table<EventId, String>) -> Vec<String> {
+        let mut all = self.deeds();
+        all.retain(|deed| !told.contains_key(&deed.event));
+        let fault = self.run.edit_events.iter().flatten().min();
+        let calm = all.partition_point(|deed| Some(&deed.event) < fault);
+        let first = calm.saturating_sub(BEFORE_FAULT).min(all.len().saturating_sub(MOST_DEEDS));
+        let (shown, clues) = (&all[first..all.len().min(first + MOST_DEEDS)], told.clone());
+        let turns = shown.chunk_by(|a, b| {
+            a.client == b.client && !clues.keys().any(|clue| (a.event..b.event).contains(clue))
+        });
+        for deeds in turns.flat_map(|turn| turn.chunks(MOST_IN_SENTENCE)) {
+            let clauses = Vec::from_iter(deeds.iter().map(|deed| self.clause(deed)));
+            let name = capital(&self.name(deeds[0].client));
+            told.insert(deeds[0].event, format!("{name} {}.", and(&clauses)));
+        }
+        if first > 0 {
+            told.insert(EventId(0), "Earlier steps are left out here.".into());
+        }
+        if let Some(next) = all.get(first + MOST_DEEDS) {
+            told.insert(next.event, "Later steps are left out here.".into());
+        }
+        told.into_values().collect()
+    }
+
+    /// The deeds that are worth telling.
+    fn deeds(&self) -> Vec<Deed> {
+        let (mut seen, mut last) = (Set::new(), Table::new());
+        let mut all = Vec::from_iter(self.events().filter_map(|(id, event)| self.deed(id, event)));
+        all.retain(|deed| match (last.insert(deed.client, deed.sort), deed.sort) {
+            (_, Sort::Look) => seen.insert((deed.client, deed.does.clone())),
+            (Some(Sort::Close), Sort::End) => false,
+            _ => true,
+        });
+        all
+    }
+
+    fn clause(&self, deed: &Deed) -> String {
+        let line = self.asking_line(deed);
+        let code = line.map_or("", |line| self.code(deed.client, line));
+        let does = match self.run.compiled.scenario.steps.keys().find(|step| mentions(code, step)) {
+            _ if !deed.does.is_empty() => deed.does.clone(),
+            Some(step) => format!("runs `{step}`"),
+            None => "runs a given step".into(),
+        };
+        does + &line.map(|line| format!(" (line {})", line + 1)).unwrap_or_default()
+    }
+
+    fn asking_line(&self, deed: &Deed) -> Option<usize> {
+        if matches!(deed.sort, Sort::Fate | Sort::End) {
+            return None;
+        }
+        let record = &self.run.record;
+        let node = record.event(deed.event).node;
+        let mut earlier = record.events[..deed.event.0 as usize].iter().rev();
+        let request = earlier.find_map(|event| match event.what {
+            What::Send(id, Some(_)) | What::Deliver(id) if event.node == node => {
+                Some(record.message(id)).filter(|message| message.from == deed.client)
+            }
+            _ => None,
+        });
+        self.line_of(request?.sent)
+    }
+
+    fn deed(&self, id: EventId, event: &Event<Testimony>) -> Option<Deed> {
+        let (sort, does) = match &event.what {
+            What::End(0) => (Sort::End, "ends its program".into()),
+            What::Crash(_) => (Sort::Fate, "goes down".into()),
+            What::Restart => (Sort::Fate, "restarts".into()),
+            What::Halt(..) => (Sort::Fate, "is paused".into()),
+            What::Note(Testimony::Own(own)) => row_deed(own)?,
+            What::Note(note) => self.cell_or_lock_deed(note)?,
+            _ => return None,
+        };
+        let note = event.note();
+        let client =
+            note.and_then(|note| note.operation().map(|op| op.section.client).or(note.client()));
+        Some(Deed { event: id, client: client.unwrap_or(event.node), does, sort })
+    }
+
+    fn cell_or_lock_deed(&self, note: &Testimony) -> Option<(Sort, String)> {
+        let run = self.run;
+        let cell = note.operation().map(|op| run.names().cell(op.cell));
+        let is_hidden = run.compiled.scenario.hidden.iter().any(|name| Some(&**name) == cell);
+        Some(match note {
+            Testimony::Accept(..) if is_hidden => (Sort::Change, String::new()),
+            _ if is_hidden => return None,
+            Testimony::Accept(_, write, ..) => {
+                (Sort::Change, format!("writes {}", amount(run, write.value)))
+            }
+            Testimony::Serve(_, _, value) => (Sort::Look, format!("reads {}", amount(run, *value))),
+            Testimony::Reject(op, write, _) => {
+                let token =
+                    op.token.filter(|_| op.fenced).map(|token| format!(" with token {}", token.0));
+                let what = write.map_or("call".into(), |(write, _)| {
+                    format!("write of {}", amount(run, write.value))
+                });
+                (Sort::Look, format!("has its {what}{} rejected", token.unwrap_or_default()))
+            }
+            Testimony::Believe(..) => (Sort::Change, "gets the lock".into()),
+            Testimony::Answer(_, Ask::Acquire, Outcome::Refused) => {
+                (Sort::Look, "is refused the lock".into())
+            }
+            Testimony::Answer(_, Ask::Release, Outcome::Ok) => {
+                (Sort::Close, "releases the lock".into())
+            }
+            Testimony::Answer(_, Ask::Release, Outcome::Refused) => {
+                (Sort::Look, "has its release refused".into())
+            }
+            _ => return None,
+        })
+    }
+}
+
+fn row_deed(own: &OwnEvent) -> Option<(Sort, String)> {
+    let table = own.text.as_deref().unwrap_or_default();
+    let row = format!("row {} of `{table}`", own.value.unwrap_or_default());
+    let values = own.detail.iter().flat_map(|row| row.iter());
+    let values = Vec::from_iter(values.map(|(name, value)| format!("{name} = {value}"))).join(", ");
+    let with =
+        |word| if values.is_empty() { row.clone() } else { format!("{row} {word} `{values}`") };
+    Some(match own.spec.kind {
+        "select" => (Sort::Look, format!("finds {}", with("with"))),
+        "no-row" => (Sort::Look, format!("finds no matching row in `{table}`")),
+        "skip" => (Sort::Look, format!("skips the locked {row}")),
+        "conflict" => (Sort::Look, format!("finds its key taken in `{table}`")),
+        "row-wait" => (Sort::Look, "waits for a row that another transaction has locked".into()),
+        "no-answer" => (Sort::Change, "gets no answer".into()),
+        "insert" => (Sort::Change, format!("inserts {}", with("with"))),
+        "update" => (Sort::Change, format!("sets {}", with("to"))),
+        "delete" => (Sort::Change, format!("deletes {row}")),
+        "commit" => (Sort::Close, "commits".into()),
+        "deadlock" => (Sort::Change, "is cancelled in a deadlock".into()),
+        "rollback" => (Sort::Fate, "has its transaction rolled back".into()),
+        "idle-timeout" => {
+            (Sort::Fate, format!("loses its session after being idle for {}", span(own.span?)))
+        }
+        _ => return None,
+    })
+}
