@@ -39,13 +39,18 @@ impl Tiers {
         services.retain(|node| !group.iter().skip(1).any(|other| other == node));
         let is_service = |node| names.node(node).kind == NodeKind::Service;
         let is_asked = run.record.messages.iter().any(|message| is_service(message.to));
+        // Somebody who types the program must see what it could use.
+        let is_offered = run.compiled.scenario.typed;
         data.retain(|node| {
             names.homes.contains(node) || run.record.messages.iter().any(|m| m.to == *node)
         });
         if names.database.is_some() || !run.compiled.scenario.tables.is_empty() {
             let beside = if gateways.is_empty() { &mut data } else { &mut gateways };
             beside.splice(0..0, services.drain(..));
-        } else if !is_asked && !clients.iter().any(|client| uses(run, *client, &LOCK_WORDS)) {
+        } else if !is_asked
+            && !is_offered
+            && !clients.iter().any(|client| uses(run, *client, &LOCK_WORDS))
+        {
             services.clear();
         }
         let (is_crowd, index) = (clients.len() > MOST_CARDS, usize::from(!services.is_empty()));

@@ -141,7 +141,7 @@ const fn word(
 #[rustfmt::skip]
 pub static CATALOGUE: &[Word] = &[
     word(Group::Flow, "if", "if", "if ok\n    \nend",
-        "Runs the lines up to `end` if the last call ended that way, or if a condition such as `x > 0` holds."),
+        "Runs the lines up to `end` if the last call was `ok`, or a condition holds."),
     word(Group::Flow, "else", "else", "else",
         "Starts the lines that run if the condition above does not hold."),
     word(Group::Flow, "else-if", "else if", "else if timeout",
@@ -193,7 +193,7 @@ pub static CATALOGUE: &[Word] = &[
     word(Group::Fence, "read-fence", "read … fence", "read balance fence token",
         "Reads with a token. The storage then rejects lower tokens."),
     word(Group::Fence, "write-fence", "write … fence", "write balance = balance + 10 fence token",
-        "Writes with a token. It ends in `rejected` if the storage has seen a higher one."),
+        "Writes, or ends in `rejected` if the storage has seen a higher token."),
     word(Group::Fence, "claim", "claim", "claim",
         "Shows the token to the storage, and changes no value."),
     word(Group::Keys, "set-nx", "SET NX", "SET lock me NX",

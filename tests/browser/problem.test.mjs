@@ -94,7 +94,7 @@ test("a link carries a program as text, and leaves the learner's own alone", pag
 
 test("a linked endless loop fails with its reason, and a huge program is refused", page(async ({ open }) => {
   const tab = await openProblem(open, TURNS, ["loop\nlet x = 0\nwhile x < 200\nlet x = x + 1\nend\nsleep 1ms\nend"]);
-  assert.match(await attack(tab), /fails without any fault.*line \d/);
+  assert.match(await attack(tab), /fails even without a fault.*line \d/);
   const other = await openProblem(open, TURNS, ["read balance\n".repeat(5000)]);
   await other.getByRole("alert").filter({ hasText: "too long" }).waitFor();
 }));

@@ -115,7 +115,8 @@ impl Reading<'_> {
             _ => None,
         });
         let (how, length) = halts.last()?;
-        let length = Micros(length.0.next_multiple_of(100_000));
+        let length =
+            Micros(length.0.next_multiple_of(if length.0 < 1_000_000 { 1_000 } else { 100_000 }));
         Some(format!("was {} {}", narrate::stopped(how), narrate::span(length)))
     }
 

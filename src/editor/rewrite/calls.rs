@@ -77,6 +77,7 @@ fn bare(code: &str) -> &str {
 /// `None` for an expression, also if one of its locals is named like a call.
 fn as_call(code: &str) -> Option<String> {
     call(code).or_else(|| {
+        let code = code.strip_prefix("await ").unwrap_or(code);
         let code = capitals(code, "", &[]).unwrap_or(code.into());
         let (verb, rest) = split_first(&code);
         let has_operand = match split_first(rest).0 {

@@ -154,7 +154,10 @@ fn time_limit(roles: &[Role], data_sets: &[DataSet]) -> String {
         [] => "The work is done".into(),
         names => format!("Every living {} ends its program", and(names)),
     };
-    format!("{who} within {}. That time begins anew after a fault or a late start.", and(&limits))
+    format!(
+        "{who} within {}. After a fault or a late start, it gets that time again.",
+        and(&limits)
+    )
 }
 
 fn offers(form: &Form, scenario: &Scenario) -> Result<Vec<Offer>, Flaw> {

@@ -23,7 +23,7 @@ impl Report {
             && let Some(run) = search.run_of(attack)
         {
             let headline = match (attack.faults.len(), attack.kind()) {
-                (0, _) => "Your program fails without any fault.".into(),
+                (0, _) => "Your program fails even without a fault.".into(),
                 (1, Some(Kind::LateStart)) => "A late start breaks your program.".into(),
                 (1, _) => "One fault breaks your program.".into(),
                 (n, _) => format!("{} together break your program.", capital(&fault_count(n))),

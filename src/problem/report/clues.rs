@@ -26,10 +26,11 @@ impl Scene<'_> {
                 "No line calls `{step}`. Its result differs between the data sets."
             )];
         }
-        let (lost, unchecked, overwrite) =
-            (self.lost_lock(), self.unchecked_call(), self.overwrite());
-        if let Some((event, _)) = overwrite {
-            in_order([lost, unchecked, self.unlocked_write(event), overwrite])
+        let (unchecked, overwrite) = (self.unchecked_call(), self.overwrite());
+        let writers = overwrite.as_ref().map(|clue| self.last_writers(clue.0));
+        let lost = self.lost_lock(writers.as_deref());
+        if let Some(writers) = writers {
+            in_order([lost, unchecked, self.unlocked_write(&writers), overwrite])
         } else if unchecked.is_some() && self.run.compiled.scenario.tables.is_empty() {
             in_order([lost, unchecked])
         } else {
@@ -47,13 +48,17 @@ impl Scene<'_> {
             .map_or_else(|| self.trail(Table::new()), |clue| vec![clue.1])
     }
 
-    /// A write by one of the two clients of an overwrite, which does not even think it holds the lock.
-    fn unlocked_write(&mut self, overwrite: EventId) -> Clue {
+    /// The two clients of an overwrite.
+    fn last_writers(&self, overwrite: EventId) -> Vec<ProcId> {
         let writers = self.events().rev().filter_map(|(id, event)| match event.note()? {
             Testimony::Accept(op, ..) if id <= overwrite => Some(op.section.client),
             _ => None,
         });
-        let writers = Vec::from_iter(writers.take(2));
+        writers.take(2).collect()
+    }
+
+    /// A write by one of these clients, which does not even think it holds the lock.
+    fn unlocked_write(&mut self, writers: &[ProcId]) -> Clue {
         let mut flaws = Table::new();
         self.events().find_map(|(id, event)| {
             match event.note()? {
@@ -82,7 +87,8 @@ impl Scene<'_> {
         self.run.record.event(grant).note()?.client()
     }
 
-    fn lost_lock(&mut self) -> Clue {
+    /// The first lock that a client loses, or one of these clients.
+    fn lost_lock(&mut self, among: Option<&[ProcId]>) -> Clue {
         self.events().find_map(|(id, event)| {
             let Testimony::Free(grant, end) = event.note()? else { return None };
             let how = match (end, self.run.record.event(grant.0).note()?) {
@@ -94,7 +100,8 @@ impl Scene<'_> {
                 (TruthEnd::Forgotten, _) => "is forgotten by the server".into(),
                 _ => return None,
             };
-            let holder = self.holder(grant.0)?;
+            let holder =
+                self.holder(grant.0).filter(|one| among.is_none_or(|all| all.contains(one)))?;
             let line = self.before(id).source_line(holder, 0)?.1;
             let line = self.mark(holder, line, MarkKind::Client, " loses the lock");
             let (at, name) = (span(event.at), self.name(holder));
@@ -153,11 +160,11 @@ impl Scene<'_> {
             let op = event.note()?.operation()?;
             let (client, cell) = (op.section.client, run.names().cell(op.cell));
             if let Testimony::Serve(_, _, value) = event.note()? {
-                reads.insert((client, cell), (id, *value));
+                reads.insert((client, cell), (id, *value, op.fenced));
             }
             let Testimony::Accept(_, write, _, message) = event.note()? else { return None };
             let (written, other, lost) = writes.insert(cell, (id, client, write.value))?;
-            let &(read, old) = reads.get(&(client, cell))?;
+            let &(read, old, has_fenced_read) = reads.get(&(client, cell))?;
             if other == client || read > written {
                 return None;
             }
@@ -165,7 +172,15 @@ impl Scene<'_> {
             let line = self.line_of(run.record.sending(*message))?;
             let line = self.mark(client, line, MarkKind::Client, &format!(" overwrites {lost}"));
             let (name, other) = (capital(&self.name(client)), self.name(other));
-            Some((id, format!("{name} reads {old} before {other} writes {lost}. {name} overwrites that with {new} in {line}.")))
+            let mut told = format!("{name} reads {old} before {other} writes {lost}. {name} overwrites that with {new} in {line}.");
+            if op.fenced && !has_fenced_read && run.record.event(written).note()?.operation()?.token < op.token {
+                told += &format!(" The storage accepts both writes, because it sees the higher token only after {other}’s write.");
+            }
+            let mut later = run.record.events[id.0 as usize + 1..].iter();
+            if later.any(|event| matches!(event.note(), Some(Testimony::Accept(..)))) {
+                told += " Another write follows.";
+            }
+            Some((id, told))
         })
     }
 
@@ -201,7 +216,7 @@ impl Scene<'_> {
             let name = capital(&self.name(client));
             Some((
                 id,
-                format!("{name}’s call in {line} {fate}. The program goes on as after `ok`."),
+                format!("{name}’s call in {line} {fate}. No line tests that before the next call or the end."),
             ))
         })
     }

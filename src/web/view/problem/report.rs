@@ -103,13 +103,12 @@ fn failure(headline: &str, Failure { run, result, clues, .. }: &Failure) -> Html
     html! {
         <>
             <h2 class="word-harm">{ headline }</h2>
-            <p>
-                if !run.edits.is_empty() {
-                    { with_code(&run.attack) }{ " " }
-                }
-                { with_code(&clues.join(" ")) }
-            </p>
             <p><strong>{ with_code(result) }</strong></p>
+            <ul>
+                for sentence in [&run.attack].into_iter().chain(clues) {
+                    <li>{ with_code(sentence) }</li>
+                }
+            </ul>
             <p class="quiet">{ with_code(&run.data) }</p>
         </>
     }
