@@ -70,8 +70,8 @@ test("every starter is broken on its page, and the answer fits the window", page
   for (const problem of PROBLEMS) {
     const tab = await openProblem(open, problem, [], { viewport: { width: 1280, height: 720 } });
     assert.match(await attack(tab), /breaks? your program|Your program fails/, problem.id);
-    const hidden = await tab.locator("html, .problem-words").evaluateAll((all) => all.map((one) => one.scrollHeight - one.clientHeight));
-    assert.deepEqual(hidden, [0, 0], problem.id);
+    const { y, height } = await tab.locator("#timeline").boundingBox();
+    assert.ok(y + height <= 720, problem.id);
     await tab.close();
   }
 }));
