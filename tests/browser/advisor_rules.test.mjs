@@ -38,6 +38,18 @@ const JOBS = [
   ["scheduler: mlflow/mlflow#25200", "leader steps takeover sql long new", "lease"],
   ["clean-up jobs: BerriAI/litellm#36618", "own waste work redis long compare", "redis", /renews the lock every/],
   ["two runs on one host: certbot/certbot#933", "own steps takeover host", "host"],
+  ["discount limit: shopperlabs/shopper#510", "own overwrite yes yes", "guarded"],
+  ["no unique index: getlago/lago-api#5980", "own twice table rule no", "transaction"],
+  ["count, then insert: linlinjava/litemall#581", "own overwrite no transaction yes", "transaction"],
+  ["table of jobs: seatgeek/djjob#2", "own twice table queue", "outbox", /an expiry/],
+  ["outgoing webhooks: wso2/dpdp-accelerator#119", "own twice no again", "outbox"],
+  ["incoming webhook: Extra-Chill/data-machine#3302", "own twice table request", "constraint"],
+  ["cron on Redis: agentscope-ai/agentscope#2223", "own waste work redis seconds new", "redis", /each finished period/],
+  ["daily job: jamesmh/coravel#101", "own waste work sql long new", "lease", /each finished period/],
+  ["two deployments: silverstripe-archive/deploynaut#92", "own steps person", "manual"],
+  ["editing lock: Automattic/cortext#308", "own overwrite no version editors long new", "lease", /who is editing/],
+  ["wiki page: vincent-peugnet/wcms#435", "own overwrite no version rarely", "version"],
+  ["one build for each site: webhook/webhook-server-open#15", "own steps rerun documents long new", "lease", /once more/],
 ];
 
 /** Every way from an address to a result. */
@@ -61,7 +73,7 @@ test("every way takes at most 12 presses, and none gives an efficiency lock for 
   for (const { address, steps, design, todos } of all) {
     // The door on the start page and “Something else” are two more presses.
     assert.ok(steps.length + 2 <= 12 && steps.at(-1).id === "monitoring" && !steps.some((step) => step.isAssumed), address);
-    if (design === "redis") assert.match(address, /damage=waste.*runs=redis/);
+    if (design === "redis") assert.match(address, /(damage=waste|span=rerun).*runs=redis/);
     if (design === "transaction") assert.match(todos.join(), /idle_in_transaction_session_timeout/);
     const isOnEtcd = ["fenced", "gateway", "unfenced"].includes(design);
     assert.equal(isOnEtcd, /=etcd|platform=none/.test(address), address);
