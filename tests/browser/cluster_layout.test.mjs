@@ -71,3 +71,15 @@ for (const [size, [options, query]] of Object.entries(SIZES)) {
     assert.deepEqual(faults, []);
   }));
 }
+
+test("a long statement and the watchdog are whole, also on a phone", page(async ({ open }) => {
+  for (const options of [{}, PHONE]) {
+    const tab = await openToday(open, "", { ...options, reducedMotion: "reduce" });
+    for (const [part, hasText] of [["flash-sale?part=waits", "where seats > 0"], ["redisson?part=watchdog", "watchdog"]]) {
+      await go(tab, `#/lesson/${part}`);
+      const step = tab.locator(".client-steps > li", { hasText }).first();
+      await step.waitFor();
+      assert.ok(await step.evaluate((line) => line.scrollHeight <= line.clientHeight + 1 && line.scrollWidth <= line.clientWidth), part);
+    }
+  }
+}));

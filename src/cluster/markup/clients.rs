@@ -13,13 +13,18 @@ const STEPS: usize = 5;
 const TASKS: usize = 2;
 /// A card with a longer step takes more room, if there is any.
 const SHORT_STEP: usize = 24;
+/// A long step wraps after about this many letters, into at most `STEP_LINES` lines.
+const LINE: usize = 22;
+const STEP_LINES: usize = 4;
 
 impl Painter<'_> {
     pub fn clients(&self) -> Element {
         let clients = &self.scene.clients;
         let one = |client| if self.tiers.is_crowd { self.dot(client) } else { self.card(client) };
         let tier = tag("ul", "tier client-tier", clients.iter().map(one).collect());
-        let tier = set(tier, "style", &format!("--places:{}", clients.len()));
+        let longest = clients.iter().flat_map(|client| &client.steps).map(|step| lines(step)).max();
+        let style = format!("--places:{};--longest:{}", clients.len(), longest.unwrap_or(1));
+        let tier = set(tier, "style", &style);
         if self.tiers.is_crowd { tag("div", "crowd", vec![tier, self.counts()]) } else { tier }
     }
 
@@ -69,8 +74,10 @@ impl Painter<'_> {
             Belief::GaveUp => format!("gave the {noun} up"),
             Belief::Lost => format!("{noun} lost"),
             Belief::None if let Some(version) = &client.version => format!("has read {version}"),
-            Belief::None if !needs_lock(self.run, client.node) => "runs".into(),
-            Belief::None => format!("no {noun}"),
+            Belief::None if needs_lock(self.run, client.node) => format!("no {noun}"),
+            Belief::None if let Some(column) = &client.column => format!("saw {column}"),
+            Belief::None if client.condition.halt.is_some() => "stands still".into(),
+            Belief::None => "runs".into(),
             Belief::Idle => "idle".into(),
             Belief::Done if client.steps.is_empty() && !self.tiers.is_crowd => "idle".into(),
             Belief::Done if client.skipped_write => "stopped, no write".into(),
@@ -165,11 +172,18 @@ fn yes_votes(client: &Client) -> usize {
     client.votes.iter().filter(|vote| **vote == Some(true)).count()
 }
 
+fn lines(step: &str) -> usize {
+    step.len().div_ceil(LINE).clamp(1, STEP_LINES)
+}
+
 /// The steps around the current one. The list moves only to keep the next step in sight.
 /// Further tasks follow, with one step each.
 fn steps(client: &Client) -> Element {
     let tasks = client.tasks.iter().take(TASKS);
-    let room = STEPS - tasks.len();
+    // The style sheet finds room for a second line. Each further line replaces another step.
+    let further = client.step.map_or(0, |step| lines(&client.steps[step]).saturating_sub(2));
+    let further = further.min(TASKS - tasks.len());
+    let room = STEPS - tasks.len() - further;
     let last_start = client.steps.len().saturating_sub(room);
     let is_over = client.belief == Belief::Done;
     let start =
@@ -181,5 +195,6 @@ fn steps(client: &Client) -> Element {
         false => set(tag("li", "", vec![nothing(), words("", step)]), "aria-hidden", "true"),
     });
     let tasks = tasks.map(|task| tag("li", "is-task", vec![nothing(), words("", task)]));
-    tag("ol", "client-steps", items.chain(tasks).collect())
+    let list = tag("ol", "client-steps", items.chain(tasks).collect());
+    set(list, "style", &format!("--step-lines:{}", 2 + further))
 }

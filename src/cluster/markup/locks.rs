@@ -15,8 +15,9 @@ impl Painter<'_> {
     pub fn locks(&self, server: &Server) -> Vec<Element> {
         let keys = server.keys.iter().map(|key| {
             let partition = server.partitions.iter().find(|partition| partition.lock == key.lock);
-            let count =
-                key.hold_count.map(|count| words("value-note", &format!("hold count {count}")));
+            let count = key
+                .hold_count
+                .map(|count| words("value-note hold-count", &format!("hold count {count}")));
             let below = partition.map(messages).or(count).unwrap_or_else(nothing);
             tag("div", "lock", vec![self.key(key, server), below])
         });

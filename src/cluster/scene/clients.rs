@@ -7,7 +7,7 @@ use lockscope_narrate as narrate;
 
 use super::model::{Belief, Client};
 use super::program::{other_tasks, steps};
-use super::reading::Reading;
+use super::reading::{READ_COLUMN, Reading};
 use crate::tiers::{LOCK_WORDS, verb};
 
 /// From this many clients on, the picture counts what their waiting costs.
@@ -65,6 +65,7 @@ impl Reading<'_> {
             version: (belief != Belief::Done && !self.tiers.is_crowd)
                 .then(|| self.version_read(node, None, EventId(self.moment.count() as u32)))
                 .flatten(),
+            column: (!self.tiers.is_crowd).then(|| self.column_read(node)).flatten(),
             steps,
             step,
             tasks,
@@ -72,6 +73,19 @@ impl Reading<'_> {
             deadline,
             is_woken,
         }
+    }
+
+    /// The value that the last message to a client has brought from a row.
+    fn column_read(&self, node: ProcId) -> Option<String> {
+        let mut since = self
+            .own_past(node)
+            .take_while(|e| !matches!(e.what, What::Deliver(..) | What::Restart));
+        since.find_map(|event| match event.note()? {
+            Testimony::Own(own) if own.spec.kind == READ_COLUMN => {
+                Some(format!("{} = {}", own.text.as_deref()?, own.value?))
+            }
+            _ => None,
+        })
     }
 
     /// What is wrong with a client's connection. Its one wire cannot show which server it uses.

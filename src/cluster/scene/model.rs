@@ -251,6 +251,8 @@ pub struct Client {
     pub token: Option<Token>,
     /// The version that it has read, where writes name one.
     pub version: Option<String>,
+    /// The value from a row that it is acting on: `seats = 1`.
+    pub column: Option<String>,
     /// Its steps, without labels and jumps, and with the values that it has read.
     pub steps: Vec<String>,
     /// The index of the current step.

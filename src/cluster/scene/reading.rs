@@ -22,6 +22,8 @@ pub(super) const LINGER: Micros = Micros::from_millis(1200);
 pub(super) const CONFLICT: &str = "conflict";
 /// The kind of the event in which a database undoes a transaction.
 pub(super) const ROLLBACK: &str = "rollback";
+/// The kind of the event in which a client takes a value from a row.
+pub(super) const READ_COLUMN: &str = "read-column";
 
 /// A run at one event.
 pub(crate) struct Reading<'r> {

@@ -63,13 +63,13 @@ impl Reading<'_> {
             server.writes = self.writes(node);
         }
         if server.values.iter().all(|value| value.expected.is_none()) {
-            server.harm = self.harm(node);
+            server.harm = self.harm(node, server.values.is_empty());
         }
     }
 
     /// The first harm so far, at the server where it happened. Harm without such a server stands
     /// at the first one with data, and missed work at the last.
-    fn harm(&self, node: ProcId) -> Option<String> {
+    fn harm(&self, node: ProcId, has_only_rows: bool) -> Option<String> {
         let all = self.run.judgement.findings.iter();
         let mut seen =
             all.filter(|finding| finding.is_harm() && self.moment.has_seen(finding.event()));
@@ -87,6 +87,10 @@ impl Reading<'_> {
             Finding::Torn { .. } => (None, "half finished".into()),
             Finding::LostCommit { .. } => (None, "commit lost".into()),
             Finding::InvariantBroken { .. } | Finding::FinalBroken { .. } => {
+                (here, "wrong data".into())
+            }
+            // A value has its writes beside it, which show this harm. A row has none.
+            Finding::Corruption { .. } | Finding::LostUpdate { .. } if has_only_rows => {
                 (here, "wrong data".into())
             }
             _ => return None,
