@@ -15,10 +15,14 @@ const WORDS = {
   result: (said, all, days) => `You ticked ${said} of ${all} points. That question comes again ${said < all ? "until you tick them all" : when(days)}.`,
   notKept: "This browser saves nothing, so it will forget that.",
   finished: "No more questions are due today.",
+  tonightFinished: "Your answers for tonight are complete.",
   stopClock: "Stop the clock",
   startClock: "Start the clock",
   frame: "The run",
 };
+
+// The page names the module with its version.
+const { daysUntil, firstQuestion, nextQuestion, reviewed, waiting } = await import(document.getElementById("rules").href);
 
 const byId = (id) => document.getElementById(id);
 const room = document.querySelector(".interview");
@@ -43,19 +47,6 @@ function runClock(on) {
 // ---- The days on which questions come again -------------------------------------------------------------------------
 
 const KEY = "lockscope.interview";
-/** The days until a question comes again: after a weak answer, then after one, two and more complete ones. */
-const DAYS = [1, 3, 7, 21];
-
-/**
- * The complete answers in a row, a day such as 2026-03-01, and the ticks of the last answer. Release 0.2.0 kept no ticks.
- * @typedef {{ streak: number, due: string, said?: number }} Review
- */
-
-/** The day so many days from now, by the reader's calendar. */
-function dayIn(days) {
-  const now = new Date();
-  return new Date(Date.UTC(now.getFullYear(), now.getMonth(), now.getDate() + days)).toISOString().slice(0, 10);
-}
 
 /** The reviews of this visit. They stand in while storage is blocked or full. */
 const unsaved = new Map();
@@ -69,48 +60,26 @@ function saved() {
   }
 }
 
-/** @returns {Map<string, Review>} */
 const reviews = () => new Map([...saved(), ...unsaved]);
-
-/** In how many days a review is due. It is 0 or less once it is due. */
-const daysUntil = ({ due }) => Math.round((Date.parse(due) - Date.parse(dayIn(0))) / 86_400_000);
 
 /** Records an answer. Returns the days until the question comes again, and whether the browser has kept that. */
 function record(id, said, isComplete) {
   const all = reviews();
-  const before = all.get(id);
-  // A complete answer before the question is due shows only that the model answer is still fresh.
-  const isEarly = isComplete && before && daysUntil(before) > 0;
-  const streak = isComplete ? (before?.streak ?? 0) + 1 : 0;
-  const review = isEarly ? { ...before, said, streak: Math.max(before.streak, 1) } : { streak, said, due: dayIn(DAYS[Math.min(streak, DAYS.length - 1)]) };
+  const review = reviewed(all.get(id), said, isComplete, new Date());
   try {
     localStorage.setItem(KEY, JSON.stringify(Object.fromEntries(all.set(id, review))));
     unsaved.clear();
   } catch {
     unsaved.set(id, review);
   }
-  return { days: daysUntil(review), isKept: unsaved.size === 0 };
+  return { days: daysUntil(review, new Date()), isKept: unsaved.size === 0 };
 }
 
 // ---- The order of the questions ------------------------------------------------------------------------------------
 
-/** The questions that are due, those that were never answered, and those whose last answer was weak. */
-function waiting() {
-  const known = reviews();
-  const due = questions.filter(({ id }) => known.has(id) && daysUntil(known.get(id)) <= 0);
-  const weak = questions.filter(({ id }) => known.get(id)?.streak === 0);
-  return { due, fresh: questions.filter(({ id }) => !known.has(id)), weak };
-}
-
-/** Whether the last answer repeated a weak one before its day. The reader then wants the other weak ones first. */
-let isRepeating = false;
-
-/** The interview may be tomorrow morning, so weak answers come again today. They take turns, beginning after `last`. */
-function nextQuestion(last) {
-  const { due, fresh, weak } = waiting();
-  const nextWeak = weak.find((one) => questions.indexOf(one) > questions.indexOf(last)) ?? weak.find((one) => one !== last);
-  return (last && isRepeating ? nextWeak : undefined) ?? due[0] ?? fresh[0] ?? nextWeak;
-}
+const listed = (list) => [...room.querySelectorAll(`${list} a`)].map((link) => link.getAttribute("href").slice(1));
+const [ids, tonight] = [listed(".question-list"), listed("[data-tonight]")];
+const progress = () => ({ ids, tonight, reviews: reviews(), now: new Date() });
 
 /** The result of the last question. The next screen shows it once. */
 let result = "";
@@ -124,19 +93,22 @@ const seen = new Set();
 const ticksOf = (question) => question.querySelectorAll("input:checked").length;
 const pointsOf = (question) => question.querySelectorAll("input").length;
 
-/** Records the ticks of the question, which is then over. */
+/** Records the ticks of the question, which is then over. Returns the id of the next one. */
 function grade(question) {
-  const [said, all] = [ticksOf(question), pointsOf(question)];
-  const { due, weak } = waiting();
-  isRepeating = weak.includes(question) && !due.includes(question);
-  const { days, isKept } = record(question.id, said, said === all);
-  result = [WORDS.result(said, all, days), !isKept && WORDS.notKept, !nextQuestion() && WORDS.finished].filter(Boolean).join(" ");
+  const [id, said, all] = [question.id, ticksOf(question), pointsOf(question)];
+  const { due, weak } = waiting(progress());
+  const { days, isKept } = record(id, said, said === all);
+  const after = progress();
+  const endsTonight = tonight.includes(id) && tonight.every((one) => after.reviews.get(one)?.streak > 0);
+  const next = nextQuestion(after, id, weak.includes(id) && !due.includes(id));
+  const end = firstQuestion(after) ? endsTonight && WORDS.tonightFinished : WORDS.finished;
+  result = [WORDS.result(said, all, days), !isKept && WORDS.notKept, !next && end].filter(Boolean).join(" ");
   begun = undefined;
+  return next;
 }
 
 function finish(question) {
-  grade(question);
-  location.hash = nextQuestion(question)?.id ?? "";
+  location.hash = grade(question) ?? "";
 }
 
 /** Ticks count on every way out of a question. So does a first answer without ticks, but not a mere look at the model answer. */
@@ -144,6 +116,33 @@ function leave() {
   if (!begun) return;
   const isFirstAnswer = seen.has(comparing) && seen.size > 1 && !reviews().has(begun.id);
   if (ticksOf(begun) > 0 || isFirstAnswer) grade(begun);
+}
+
+// ---- The way to a problem's page and back --------------------------------------------------------------------------
+
+/** Whether the reader has opened the problem of the question. */
+let hasOpenedProblem = false;
+
+/** The problem has a page of its own, so the tab keeps the typed answer meanwhile. */
+function leaveForProblem() {
+  hasOpenedProblem = true;
+  try {
+    sessionStorage.setItem(KEY, JSON.stringify({ id: begun.id, typed: ownAnswer.value }));
+  } catch {
+    // The reader then compares from memory.
+  }
+}
+
+function returnFromProblem() {
+  try {
+    const kept = JSON.parse(sessionStorage.getItem(KEY));
+    sessionStorage.removeItem(KEY);
+    if (!kept || kept.id !== begun?.id) return;
+    ownAnswer.value = kept.typed;
+    hasOpenedProblem = true;
+  } catch {
+    // Nothing was kept.
+  }
 }
 
 // ---- The screens ---------------------------------------------------------------------------------------------------
@@ -154,6 +153,7 @@ function begin(question) {
   room.querySelector("iframe")?.remove();
   begun = question;
   seen.clear();
+  hasOpenedProblem = false;
   ownAnswer.value = "";
   for (const point of question?.querySelectorAll("input") ?? []) point.checked = false;
   for (const followUp of question?.querySelectorAll("details") ?? []) followUp.open = false;
@@ -162,8 +162,9 @@ function begin(question) {
 }
 
 function statusOf(review, question) {
-  if (daysUntil(review) <= 0) return WORDS.due;
-  return review.streak > 0 ? WORDS.complete(daysUntil(review)) : WORDS.weak(review.said, pointsOf(question));
+  const days = daysUntil(review, new Date());
+  if (days <= 0) return WORDS.due;
+  return review.streak > 0 ? WORDS.complete(days) : WORDS.weak(review.said, pointsOf(question));
 }
 
 function overview() {
@@ -172,14 +173,15 @@ function overview() {
     const review = known.get(questions[index].id);
     if (review) status.textContent = statusOf(review, questions[index]);
   });
-  const { due, fresh, weak } = waiting();
+  const { due, weak } = waiting(progress());
   const start = byId("overview").querySelector(".start-button");
-  const [next, onlyWeak] = [nextQuestion(), due.length + fresh.length === 0];
+  const next = firstQuestion(progress());
+  const startsWeak = due.length === 0 && weak.includes(next);
   const repeatWeak = WORDS.repeatWeak(weak.length);
-  Object.assign(start, { hidden: !next, href: `#${next?.id ?? ""}`, textContent: onlyWeak ? repeatWeak : WORDS.start });
+  Object.assign(start, { hidden: !next, href: `#${next ?? ""}`, textContent: startsWeak ? repeatWeak : WORDS.start });
   if (due.length > 0) start.textContent = WORDS.again(due.length);
-  const hidden = onlyWeak || weak.every((question) => due.includes(question));
-  Object.assign(byId("repeat-now"), { hidden, href: `#${weak[0]?.id ?? ""}`, textContent: repeatWeak });
+  const hidden = startsWeak || weak.every((id) => due.includes(id));
+  Object.assign(byId("repeat-now"), { hidden, href: `#${weak[0] ?? ""}`, textContent: repeatWeak });
   return byId("overview");
 }
 
@@ -190,9 +192,19 @@ function answering(question) {
   return byId("answering");
 }
 
+function solving(question) {
+  const screen = room.querySelector(`.solving[data-question="${CSS.escape(question.id)}"]`);
+  const [toProblem, toAnswer] = screen.querySelectorAll("a");
+  toProblem.classList.toggle("start-button", !hasOpenedProblem);
+  toAnswer.classList.toggle("start-button", hasOpenedProblem);
+  return screen;
+}
+
 function showing(question) {
+  if (!question.dataset.run) return solving(question);
   byId("to-answer").href = `#${question.id}/answer`;
   byId("asked").textContent = question.querySelector("h1").textContent;
+  Object.assign(byId("run-note"), { textContent: question.dataset.note, hidden: !question.dataset.note });
   // The way back from the model answer leads to the run as it was left.
   if (room.querySelector("iframe")) return byId("showing");
   const frame = Object.assign(document.createElement("iframe"), { src: question.dataset.run, title: WORDS.frame, name: "whole-window" });
@@ -217,6 +229,7 @@ function show() {
   const [id, step] = location.hash.slice(1).split("/");
   const question = questions.find((one) => one.id === id);
   begin(question);
+  returnFromProblem();
   runClock(false);
   const showStep = new Map([["run", showing], ["answer", comparing]]).get(step) ?? answering;
   seen.add(showStep);
@@ -230,6 +243,7 @@ function show() {
 
 byId("stop-clock").addEventListener("click", () => runClock(!ticking));
 for (const question of questions) question.querySelector("button").addEventListener("click", () => finish(question));
+for (const screen of room.querySelectorAll(".solving")) screen.querySelector("a").addEventListener("click", leaveForProblem);
 addEventListener("hashchange", show);
 addEventListener("pagehide", leave);
 // The browser may keep this page for Back.

@@ -99,21 +99,19 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
         Ok::<_, String>(html(&link.with("href", format!("{up}{address}"))))
     };
     // The advisor and the interview room have scripts of their own in place of the boot script.
-    let own_script = |name| {
+    let own_script = |name, rules| {
+        let link = Element::new("link").with("rel", "modulepreload").with("id", "rules");
+        let rules = html(&link.with("href", versioned(rules, files)?));
         let script = boot_script(release, None, files)?.with("src", versioned(name, files)?);
-        Ok(tool_style("")? + &html(&script) + &html(&from_file("", files)?))
+        Ok(rules + &tool_style("")? + &html(&script) + &html(&from_file("", files)?))
     };
     let id = path.strip_prefix("lessons/").and_then(|file| file.strip_suffix(".html"));
     let page = id.and_then(|id| release.page(id));
     match path {
         "index.html" => tags(release, None, files),
         CHEAT_SHEET => tool_style(""),
-        _ if path == Tool::Advisor.page() => {
-            let rules = Element::new("link").with("rel", "modulepreload").with("id", "rules");
-            Ok(html(&rules.with("href", versioned("advisor-rules.js", files)?))
-                + &own_script("advisor.js")?)
-        }
-        _ if path == Tool::Interview.page() => own_script("interview.js"),
+        _ if path == Tool::Advisor.page() => own_script("advisor.js", "advisor-rules.js"),
+        _ if path == Tool::Interview.page() => own_script("interview.js", "interview-rules.js"),
         _ if page.is_none() => Ok(String::new()),
         _ if path == Tool::Sandbox.page() => {
             Ok(tool_style("../")? + &tags(release, page.as_ref(), files)?)

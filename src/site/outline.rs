@@ -55,7 +55,7 @@ impl Outline {
             course.borrow_groups(index_page::course(built_in)?, &lessons);
         }
         let problems = problems::add(&folders, &lessons, &mut files, &mut unwritten)?;
-        let tools = tools::add(&folders, &lessons, &mut files, &mut unwritten)?;
+        let tools = tools::add(&folders, &lessons, &problems, &mut files, &mut unwritten)?;
         let playground = playground::add(&folders, &mut files)?;
         let place = folder.shown(index_page::COURSE);
         let unknown =

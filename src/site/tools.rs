@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_lesson::{self as lesson, Lesson};
+use lockscope_problem::Problem;
 
 use super::files::Files;
 use super::folder::Folder;
@@ -36,6 +37,7 @@ pub struct Tools {
 pub fn add(
     folders: &[&Folder],
     lessons: &Arc<[Lesson]>,
+    problems: &[Problem],
     files: &mut Files,
     unwritten: &mut Unwritten,
 ) -> Result<Tools, String> {
@@ -58,7 +60,9 @@ pub fn add(
             file.blamed(tools::advisor_page(&file.content, &file.lessons, shell))
         });
     }
-    let room = ToolFile::read(folders, "interview.toml", lessons, Interview::parse)?;
+    let room = ToolFile::read(folders, "interview.toml", lessons, |text, lessons| {
+        Interview::parse(text, lessons)?.with_problems(problems)
+    })?;
     let interview = room.as_ref().map(|file| file.content.clone());
     if let Some(file) = room {
         all.push(Tool::Interview);
@@ -103,7 +107,7 @@ impl<T> ToolFile<T> {
         folders: &[&Folder],
         name: &str,
         lessons: &Arc<[Lesson]>,
-        parse: fn(&str, &[Lesson]) -> Result<T, String>,
+        parse: impl Fn(&str, &[Lesson]) -> Result<T, String>,
     ) -> Result<Option<Arc<ToolFile<T>>>, String> {
         let Some((folder, text)) = find(folders, name)? else { return Ok(None) };
         let place = folder.shown(name);

@@ -45,6 +45,22 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
   assert.equal(await tab.evaluate(() => localStorage.getItem("lockscope.last-lesson")), null);
 }));
 
+test("the typed answer waits while the candidate solves a problem", page(async ({ open }) => {
+  const tab = await openRoom(open, "#flash-sale");
+  await tab.getByRole("textbox").fill("One guarded update.");
+  await link(tab, "Now show it in a run").click();
+  await tab.getByRole("heading", { name: "The last seat" }).waitFor();
+  await link(tab, "Solve the problem").click();
+  await link(tab, "Back to the question").click();
+  await link(tab, "Model answer").and(tab.locator(".start-button")).click();
+  await tab.getByRole("paragraph").getByText("One guarded update.").waitFor();
+}));
+
+test("a question without an exercise opens its part of the lesson", page(async ({ open }) => {
+  const tab = await openRoom(open, "#deadlock/run");
+  await tab.frameLocator("iframe").locator('#lesson[data-slide="deadlock"]').waitFor();
+}));
+
 test("a weak answer comes again the next day, and a complete one later", page(async ({ open }) => {
   const tab = await openRoom(open, "");
   const on = async (day) => {
@@ -91,16 +107,16 @@ test("an answer without a tick is marked, and weak answers take turns on the sam
   await tab.waitForURL(/#fencing$/);
 }));
 
-test("each screen is accessible, and the cheat sheet fits one page", page(async ({ open }) => {
+test("each screen is accessible, and the cheat sheet fits two pages", page(async ({ open }) => {
   for (const options of [{ colorScheme: "dark" }, PHONE]) {
     const tab = await openRoom(open, "", options);
-    for (const address of ["interview.html#", "interview.html#redis", "interview.html#redis/answer", "cheat-sheet.html"]) {
+    for (const address of ["interview.html#", "interview.html#redis", "interview.html#redis/run", "interview.html#redis/answer", "cheat-sheet.html"]) {
       await tab.goto(new URL(address, tab.url()).href);
       await accessible(tab);
       assert.ok((await sideways(tab)) <= 0, address);
     }
     for (const format of ["A4", "Letter"]) {
-      assert.equal((await tab.pdf({ format })).toString("latin1").match(/\/Type\s*\/Page\b/g).length, 1, format);
+      assert.equal((await tab.pdf({ format })).toString("latin1").match(/\/Type\s*\/Page\b/g).length, 2, format);
     }
   }
 }));

@@ -2,6 +2,7 @@
 
 use lockscope::documents::Shell;
 use lockscope::documents::tools::{Advisor, Interview, advisor_page};
+use lockscope_site::Folder;
 
 use crate::support::{designs, lessons};
 
@@ -34,15 +35,41 @@ fn a_mistake_in_the_advisors_file_is_named() {
 }
 
 #[test]
-fn every_model_answer_has_three_sentences_and_an_exercise() {
-    let lessons = lessons();
-    Interview::parse(INTERVIEW, &lessons).unwrap();
+fn every_model_answer_has_three_sentences() {
     let answers: Vec<_> =
         INTERVIEW.lines().filter_map(|line| line.strip_prefix("answer = ")).collect();
     assert!(answers.len() >= 12);
     for answer in answers {
         assert_eq!(answer.split(". ").count(), 3, "{answer}");
     }
-    let without = INTERVIEW.replacen("lesson = \"etcd\"", "lesson = \"redlock\"", 1);
-    assert!(Interview::parse(&without, &lessons).unwrap_err().contains("needs a task"));
+}
+
+#[test]
+fn a_mistake_in_the_rooms_file_is_named() {
+    let lessons = lessons();
+    let folder = Folder::Disk(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons").into());
+    let problems = folder.problems().unwrap();
+    let read = |text: &str| Interview::parse(text, &lessons)?.with_problems(&problems);
+    read(INTERVIEW).unwrap();
+    for (from, to, expected) in [
+        ("lesson = \"etcd\"", "lesson = \"redlock\"", "needs a task"),
+        ("\"last-seat\"", "\"gone\"", "`flash-sale`: there is no problem `gone`"),
+        ("part = \"raft\"", "part = \"gone\"", "has no part `gone`"),
+        ("part = ", "problem = \"pause\"\npart = ", "not both"),
+        ("tonight = [", "tonight = [\"gone\", ", "there is no question `gone`"),
+        ("tonight = [", "tonight = [\"redis\", ", "found `redis` twice"),
+    ] {
+        let why = read(&INTERVIEW.replacen(from, to, 1)).unwrap_err();
+        assert!(why.contains(expected), "{why}");
+    }
+}
+
+/// Links and stored review dates name these.
+#[test]
+fn the_released_questions_keep_their_ids() {
+    let ids = "mutex pause redis fencing redlock zookeeper avoid ttl charge nightly which \
+        contention check renewal clocks postgres";
+    for id in ids.split(' ') {
+        assert!(INTERVIEW.contains(&format!("id = \"{id}\"")), "{id}");
+    }
 }

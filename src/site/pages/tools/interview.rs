@@ -1,6 +1,7 @@
 //! The format of `interview.toml`: an interviewer's questions, each with a model answer.
 
 use lockscope_lesson::{Lesson, Level};
+use lockscope_problem::Problem;
 use serde::Deserialize;
 
 use super::lesson_run::lesson_named;
@@ -9,6 +10,9 @@ use super::lesson_run::lesson_named;
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Interview {
+    /// The ids of the questions for a candidate with one evening, in their order.
+    #[serde(default)]
+    tonight: Vec<String>,
     pub(in crate::pages) questions: Vec<Question>,
 }
 
@@ -17,8 +21,17 @@ pub struct Interview {
 pub(in crate::pages) struct Question {
     /// The name in links and in the candidate's saved results.
     pub id: String,
-    /// The lesson whose exercise the candidate solves.
+    /// The lesson that explains the answer. Without `problem` or `part`, the candidate solves its exercise.
     pub lesson: String,
+    /// The id of the problem that the candidate solves.
+    pub problem: Option<String>,
+    /// That problem's title and story.
+    #[serde(skip)]
+    pub problem_words: [String; 2],
+    /// The part of the lesson that the candidate plays.
+    pub part: Option<String>,
+    /// How the lesson's run relates to the question.
+    pub note: Option<String>,
     pub text: String,
     /// The model answer, in three sentences.
     pub answer: String,
@@ -27,6 +40,9 @@ pub(in crate::pages) struct Question {
     /// What a weak answer says, and leaves out.
     pub weak: String,
     pub follow_ups: Vec<FollowUp>,
+    /// Where the sentences about vendors and libraries come from.
+    #[serde(default)]
+    pub sources: Vec<String>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -46,9 +62,7 @@ impl Interview {
         for (index, question) in interview.questions.iter().enumerate() {
             let wrong = |why: &str| format!("in the question `{}`: {why}", question.id);
             let lesson = lesson_named(lessons, &question.lesson).map_err(|why| wrong(&why))?;
-            if lesson.task(Level::Help).is_none() {
-                return Err(wrong("its lesson needs a task with `level = \"help\"`"));
-            }
+            question.check_second_step(lesson).map_err(|why| wrong(&why))?;
             if question.points.is_empty() || question.follow_ups.is_empty() {
                 return Err(wrong("expected at least one point and one follow-up"));
             }
@@ -56,6 +70,55 @@ impl Interview {
                 return Err(wrong("an earlier question has the same id"));
             }
         }
+        for (index, id) in interview.tonight.iter().enumerate() {
+            if interview.question(id).is_none() {
+                return Err(format!("in `tonight`: there is no question `{id}`"));
+            }
+            if interview.tonight[..index].contains(id) {
+                return Err(format!("in `tonight`: found `{id}` twice"));
+            }
+        }
         Ok(interview)
+    }
+
+    /// Looks up the problems that the questions name.
+    ///
+    /// # Errors
+    /// The first problem that does not exist.
+    #[doc(hidden)]
+    pub fn with_problems(mut self, problems: &[Problem]) -> Result<Interview, String> {
+        for question in &mut self.questions {
+            let Some(id) = &question.problem else { continue };
+            let problem = problems.iter().find(|problem| problem.id == *id).ok_or_else(|| {
+                format!("in the question `{}`: there is no problem `{id}`", question.id)
+            })?;
+            question.problem_words = [problem.title.clone(), problem.story.clone()];
+        }
+        Ok(self)
+    }
+
+    /// The questions for tonight, and the others.
+    pub(super) fn groups(&self) -> [Vec<&Question>; 2] {
+        let others = self.questions.iter().filter(|question| !self.tonight.contains(&question.id));
+        [self.tonight.iter().filter_map(|id| self.question(id)).collect(), others.collect()]
+    }
+
+    fn question(&self, id: &str) -> Option<&Question> {
+        self.questions.iter().find(|question| question.id == id)
+    }
+}
+
+impl Question {
+    fn check_second_step(&self, lesson: &Lesson) -> Result<(), String> {
+        match (&self.problem, &self.part) {
+            (Some(_), Some(_)) => Err("expected `problem` or `part`, not both".into()),
+            (None, Some(id)) if !lesson.beats.iter().any(|part| part.id == *id) => {
+                Err(format!("its lesson has no part `{id}`"))
+            }
+            (None, None) if lesson.task(Level::Help).is_none() => {
+                Err("its lesson needs a task with `level = \"help\"`".into())
+            }
+            _ => Ok(()),
+        }
     }
 }

@@ -6,6 +6,7 @@ use lockscope_core::run::Link;
 use lockscope_diagram::Element;
 use lockscope_documents::prose::{address, plain, said, tag};
 use lockscope_lesson::{Lesson, Level};
+use lockscope_state::problem::page_id;
 
 use super::advisor::Advisor;
 use super::interview::{Interview, Question};
@@ -14,8 +15,10 @@ use crate::pages::static_page::{Shell, page};
 
 const TITLE: &str = "Interview room";
 const ABOUT: &str = "Answer a question aloud, show it in a run, and compare with a model answer. A weak answer comes back until it is complete.";
-const SHEET: &str = "Distributed locks on one page";
+const SHEET: &str = "Distributed locks on one sheet";
 const SHEET_ABOUT: &str = "Print this page (Ctrl+P or ⌘P) for the way to the interview.";
+const MORE: &str = "More questions";
+const ATTACK: &str = "You write the program. The adversary then attacks it, as an interviewer would with a follow-up question.";
 
 /// The room.
 ///
@@ -27,34 +30,35 @@ pub fn interview_page(
     shell: &Shell<'_>,
 ) -> Result<String, String> {
     let mut main = tag("main", "tool interview", [overview(interview), answering(), showing()]);
-    for question in &interview.questions {
+    for question in interview.groups().concat() {
+        main.children.extend(solving(question));
         main.children.push(model_answer(question, lesson_named(lessons, &question.lesson)?));
     }
     Ok(page(shell, TITLE, ABOUT, main))
 }
 
 fn overview(interview: &Interview) -> Element {
-    let rows = interview.questions.iter().map(|question| {
+    let row = |question: &&Question| {
         let link = said("a", "", &question.text).with("href", format!("#{}", question.id));
         tag("li", "", [link, tag("span", "quiet", [])])
-    });
+    };
+    let list = |questions: &[&Question]| tag("ol", "question-list", questions.iter().map(row));
+    let [tonight, others] = interview.groups();
+    let mut lists = Vec::new();
+    if !tonight.is_empty() {
+        lists.push(said("h2", "", format!("{} for tonight", tonight.len())));
+        lists.push(list(&tonight).with("data-tonight", ""));
+        lists.extend((!others.is_empty()).then(|| said("h2", "", MORE)));
+    }
+    lists.extend((!others.is_empty()).then(|| list(&others)));
     let start = said("a", "start-button needs-script", "Start").with("href", "#");
     let again =
         said("a", "", "Repeat weak answers now").with("id", "repeat-now").with("hidden", "");
     let sheet = said("a", "", "Cheat sheet to print").with("href", "cheat-sheet.html");
     let ways = tag("p", "onward", [start, again, sheet]);
-    tag(
-        "section",
-        "",
-        [
-            heading(TITLE),
-            said("p", "lead", ABOUT),
-            result_note(),
-            ways,
-            tag("ol", "question-list", rows),
-        ],
-    )
-    .with("id", "overview")
+    tag("section", "", [heading(TITLE), said("p", "lead", ABOUT), result_note(), ways])
+        .holding(lists)
+        .with("id", "overview")
 }
 
 /// The first step. The script fills in the question.
@@ -83,14 +87,38 @@ fn answering() -> Element {
     tag("section", "", parts).with("id", "answering").with("hidden", "")
 }
 
-/// The second step. The script adds the frame with the lesson's exercise.
+/// The second step. The script adds the frame with the lesson's exercise or part.
 fn showing() -> Element {
     let bar = [
         heading("Step 2 of 3: show it"),
         tag("p", "", []).with("id", "asked"),
         said("a", "start-button", "Model answer").with("id", "to-answer"),
     ];
-    tag("section", "", [tag("div", "run-bar", bar)]).with("id", "showing").with("hidden", "")
+    let note = tag("p", "", []).with("id", "run-note");
+    tag("section", "", [tag("div", "run-bar", bar), note]).with("id", "showing").with("hidden", "")
+}
+
+/// The second step of a question with a problem. The problem's page links back to it.
+fn solving(question: &Question) -> Option<Element> {
+    let problem = problem_address(question.problem.as_ref()?, &question.id);
+    let [title, story] = &question.problem_words;
+    let ways = [
+        said("a", "start-button", "Solve the problem").with("href", problem),
+        said("a", "", "Model answer").with("href", format!("#{}/answer", question.id)),
+        all_questions(),
+    ];
+    let parts = [
+        said("p", "kicker", "Step 2 of 3: show it"),
+        heading(&question.text),
+        tag("div", "model", [said("h2", "", title), said("p", "", story)]),
+        said("p", "", ATTACK),
+        tag("p", "onward", ways),
+    ];
+    Some(tag("section", "solving", parts).with("data-question", &question.id).with("hidden", ""))
+}
+
+fn problem_address(problem: &str, question: &str) -> String {
+    format!("lessons/{}.html#question={question}", page_id(problem))
 }
 
 /// The third step.
@@ -105,9 +133,12 @@ fn model_answer(question: &Question, lesson: &Lesson) -> Element {
     let follow_ups = question.follow_ups.iter().map(|follow_up| {
         tag("details", "", [said("summary", "", &follow_up.text), said("p", "", &follow_up.answer)])
     });
-    let exercise = Link {
+    let sources = (!question.sources.is_empty())
+        .then(|| said("p", "quiet", format!("Sources: {}.", question.sources.join("; "))));
+    let run = Link {
         lesson: lesson.id.clone(),
-        level: Some(Level::Help.word().into()),
+        level: question.part.is_none().then(|| Level::Help.word().into()),
+        part: question.part.clone(),
         ..Link::default()
     };
     let to_lesson = said("a", "", format!("Lesson: {}", lesson.title))
@@ -131,9 +162,13 @@ fn model_answer(question: &Question, lesson: &Lesson) -> Element {
             ],
         ),
     ];
-    tag("section", "model-answer", parts)
-        .with("id", &question.id)
-        .with("data-run", format!("lessons/{}", address(lesson, exercise)))
+    let section = tag("section", "model-answer", parts).holding(sources).with("id", &question.id);
+    if question.problem.is_some() {
+        return section;
+    }
+    section
+        .with("data-run", format!("lessons/{}", address(lesson, run)))
+        .with("data-note", question.note.as_deref().unwrap_or_default())
 }
 
 fn heading(text: &str) -> Element {
@@ -149,7 +184,7 @@ fn all_questions() -> Element {
     said("a", "", "All questions").with("href", "#")
 }
 
-/// All model answers, and the advisor's comparison if the site has one.
+/// All model answers, and the advisor's comparison if the site has one. Tonight's are on the front.
 ///
 /// # Errors
 /// The comparison names a run that does not exist.
@@ -159,11 +194,14 @@ pub fn cheat_sheet(
     lessons: &[Lesson],
     shell: &Shell<'_>,
 ) -> Result<String, String> {
-    let answers = interview.questions.iter().map(|question| {
+    let answer = |question: &Question| {
         tag("div", "", [said("dt", "", &question.text), said("dd", "", &question.answer)])
-    });
-    let comparison = advisor.map(|advisor| advisor.comparison.table(lessons)).transpose()?;
-    let parts =
-        [said("h1", "", SHEET), said("p", "lead screen", SHEET_ABOUT), tag("dl", "", answers)];
-    Ok(page(shell, SHEET, SHEET_ABOUT, tag("main", "tool cheat-sheet", parts).holding(comparison)))
+    };
+    let groups = interview.groups().into_iter().filter(|group| !group.is_empty());
+    let mut sides = groups.map(|group| tag("dl", "", group.into_iter().map(answer)));
+    let mut parts = vec![said("h1", "", SHEET), said("p", "lead screen", SHEET_ABOUT)];
+    parts.extend(sides.next());
+    parts.extend(advisor.map(|advisor| advisor.comparison.table(lessons)).transpose()?);
+    parts.extend(sides.map(|answers| tag("div", "overleaf", [said("h2", "", MORE), answers])));
+    Ok(page(shell, SHEET, SHEET_ABOUT, tag("main", "tool cheat-sheet", parts)))
 }
