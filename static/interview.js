@@ -253,4 +253,5 @@ applyTheme();
 show();
 room.classList.add("running");
 saveAfterFirstUse();
-loadAhead();
+// A frame is already downloading the program.
+if (!room.querySelector("iframe")) loadAhead();

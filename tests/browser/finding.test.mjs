@@ -30,7 +30,7 @@ test("three presses lead from the first screen to the watchdog, and Back leads t
 
     await field(tab).click();
     await tab.getByRole("link", { name: "watchdog", exact: true }).click();
-    await hasFocus(hitFor(tab, RENEWING));
+    await hasFocus(hitFor(tab, "lessons/redisson.html"));
     assert.ok(await hits(tab).filter({ hasText: "Redisson" }).count() >= 2);
     await accessible(tab);
     assert.ok((await sideways(tab)) <= 0);

@@ -50,7 +50,10 @@ test("the typed answer waits while the candidate solves a problem", page(async (
   await tab.getByRole("textbox").fill("One guarded update.");
   await link(tab, "Now show it in a run").click();
   await tab.getByRole("heading", { name: "The last seat" }).waitFor();
+  // Chromium logs an error if the room is left while it loads the program ahead.
+  await tab.waitForLoadState("networkidle");
   await link(tab, "Solve the problem").click();
+  await tab.getByRole("button", { name: /^Attack/ }).waitFor();
   await link(tab, "Back to the question").click();
   await link(tab, "Model answer").and(tab.locator(".start-button")).click();
   await tab.getByRole("paragraph").getByText("One guarded update.").waitFor();
