@@ -3,7 +3,7 @@
 // boot.js follows the address, and reports each change as a `route` event.
 
 import { loadAhead } from "./loader.js";
-import { saveForOffline } from "./offline.js";
+import { startWorker } from "./offline.js";
 import { ROOT, built, fileUrl, lessonOf, urlOf } from "./site.js";
 
 /** A site that is already saved says so within this time. */
@@ -14,6 +14,7 @@ const WORDS = {
   solved: "Solved",
   saving: "Saving for offline use…",
   offline: "Ready offline",
+  notSaved: "Not saved for offline use",
   system: "System",
   allSystems: "All",
   otherSystem: "Other",
@@ -234,6 +235,27 @@ function showView(view) {
   document.title = view === views.get(LESSONS) ? siteTitle : `${view.querySelector("h1").textContent} · ${siteTitle}`;
 }
 
+/** Asks a worker whether it has saved the release of this page. */
+function hasSaved(worker) {
+  return worker && new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = ({ data }) => resolve(data);
+    worker.onstatechange = () => worker.state === "redundant" && resolve(false);
+    worker.postMessage(document.querySelector("meta[name=lockscope-build]").content, [port2]);
+  });
+}
+
+/** Saves the site, and says how that has ended. */
+async function offlineStatus() {
+  const registration = await startWorker();
+  if (!registration) return "";
+  if (await hasSaved(registration.active)) return WORDS.offline;
+  if (!registration.installing) await registration.update();
+  const next = registration.installing ?? registration.waiting;
+  while (next && !["activated", "redundant"].includes(next.state)) await new Promise((changed) => { next.onstatechange = changed; });
+  return await hasSaved(registration.active) ? WORDS.offline : WORDS.notSaved;
+}
+
 let prepared;
 
 /** Uses the time in which the reader chooses: first for the program, then for all other files. */
@@ -241,9 +263,9 @@ async function prepareLessons() {
   await loadAhead();
   const say = (words) => { home.querySelector("#offline").textContent = words; };
   const longWait = setTimeout(say, SAVED_SITE_ANSWERS_MS, WORDS.saving);
-  const isSaved = await saveForOffline();
+  const words = await offlineStatus().catch(() => WORDS.notSaved);
   clearTimeout(longWait);
-  say(isSaved ? WORDS.offline : "");
+  say(words);
 }
 
 async function onRoute() {

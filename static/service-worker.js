@@ -1,7 +1,8 @@
-// Serves the site from the browser's cache, one whole release at a time.
+// Saves the site in the browser's cache, and serves it when the host does not answer.
 //
-// A release takes over only after all its files have arrived and passed their check. An open tab of an earlier release
-// may still load its workbench, so that release stays in the cache until the tab has closed.
+// Pages come from the host whenever it answers, so no fault in saving can keep a visitor on an old site.
+// A release replaces the saved one only after all its files have arrived and passed their check. An open tab of an
+// earlier release may still load its workbench, so that release stays in the cache until the tab has closed.
 
 /**
  * The build writes the release's id here, and each file's address with its SHA-256 hash. Pages have no hash, because
@@ -18,7 +19,13 @@ const CACHE = PREFIX + RELEASE.id;
 const TABS = new URL("tabs", ROOT).href;
 /** More downloads at once would slow a lesson that the reader opens meanwhile. */
 const AT_ONCE = 3;
+/** On a line that is nearly dead, the saved page shows after this time. */
+const PATIENCE_MS = 2000;
+const GONE = [404, 410];
+const LOCKED = [401, 403];
 
+/** Whether an address contains the hash of its content. Such a file is the same in every release. */
+const isHashed = (url) => /\?v=|-[0-9a-f]{16}\//.test(url.slice(ROOT.href.length));
 const cacheNames = async () => (await caches.keys()).filter((name) => name.startsWith(PREFIX));
 const openTabs = async () => (await self.clients.matchAll({ includeUncontrolled: true })).map((tab) => tab.id);
 
@@ -27,6 +34,8 @@ const openTabs = async () => (await self.clients.matchAll({ includeUncontrolled:
 async function downloadPage(url) {
   const response = await fetch(url, { cache: "no-cache" });
   const text = await response.text();
+  // A teacher may take the answers off the site.
+  if (url.endsWith("-teacher.html") && [...GONE, ...LOCKED].includes(response.status)) return needsNetwork();
   if (!response.ok || !text.includes(RELEASE.id)) throw new Error(`${url} belongs to another release.`);
   // Browsers refuse a redirected response for a page, so this makes a new one.
   const headers = new Headers(response.headers);
@@ -35,18 +44,21 @@ async function downloadPage(url) {
 }
 
 async function downloadFile(url, integrity) {
-  // The address contains the content's hash, so an earlier release may have the same file.
-  const known = await caches.match(url, { ignoreVary: true });
+  const known = isHashed(url) ? await caches.match(url, { ignoreVary: true }) : undefined;
   // During an upload, the host may have sent an old file for this address, and the browser may have kept it.
   return known ?? fetch(url, { integrity }).catch(() => fetch(url, { integrity, cache: "reload" }));
+}
+
+async function lackingFiles() {
+  const saved = new Set((await (await caches.open(CACHE)).keys()).map((request) => request.url));
+  const files = Object.entries(RELEASE.files).map(([address, integrity]) => [new URL(address, ROOT).href, integrity]);
+  return files.filter(([url]) => !saved.has(url));
 }
 
 /** Saves the files that the cache lacks. An interrupted attempt therefore goes on where it stopped. */
 async function save() {
   const cache = await caches.open(CACHE);
-  const saved = new Set((await cache.keys()).map((request) => request.url));
-  const files = Object.entries(RELEASE.files).map(([address, integrity]) => [new URL(address, ROOT).href, integrity]);
-  const lacking = files.filter(([url]) => !saved.has(url)).values();
+  const lacking = (await lackingFiles()).values();
   const work = async () => {
     for (const [url, integrity] of lacking) await cache.put(url, await (integrity ? downloadFile(url, integrity) : downloadPage(url)));
   };
@@ -55,11 +67,20 @@ async function save() {
 
 // ---- Earlier releases ----------------------------------------------------------------------------------------------
 
+/** The cache that serves without a network. It is the oldest one that no whole release has replaced. */
+async function servingCache() {
+  for (const cacheName of await cacheNames()) if (!(await caches.match(TABS, { cacheName }))) return cacheName;
+  return CACHE;
+}
+
 async function retireEarlierReleases() {
+  // The cache of a later release is filling.
+  if (self.registration.installing || self.registration.waiting) return;
+  const kept = [CACHE, (await lackingFiles()).length > 0 && await servingCache()];
   const tabs = JSON.stringify(await openTabs());
   for (const name of await cacheNames()) {
     const cache = await caches.open(name);
-    if (name === CACHE) await cache.delete(TABS);
+    if (kept.includes(name)) await cache.delete(TABS);
     else if (!(await cache.match(TABS))) await cache.put(TABS, new Response(tabs));
   }
 }
@@ -72,11 +93,21 @@ async function deleteUnusedReleases() {
   }
 }
 
+/** A browser keeps a worker whose script has gone (w3c/ServiceWorker#204), so the worker removes itself. */
+async function leaveIfRemoved(page) {
+  if ((await page.text()).includes(RELEASE.id)) return;
+  const { ok, status, headers } = await fetch(location.href, { method: "HEAD", cache: "no-store", redirect: "manual" });
+  // Some hosts answer every unknown path with a page.
+  if (!GONE.includes(status) && !(ok && headers.get("Content-Type")?.startsWith("text/html"))) return;
+  await self.registration.unregister();
+  for (const name of await cacheNames()) await caches.delete(name);
+}
+
 // ---- Serving -------------------------------------------------------------------------------------------------------
 
-async function savedPage(request) {
+async function savedCopy(request, cacheName) {
   const path = new URL(request.url).pathname.replace(/\/$/, "/index.html");
-  const find = (name) => caches.match(new URL(name, ROOT), { cacheName: CACHE, ignoreVary: true });
+  const find = (name) => caches.match(new URL(name, ROOT), { cacheName, ignoreVary: true });
   // Some hosts redirect to a path without `.html`, and readers bookmark that.
   return (await find(path)) ?? find(`${path}.html`);
 }
@@ -88,21 +119,45 @@ function needsNetwork() {
   return new Response(page, { status: 503, headers: { "Content-Type": "text/html; charset=utf-8" } });
 }
 
-async function respond(request) {
-  const saved = request.mode === "navigate" ? savedPage(request) : caches.match(request, { ignoreVary: true });
-  const response = await saved.catch(() => undefined);
-  return response ?? (request.mode === "navigate" ? fetch(request).catch(needsNetwork) : fetch(request));
+/** The browser's storage may be full or broken, and the host may be away. The site must work all the same. */
+const ignore = () => undefined;
+
+async function hostFirst(event) {
+  const { request } = event;
+  const isPage = request.mode === "navigate";
+  const cacheName = await servingCache().catch(ignore);
+  const saved = cacheName && await savedCopy(request, cacheName).catch(ignore);
+  if (!saved) return isPage ? fetch(request).catch(needsNetwork) : fetch(request);
+  // Some hosts let a browser keep a page for minutes.
+  const asked = isPage ? fetch(request, { cache: "no-cache" }) : fetch(request);
+  if (isPage) event.waitUntil(asked.then((page) => leaveIfRemoved(page.clone())).catch(ignore));
+  const answer = asked.then((response) => (response.status >= 500 || response.status === 429 ? saved : response), () => saved);
+  // A copy that is known to be old must not win against a slow host.
+  if (cacheName !== CACHE || !saved.ok) return answer;
+  return Promise.race([answer, new Promise((resolve) => { setTimeout(resolve, PATIENCE_MS, saved); })]);
 }
 
-addEventListener("install", (event) => event.waitUntil(save().then(() => self.skipWaiting())));
-addEventListener("activate", (event) => event.waitUntil(retireEarlierReleases().then(() => self.clients.claim())));
+const cacheFirst = async (request) => (await caches.match(request, { ignoreVary: true }).catch(ignore)) ?? fetch(request);
+
+/** Whether this release is saved, after one more attempt. The word "save" in place of an id asks for any release. */
+async function isSaved(id) {
+  if (!RELEASE.id || ![RELEASE.id, "save"].includes(id)) return false;
+  await save();
+  await retireEarlierReleases();
+  return true;
+}
+
+// This worker takes over even if saving fails, because the worker of version 0.2.0 never asks the host for a page.
+addEventListener("install", (event) => event.waitUntil(save().catch(ignore).then(() => self.skipWaiting())));
+addEventListener("activate", (event) => event.waitUntil(retireEarlierReleases().catch(ignore).then(() => self.clients.claim())));
 addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(ROOT)) return;
-  event.respondWith(respond(request));
-  if (request.mode === "navigate") event.waitUntil(deleteUnusedReleases());
+  const isPage = request.mode === "navigate";
+  event.respondWith(!isPage && isHashed(request.url) ? cacheFirst(request) : hostFirst(event));
+  if (isPage) event.waitUntil(deleteUnusedReleases());
 });
 // A page asks before it says "Ready offline", because something may have emptied the cache since.
 addEventListener("message", (event) => {
-  event.waitUntil(save().then(() => true, () => false).then((isWhole) => event.ports[0].postMessage(isWhole)));
+  event.waitUntil(isSaved(event.data).catch(() => false).then((answer) => event.ports[0]?.postMessage(answer)));
 });

@@ -103,23 +103,20 @@ describe("a phone that has seen the start page once", () => {
     await old.close();
   });
 
-  test("keeps its release while the next one is only half uploaded", async () => {
+  test("shows a half-uploaded release, and keeps the whole one for use without a network", async () => {
     const tab = await open("");
-    for (const lacking of ["lessons/herd.html", `${NEXT_PROGRAM}/split_kafka.wasm`]) {
-      Object.assign(host, { isDown: false, isNext: (name) => name !== lacking });
-      // An earlier attempt must not have saved the file already.
-      await tab.evaluate(async (id) => Promise.all((await caches.keys()).filter((name) => name.endsWith(id)).map((name) => caches.delete(name))), NEXT_ID);
-      assert.equal(await update(tab), "redundant", lacking);
-      await opensEvery(["break-it", "herd"], FIRST_ID);
-    }
+    Object.assign(host, { isDown: false, isNext: (name) => name !== "lessons/herd.html" });
+    assert.equal(await update(tab), "activated");
+    await opensEvery(["break-it"], NEXT_ID);
     host.isDown = true;
+    await opensEvery(["break-it", "herd"], FIRST_ID);
     await tab.close();
   });
 
   test("takes the whole next release, while two tabs of the old one go on", async () => {
     const tabs = [await open("lessons/break-it.html"), await open("lessons/redlock.html")];
     Object.assign(host, { isDown: false, isNext: () => true });
-    assert.equal(await update(tabs[0]), "activated");
+    await (await open("")).getByText("Ready offline").waitFor({ timeout: 120_000 });
     host.isDown = true;
     await opensEvery(["break-it"], NEXT_ID);
     // Both tabs load their workbench only now, and the host no longer has it.
