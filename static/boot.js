@@ -6,7 +6,7 @@ import { keepStillInFrame } from "./frame.js";
 import { fetchChunk, fetchFile, loadWorkbenchStyle, startProgram } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
-import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, listed, urlOf } from "./site.js";
+import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, listed, siteStorage, urlOf } from "./site.js";
 
 const LAST_LESSON_KEY = "lockscope.last-lesson";
 const LAST_PART_KEY = "lockscope.last-part";
@@ -108,10 +108,10 @@ function rememberLesson() {
   const lesson = lessonOf(currentRoute());
   if (lesson?.id !== built.lesson || lesson.isOwnFile) return;
   try {
-    localStorage.setItem(LAST_LESSON_KEY, lesson.id);
+    siteStorage().setItem(LAST_LESSON_KEY, lesson.id);
     const part = new URLSearchParams(lesson.query).get("part");
-    if (part) localStorage.setItem(LAST_PART_KEY, `#/lesson/${lesson.id}?part=${part}`);
-    else localStorage.removeItem(LAST_PART_KEY);
+    if (part) siteStorage().setItem(LAST_PART_KEY, `#/lesson/${lesson.id}?part=${part}`);
+    else siteStorage().removeItem(LAST_PART_KEY);
   } catch {
     // Without storage, the start page works as on a first visit.
   }
@@ -122,7 +122,7 @@ globalThis.lockscope = {
   route: programRoute,
   fetchLesson: (stem) => fetchFile(lessonFile(stem)),
   fetchPlayground: () => fetchFile(built.playground),
-  urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle,
+  urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, siteStorage,
   // The script that loads the program's chunks calls this one.
   fetchChunk,
 };

@@ -4,7 +4,7 @@
 
 import { loadAhead } from "./loader.js";
 import { startWorker } from "./offline.js";
-import { ROOT, built, fileUrl, lessonOf, urlOf } from "./site.js";
+import { ROOT, built, fileUrl, lessonOf, siteStorage, urlOf } from "./site.js";
 
 /** A site that is already saved says so within this time. */
 const SAVED_SITE_ANSWERS_MS = 1000;
@@ -55,12 +55,12 @@ function tryStorage(access) {
 // ---- Progress ------------------------------------------------------------------------------------------------------
 
 const firstVisitText = startButton?.textContent;
-const isDone = (card) => tryStorage(() => localStorage.getItem(`lockscope.done.${card.dataset.lesson}`)) === "1";
+const isDone = (card) => tryStorage(() => siteStorage().getItem(`lockscope.done.${card.dataset.lesson}`)) === "1";
 const indexOfLesson = (id) => lessonCards.findIndex((card) => card.dataset.lesson === id);
 
 /** The card of the last opened lesson, or of the next one that is not done. */
 function cardToGoOnWith() {
-  const last = indexOfLesson(tryStorage(() => localStorage.getItem(LAST_LESSON_KEY)));
+  const last = indexOfLesson(tryStorage(() => siteStorage().getItem(LAST_LESSON_KEY)));
   if (last < 0 && !lessonCards.some(isDone)) return undefined;
   return [...lessonCards.slice(Math.max(last, 0)), ...lessonCards].find((card) => !isDone(card));
 }
@@ -74,7 +74,7 @@ function showProgress() {
   }
   if (!startButton) return;
   const card = cardToGoOnWith();
-  const lastPart = tryStorage(() => localStorage.getItem(LAST_PART_KEY));
+  const lastPart = tryStorage(() => siteStorage().getItem(LAST_PART_KEY));
   const route = `#/lesson/${(card ?? startButton).dataset.lesson}`;
   startButton.href = urlOf(card && lastPart?.startsWith(`${route}?`) ? lastPart : route);
   startButton.textContent = card ? WORDS.goOn(card.querySelector(".card-title").textContent) : firstVisitText;
@@ -101,7 +101,7 @@ function savedPlaces() {
   const type = performance.getEntriesByType("navigation")[0]?.type;
   const fromLesson = type === "navigate" && document.referrer.startsWith(`${ROOT}lessons/`);
   const isReturn = type === "back_forward" || fromLesson || !views.has(fragment());
-  return isReturn ? tryStorage(() => JSON.parse(sessionStorage.getItem(PLACES_KEY))) : null;
+  return isReturn ? tryStorage(() => JSON.parse(siteStorage("session").getItem(PLACES_KEY))) : null;
 }
 
 function rememberPlace(link) {
@@ -211,7 +211,7 @@ async function onFieldKey(event) {
 function onSlash(event) {
   if (event.key !== "/" || event.ctrlKey || event.metaKey || event.target === field || !home.isConnected) return;
   // The reader may have switched single-key shortcuts off in a lesson.
-  if (tryStorage(() => localStorage.getItem(SETTINGS_KEY))?.includes("letters=off")) return;
+  if (tryStorage(() => siteStorage().getItem(SETTINGS_KEY))?.includes("letters=off")) return;
   event.preventDefault();
   field.focus();
   field.select();
@@ -295,7 +295,7 @@ async function onRoute() {
 function rememberPath() {
   const cards = routed?.startsWith("#/path/") ? views.get(routed)?.querySelectorAll(".card-link[data-lesson]") : [];
   const lines = [...cards ?? []].map((card) => `${card.dataset.lesson} ${card.querySelector(".card-title").textContent}`);
-  tryStorage(() => sessionStorage.setItem(PATH_KEY, lines.join("\n")));
+  tryStorage(() => siteStorage("session").setItem(PATH_KEY, lines.join("\n")));
 }
 
 function onClick({ target }) {
@@ -322,7 +322,7 @@ addEventListener("keydown", onSlash);
 addEventListener("route", onRoute);
 home.addEventListener("click", onClick);
 addEventListener("scroll", () => rememberPlace(), { passive: true });
-addEventListener("pagehide", () => tryStorage(() => sessionStorage.setItem(PLACES_KEY, JSON.stringify(places))));
+addEventListener("pagehide", () => tryStorage(() => siteStorage("session").setItem(PLACES_KEY, JSON.stringify(places))));
 // The reader may finish a lesson in another tab, or while the browser keeps this page for Back.
 addEventListener("pageshow", showProgress);
 addEventListener("storage", showProgress);

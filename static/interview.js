@@ -2,7 +2,7 @@
 
 import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
-import { applyTheme } from "./site.js";
+import { applyTheme, siteStorage } from "./site.js";
 
 const when = (days) => (days === 1 ? "tomorrow" : `in ${days} days`);
 const WORDS = {
@@ -53,7 +53,7 @@ const unsaved = new Map();
 
 function saved() {
   try {
-    const reviews = Object.entries(JSON.parse(localStorage.getItem(KEY)));
+    const reviews = Object.entries(JSON.parse(siteStorage().getItem(KEY)));
     return reviews.filter(([, review]) => Number.isInteger(review?.streak) && /^\d{4}-\d\d-\d\d$/.test(review.due));
   } catch {
     return [];
@@ -67,7 +67,7 @@ function record(id, said, isComplete) {
   const all = reviews();
   const review = reviewed(all.get(id), said, isComplete, new Date());
   try {
-    localStorage.setItem(KEY, JSON.stringify(Object.fromEntries(all.set(id, review))));
+    siteStorage().setItem(KEY, JSON.stringify(Object.fromEntries(all.set(id, review))));
     unsaved.clear();
   } catch {
     unsaved.set(id, review);

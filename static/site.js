@@ -63,11 +63,32 @@ export function gatherAddress() {
   history.replaceState(null, "", url);
 }
 
+/** Hides an earlier release's value from this site. Another site may still need that value. */
+const REMOVED = "\0";
+
+/**
+ * This site's part of the `"local"` or the `"session"` storage. It throws where the browser's storage does.
+ * Sites can share an origin, so each key starts with the site's path. Version 0.2.0 wrote bare keys, which are still read.
+ */
+export function siteStorage(kind = "local") {
+  const [all, path] = [window[`${kind}Storage`], ROOT.pathname];
+  const getItem = (key) => {
+    const value = all.getItem(path + key) ?? all.getItem(key);
+    return value === REMOVED ? null : value;
+  };
+  return {
+    getItem,
+    setItem: (key, value) => all.setItem(path + key, value),
+    removeItem: (key) => (key in all ? all.setItem(path + key, REMOVED) : all.removeItem(path + key)),
+    keys: () => Object.keys(all).map((key) => key.replace(path, "")).filter(getItem).join("\n"),
+  };
+}
+
 /** Applies the reader's theme without the program, which loads late. */
 export function applyTheme() {
   let kept = null;
   try {
-    kept = localStorage.getItem("lockscope.settings");
+    kept = siteStorage().getItem("lockscope.settings");
   } catch {
     // Storage may be blocked. The system theme is then the default.
   }

@@ -42,7 +42,7 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
   await tab.getByRole("checkbox").first().check();
   await link(tab, "All questions").click();
   await tab.getByText(/^1 of \d points, again tomorrow or now$/).waitFor();
-  assert.equal(await tab.evaluate(() => localStorage.getItem("lockscope.last-lesson")), null);
+  assert.equal(await tab.evaluate(() => Object.keys(localStorage).find((key) => key.endsWith("last-lesson")) ?? null), null);
 }));
 
 test("the typed answer waits while the candidate solves a problem", page(async ({ open }) => {
@@ -102,7 +102,7 @@ test("an answer without a tick is marked, and weak answers take turns on the sam
   await tab.evaluate((all) => localStorage.setItem("lockscope.interview", JSON.stringify(all)), released);
   await visit("redis/answer", "", "fencing", "fencing/answer", "", "ttl", "ttl/answer", "");
   assert.deepEqual([await status("redis"), await status("fencing"), await status("pause")], ["", "0 of 3 points, again tomorrow or now", "Weak, again tomorrow or now"]);
-  const { pause, ttl } = JSON.parse(await tab.evaluate(() => localStorage.getItem("lockscope.interview")));
+  const { pause, ttl } = JSON.parse(await tab.evaluate(() => localStorage.getItem(`${new URL(".", location).pathname}lockscope.interview`)));
   assert.deepEqual({ pause, ttl }, released);
 
   await link(tab, "Repeat 2 weak answers now").waitFor();

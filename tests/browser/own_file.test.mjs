@@ -78,11 +78,11 @@ test("a lesson with the id of a site lesson keeps its work apart", page(async ({
   await input(tab).setInputFiles(join(ROOT, LESSONS, "05-lease-expiration.md"));
   await tab.getByText("From your file").waitFor();
   assert.equal(await tab.locator(".branch-name").count(), 0);
-  const siteWork = () => tab.evaluate(() => localStorage["lockscope.kept.lease-expiration"]);
+  const siteWork = () => tab.evaluate(() => globalThis.lockscope.siteStorage().getItem("lockscope.kept.lease-expiration"));
   const before = await siteWork();
   await tab.locator("#edit").fill("at 7s kill client-b");
   await tab.keyboard.press("Enter");
-  await tab.waitForFunction(() => localStorage["lockscope.kept.lease-expiration.file"]?.includes("at 7s kill"));
+  await tab.waitForFunction(() => globalThis.lockscope.siteStorage().getItem("lockscope.kept.lease-expiration.file")?.includes("at 7s kill"));
   assert.equal(await siteWork(), before);
 }));
 

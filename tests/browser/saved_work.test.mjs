@@ -9,12 +9,12 @@ import { pid } from "node:process";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { hash } from "./lesson_page.mjs";
-import { below, focusIs, page, passes, running, shot } from "./lib.mjs";
+import { SUB_PATH, below, focusIs, page, passes, running, shot } from "./lib.mjs";
 import { nextSlide, slide } from "./story.mjs";
 import { addEdits, editsOf, showTools, tool, workbench } from "./workbench.mjs";
 
 const LESSON = "#/lesson/lease-expiration";
-const KEY = "lockscope.kept.lease-expiration";
+const KEY = `${SUB_PATH}lockscope.kept.lease-expiration`;
 
 const step = (tab) => tab.locator(".stage").getAttribute("data-step");
 const rows = (tab) => tab.locator(".branches > ul > li .branch-name").allTextContents();

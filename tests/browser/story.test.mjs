@@ -55,7 +55,7 @@ test("keyboard and announcements alone lead through the whole lesson", page(asyn
     assert.match(await heard(tab), said);
     await focusIs(tab, id === "question.1" ? "question" : "main");
   }
-  assert.equal(await tab.evaluate(() => localStorage["lockscope.done.break-it"]), "1");
+  assert.equal(await tab.evaluate(() => globalThis.lockscope.siteStorage().getItem("lockscope.done.break-it")), "1");
   await tab.keyboard.press("Enter");
   await tab.waitForURL(/why-a-mutex/);
 }));

@@ -5,10 +5,9 @@
 use std::cell::{Cell, RefCell};
 
 use lockscope_core::sim::Table;
-use web_sys::Storage;
 use yew::prelude::*;
 
-use super::dom::window;
+use super::storage::{Storage, local, session};
 
 thread_local! {
     /// Typing must also work while the storage is blocked or full.
@@ -17,7 +16,7 @@ thread_local! {
 }
 
 fn storages() -> impl Iterator<Item = Storage> {
-    window().into_iter().flat_map(|w| [w.session_storage(), w.local_storage()]).flatten().flatten()
+    session().into_iter().chain(local())
 }
 
 fn name(key: &str) -> String {

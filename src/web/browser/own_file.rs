@@ -6,9 +6,9 @@ use js_sys::Uint8Array;
 use lockscope_core::sim::Table;
 use lockscope_state::strings;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{File, Storage};
+use web_sys::File;
 
-use super::dom::window;
+use super::storage::session;
 use super::worker::Worker;
 
 /// The largest file that the page takes into memory. The reader has a lower limit for lessons.
@@ -42,10 +42,6 @@ pub fn read(
     let reader = Worker::start("data-reader", done)?;
     reader.send(name, &Uint8Array::from(bytes));
     Some(reader)
-}
-
-fn session() -> Option<Storage> {
-    window()?.session_storage().ok()?
 }
 
 /// Keeps the reader's reply until the tab closes.

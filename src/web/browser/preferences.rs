@@ -4,8 +4,9 @@ use std::cell::Cell;
 
 use lockscope_state::settings::{NamedValues, PageSettings};
 
-use super::dom::{document, window};
+use super::dom::document;
 use super::location::asked;
+use super::storage::local;
 
 /// The storage key for the settings.
 const SETTINGS_KEY: &str = "lockscope.settings";
@@ -56,7 +57,7 @@ fn mark(name: &str, word: &str) {
 
 /// Reads a value from local storage. Returns `None` if storage is blocked.
 fn stored(key: &str) -> Option<String> {
-    let storage = window().and_then(|w| w.local_storage().ok().flatten());
+    let storage = local();
     FORGETFUL.set(storage.is_none());
     storage?.get_item(key).ok()?
 }
@@ -64,7 +65,7 @@ fn stored(key: &str) -> Option<String> {
 /// Writes a value to local storage. If storage is blocked or full, the value does not outlive the
 /// page.
 fn store(key: &str, value: &str) {
-    let storage = window().and_then(|w| w.local_storage().ok().flatten());
+    let storage = local();
     let kept = storage.is_some_and(|storage| storage.set_item(key, value).is_ok());
     FORGETFUL.set(!kept);
 }

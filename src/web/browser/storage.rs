@@ -11,7 +11,7 @@ use lockscope_state::saved_store::{
     KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
 };
 use lockscope_state::{Action, State, strings};
-use web_sys::Storage;
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use yew::{hook, use_effect_with};
 
 use super::dispatch::{Dispatcher, Shared, StateProps};
@@ -32,14 +32,45 @@ thread_local! {
     static NEXT: RefCell<Option<(Timeout, Shared<State>, Dispatcher)>> = const { RefCell::new(None) };
 }
 
+#[wasm_bindgen]
+extern "C" {
+    /// This site's part of a browser storage. `static/site.js` puts the site's path into each key.
+    pub type Storage;
+
+    #[wasm_bindgen(catch, js_namespace = lockscope, js_name = siteStorage)]
+    fn site_storage(kind: &str) -> Result<Storage, JsValue>;
+
+    #[wasm_bindgen(catch, method, js_name = getItem)]
+    pub fn get_item(this: &Storage, key: &str) -> Result<Option<String>, JsValue>;
+
+    #[wasm_bindgen(catch, method, js_name = setItem)]
+    pub fn set_item(this: &Storage, key: &str, value: &str) -> Result<(), JsValue>;
+
+    #[wasm_bindgen(catch, method, js_name = removeItem)]
+    pub fn remove_item(this: &Storage, key: &str) -> Result<(), JsValue>;
+
+    /// One key to a line. A key may repeat.
+    #[wasm_bindgen(catch, method)]
+    fn keys(this: &Storage) -> Result<String, JsValue>;
+}
+
+/// What the browser keeps for later visits, unless it is blocked.
+pub fn local() -> Option<Storage> {
+    site_storage("local").ok()
+}
+
+/// What the browser keeps until the tab closes, unless it is blocked.
+pub fn session() -> Option<Storage> {
+    site_storage("session").ok()
+}
+
 /// Local storage. Blocked storage reads as empty and refuses writes.
 struct LocalStorage(Option<Storage>);
 
 impl TextStorage for LocalStorage {
     fn names(&self) -> Vec<String> {
         let Some(storage) = &self.0 else { return Vec::new() };
-        let count = storage.length().unwrap_or(0);
-        (0..count).filter_map(|i| storage.key(i).ok().flatten()).collect()
+        storage.keys().unwrap_or_default().lines().map(String::from).collect()
     }
 
     fn get(&self, name: &str) -> Option<String> {
@@ -58,7 +89,7 @@ impl TextStorage for LocalStorage {
 }
 
 fn with_store<T>(call: impl FnOnce(&mut SavedStore, &LocalStorage) -> T) -> T {
-    let local = LocalStorage(window().and_then(|w| w.local_storage().ok().flatten()));
+    let local = LocalStorage(local());
     STORE.with_borrow_mut(|store| call(store, &local))
 }
 
@@ -83,7 +114,7 @@ fn tabs() -> [u64; 2] {
     if now != 0 {
         return [now, before];
     }
-    let session = window().and_then(|w| w.session_storage().ok().flatten());
+    let session = session();
     let was = session.as_ref().and_then(|s| s.get_item(TAB_KEY).ok().flatten());
     let was = was.and_then(|text| text.parse().ok()).unwrap_or(0);
     // Always create a new id, so that a duplicated tab differs from its original.
@@ -136,7 +167,10 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
             let hear = move |event: web_sys::Event| {
                 let key =
                     js_sys::Reflect::get(&event, &"key".into()).ok().and_then(|k| k.as_string());
-                if key.is_some_and(|key| key == OLD_KEY || key.strip_prefix(KEY) == Some(&id)) {
+                // The key may be another site's. Reading this site's work again does no harm.
+                if key.is_some_and(|key| {
+                    key.ends_with(OLD_KEY) || key.ends_with(&*format!("{KEY}{id}"))
+                }) {
                     let kept = with_store(|store, local| store.recall(local, &id));
                     sender.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
                 }

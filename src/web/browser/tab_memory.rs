@@ -2,16 +2,11 @@
 
 use lockscope_lesson::{Lesson, NextLesson};
 use lockscope_state::State;
-use web_sys::Storage;
 
-use super::dom::window;
-
-fn storage() -> Option<Storage> {
-    window()?.session_storage().ok()?
-}
+use super::storage::session;
 
 fn stored(key: &str) -> String {
-    storage().and_then(|storage| storage.get_item(key).ok()?).unwrap_or_default()
+    session().and_then(|storage| storage.get_item(key).ok()?).unwrap_or_default()
 }
 
 /// Lets the lesson lead on along the path that the reader chose. `home.js` stores that path.
@@ -33,7 +28,7 @@ pub fn keep_hands(state: &State) {
     let counts = state.answers.hands.iter().flatten().flatten();
     let fields: Vec<String> =
         counts.map(|count| count.map(|n| n.to_string()).unwrap_or_default()).collect();
-    if let Some(storage) = storage() {
+    if let Some(storage) = session() {
         let _ = storage.set_item(&hands_key(&state.lesson), &fields.join(","));
     }
 }

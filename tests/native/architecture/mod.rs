@@ -163,3 +163,13 @@ fn sources_outside(places: &[&str]) -> Vec<source::Source> {
     sources.retain(|source| !places.iter().any(|place| source.file.starts_with(place)));
     sources
 }
+
+/// Any other way would mix the work of two sites on one origin.
+#[test]
+fn only_the_sites_storage_reaches_the_browsers() {
+    for (file, text) in files("static").into_iter().chain(files("src/web")) {
+        for way in ["localStorage", "sessionStorage", ".local_storage(", ".session_storage("] {
+            assert!(!text.contains(way), "{file}: use `siteStorage` or `browser::storage`");
+        }
+    }
+}
