@@ -82,7 +82,8 @@ lockscope pack FILE     Print a lesson as the page fetches it.
 lockscope schema        Print the grammar of lessons and edits as JSON.
 lockscope help [PAGE]   Print this text, or a page of the manual: own-lessons, writing, format,
                         settings, programs, assertions, teaching-material, examples,
-                        command-line, hosting, problems, sweeps, model, verdict or upgrading.
+                        command-line, hosting, problems, sweeps, model, verdict, upgrading
+                        or misconceptions.
 
 `lockscope run --help` says more about one command.
 FILE may be the name of a built-in lesson, an exported run, or `-` for standard input.
@@ -130,12 +131,21 @@ fn help_of(name: &str) -> Report {
 
 fn manual_page(name: &str) -> Option<String> {
     let text = match name {
+        "misconceptions" => return Some(misconceptions()),
         "writing" => built_in::lessons().text("README.md"),
         "format" => built_in::docs().text("lesson-format.md"),
         _ if name.contains(['/', '\\']) => return None,
         _ => built_in::docs().text(&format!("{name}.md")),
     };
     text.ok().flatten()
+}
+
+fn misconceptions() -> String {
+    let lead = "A wrong answer may say why it is tempting. The teacher's sheet then shows that.\n\
+        Write a sentence of your own, or one of these codes: misconception = \"M3\"\n";
+    let rows = lockscope_lesson::MISCONCEPTIONS.iter().zip(1..);
+    let rows = Vec::from_iter(rows.map(|(belief, number)| format!("  M{number:<4}{belief}")));
+    format!("{lead}\n{}\n", rows.join("\n"))
 }
 
 fn find(name: &str) -> Option<&'static Subcommand> {

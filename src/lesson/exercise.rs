@@ -35,7 +35,7 @@ pub struct Answer {
     pub text: String,
     /// The answer is right if this assertion holds in the run.
     pub when: SourceText,
-    /// The misconception behind a wrong answer: `M3`.
+    /// The misconception behind a wrong answer: `M3`, or a sentence.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub misconception: Option<String>,
     /// The explanation for a learner who chose this answer, in place of the prediction's.

@@ -38,7 +38,7 @@ pub use file::{
     Checked, Draft, Located, ReadError, check, draft, draft_of_bytes, id_of_stem, parse,
     plain_toml, read, read_for_page, scenario_without_clients, schema, schema_of,
 };
-pub use misconception::{MISCONCEPTIONS, misconception};
+pub use misconception::{MISCONCEPTIONS, misconception, mistaken_belief};
 pub use model::{
     BASE, Beat, Card, CaseReport, Class, Cue, Deed, Defence, Evidence, Lesson, NextLesson,
     PictureKind, RealServer, Teach, Typed, Variant,

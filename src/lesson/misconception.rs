@@ -43,3 +43,9 @@ pub fn misconception(name: &str) -> Option<&'static str> {
     let number: usize = name.strip_prefix('M')?.parse().ok()?;
     MISCONCEPTIONS.get(number.checked_sub(1)?).copied()
 }
+
+/// What an answer's `misconception` says: the text of an id, or else the author's own sentence.
+#[doc(hidden)]
+pub fn mistaken_belief(written: &str) -> &str {
+    misconception(written).unwrap_or(written)
+}

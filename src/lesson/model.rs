@@ -365,7 +365,7 @@ pub struct Card {
     pub tray: Class,
     /// The variant whose run shows the consequence. Its title is also the card's title.
     pub variant: SourceText,
-    /// The misconception behind choosing the other tray.
+    /// The misconception behind choosing the other tray. It may be empty.
     pub misconception: String,
     /// The explanation, in a sentence or two.
     pub why: String,

@@ -27,14 +27,14 @@ impl FrontMatterReader<'_, '_> {
         let text = self.required(&mut f, "text", Self::words);
         let tray = self.required(&mut f, "tray", Self::class);
         let variant = self.required(&mut f, "variant", Self::line);
-        let misconception = self.required(&mut f, "misconception", Self::misconception);
+        let misconception = self.optional(&mut f, "misconception", Self::misconception);
         let why = self.required(&mut f, "why", Self::words);
         self.rest(f);
         Some(Card {
             text: text?,
             tray: tray?,
             variant: variant?,
-            misconception: misconception?,
+            misconception: misconception.unwrap_or_default(),
             why: why?,
         })
     }

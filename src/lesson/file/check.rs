@@ -271,8 +271,7 @@ impl Checked {
         }
     }
 
-    /// Checks that a prediction's events happen in order and exactly one answer is right. Every
-    /// wrong answer must name its misconception.
+    /// Checks that a prediction's events happen in order and exactly one answer is right.
     fn prediction(&mut self, prediction: &Predict, run: &Run) {
         let asked = anchor(run, &prediction.at.text);
         let shown = anchor(run, &prediction.shown.text);
@@ -295,13 +294,6 @@ impl Checked {
             let assertion = Assertion::parse(&answer.when.text, run.names());
             if assertion.is_ok_and(|c| c.test(run).is_ok()) {
                 right += 1;
-            } else if answer.misconception.is_none() {
-                let message = format!(
-                    "the answer \"{}\" does not come true in `{}`; expected a misconception, such \
-                     as `misconception = \"M3\"`",
-                    answer.text, prediction.variant
-                );
-                self.failed.push(Located { place: answer.when.place, message });
             }
         }
         let message = format!("{right} answers come true in the run; expected exactly one");

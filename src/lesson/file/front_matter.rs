@@ -51,11 +51,7 @@ impl FrontMatterReader<'_, '_> {
         let evidence = self.optional(&mut f, "evidence", Self::evidence).unwrap_or_default();
         let machines = self.optional(&mut f, "machine", Self::machines).unwrap_or_default();
         let report = self.optional(&mut f, "report", Self::report);
-        // A case study is for self-study, so it needs no teacher's notes.
-        let teach = match table.contains_key("report") {
-            true => self.optional(&mut f, "teach", Self::teach),
-            false => self.required_to_publish(&mut f, "teach", Self::teach),
-        };
+        let teach = self.optional(&mut f, "teach", Self::teach);
         self.rest(f);
         Some(Lesson {
             id: id.unwrap_or_default(),

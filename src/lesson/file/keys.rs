@@ -281,9 +281,9 @@ pub const KEYS: &[Key] = &[
     ),
     key(
         "predict[].answers[].misconception",
-        "M1 to M34",
+        "a sentence, or M1 to M34",
         Some("none"),
-        "The misconception behind this answer. Every wrong answer needs one.",
+        "The misconception behind a wrong answer, for the teacher's sheet. `lockscope help misconceptions` lists the codes.",
     ),
     key(
         "predict[].answers[].why",
@@ -333,7 +333,7 @@ pub const KEYS: &[Key] = &[
     key(
         "card[].misconception",
         "M1 to M34",
-        None,
+        Some("none"),
         "The misconception behind choosing the other tray.",
     ),
     key("card[].why", "text", None, "The explanation, in a sentence or two."),
@@ -452,7 +452,7 @@ pub const KEYS: &[Key] = &[
         "report.thread",
         "OWNER/PROJECT#NUMBER, a key such as KAFKA-123, or an address",
         Some("none"),
-        "The public thread that the case is based on. A case needs no `[teach]`.",
+        "The public thread that the case is based on.",
     ),
     key(
         "report.symptom",
@@ -473,7 +473,12 @@ pub const KEYS: &[Key] = &[
         Some("nothing"),
         "The part that the projector shows meanwhile.",
     ),
-    key("teach.board", "text", None, "A sketch to draw, in lines of at most 72 characters."),
+    key(
+        "teach.board",
+        "text",
+        Some("none"),
+        "A sketch to draw, in lines of at most 72 characters.",
+    ),
     key("teach.discuss[].question", "text", None, "A question to talk about."),
     key("teach.discuss[].answer", "text", None, "What a good answer says."),
 ];

@@ -36,7 +36,7 @@ impl FrontMatterReader<'_, '_> {
             let mut f = reader.table(value, "this answer")?;
             let text = reader.required(&mut f, "text", Self::words);
             let when = reader.required(&mut f, "when", Self::line);
-            let misconception = reader.optional(&mut f, "misconception", Self::misconception);
+            let misconception = reader.optional(&mut f, "misconception", Self::belief);
             let why = reader.optional(&mut f, "why", Self::words);
             reader.rest(f);
             Some(Answer { text: text?, when: when?, misconception, why })
@@ -48,13 +48,21 @@ impl FrontMatterReader<'_, '_> {
         Some(answers)
     }
 
+    /// A misconception's id, or a sentence. A mistyped id must not pass for a sentence.
+    fn belief(&mut self, value: &TomlValue<'_>) -> Option<String> {
+        let text = self.words(value)?;
+        let is_id = text.chars().all(|c| matches!(c, 'M' | 'm' | ' ' | '-' | '0'..='9'));
+        if is_id { self.misconception(value) } else { Some(text) }
+    }
+
     pub(super) fn misconception(&mut self, value: &TomlValue<'_>) -> Option<String> {
         let text = self.words(value)?;
         if misconception(&text).is_some() {
             return Some(text);
         }
         let last = MISCONCEPTIONS.len();
-        self.unexpected(value, &format!("a misconception from \"M1\" to \"M{last}\""));
+        let list = "`lockscope help misconceptions` lists them";
+        self.unexpected(value, &format!("a misconception from \"M1\" to \"M{last}\"; {list}"));
         None
     }
 

@@ -17,11 +17,11 @@ pub const BOARD_WIDTH: usize = 72;
 impl FrontMatterReader<'_, '_> {
     pub(super) fn teach(&mut self, value: &TomlValue<'_>) -> Option<Teach> {
         let mut f = self.table(value, "`[teach]`")?;
-        let script = self.required(&mut f, "script", Self::script);
-        let board = self.required(&mut f, "board", Self::board);
-        let discuss = self.required(&mut f, "discuss", Self::discussion);
+        let script = self.optional(&mut f, "script", Self::script).unwrap_or_default();
+        let board = self.optional(&mut f, "board", Self::board).unwrap_or_default();
+        let discuss = self.optional(&mut f, "discuss", Self::discussion).unwrap_or_default();
         self.rest(f);
-        Some(Teach { script: script?, board: board?, discuss: discuss? })
+        Some(Teach { script, board, discuss })
     }
 
     fn script(&mut self, value: &TomlValue<'_>) -> Option<Vec<Cue>> {

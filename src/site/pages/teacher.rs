@@ -8,7 +8,7 @@ use lockscope_documents::prose::{Prose, address, plain, run_link, said, tag};
 use lockscope_documents::questions::{PrintedQuestion, decided, shuffled};
 use lockscope_documents::scenes::{self, Scenes};
 use lockscope_documents::{handout, real_server};
-use lockscope_lesson::{Answer, BASE, Beat, Cue, Lesson, Predict, anchor, misconception};
+use lockscope_lesson::{Answer, BASE, Beat, Cue, Lesson, Predict, anchor, mistaken_belief};
 use lockscope_narrate as narrate;
 
 use super::static_page::{Shell, page};
@@ -39,32 +39,35 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
     let prose = Prose { lesson, links: true };
     let asked = PrintedQuestion::of(lesson, runs);
     let heading = |text: &str| said("h2", "", text);
+    // An author may leave out each of these parts.
+    let part = |size: usize, title, body: Vec<Element>| {
+        [heading(title)].into_iter().chain(body).filter(move |_| size > 0)
+    };
+    let teach = &lesson.teach;
+    let board = said("pre", "board", &teach.board).with("tabindex", 0);
+    let votes = asked.each().zip(1..).map(|((q, run), n)| sheet.vote(n, q, run));
+    let votes = vec![said("p", "quiet", VOTES_NOTE), tag("ol", "questions", votes)];
     tag("main", "handout teacher", [])
         .holding([
             said("p", "kicker", teacher_kicker(lesson.minutes)),
             said("h1", "", &lesson.title),
             said("p", "hook", &lesson.hook),
             sheet.ways(),
-            heading(SCRIPT),
-            said("p", "quiet", SCRIPT_NOTE),
-            sheet.script(),
-            heading(BOARD),
-            said("pre", "board", &lesson.teach.board).with("tabindex", 0),
-            heading(VOTES),
-            said("p", "quiet", VOTES_NOTE),
-            tag(
-                "ol",
-                "questions",
-                asked.each().zip(1..).map(|((q, run), n)| sheet.vote(n, q, run)),
-            ),
         ])
+        .holding(part(
+            teach.script.len(),
+            SCRIPT,
+            vec![said("p", "quiet", SCRIPT_NOTE), sheet.script()],
+        ))
+        .holding(part(teach.board.len(), BOARD, vec![board]))
+        .holding(part(lesson.predictions.len(), VOTES, votes))
         .holding(cards::table(lesson).map(|table| {
             let section = tag("section", "", [heading(CARDS_SORTED), table]);
             section.holding(cards::tempting(lesson))
         }))
         .holding(debate::debated(lesson, RunLinks::Site))
         .holding(debate::pinned(lesson, RunLinks::Site))
-        .holding([heading(DISCUSS), sheet.discussion()])
+        .holding(part(teach.discuss.len() + lesson.recall.len(), DISCUSS, vec![sheet.discussion()]))
         .holding(handout::remember(prose))
         .holding([heading(TAKE_ALONG)])
         .holding(lesson.ask.as_ref().map(|ask| said("p", "question", ask)))
@@ -188,9 +191,9 @@ fn came_true() -> Element {
 }
 
 fn behind(answer: &Answer) -> Element {
-    let thought = answer.misconception.as_deref().and_then(misconception).unwrap_or("");
+    let thought = answer.misconception.as_deref().map(mistaken_belief).map(belief_note);
     let reply = answer.why.as_ref().map(|why| format!(" Your reply: {why}")).unwrap_or_default();
-    said("span", "quiet", belief_note(thought) + &reply)
+    said("span", "quiet", thought.unwrap_or_default() + &reply)
 }
 
 fn link(to: &str, text: &str) -> Element {

@@ -41,7 +41,7 @@ fn every_mistake_is_located_and_says_what_was_expected() {
         ("Words.", "\u{e9} <script>x</script>", "24:3: found raw HTML `<script>`"),
         ("Words.", "[x](https://example.org)", "24:1: found a link to `https://example.org`"),
         ("[teach]", "[teech]", "16:2: found the key `teech`"),
-        ("[teach]", "[teech]", "2:1: the front matter has no `teach`"),
+        ("[teach]", "[teech]", "16:2: found the key `teech`"),
         ("minute = 0", "minute = 10", "17:22: found minute 10, expected 0 to 9"),
         (
             "show = \"beat\"",

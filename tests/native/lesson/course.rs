@@ -42,6 +42,18 @@ fn every_lesson_is_a_short_story_with_a_deed_and_an_answer_to_say() {
 }
 
 #[test]
+fn every_lesson_has_a_teachers_notes_and_a_misconception_for_each_wrong_answer() {
+    for Lesson { id, teach, predictions, .. } in lessons() {
+        assert!(!teach.script.is_empty() && !teach.discuss.is_empty(), "{id}");
+        assert_ne!(teach.board, "", "{id}");
+        for question in predictions {
+            let unexplained = question.answers.iter().filter(|a| a.misconception.is_none());
+            assert!(unexplained.count() <= 1, "{id}: {}", question.id);
+        }
+    }
+}
+
+#[test]
 fn the_learner_acts_within_three_parts_and_on_the_thing_itself() {
     let mut faults = Vec::new();
     for lesson in lessons().into_iter().filter(|lesson| lesson.race.is_none()) {
