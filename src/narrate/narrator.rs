@@ -124,9 +124,12 @@ impl<'r> Narrator<'r> {
     pub fn token_at(&self, grant: Grant, id: EventId) -> Option<Token> {
         match self.granted(grant)? {
             Testimony::Grant { token: Some(token), .. } => Some(*token),
-            _ => self.events_to(id).find_map(|e| match e.note() {
-                Some(Testimony::Mint(of, token)) if *of == grant => Some(*token),
-                _ => None,
+            // No token is older than its grant.
+            _ => self.events_to(id).take(id.0.saturating_sub(grant.0.0) as usize).find_map(|e| {
+                match e.note() {
+                    Some(Testimony::Mint(of, token)) if *of == grant => Some(*token),
+                    _ => None,
+                }
             }),
         }
     }
@@ -151,8 +154,12 @@ impl<'r> Narrator<'r> {
         kind: IntervalKind,
         id: EventId,
     ) -> impl Iterator<Item = &'r Interval> + 'r {
-        let intervals = self.judged.intervals.iter();
+        let is_indexed = kind != IntervalKind::Promise
+            && std::ptr::eq(self.judged, &raw const self.run.judgement);
+        let intervals =
+            if is_indexed { self.run.intervals_around(id) } else { &self.judged.intervals };
         intervals
+            .iter()
             .filter(move |i| i.kind == kind && i.began <= id && i.ended.is_none_or(|end| end >= id))
     }
 
@@ -186,7 +193,12 @@ impl<'r> Narrator<'r> {
 
     /// A grant's interval of the given kind.
     pub fn interval(&self, kind: IntervalKind, grant: Grant) -> Option<&'r Interval> {
-        self.judged.intervals.iter().find(|i| i.kind == kind && i.grant == grant)
+        // The intervals are sorted by their start, and none starts before its grant.
+        let (all, at) =
+            (&self.judged.intervals, self.run.record.events.get(grant.0.0 as usize)?.at);
+        all[all.partition_point(|i| i.from < at)..]
+            .iter()
+            .find(|i| i.kind == kind && i.grant == grant)
     }
 
     /// The newest grant that conflicts with the operation's own and was made before an event.

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use lockscope_core::judge::{Ask, Interval, IntervalKind, Testimony};
 use lockscope_core::run::{Run, event};
-use lockscope_core::sim::{EventId, Outcome, What};
+use lockscope_core::sim::{EventId, Outcome, What, sort};
 
 use super::format::{fits_two_decimals, moment_with, one_line};
 use super::headline::headline;
@@ -190,7 +190,12 @@ fn grants(run: &Run) -> Vec<Vec<String>> {
         .map(String::from)
         .to_vec(),
     ];
+    let mut by_grant = Vec::from_iter(intervals.iter().enumerate().map(|(at, i)| (i.grant, at)));
+    sort(&mut by_grant);
     for truth in truths {
+        let later = &by_grant[by_grant.partition_point(|(grant, _)| *grant < truth.grant)..];
+        let own =
+            later.iter().map(|(_, at)| &intervals[*at]).take_while(|i| i.grant == truth.grant);
         let mut who = narrator.label(truth.client);
         if several {
             who = format!("{who}, {}", one_line(run.names().lock(truth.lock)));
@@ -198,13 +203,12 @@ fn grants(run: &Run) -> Vec<Vec<String>> {
         let token = truth.token.map_or_else(|| "no token".into(), |t| narrator.token(t));
         let mut row = vec![who, token];
         for kind in [IntervalKind::Truth, IntervalKind::Promise, IntervalKind::Belief] {
-            let interval = narrator.interval(kind, truth.grant);
+            let interval = own.clone().find(|i| i.kind == kind);
             row.push(interval.map_or_else(|| "–".into(), |i| from_to(i, decimals)));
         }
         rows.push(row);
         // A client can give up a lock and take it up again under the same grant.
-        let is_belief = |i: &&Interval| (i.kind, i.grant) == (IntervalKind::Belief, truth.grant);
-        for belief in run.judgement.intervals.iter().filter(is_belief).skip(1) {
+        for belief in own.filter(|i| i.kind == IntervalKind::Belief).skip(1) {
             let mut row = vec![String::new(); 4];
             row.push(from_to(belief, decimals));
             rows.push(row);

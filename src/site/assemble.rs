@@ -50,13 +50,13 @@ impl Site {
     /// The base lacks a file.
     pub fn finish(&mut self, program: &Program, offline: bool) -> Result<(), String> {
         let Site { files, lessons, layout, .. } = self;
-        let release = layout.release(lessons, program, offline);
+        let release = layout.release(lessons, program, offline, files);
         let id = boot_tags::id(files);
         for path in Vec::from_iter(files.keys().filter(|path| path.ends_with(".html")).cloned()) {
             let page = String::from_utf8_lossy(&files[&path]);
             let page = boot_tags::complete(&path, &page, &id, &release, files)?;
             files.insert(path, page.into());
         }
-        if offline { offline::list_release(&id, &layout.imports, files) } else { Ok(()) }
+        if offline { offline::list_release(&id, &release, files) } else { Ok(()) }
     }
 }

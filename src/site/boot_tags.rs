@@ -8,7 +8,7 @@ use lockscope_problem::Problem;
 use lockscope_state::problem::page_id;
 
 use super::files::{Files, content_hash, versioned};
-use super::lessons;
+use super::lessons::Packed;
 use super::playground::{PACKED, Playground};
 use super::program::{Program, WORKBENCH};
 use super::scripts::Imports;
@@ -23,6 +23,8 @@ pub struct Release<'r> {
     pub imports: &'r Imports,
     /// The newest edition of each lesson.
     pub lessons: &'r [Lesson],
+    /// The packed lessons of all editions.
+    pub packed: Packed,
     /// The pages beside the lessons.
     pub tools: &'r Tools,
     /// The problems.
@@ -193,8 +195,8 @@ fn boot_script(
         .with("data-reader", &program.reader)
         .with("data-sweeper", &program.sweeper)
         .with("data-style", versioned("workbench.css", files)?)
-        .with("data-lessons", lessons::stems(files))
-        .with("data-lessons-version", lessons::version(files));
+        .with("data-lessons", &release.packed.stems)
+        .with("data-lessons-version", &release.packed.version);
     if release.offline {
         tag = tag.with("data-offline", "");
     }

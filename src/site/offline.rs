@@ -2,9 +2,9 @@
 
 use serde_json::{Map, Value, json};
 
+use super::boot_tags::Release;
 use super::files::{Files, integrity, versioned};
-use super::lessons;
-use super::scripts::{IMPORTED, Imports};
+use super::scripts::IMPORTED;
 
 const WORKER: &str = "service-worker.js";
 /// The release in the worker's source. With it, the worker saves nothing and drops earlier releases.
@@ -16,13 +16,13 @@ pub fn stays_online(name: &str) -> bool {
 }
 
 /// Writes the list into the worker. `files` must be complete.
-pub fn list_release(id: &str, imports: &Imports, files: &mut Files) -> Result<(), String> {
+pub fn list_release(id: &str, release: &Release<'_>, files: &mut Files) -> Result<(), String> {
     let mut list = Map::new();
     for (name, bytes) in files.iter().filter(|(name, _)| !stays_online(name)) {
         if name.ends_with(".html") {
             list.insert(name.clone(), Value::Null);
         } else {
-            list.insert(address(name, imports, files)?, integrity(bytes).into());
+            list.insert(address(name, release, files)?, integrity(bytes).into());
         }
     }
     let source = String::from_utf8_lossy(files.get(WORKER).map_or(&[], Vec::as_slice));
@@ -35,13 +35,13 @@ pub fn list_release(id: &str, imports: &Imports, files: &mut Files) -> Result<()
 }
 
 /// The address by which the pages request a file.
-fn address(name: &str, imports: &Imports, files: &Files) -> Result<String, String> {
+fn address(name: &str, release: &Release<'_>, files: &Files) -> Result<String, String> {
     if let Some(index) = IMPORTED.iter().position(|module| *module == name) {
-        Ok(imports[index].clone())
+        Ok(release.imports[index].clone())
     } else if name.starts_with("lessons/") {
-        Ok(format!("{name}?v={}", lessons::version(files)))
+        Ok(format!("{name}?v={}", release.packed.version))
     } else if name.contains('/') {
-        // The folder carries the hash.
+        // The program's folders carry a hash. For any other file, the worker asks the host first.
         Ok(name.into())
     } else {
         versioned(name, files)

@@ -78,9 +78,11 @@ impl Layout {
         lessons: &'r [Lesson],
         program: &'r Program,
         offline: bool,
+        files: &Files,
     ) -> Release<'r> {
         let Layout { course, tools, problems, playground, imports } = self;
         let (playground, address) = (playground.as_ref(), course.address.as_deref());
-        Release { program, imports, lessons, tools, problems, playground, address, offline }
+        let packed = lessons::Packed::of(files);
+        Release { program, imports, lessons, packed, tools, problems, playground, address, offline }
     }
 }

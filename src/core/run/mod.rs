@@ -11,6 +11,7 @@ mod evidence;
 mod fault_spec;
 mod fault_table;
 mod fnv;
+mod interval_index;
 pub mod link;
 mod names;
 pub mod perspective;

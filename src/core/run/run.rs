@@ -5,8 +5,9 @@ use std::rc::Rc;
 use super::compile::Compiled;
 use super::event;
 use super::fnv::Fnv;
+use super::interval_index::IntervalIndex;
 use super::names::Names;
-use crate::judge::{Judge, Judgement, SessionState, Testimony, Token};
+use crate::judge::{Interval, Judge, Judgement, SessionState, Testimony, Token};
 use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, What, World};
 use crate::systems::{Locks, is_unordered};
 
@@ -41,6 +42,7 @@ pub struct Run {
     /// step. The cache avoids rescanning tens of thousands of events.
     pub firsts: Vec<Firsts>,
     keyframes: Vec<World<Locks>>,
+    interval_index: IntervalIndex,
 }
 
 /// The first occurrences of certain events at a node.
@@ -105,6 +107,7 @@ impl Run {
         let firsts = firsts(&record, compiled.names.nodes.len());
         let stuck = world.is_dry();
         Run {
+            interval_index: IntervalIndex::of(&judgement.intervals),
             compiled,
             record,
             judgement,
@@ -116,6 +119,13 @@ impl Run {
             firsts,
             keyframes,
         }
+    }
+
+    /// A stretch of the intervals. It has every truth and belief that is open at this event.
+    #[doc(hidden)]
+    pub fn intervals_around(&self, id: EventId) -> &[Interval] {
+        let at = self.record.events.get(id.0 as usize).map_or(self.end, |event| event.at);
+        self.interval_index.around(&self.judgement.intervals, id, at)
     }
 
     /// The limit that ended the run, and the node whose program reached it.

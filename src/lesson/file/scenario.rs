@@ -1,6 +1,6 @@
 //! Parses the front matter's scenario into the input of [`lockscope_core::run::compile`].
 
-use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario, StepSpec};
+use lockscope_core::run::{ClientSpec, MOST_NODES, ResourceSpec, Scenario, StepSpec};
 use lockscope_core::sim::{Micros, Table};
 use toml::de::DeValue;
 
@@ -181,6 +181,10 @@ impl FrontMatterReader<'_, '_> {
     pub(super) fn clients(&mut self, value: &TomlValue<'_>) -> Option<Table<String, ClientSpec>> {
         let mut clients = Table::new();
         for (id, _, value) in self.entries(value)? {
+            // The compiler refuses this many already, and thousands would keep it busy for seconds.
+            if clients.len() > MOST_NODES {
+                break;
+            }
             let Some(mut f) = self.table(value, format!("the client `{}`", short(&id))) else {
                 continue;
             };

@@ -55,8 +55,16 @@ impl<'t> Source<'t> {
         SourcePosition { line, column: before.chars().count() + 1 }
     }
 
+    /// Whether further errors go unreported. Finding their places and words can take seconds.
+    pub(super) fn is_full(&self) -> bool {
+        self.errors.len() > MOST_ERRORS
+    }
+
     /// Reports an error at a byte offset.
     pub fn wrong(&mut self, byte: usize, message: impl Into<String>) {
+        if self.is_full() {
+            return;
+        }
         let sign = self.text.get(byte..).and_then(|rest| rest.chars().next());
         let message = match sign.and_then(|sign| Some((sign, plain_sign(sign)?))) {
             Some((sign, plain)) => format!("{}; write `{plain}` for `{sign}`", message.into()),

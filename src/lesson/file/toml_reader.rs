@@ -130,7 +130,7 @@ impl FrontMatterReader<'_, '_> {
     pub(super) fn rest(&mut self, fields: Fields<'_, '_>) {
         let whole = fields.known.contains(&"scenario");
         for (key, value) in fields.table.iter() {
-            if !fields.known.contains(&key.get_ref().as_ref()) {
+            if !self.source.is_full() && !fields.known.contains(&key.get_ref().as_ref()) {
                 let word = short(key.get_ref());
                 let keys = || fields.known.iter().copied();
                 // A setting such as `lock.ttl` appended to a file parses as a table `lock` in the

@@ -71,8 +71,8 @@ impl Narrator<'_> {
 
     /// Whether the service says, at this event, that a client holds a lock.
     pub fn holds_at(&self, client: ProcId, lock: LockId, id: EventId) -> bool {
-        self.judged.intervals.iter().any(|i| {
-            let his = i.kind == IntervalKind::Truth && i.client == client && i.lock == lock;
+        self.open_at(IntervalKind::Truth, id).any(|i| {
+            let his = i.client == client && i.lock == lock;
             his && i.began < id && i.ended.is_none_or(|end| end > id)
         })
     }

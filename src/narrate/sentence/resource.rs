@@ -241,21 +241,19 @@ impl Narrator<'_> {
     /// Why the client's belief ended before it sent an operation, and whether its grant had ended
     /// too.
     pub fn lost_before(&self, op: &Operation, sent: EventId) -> Option<(BeliefEnd, bool)> {
-        let beliefs = self.judged.intervals.iter().filter(|i| {
-            i.kind == IntervalKind::Belief && i.lock == op.lock && i.client == op.section.client
-        });
-        let mut last: Option<&Interval> = None;
-        for belief in beliefs.filter(|i| i.began < sent) {
-            if belief.ended.is_none_or(|end| end > sent) {
-                return None;
-            }
-            if Some(belief.grant) == op.grant {
-                last = Some(belief);
-            }
+        let is_own = |i: &&Interval| {
+            i.kind == IntervalKind::Belief
+                && (i.lock, i.client) == (op.lock, op.section.client)
+                && i.began < sent
+        };
+        let grant = op.grant?;
+        if self.open_at(IntervalKind::Belief, sent).any(|i| is_own(&i) && i.ended != Some(sent)) {
+            return None;
         }
+        let last = self.judged.intervals.iter().rfind(|i| i.grant == grant && is_own(i));
         let note = self.run.record.event(last?.ended?).note();
         let Some(Testimony::Doubt(_, why)) = note else { return None };
-        let truth = self.interval(IntervalKind::Truth, op.grant?)?;
+        let truth = self.interval(IntervalKind::Truth, grant)?;
         Some((*why, truth.ended.is_some_and(|end| end < sent)))
     }
 }
