@@ -78,10 +78,13 @@ function show() {
 }
 
 function markdownOf(design) {
-  const sentence = ({ href, textContent }) => (href ? `${textContent} ([${WORDS.run}](${href}))` : textContent);
-  const lines = all("dt", design).map((title) => `- **${title.textContent}.** ${[...title.nextElementSibling.children].map(sentence).join(" ").trim()}`);
-  const todos = all(".todo li", design).map(({ textContent }) => `- [ ] ${textContent}`);
-  const parts = [`## ${design.querySelector("h1").textContent}`, lines.join("\n"), todos.join("\n"), `[${WORDS.source}](${location.href})`];
+  // The job's words come from the user, or from a link.
+  const text = ({ textContent }) => textContent.replace(/[\\`*_[\]<>&|~$]/g, "\\$&").replace(/[\r\n]+/g, " ");
+  const link = (words, url) => `[${words}](${url.replace(/[\\()]/g, "\\$&")})`;
+  const sentence = (part) => (part.href ? `${text(part)} (${link(WORDS.run, part.href)})` : text(part));
+  const lines = all("dt", design).map((title) => `- **${text(title)}.** ${[...title.nextElementSibling.children].map(sentence).join(" ").trim()}`);
+  const todos = all(".todo li", design).map((todo) => `- [ ] ${text(todo)}`);
+  const parts = [`## ${text(design.querySelector("h1"))}`, lines.join("\n"), todos.join("\n"), link(WORDS.source, location.href)];
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 

@@ -82,8 +82,7 @@ impl CheckTotals {
         if found.lessons.is_empty() && problems.is_empty() {
             self.refuse(vec![format!("{path}: there is no lesson in this folder")]);
         }
-        for file in parallel::map(&found.lessons, |name| CheckTotals::of_file(&folder.shown(name)))
-        {
+        for file in parallel::map(&found.lessons, |name| CheckTotals::of_listed(&folder, name)) {
             self.add(file);
         }
         self.playground(&folder);
@@ -146,6 +145,18 @@ impl CheckTotals {
     fn of_file(file: &str) -> CheckTotals {
         let mut totals = CheckTotals::default();
         totals.file(file);
+        totals
+    }
+
+    /// A folder may hold notes or a licence, which their author never meant as a lesson.
+    fn of_listed(folder: &Folder, name: &str) -> CheckTotals {
+        let file = folder.shown(name);
+        let mut totals = CheckTotals::of_file(&file);
+        let is_prose = |text: String| !text.contains("+++") && !text.contains("[scenario");
+        if totals.unreadable && folder.text(name).ok().flatten().is_some_and(is_prose) {
+            let remedy = "if this file is no lesson, change its ending from .md to .txt";
+            totals.errors.push(format!("{file}: {remedy}"));
+        }
         totals
     }
 

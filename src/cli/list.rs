@@ -3,6 +3,7 @@
 use super::built_in;
 use super::lesson_file::published;
 use super::output::Report;
+use super::shell::quoted;
 
 /// The text for `--help`.
 pub const HELP: &str = "\
@@ -47,6 +48,7 @@ fn lessons() -> Result<String, Vec<String>> {
 fn variants(name: &str) -> Result<String, Vec<String>> {
     let lesson = published(name)?;
     let rows: String = lesson.variants.iter().map(|v| row(&v.name, &v.title)).collect();
+    let name = quoted(name);
     Ok(format!("Variants\n{rows}\nRun one with `lockscope run {name} --variant VARIANT`.\n"))
 }
 

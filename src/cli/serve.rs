@@ -16,14 +16,15 @@ use lockscope_site::{Preview, http};
 
 use super::args::Args;
 use super::output::{Report, complain};
-use super::site_source::{SiteSource, add_unsaid};
+use super::site_source::{SiteSource, add_unsaid, has_course};
 use super::{built_in, check};
 
 /// The text for `--help`.
 pub const HELP: &str = "\
 lockscope serve [FOLDER] [--port N]
 
-Serves the page on this computer only, until Ctrl+C. Without a FOLDER, it has the built-in lessons.
+Serves the page on this computer only, until Ctrl+C.
+Without a FOLDER, it takes the current one if that has a course.toml, or else the built-in lessons.
 With a FOLDER of lessons, it checks them, and reloads the page whenever you save a file.
 A FOLDER with a finished site is served as it is.
 
@@ -59,7 +60,9 @@ fn serve(source: &SiteSource<'_>, port: Option<u16>) -> Result<String, String> {
         });
     }
     let listener = http::listen(port)?;
-    let why = match source.folder.filter(|folder| Path::new(folder).join(WORKER).exists()) {
+    let is_finished =
+        |folder: &&str| Path::new(folder).join(WORKER).exists() && !has_course(folder);
+    let why = match source.folder.filter(is_finished) {
         Some(site) => serve_finished(site.as_ref(), &listener)?,
         None => serve_lessons(source, &listener)?,
     };

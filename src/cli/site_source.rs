@@ -17,7 +17,7 @@ impl<'a> SiteSource<'a> {
     /// The folder that a command's arguments name.
     pub fn of(args: &Args<'a>, command: &str) -> Result<SiteSource<'a>, String> {
         match args.plain[..] {
-            [] => Ok(SiteSource { folder: None }),
+            [] => Ok(SiteSource { folder: has_course(".").then_some(".") }),
             [folder] if Path::new(folder).is_dir() => Ok(SiteSource { folder: Some(folder) }),
             [file] if Path::new(file).exists() => Err(format!(
                 "{file} is a file. `lockscope {command}` takes the folder that it is in."
@@ -46,6 +46,11 @@ impl<'a> SiteSource<'a> {
             |folder: &str| Folder::Disk(folder.into()).list().is_ok_and(|l| l.lessons.is_empty());
         self.folder.filter(|folder| !(has_lessons && is_empty(folder)))
     }
+}
+
+/// Whether a folder has a course file, and so holds somebody's own lessons.
+pub fn has_course(folder: &str) -> bool {
+    Folder::Disk(folder.into()).spelling("course.toml").is_some()
 }
 
 /// Adds the error of a build to the problems that a check has found. Both report the first wrong file.

@@ -129,16 +129,26 @@ impl Folder {
         Ok(problems)
     }
 
+    /// The name that a file has on disk. It may have capitals, or end in `.txt`.
+    #[doc(hidden)]
+    pub fn spelling(&self, name: &str) -> Option<String> {
+        let Folder::Disk(path) = self else { return None };
+        let names = [name.to_owned(), format!("{name}.txt")];
+        names.iter().find(|name| path.join(name).exists()).cloned().or_else(|| {
+            let files =
+                fs::read_dir(path).ok()?.filter_map(|f| f.ok()?.file_name().into_string().ok());
+            files.filter(|file| names.iter().any(|name| name.eq_ignore_ascii_case(file))).min()
+        })
+    }
+
     /// The text of a file, or `None` if the folder has no such file.
     ///
     /// # Errors
     /// The file cannot be read, or it is no text.
     pub fn text(&self, name: &str) -> Result<Option<String>, String> {
         let bytes = match self {
-            Folder::Disk(path) => {
-                let names = [name.to_owned(), format!("{name}.txt")];
-                let found = names.iter().find(|name| path.join(name).exists());
-                found.map(|name| input::bytes(&self.shown(name))).transpose()
+            Folder::Disk(_) => {
+                self.spelling(name).map(|name| input::bytes(&self.shown(&name))).transpose()
             }
             Folder::Bundled(files) => Ok(files.get(name).cloned()),
         };

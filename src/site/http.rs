@@ -6,6 +6,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 use std::time::Duration;
 
+use crate::pages::NOT_FOUND;
+
 /// The content of the site's file with this path.
 pub type Lookup<'s> = dyn Fn(&str) -> Option<Vec<u8>> + Sync + 's;
 
@@ -62,30 +64,50 @@ pub fn serve(listener: &TcpListener, lookup: &Lookup<'_>) -> io::Error {
 fn converse(stream: &TcpStream, lookup: &Lookup<'_>) -> io::Result<()> {
     stream.set_read_timeout(Some(SILENCE_MAX))?;
     stream.set_write_timeout(Some(SILENCE_MAX))?;
-    let Some(line) = request_line(stream)? else {
+    let Some(Request { line, is_local }) = request(stream)? else {
         return Ok(());
     };
     let mut words = line.split(' ');
     let (method, target) = (words.next().unwrap_or(""), words.next().unwrap_or(""));
     let reply = match method {
+        _ if !is_local => {
+            Reply::plain("403 Forbidden", "Open this site at 127.0.0.1 or localhost.")
+        }
         "GET" | "HEAD" => answer(target, lookup),
         _ => Reply::plain("405 Method Not Allowed", "Only GET and HEAD are answered here."),
     };
     reply.send(stream, method != "HEAD")
 }
 
-/// The first line of the request, once its headers have been read; `None` if nothing was asked.
-fn request_line(stream: &TcpStream) -> io::Result<Option<String>> {
+struct Request {
+    line: String,
+    /// Whether it names no other host. A foreign page can point its own name at this machine,
+    /// and could then read unpublished answers.
+    is_local: bool,
+}
+
+/// The name in a `Host` header, without its port.
+fn host_of(header: &[u8]) -> Option<String> {
+    let header = String::from_utf8_lossy(header).to_ascii_lowercase();
+    header.strip_prefix("host:")?.strip_suffix('\n')?.trim().split(':').next().map(String::from)
+}
+
+/// The request, once its headers have been read; `None` if nothing was asked.
+fn request(stream: &TcpStream) -> io::Result<Option<Request>> {
     let mut lines = BufReader::new(stream.take(REQUEST_MAX_BYTES));
     let mut first = String::new();
     lines.read_line(&mut first)?;
-    let mut header = Vec::new();
+    let (mut header, mut host) = (Vec::new(), None);
     // Unread bytes would make the system reset the connection and lose the reply.
     while lines.read_until(b'\n', &mut header)? > 0 && header != b"\r\n" && header != b"\n" {
+        host = host.or_else(|| host_of(&header));
         header.clear();
     }
+    // The limit may have cut the request off before its host.
+    let is_whole = lines.get_ref().limit() > 0;
+    let is_local = host.map_or(is_whole, |host| host == "127.0.0.1" || host == "localhost");
     let first = first.trim_end();
-    Ok((!first.is_empty()).then(|| first.to_owned()))
+    Ok((!first.is_empty()).then(|| Request { line: first.to_owned(), is_local }))
 }
 
 struct Reply {
@@ -125,7 +147,12 @@ fn answer(target: &str, lookup: &Lookup<'_>) -> Reply {
     };
     match lookup(&path) {
         Some(body) => Reply { status: "200 OK", content_type: content_type(&path), body },
-        None => Reply::plain("404 Not Found", "There is no such file in this site."),
+        None => match lookup(NOT_FOUND) {
+            Some(body) => {
+                Reply { status: "404 Not Found", content_type: content_type(NOT_FOUND), body }
+            }
+            None => Reply::plain("404 Not Found", "There is no such file in this site."),
+        },
     }
 }
 
@@ -221,13 +248,13 @@ mod tests {
     #[test]
     fn files_come_with_their_type_and_head_without_their_body() {
         let address = server();
-        let page = ask(address, "GET / HTTP/1.1\r\nHost: x\r\n\r\n");
+        let page = ask(address, "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
         assert!(page.starts_with("HTTP/1.1 200 OK\r\n"), "{page}");
         assert!(page.contains("Content-Type: text/html"), "{page}");
         assert!(page.contains("Cache-Control: no-cache"), "{page}");
         assert!(page.ends_with("\r\n\r\n<h1>hello</h1>"), "{page}");
 
-        let head = ask(address, "HEAD /app.wasm HTTP/1.1\r\nHost: x\r\n\r\n");
+        let head = ask(address, "HEAD /app.wasm HTTP/1.1\r\nHost: localhost\r\n\r\n");
         assert!(head.contains("Content-Type: application/wasm\r\nContent-Length: 4\r\n"), "{head}");
         assert!(head.ends_with("\r\n\r\n"), "{head}");
     }
@@ -243,6 +270,20 @@ mod tests {
         assert_eq!(status("POST / HTTP/1.1\r\n\r\n"), "405");
         assert_eq!(status("nonsense\r\n\r\n"), "405");
         assert_eq!(ask(address, "\r\n\r\n"), "");
+    }
+
+    #[test]
+    fn only_this_machines_names_get_an_answer() {
+        let address = server();
+        for (host, status) in [
+            ("127.0.0.1:8080", "200"),
+            ("LocalHost", "200"),
+            ("other.example", "403"),
+            ("localhost.other.example:8080", "403"),
+        ] {
+            let reply = ask(address, &format!("GET / HTTP/1.1\r\nhOST: {host}\r\n\r\n"));
+            assert_eq!(&reply[9..12], status, "{host}");
+        }
     }
 
     #[test]

@@ -19,7 +19,7 @@ pub fn course(folder: &Folder) -> Result<Course, String> {
     Course::parse(&text).map_err(|why| format!("{}: {why}", folder.shown(COURSE)))
 }
 
-/// Fills in the base's `index.html`.
+/// Fills in the base's `index.html`, and adds the page that leads there from a wrong address.
 pub fn add(
     course: &Course,
     lessons: &[Lesson],
@@ -48,6 +48,7 @@ pub fn add(
     ];
     let html = fill(&without_comments(&template), &parts, files)?;
     files.insert(PAGE.into(), html.into_bytes());
+    files.insert(pages::NOT_FOUND.into(), pages::not_found_page(course.address.as_deref()).into());
     Ok(())
 }
 

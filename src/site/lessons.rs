@@ -19,6 +19,7 @@ pub fn pack_lessons(folders: &[&Folder], files: &mut Files) -> Result<Vec<Lesson
         more.retain(|lesson| lessons.iter().all(|earlier| earlier.id != lesson.id));
         lessons.append(&mut more);
     }
+    refuse_taken_pages(&lessons)?;
     mark_outdated(&mut lessons);
     link_course(&mut lessons);
     for lesson in &lessons {
@@ -40,6 +41,17 @@ fn read(folder: &Folder) -> Result<Vec<Lesson>, String> {
         lessons.push(lesson);
     }
     Ok(lessons)
+}
+
+/// The page of a lesson `x-teacher` would replace the teacher's sheet of `x`.
+fn refuse_taken_pages(lessons: &[Lesson]) -> Result<(), String> {
+    let has_sheet = |id: &&str| lessons.iter().any(|l| l.id == *id && l.report.is_none());
+    match lessons.iter().filter_map(|lesson| lesson.id.strip_suffix("-teacher")).find(has_sheet) {
+        Some(id) => Err(format!(
+            "The id `{id}-teacher` is the address of the teacher's sheet for `{id}`. Choose another id."
+        )),
+        None => Ok(()),
+    }
 }
 
 /// Tells each outdated edition which one is the newest.

@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::boot_tags::Release;
 use super::files::{Files, integrity, versioned};
+use super::pages::NOT_FOUND;
 use super::scripts::IMPORTED;
 
 const WORKER: &str = "service-worker.js";
@@ -12,7 +13,9 @@ const NO_RELEASE: &str = r#"{ id: "", files: {} }"#;
 
 /// Whether a reader without a network can do without this file.
 pub fn stays_online(name: &str) -> bool {
-    name.starts_with("evidence/") || name.ends_with(".png") || [WORKER, "boot.mjs"].contains(&name)
+    name.starts_with("evidence/")
+        || name.ends_with(".png")
+        || [WORKER, NOT_FOUND, "boot.mjs"].contains(&name)
 }
 
 /// Writes the list into the worker. `files` must be complete.

@@ -52,7 +52,7 @@ test("own words stay text, Back and Change return to a question, and the stateme
   await tab.getByRole("button", { name: "Copy the statement" }).click();
   await tab.getByText("Copied as Markdown.").waitFor();
   const copied = await tab.evaluate(() => navigator.clipboard.readText());
-  assert.match(copied, /^## A lock in etcd.*<b>ship<\/b> & bill.*Data can be lost.*- \[ \] To do: Make the release/s);
+  assert.match(copied, /^## A lock in etcd.*\\<b\\>ship\\<\/b\\> \\& bill.*Data can be lost.*- \[ \] To do: Make the release/s);
   await tab.goBack();
   await heading(tab).getByText(/^Would you notice/).waitFor();
   await tab.getByRole("link", { name: /^Change: One worker overwrites/ }).click();

@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use lockscope_site::Preview;
 use lockscope_site::files::content_hash;
+use lockscope_site::pages::NOT_FOUND;
 use serde_json::json;
 
 /// The script that reloads a page.
@@ -80,7 +81,7 @@ impl LiveSite {
     }
 
     fn news(&self, path: &str) -> String {
-        let page = self.page(path);
+        let page = self.page(path).or_else(|| self.page(NOT_FOUND));
         let version = page.as_ref().map(Page::version);
         let mut problems = self.newest().problems.clone();
         problems.extend(page.and_then(|page| page.problem));
