@@ -17,21 +17,25 @@ jobs:
     strategy:
       matrix:
         # An older Linux gives a program that runs on more systems.
-        os: [ubuntu-22.04, macos-latest, windows-latest]
+        # macos-latest is ARM. GitHub offers macos-15-intel until August 2027 (actions/runner-images#13045).
+        os: [ubuntu-24.04, macos-latest, macos-15-intel, windows-latest]
     runs-on: ${{ matrix.os }}
     steps:
       - run: git config --global core.autocrlf false
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: The tag is the version, and the version has its upgrade notes
         run: |
           grep -x "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
           grep -x "## ${GITHUB_REF_NAME#v}" docs/upgrading.md
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 22
       # Installs the toolchain of rust-toolchain.toml.
       - run: rustup toolchain install
       - run: cargo --locked xtask package
+        env:
+          # `lockscope new` writes this address into a teacher's workflow.
+          LOCKSCOPE_DOWNLOADS: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
       - name: Only Linux supplies the site
         if: runner.os != 'Linux'
         run: rm target/packages/lockscope-site-*
@@ -42,11 +46,11 @@ jobs:
 
   draft:
     needs: package
-    runs-on: ubuntu-22.04
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: actions/download-artifact@v4
         with:
           path: packages

@@ -14,13 +14,16 @@ pub const HELP: &str = "\
 lockscope new [FOLDER]
 lockscope new FOLDER/NN-ID.md
 
-Starts a folder with a course file and a first lesson. [my-lessons]
+Starts a folder with a course file, a first lesson and a workflow for GitHub Pages. [my-lessons]
 With a name that ends in .md, writes one more lesson. NN orders the lessons, and ID names this one.
 The command never replaces a file.
 ";
 
 const COURSE: &str = include_str!("template/course.toml");
 const LESSON: &str = include_str!("template/lesson.md");
+const WORKFLOW: &str = include_str!("template/pages.yml");
+/// Where this release's files can be downloaded. Only the release workflow knows that.
+const DOWNLOADS: Option<&str> = option_env!("LOCKSCOPE_DOWNLOADS");
 /// The id in the template, and the name of a new folder's lesson.
 const ID: &str = "slow-deposit";
 
@@ -40,7 +43,15 @@ fn create(path: &Path) -> Result<String, String> {
         (folder.unwrap_or(Path::new(".")), vec![(path.to_owned(), lesson_named(path)?)])
     } else {
         let lesson = (path.join(format!("01-{ID}.md")), LESSON.into());
-        (path, vec![lesson, (path.join("course.toml"), COURSE.into())])
+        let mut files = vec![lesson, (path.join("course.toml"), COURSE.into())];
+        // A repository may have these already. Git must not change line ends, because browsers check each file's hash.
+        let for_github = [
+            (".github/workflows/pages.yml", workflow(DOWNLOADS)),
+            (".gitattributes", "site/** -text\n".into()),
+        ];
+        let for_github = for_github.map(|(name, text)| (path.join(name), text));
+        files.extend(for_github.into_iter().filter(|(file, _)| !file.exists()));
+        (path, files)
     };
     if let Some((file, _)) = files.iter().find(|(file, _)| file.exists()) {
         let another = folder.join("02-my-lesson.md");
@@ -50,9 +61,10 @@ fn create(path: &Path) -> Result<String, String> {
             quoted(&another)
         ));
     }
-    fs::create_dir_all(folder).map_err(about(folder))?;
     let mut out = String::new();
     for (file, text) in files {
+        let parent = file.parent().unwrap_or(folder);
+        fs::create_dir_all(parent).map_err(about(parent))?;
         fs::write(&file, text).map_err(about(&file))?;
         out += &format!("Wrote {}\n", file.display());
     }
@@ -61,8 +73,16 @@ fn create(path: &Path) -> Result<String, String> {
         + &format!(
             "\nSee it, and change it in any text editor:  lockscope serve {folder}\n\
              Make a site of it:                         lockscope build {folder} --out site\n\
+             Put it on GitHub Pages:                    lockscope help hosting\n\
              Read the guide:                            lockscope help own-lessons\n"
         ))
+}
+
+/// The workflow builds with this version of the program, if GitHub can download it.
+fn workflow(downloads: Option<&str>) -> String {
+    let version = env!("CARGO_PKG_VERSION");
+    let zip = downloads.map(|folder| format!("{folder}/lockscope-{version}-linux-x86_64.zip"));
+    WORKFLOW.replacen("PROGRAM: \"\"", &format!("PROGRAM: \"{}\"", zip.unwrap_or_default()), 1)
 }
 
 /// The template with the id that this file's name asks for.
@@ -75,4 +95,16 @@ fn lesson_named(path: &Path) -> Result<String, String> {
         ));
     }
     Ok(LESSON.replacen(ID, id, 1))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::workflow;
+
+    #[test]
+    fn a_released_program_names_its_own_zip_in_the_workflow() {
+        let zip = concat!("lockscope-", env!("CARGO_PKG_VERSION"), "-linux-x86_64.zip");
+        let line = format!("PROGRAM: \"https://example.org/v/{zip}\"");
+        assert!(workflow(Some("https://example.org/v")).contains(&line));
+    }
 }

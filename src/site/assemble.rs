@@ -43,6 +43,12 @@ impl Site {
         Outline::new(Base { files, unwritten: Unwritten::default() }, folder, built_in)?.write()
     }
 
+    /// Gives the site a public address, unless its course names one.
+    #[doc(hidden)]
+    pub fn default_address(&mut self, address: String) {
+        self.layout.course.address.get_or_insert(address);
+    }
+
     /// Connects the pages to the program, whose files must be among the site's by now.
     /// With `offline`, a browser saves the site. It then shows a change only at its second visit.
     ///

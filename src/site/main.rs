@@ -63,6 +63,9 @@ fn site(
     if let Some(previews) = previews {
         read_folder(previews.as_ref(), "previews/", &mut site.files)?;
     }
+    if let Some(address) = env::var("LOCKSCOPE_ADDRESS").ok().filter(|text| !text.is_empty()) {
+        site.default_address(address);
+    }
     site.finish(&compiled.program, offline)?;
     Ok(site.files)
 }

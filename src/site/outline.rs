@@ -30,7 +30,7 @@ pub struct Outline {
 
 /// What the pages' tags need to know of a site, besides its lessons.
 pub(crate) struct Layout {
-    course: Course,
+    pub course: Course,
     tools: Tools,
     problems: Vec<Problem>,
     playground: Option<Playground>,
