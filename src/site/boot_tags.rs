@@ -13,7 +13,7 @@ use super::playground::{PACKED, Playground};
 use super::program::{Program, WORKBENCH};
 use super::scripts::Imports;
 use super::tools::{self, CHEAT_SHEET, Tools};
-use crate::pages::{BUILD_TAGS, Tool, html};
+use crate::pages::{BUILD_TAGS, HAND_OUTS, Tool, html};
 
 /// What the tags say.
 pub struct Release<'r> {
@@ -111,6 +111,7 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
     let page = id.and_then(|id| release.page(id));
     match path {
         "index.html" => tags(release, None, files),
+        _ if path.starts_with(HAND_OUTS) => worksheet_tags(files),
         CHEAT_SHEET => tool_style(""),
         _ if path == Tool::Advisor.page() => own_script("advisor.js", "advisor-rules.js"),
         _ if path == Tool::Interview.page() => own_script("interview.js", "interview-rules.js"),
@@ -120,6 +121,14 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
         }
         _ => tags(release, page.as_ref(), files),
     }
+}
+
+fn worksheet_tags(files: &Files) -> Result<String, String> {
+    let address = |name| versioned(name, files).map(|address| format!("../{address}"));
+    let style =
+        Element::new("link").with("rel", "stylesheet").with("href", address("worksheet.css")?);
+    let script = Element::new("script").with("defer", "").with("src", address("worksheet.js")?);
+    Ok(html(&style) + &html(&script))
 }
 
 fn meta(kind: &'static str, name: &str, content: &str) -> Element {

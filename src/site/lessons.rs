@@ -98,8 +98,8 @@ impl Packed {
     }
 }
 
-/// Adds each lesson's static page `lessons/ID.html`, its teacher's sheet `lessons/ID-teacher.html`
-/// and the picture on its card.
+/// Adds each lesson's static page `lessons/ID.html`, its teacher's sheet `lessons/ID-teacher.html`,
+/// its hand-out and the picture on its card.
 pub fn add_pages(lessons: Vec<Lesson>, unwritten: &mut Unwritten) {
     for lesson in lessons.into_iter().map(Arc::new) {
         let stem = lesson.stem();
@@ -107,8 +107,10 @@ pub fn add_pages(lessons: Vec<Lesson>, unwritten: &mut Unwritten) {
             let (path, lesson) = (pages::card_picture_file(&lesson), lesson.clone());
             unwritten.add(path, move |_| Ok(pages::card_picture(&lesson)));
         }
-        // A case is for self-study, so it has no teacher's sheet.
+        // A case is for self-study, so it has no hand-out and no teacher's sheet.
         if lesson.report.is_none() {
+            let (path, own) = (pages::worksheet_file(&lesson), lesson.clone());
+            unwritten.add(path, move |shell| Ok(pages::worksheet_page(&own, shell)));
             let lesson = lesson.clone();
             unwritten.add(format!("lessons/{stem}-teacher.html"), move |shell| {
                 Ok(pages::teacher_page(&lesson, shell))

@@ -137,7 +137,7 @@ test("the pages of paper do not cut a picture, and answers are not on the page o
   assert.deepEqual(await rules(".handout .leaf", "breakBefore"), ["page"]);
 }));
 
-test("Share prints the hand-out and leads to the teacher’s sheet", page(async ({ open }) => {
+test("Share prints the long form and leads to the teacher’s sheet", page(async ({ open }) => {
   const tab = await open("#/lesson/break-it");
   // The browser captures the page right after `beforeprint`. No task runs in between.
   await tab.evaluate(() => {
@@ -150,7 +150,7 @@ test("Share prints the hand-out and leads to the teacher’s sheet", page(async 
   await tab.getByRole("button", { name: "Share" }).click();
   const sheet = tab.getByRole("link", { name: "Teacher’s sheet" });
   assert.equal(below(await sheet.getAttribute("href")), "lessons/break-it-teacher.html");
-  await tab.getByRole("button", { name: "Print hand-out" }).click();
+  await tab.getByRole("button", { name: "Print the long form" }).click();
   const frames = await tab.evaluate(() => globalThis.printed);
   assert.ok(frames > 0, `the hand-out is there in time: ${frames}`);
   assert.equal(await tab.locator(".handout").count(), 0);

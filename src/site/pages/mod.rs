@@ -13,6 +13,7 @@ mod start_page;
 mod static_page;
 mod teacher;
 pub mod tools;
+mod worksheet;
 
 pub use card_picture::{card_picture, card_picture_file};
 pub use course::{Course, Tool};
@@ -27,3 +28,4 @@ pub(crate) use start_page::navigation_with;
 pub use start_page::{navigation, start_page, start_page_with};
 pub use static_page::{BUILD_TAGS, Shell};
 pub use teacher::{teacher, teacher_page};
+pub(crate) use worksheet::{HAND_OUTS, worksheet_file, worksheet_page};

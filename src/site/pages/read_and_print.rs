@@ -19,10 +19,11 @@ use lockscope_lesson::{Lesson, RaceSearch, Standings};
 use super::opening::{Opening, first_screen, trouble_note};
 use super::static_page::{Shell, document, header_with_search, page};
 use super::teacher::TEACHER;
+use super::worksheet::{HAND_OUT, worksheet_file};
 
 const RECALL: &str = "Answer first, then look";
 const OPEN: &str = "Open the simulation";
-const PRINT_NOTE: &str = "Print this page (Ctrl+P or ⌘P) to get a hand-out with room to draw.";
+const PRINT_NOTE: &str = "Print this page (Ctrl+P or ⌘P) to get the whole lesson with its answers.";
 const NO_SCRIPTS: &str =
     "With JavaScript switched on, this lesson is a simulation that you can change.";
 const OPEN_RACE: &str = "Change these faults in the simulation";
@@ -97,8 +98,9 @@ fn ways(lesson: &Lesson) -> Element {
     let open =
         said("a", "open needs-program", OPEN).with("href", address(lesson, opening_link(lesson)));
     let teacher = said("a", "", TEACHER).with("href", format!("{}-teacher.html", lesson.stem()));
+    let short = said("a", "", HAND_OUT).with("href", format!("../{}", worksheet_file(lesson)));
     tag("p", "ways screen", [open])
-        .holding(lesson.report.is_none().then_some(teacher))
+        .holding([short, teacher].into_iter().filter(|_| lesson.report.is_none()))
         .holding([said("span", "", PRINT_NOTE), said("noscript", "", NO_SCRIPTS)])
 }
 

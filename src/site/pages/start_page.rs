@@ -13,6 +13,7 @@ use super::card_picture::{HEIGHT, card_picture_file};
 use super::course::{Course, Group, LearningPath, Tool};
 use super::html::html;
 use super::teacher::TEACHER;
+use super::worksheet::worksheet_file;
 
 const TITLE: &str = "Break a distributed lock";
 const LEAD: &str = "Pause a client or cut a link. Does the lock still protect the data?";
@@ -20,7 +21,7 @@ const CASES: &str = "Cases from real software";
 const CASES_LEAD: &str = "Each case retells a public bug report, incident or question as a run \
     that you can change. The cases are grouped by cause.";
 const TEACHERS_LEAD: &str = "Each lesson comes with a projector view, a teacher’s script and a \
-    printable hand-out. In a lesson, “Share” copies it for a course page.";
+    hand-out of two pages. In a lesson, “Share” copies it for a course page.";
 const PROBLEMS: &str = "Write the lock yourself";
 const PROBLEMS_LEAD: &str = "You write a few lines, and an adversary attacks them with pauses, \
     crashes and lost messages.";
@@ -198,6 +199,7 @@ fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson]) -> Element {
     let lessons = lessons.iter().map(|lesson| {
         row(lesson).holding([
             labelled(lesson_link(lesson, true), PRESENT, lesson),
+            hand_out_link(lesson),
             teacher_link(lesson),
             labelled(text_link(lesson), READ, lesson),
         ])
@@ -265,8 +267,9 @@ fn tool_cards(group: &Group, tools: &[Tool]) -> impl Iterator<Item = Element> {
 }
 
 fn class_card(lesson: &Lesson) -> Element {
-    card(with_picture(lesson, true), &lesson.title, &lesson.hook, minutes(&[lesson]))
-        .holding([teacher_link(lesson).with("class", "card-more")])
+    card(with_picture(lesson, true), &lesson.title, &lesson.hook, minutes(&[lesson])).holding(
+        [hand_out_link(lesson), teacher_link(lesson)].map(|a| a.with("class", "card-more")),
+    )
 }
 
 fn card(link: Element, title: &str, hook: &str, facts: String) -> Element {
@@ -287,6 +290,10 @@ fn lesson_link(lesson: &Lesson, present: bool) -> Element {
     let link = Link { lesson: lesson.id.clone(), present, ..Link::default() };
     let href = format!("lessons/{}", link.write_for_page());
     tag("a", "", []).with("href", href).with("data-lesson", &lesson.id)
+}
+
+fn hand_out_link(lesson: &Lesson) -> Element {
+    labelled(tag("a", "", []).with("href", worksheet_file(lesson)), "Hand-out", lesson)
 }
 
 fn teacher_link(lesson: &Lesson) -> Element {

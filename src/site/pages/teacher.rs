@@ -12,10 +12,10 @@ use lockscope_lesson::{Answer, BASE, Beat, Cue, Lesson, Predict, anchor, mistake
 use lockscope_narrate as narrate;
 
 use super::static_page::{Shell, page};
+use super::worksheet::{self, HAND_OUT, worksheet_file};
 
 pub(super) const TEACHER: &str = "Teacher’s sheet";
 const ON_THE_WALL: &str = "Present the lesson";
-const FOR_THE_CLASS: &str = "Hand-out to print";
 const SCRIPT: &str = "What to say, in three minutes";
 const MINUTE: &str = "Minute";
 const SAY_THIS: &str = "What to say and show";
@@ -74,7 +74,7 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
         .holding([said("p", "say", &lesson.say), heading(MOMENTS), sheet.moments()])
         .holding(real_server::section(lesson))
         .holding(handout::sources(prose))
-        .holding([handout::to_draw(picture)])
+        .holding([worksheet::answers(lesson, runs), handout::to_draw(picture)])
         .holding(cards::to_cut(lesson))
 }
 
@@ -87,8 +87,8 @@ impl TeacherSheet<'_> {
     /// Links to the lesson’s class view and to its hand-out.
     fn ways(&self) -> Element {
         let wall = address(self.lesson, Link { present: true, ..run_link(self.lesson, BASE) });
-        let leaf = format!("{}.html", self.lesson.stem());
-        tag("p", "ways", [link(&wall, ON_THE_WALL), plain(" · "), link(&leaf, FOR_THE_CLASS)])
+        let leaf = format!("../{}", worksheet_file(self.lesson));
+        tag("p", "ways", [link(&wall, ON_THE_WALL), plain(" · "), link(&leaf, HAND_OUT)])
     }
 
     fn script(&self) -> Element {

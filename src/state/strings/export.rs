@@ -9,7 +9,9 @@ pub const COPY_MERMAID: &str = "Copy as Mermaid";
 pub const SAVE_SVG: &str = "Download picture (SVG)";
 pub const SAVE_JSON: &str = "Download run (JSON)";
 pub const SAVE_MARKDOWN: &str = "Download report (Markdown)";
-pub const PRINT: &str = "Print hand-out";
+pub const PRINT: &str = "Print the long form";
+#[doc(hidden)]
+pub const HAND_OUT: &str = "Hand-out, two pages";
 pub const COPY_FRAME: &str = "Copy for a course page";
 pub const FRAME_COPIED: &str =
     "Copied. Paste it into the HTML of your course page. Phones need a height of 500 or more.";

@@ -87,10 +87,10 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
                 </button>
             </div>
             <h3>{ strings::FOR_A_CLASS }</h3>
+            { class_links(state) }
             <div class="row">
                 <button type="button" class="plain" onclick={print}>{ strings::PRINT }</button>
             </div>
-            { class_links(state) }
         </Dialog>
     }
 }
@@ -101,6 +101,11 @@ fn class_links(state: &State) -> Html {
     html! {
         if state.own_file.is_none() && site::is_built(&stem) && !state.is_sandbox() {
             <div class="row">
+                if state.lesson.report.is_none() {
+                    <a href={site::file_url(&format!("handouts/{stem}.html"))}>
+                        { strings::HAND_OUT }
+                    </a>
+                }
                 <a href={site::file_url(&format!("lessons/{stem}.html#read"))}>
                     { strings::READ_AS_TEXT }
                 </a>
