@@ -54,6 +54,7 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
         "Home" => return act(Action::Playback(PlaybackAction::Start)),
         "End" => return act(Action::Playback(PlaybackAction::End)),
         " " => return Some(KeyCommand::Main),
+        "PageDown" if leads_class_on(state) => return Some(KeyCommand::Main),
         // In the workbench these keys scroll.
         "PageDown" if !state.workbench => return act(Action::Story(StoryAction::Next)),
         "PageUp" if !state.workbench => return act(Action::Story(StoryAction::Back)),
@@ -77,6 +78,13 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
         return act(Action::Answer(AnswerAction::Guess(answer)));
     }
     tool_for(key, state)
+}
+
+/// Whether a class has reached the summary, and another lesson follows. A remote control has no Space.
+fn leads_class_on(state: &State) -> bool {
+    state.presenter.present
+        && state.lesson.next.is_some()
+        && state.story.slide == state.story.script.end
 }
 
 /// The single-character shortcuts for the tools.

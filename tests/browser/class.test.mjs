@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RACE, button, openLesson, sideways, stage, step } from "./lesson_page.mjs";
-import { focusIs, go, page, running } from "./lib.mjs";
-import { eachSlide, nextSlide, reaches, slide } from "./story.mjs";
+import { RACE, button, dialog, openLesson, sideways, stage, step } from "./lesson_page.mjs";
+import { focusIs, go, page, running, sample, shot } from "./lib.mjs";
+import { LESSON_IDS, eachSlide, nextSlide, openToday, reaches, slide } from "./story.mjs";
 
 /** The font size of every visible word. In a diagram it includes the scale. */
 function letterSizes() {
@@ -96,4 +96,38 @@ test("a remote control ends a vote from its field, and the hands are sent nowher
   assert.equal(await nextSlide(tab), "answer.3");
   assert.deepEqual(await tab.locator(".hands b").allInnerTexts(), ["12", "9"]);
   assert.deepEqual(trouble.requests.slice(before).filter((url) => !url.includes("favicon")), []);
+}));
+
+const PROJECTOR = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" };
+
+test("a remote control goes through the class path, and stops at its last summary", page(async ({ open }) => {
+  const tab = await openToday(open, "#/path/class", PROJECTOR);
+  await shot(tab, "class-path");
+  await tab.locator(".card-link:visible").first().click();
+  for (const id of ["break-it", "fencing-tokens"]) {
+    await tab.waitForURL(new RegExp(`${id}.*present=1`));
+    await running(tab);
+    await eachSlide(tab, (part) => shot(tab, `class-${id}-${part}`));
+    await tab.keyboard.press("PageDown");
+  }
+  assert.equal(await slide(tab), "story.end");
+  await button(tab, "Share").click();
+  await dialog(tab).getByRole("link", { name: /^Hand-out/ }).waitFor();
+}));
+
+test("on a projector the picture has most of the width, and the words need no scrolling", page(async ({ open }) => {
+  const tab = await openToday(open, "", PROJECTOR);
+  const faults = [];
+  for (const id of sample(LESSON_IDS, 5, 0)) {
+    await go(tab, `#/lesson/${id}?present=1`);
+    await eachSlide(tab, async (part) => {
+      // The counts become bars on the next slide.
+      for (const field of await tab.locator(".answer input").all()) await field.fill("12");
+      const [share, hidden] = await tab.locator("#words").evaluate((words) => [
+        document.querySelector(".stage").offsetWidth / innerWidth, words.scrollHeight - words.clientHeight,
+      ]);
+      if (share <= 0.5 || (hidden > 8 && part !== "story.end")) faults.push(`${id}, ${part}: ${share} of the width, ${hidden} px hidden`);
+    });
+  }
+  assert.deepEqual(faults, []);
 }));

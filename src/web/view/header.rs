@@ -30,7 +30,6 @@ pub fn header(rest: Html) -> Html {
 /// The header of a lesson.
 pub fn lesson_header(props: &StateProps) -> Html {
     let StateProps { state, to } = props;
-    let share = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Share))));
     let present = on_click(to, Action::Present(PresentAction::Enter));
     let workbench = on_click(to, Action::Page(PageAction::Workbench(!state.workbench)));
     header(html! {
@@ -44,11 +43,19 @@ pub fn lesson_header(props: &StateProps) -> Html {
                 }
             </span>
             { picture_button(props) }
-            <button type="button" class="quietly" aria-haspopup="dialog" onclick={share}>
-                { strings::OPEN_SHARE }
-            </button>
+            { share_button("quietly", props) }
             <button type="button" class="quietly" onclick={present}>{ strings::PRESENT }</button>
             { toggle(strings::WORKBENCH_SWITCH, state.workbench, workbench) }
         </>
     })
+}
+
+/// The button that opens the share dialog.
+pub fn share_button(class: &'static str, props: &StateProps) -> Html {
+    let onclick = on_click(&props.to, Action::Page(PageAction::Dialog(Some(DialogKind::Share))));
+    html! {
+        <button type="button" {class} aria-haspopup="dialog" {onclick}>
+            { strings::OPEN_SHARE }
+        </button>
+    }
 }

@@ -11,6 +11,7 @@ use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::{built, site};
 use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::threshold::shortest_pause_button;
+use crate::view::header::share_button;
 use crate::view::workbench::tasks::task_links;
 
 /// The slide.
@@ -29,6 +30,8 @@ pub fn story_end(props: &StateProps) -> Html {
     let links = deeper.iter().map(|slide| link(slide, &state.slide_title(slide.content)));
     let recall =
         lesson.recall.iter().map(|r| folded(&r.question, html! { <p>{ isolated(&r.answer) }</p> }));
+    let in_class = state.presenter.present;
+    let kicker = if in_class { strings::SUMMARY } else { strings::IN_AN_INTERVIEW };
     let say = html! { <p class="feedback">{ isolated(&lesson.say) }</p> };
     let remember = html! {
         <div class="prose">
@@ -39,7 +42,7 @@ pub fn story_end(props: &StateProps) -> Html {
     html! {
         <div class="story-end">
             if let Some(ask) = &lesson.ask {
-                <p class="quiet">{ strings::IN_AN_INTERVIEW }</p>
+                <p class="quiet">{ kicker }</p>
                 <h1>
                     <q>{ isolated(ask) }</q>
                 </h1>
@@ -70,6 +73,8 @@ pub fn story_end(props: &StateProps) -> Html {
             <div class="ways-on">
                 { shortest_pause_button(props) }
                 { link(&script.slides[0], strings::START_OVER) }
+                // The class view has no header.
+                if in_class { { share_button("link", props) } }
             </div>
         </div>
     }
