@@ -50,7 +50,7 @@ impl Site {
     }
 
     /// Connects the pages to the program, whose files must be among the site's by now.
-    /// With `offline`, a browser saves the site. It then shows a change only at its second visit.
+    /// With `offline`, a browser saves the site.
     ///
     /// # Errors
     /// The base lacks a file.

@@ -8,8 +8,8 @@ use crate::boot_tags;
 use crate::outline::Outline;
 use crate::program::Program;
 
-/// An outline that writes its pages on request. Browsers do not save it, because a saved copy would
-/// hide the next change.
+/// An outline that writes its pages on request. Browsers do not save it, because saving would
+/// write every page.
 pub struct Preview {
     outline: Outline,
     program: Program,

@@ -10,7 +10,7 @@ import { spec } from "node:test/reporters";
 
 /** These take longest. They start first, so that no core idles at the end. */
 const SLOW = [
-  "accessibility", "playground", "webkit", "geometry", "cluster_layout", "cluster", "firefox", "touch", "offline", "keyboard", "saved_work", "story", "workbench",
+  "accessibility", "playground", "webkit", "geometry", "cluster_layout", "cluster", "firefox", "touch", "offline", "hosting", "keyboard", "saved_work", "story", "workbench",
   "problem", "drag", "frame", "chromium", "home", "perspective", "debate", "shortcuts", "print", "determinism", "sweep", "startup",
 ];
 /** Tests often wait for the page's timers, so two processes for each core keep every core busy. */

@@ -1,41 +1,15 @@
 // The installed program, alone in an empty folder: it serves the page, and makes a site of one's own lessons.
 
 import assert from "node:assert/strict";
-import { execFile, spawn } from "node:child_process";
-import { once } from "node:events";
-import { copyFile, mkdtemp, readFile, readdir, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { promisify } from "node:util";
-import { binary } from "./cli.mjs";
+import { installed } from "./installed.mjs";
 import { verdict } from "./lesson_page.mjs";
 import { page, running, serveDist, shot } from "./lib.mjs";
 import { main, reaches, words } from "./story.mjs";
 
 const LESSON = "my-lessons/01-slow-deposit.md";
-
-/** Copies the program into an empty folder. */
-async function installed(t) {
-  const cwd = await mkdtemp(join(tmpdir(), "lockscope-installed-"));
-  const program = join(cwd, "lockscope");
-  await copyFile(binary(), program);
-  t.after(() => rm(cwd, { recursive: true, force: true }));
-  return {
-    path: (name) => join(cwd, name),
-    lockscope: (...args) => promisify(execFile)(program, args, { cwd }),
-    change: async (name, from, to) => writeFile(join(cwd, name), (await readFile(join(cwd, name), "utf8")).replace(from, to)),
-    async serve(...args) {
-      const server = spawn(program, ["serve", ...args, "--port", "0"], { cwd, stdio: ["ignore", "pipe", "ignore"] });
-      t.after(() => server.kill());
-      for (let said = ""; ;) {
-        said += await once(server.stdout, "data");
-        if (/http:\S+\s/.test(said)) return /http:\S+/.exec(said)[0];
-      }
-    },
-  };
-}
 
 test("a folder of one's own lessons reloads on save, and shows its mistakes", page(async ({ open, t }) => {
   const { lockscope, serve, change } = await installed(t);
@@ -100,3 +74,41 @@ test("the built-in lessons are served beside one's own, and run by their names",
   await tab.locator('.card-link[data-lesson="redlock"]').first().click();
   await tab.locator(".stage[data-run-hash]").waitFor();
 }));
+
+test("a renamed lesson leaves a page that leads on, and that reloads when the lesson is back", page(async ({ open, trouble, t }) => {
+  const { lockscope, serve, path } = await installed(t);
+  await lockscope("new");
+  await lockscope("new", "my-lessons/02-second.md");
+  const url = await serve("my-lessons");
+  const tab = await open("lessons/slow-deposit.html", { url });
+  await rename(path(LESSON), path("away.md"));
+  await tab.locator(`a[href="${url}index.html"]`, { hasText: "All lessons" }).waitFor();
+  await rename(path("away.md"), path(LESSON));
+  await main(tab).waitFor();
+  // The browser logs the missing page.
+  trouble.errors.length = 0;
+}));
+
+test("a build takes the folder that it runs in, and replaces nothing without a word", async (t) => {
+  const { lockscope, inFolder, change, path } = await installed(t);
+  const build = () => inFolder("my-lessons", "build");
+  const inSite = (name) => path(`my-lessons/site/${name}`);
+  await lockscope("new");
+  await rename(path("my-lessons/course.toml"), path("my-lessons/Course.TOML"));
+  assert.match((await build()).stdout, /^Wrote 1 lesson /);
+  assert.match(await readFile(inSite("index.html"), "utf8"), /<title>My course/);
+
+  await writeFile(inSite("style.css"), "mine");
+  assert.match((await build()).stderr, /^[^\n]*style.css was changed after the last build[^\n]*\n$/);
+
+  // Version 0.2.0 listed no hashes and wrote no 404.html, so a teacher may have added one.
+  await change("my-lessons/site/.lockscope-files", /^404.html.*\n|\t.*/gm, "");
+  await writeFile(inSite("404.html"), "mine");
+  assert.equal((await build()).stderr, "");
+  assert.equal(await readFile(inSite("404.html"), "utf8"), "mine");
+
+  await rm(inSite(".lockscope-files"));
+  await assert.rejects(build(), { code: 2, stderr: /lacks the hidden file .lockscope-files/ });
+  await lockscope("new", "my-lessons/02-slow-deposit-teacher.md");
+  await assert.rejects(build(), { code: 1, stderr: /`slow-deposit-teacher` is the address of the teacher's sheet/ });
+});

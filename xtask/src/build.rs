@@ -41,7 +41,7 @@ pub fn write_sites(profile: Profile, options: &[&str]) -> Result<PathBuf, String
         command.arg(what).arg(profile.bundle()).arg(lessons).arg(out);
         command
     };
-    // An author who builds again must see the change at the first reload.
+    // The unoptimised program is too large to save after each build.
     let (folder, kind, previews) = match profile {
         Profile::Dev => (dev_page(), "online", None),
         _ => (dist(), "offline", previews(|out| write("previews", "lessons", out))?),

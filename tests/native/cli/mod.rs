@@ -4,6 +4,7 @@ mod attack;
 mod check;
 mod commands;
 mod mistakes;
+mod own_lessons;
 mod serve;
 
 use std::fs;

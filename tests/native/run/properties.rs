@@ -82,6 +82,20 @@ fn seeking_shows_what_a_replay_shows() {
 }
 
 #[test]
+fn an_interval_starts_after_its_grant_and_is_found_from_both_of_its_ends() {
+    for seed in seeds(CASES / 3) {
+        let run = random_case(seed).run();
+        let last = EventId(run.record.events.len() as u32 - 1);
+        for one in run.judgement.intervals.iter().filter(|i| i.kind != IntervalKind::Promise) {
+            assert!(one.from >= run.record.event(one.grant.0).at, "{}", replay_hint(seed));
+            for event in [one.began, one.ended.unwrap_or(last)] {
+                assert!(run.intervals_around(event).contains(one), "{}", replay_hint(seed));
+            }
+        }
+    }
+}
+
+#[test]
 fn time_never_goes_back_and_causes_come_first() {
     for seed in seeds(CASES) {
         let run = random_case(seed).run();
