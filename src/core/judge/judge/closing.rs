@@ -84,21 +84,25 @@ impl Judge {
     fn spans(&mut self, end: Micros) {
         let mut truths: Table<LockId, Vec<Span>> = Table::new();
         let mut orphaned: Table<(LockId, ProcId), Vec<Span>> = Table::new();
+        let mut acquires: Table<(LockId, ProcId), Vec<Span>> = Table::new();
+        for (lock, waits) in &self.acquires {
+            for (client, span) in waits {
+                acquires.entry((*lock, *client)).or_default().push(*span);
+            }
+        }
         // Sort and merge the spans, so that each grant scans only those within its lifetime.
-        self.request_spans.values_mut().for_each(|spans| *spans = union(std::mem::take(spans)));
+        for spans in self.request_spans.values_mut().chain(acquires.values_mut()) {
+            *spans = union(std::mem::take(spans));
+        }
         for (grant, g) in self.grants.iter() {
             let truth = (g.from, g.truth_end.map_or(end, |t| t.0));
             truths.entry(g.lock).or_default().push(truth);
             let key = (g.lock, g.client);
-            let others = self.request_spans.get(&key).map_or(&[][..], |spans| &spans[..]);
-            let first = others.partition_point(|span| span.1 <= truth.0);
-            let its_own = others[first..].iter().take_while(|span| span.0 < truth.1);
-            let mut used: Vec<Span> = its_own.copied().collect();
+            let mut used = meeting(self.request_spans.get(&key), truth);
             // The client waits for this grant until it believes in it. A new request waits for a
             // different grant.
             let until = g.believed.or(g.forgotten).unwrap_or(end);
-            let acquires = self.acquires.get(&g.lock).into_iter().flatten();
-            let own = acquires.filter(|a| a.0 == g.client).map(|a| a.1).collect();
+            let own = meeting(acquires.get(&key), truth);
             used.extend(without(own, vec![(until, end)]));
             let acted = self.belief_spans.get(grant).into_iter().flatten().copied();
             // After the client dies, its grant is orphaned, even if the restarted client asks
@@ -142,4 +146,11 @@ impl Judge {
 /// The start of the first wait that lasts beyond `at`.
 fn first_wait(acquires: &[(ProcId, Span)], at: Micros) -> Option<Micros> {
     acquires.iter().map(|a| a.1).filter(|span| span.1 > at).map(|span| span.0).min()
+}
+
+/// Those of the sorted, separate spans that overlap `span`.
+fn meeting(spans: Option<&Vec<Span>>, span: Span) -> Vec<Span> {
+    let spans = spans.map_or(&[][..], Vec::as_slice);
+    let later = &spans[spans.partition_point(|one| one.1 <= span.0)..];
+    later.iter().take_while(|one| one.0 < span.1).copied().collect()
 }
