@@ -40,6 +40,11 @@ const UNDECIDED = [
     why: "An inline box in tight lines overlaps its neighbours.",
   },
   {
+    where: ".two-pages .side *",
+    keys: OVERLAP,
+    why: "It counts the parts of a picture that its frame cuts off.",
+  },
+  {
     where: ".changed, .tick",
     keys: ["nonBmp"],
     why: "It does not measure a symbol.",

@@ -6,7 +6,9 @@ use std::rc::Rc;
 
 use lockscope_core::run::Run;
 use lockscope_core::sim::EventId;
-use lockscope_diagram::{Element, Picture, Still, StoryLayout, blank, layout_story, still};
+use lockscope_diagram::{
+    Element, Picture, Primitive, Still, StoryLayout, header, layout_story, still,
+};
 use lockscope_documents::prose::{Prose, plain, said, tag};
 use lockscope_documents::questions::{NONE_OF_THESE, PrintedQuestion, decided, shuffled};
 use lockscope_lesson::{BASE, Beat, Lesson, Predict, anchor};
@@ -24,8 +26,8 @@ const TAKEAWAY: &str = "What does this lesson show? Say it in two sentences.";
 const ANSWERS: &str = "Answers to the hand-out";
 
 /// The width and the greatest height of the front's picture, and of one beside a question.
-const LARGE: (i32, i32) = (680, 470);
-const SMALL: (i32, i32) = (440, 330);
+const LARGE: (i32, i32) = (640, 540);
+const SMALL: (i32, i32) = (420, 340);
 /// The greatest height of the drawing's answer, which fits on one page.
 const ANSWER_HEIGHT: i32 = 800;
 /// The lifelines are higher than a page. The style cuts them off.
@@ -59,27 +61,62 @@ impl Stop<'_> {
         anchor(self.run, &self.question?.shown.text).ok()
     }
 
-    /// What the story has said last. A part with a deed asks for a press, which paper cannot take.
-    fn words(&self) -> Element {
+    /// The last parts that the story has told of this run. A deed would lead away from it.
+    fn words(&self, most: usize) -> Element {
         let shown = self.shown();
-        let known = self.beats().filter(|(beat, at)| {
+        let known = Vec::from_iter(self.beats().filter(|(beat, at)| {
             beat.deed.is_none() && *at <= self.event && shown.is_none_or(|shown| *at < shown)
+        }));
+        let last = &known[known.len().saturating_sub(most)..];
+        tag("div", "prose", last.iter().flat_map(|(beat, _)| self.prose(beat)))
+    }
+
+    /// The words on the front. If the story asks right after a deed, the deed's part sets the scene.
+    fn situation(&self) -> Element {
+        let own = self.words(2);
+        let before = self.lesson.story().iter().find_map(|beat| {
+            let deed = beat.deed.as_ref().filter(|deed| deed.variant == self.variant)?;
+            Some((
+                beat,
+                said("p", "", format!("The picture shows the next step: “{}”.", deed.button)),
+            ))
         });
-        let blocks = known.last().map_or(&[][..], |(beat, _)| &beat.blocks);
-        tag("div", "prose", Prose { lesson: self.lesson, links: false }.blocks(blocks))
+        match before.filter(|_| own.children.is_empty()) {
+            Some((beat, step)) => own.holding(self.prose(beat)).holding([step]),
+            None => own,
+        }
+    }
+
+    fn prose(&self, beat: &Beat) -> Vec<Element> {
+        Prose { lesson: self.lesson, links: false }.blocks(&beat.blocks)
+    }
+
+    /// Empty lifelines, under the nodes as the front leaves them.
+    fn lifelines(&self) -> Element {
+        let picture = self.layout(LARGE.0);
+        let lines = picture.lanes.iter().map(|lane| {
+            tag("path", "lifeline", [])
+                .with("d", format!("M{} {}V{BLANK_HEIGHT}", lane.x, picture.header_height))
+        });
+        let nodes = header(&picture, Some(self.run.record.event(self.event).at));
+        tag("svg", "still", lines.chain(nodes.iter().map(Primitive::element)))
+            .with("role", "img")
+            .with("aria-label", "Empty lifelines to draw on")
+            .with("viewBox", format!("0 0 {} {BLANK_HEIGHT}", picture.width))
     }
 
     fn layout(&self, width: i32) -> Picture {
         let told = self.beats().map(|(_, at)| at).chain([self.event]).chain(self.shown()).collect();
-        layout_story(self.run, &StoryLayout { width, height: LARGE.1, tokens: true, told })
+        layout_story(self.run, &StoryLayout { width, height: ANSWER_HEIGHT, tokens: true, told })
     }
 
     /// The run up to an event. A long run loses its beginning.
     fn picture(&self, last: EventId, (width, height): (i32, i32)) -> Element {
         let (mut picture, at) = (self.layout(width), self.run.record.event(last).at);
         // The answer may come in the same instant as the question.
-        let answer = self.shown().filter(|shown| *shown > last);
-        picture.marks.retain(|m| m.from < at || answer.is_none_or(|answer| m.event < answer));
+        if last == self.event {
+            picture.marks.retain(|mark| mark.from < at || mark.event <= last);
+        }
         let top = picture.header_height + (picture.y_of(at) + BELOW - height).max(0);
         still(self.run, &picture, &Still { at: Some(at), top: Some(top), ..Still::default() })
     }
@@ -154,13 +191,11 @@ impl Item<'_> {
                 if number == 1 {
                     return tag("section", "", asked).holding(rules(2));
                 }
-                let words = tag("div", "", [stop.words()]).holding(asked).holding(rules(1));
+                let words = tag("div", "", [stop.words(1)]).holding(asked).holding(rules(1));
                 tag("section", "with-picture", [words, stop.picture(stop.event, SMALL)])
             }
             Item::Draw(stop) => {
-                let lines =
-                    blank(&stop.layout(LARGE.0), BLANK_HEIGHT, "Empty lifelines to draw on");
-                tag("section", "to-draw", [heading, tag("div", "", [lines])])
+                tag("section", "to-draw", [heading, tag("div", "", [stop.lifelines()])])
             }
             Item::Explain(..) => tag("section", "", [heading]).holding(rules(3)),
         }
@@ -188,10 +223,11 @@ pub fn worksheet_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
         let title = tag("div", "side-head", [said("h1", "", &lesson.title), name]);
         let intro = tag("div", "prose", Prose { lesson, links: false }.blocks(&lesson.intro));
         let figure = stop.map(|stop| {
+            let picture = stop.picture(stop.event, LARGE).with("preserveAspectRatio", "xMidYMin");
             let caption = said("figcaption", "quiet", HOW_TO_READ);
-            tag("figure", "", [tag("div", "", [stop.picture(stop.event, LARGE)]), caption])
+            tag("figure", "", [caption, tag("div", "", [picture])])
         });
-        let front = tag("div", "side", [title, intro]).holding(stop.map(Stop::words));
+        let front = tag("div", "side", [title, intro]).holding(stop.map(Stop::situation));
         [front.holding(figure).holding(items.next()), tag("div", "side", items)]
     });
     let link = |words, end| {
