@@ -41,7 +41,7 @@ const UNDECIDED = [
   },
   {
     where: ".two-pages .side *",
-    keys: OVERLAP,
+    keys: [...OVERLAP, "imgNode"],
     why: "It counts the parts of a picture that its frame cuts off.",
   },
   {

@@ -126,7 +126,8 @@ test("on a projector the picture has most of the width, and the words need no sc
       const [share, hidden] = await tab.locator("#words").evaluate((words) => [
         document.querySelector(".stage").offsetWidth / innerWidth, words.scrollHeight - words.clientHeight,
       ]);
-      if (share <= 0.5 || (hidden > 8 && part !== "story.end")) faults.push(`${id}, ${part}: ${share} of the width, ${hidden} px hidden`);
+      // The summary and the points of a debate are long, and may scroll.
+      if (share <= 0.5 || (hidden > 8 && !/^(story\.end|point\.)/.test(part))) faults.push(`${id}, ${part}: ${share} of the width, ${hidden} px hidden`);
     });
   }
   assert.deepEqual(faults, []);

@@ -52,3 +52,10 @@ test("a lesson leads to its hand-out, which a phone can read", page(async ({ ope
   await accessible(tab);
   assert.ok(await sideways(tab) <= 0);
 }));
+
+test("a picture hides an answer that comes in the instant of its question", page(async ({ open }) => {
+  const tab = await openToday(open, "handouts/clocks-lie.html", { started: false });
+  const words = await tab.locator("figure .still").textContent();
+  assert.match(words, /A has it/);
+  assert.doesNotMatch(words, /B has it|expires/);
+}));

@@ -87,8 +87,8 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
                 </button>
             </div>
             <h3>{ strings::FOR_A_CLASS }</h3>
-            { class_links(state) }
             <div class="row">
+                { class_links(state) }
                 <button type="button" class="plain" onclick={print}>{ strings::PRINT }</button>
             </div>
         </Dialog>
@@ -98,23 +98,14 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
 /// Links to the lesson's pages for reading and teaching, if the site has them.
 fn class_links(state: &State) -> Html {
     let stem = state.lesson.stem();
+    let link = |path: String, words: &str| html! { <a href={site::file_url(&path)}>{ words }</a> };
     html! {
         if state.own_file.is_none() && site::is_built(&stem) && !state.is_sandbox() {
-            <div class="row">
-                if state.lesson.report.is_none() {
-                    <a href={site::file_url(&format!("handouts/{stem}.html"))}>
-                        { strings::HAND_OUT }
-                    </a>
-                }
-                <a href={site::file_url(&format!("lessons/{stem}.html#read"))}>
-                    { strings::READ_AS_TEXT }
-                </a>
-                if state.lesson.report.is_none() {
-                    <a href={site::file_url(&format!("lessons/{stem}-teacher.html"))}>
-                        { strings::TEACHER }
-                    </a>
-                }
-            </div>
+            if state.lesson.report.is_none() {
+                { link(format!("handouts/{stem}.html"), strings::HAND_OUT) }
+                { link(format!("lessons/{stem}-teacher.html"), strings::TEACHER) }
+            }
+            { link(format!("lessons/{stem}.html#read"), strings::READ_AS_TEXT) }
         }
     }
 }

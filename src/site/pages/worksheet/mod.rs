@@ -2,16 +2,16 @@
 //!
 //! The front shows a run up to the lesson's first question. On the back, a student draws the rest.
 
+mod stop;
+
 use std::rc::Rc;
 
 use lockscope_core::run::Run;
-use lockscope_core::sim::EventId;
-use lockscope_diagram::{
-    Element, Picture, Primitive, Still, StoryLayout, header, layout_story, still,
-};
+use lockscope_diagram::Element;
 use lockscope_documents::prose::{Prose, plain, said, tag};
 use lockscope_documents::questions::{NONE_OF_THESE, PrintedQuestion, decided, shuffled};
-use lockscope_lesson::{BASE, Beat, Lesson, Predict, anchor};
+use lockscope_lesson::{BASE, Lesson, Predict};
+use stop::{LARGE, SMALL, Stop};
 
 use super::static_page::{Shell, page};
 
@@ -25,108 +25,9 @@ const DRAW_NEXT: &str =
 const TAKEAWAY: &str = "What does this lesson show? Say it in two sentences.";
 const ANSWERS: &str = "Answers to the hand-out";
 
-/// The width and the greatest height of the front's picture, and of one beside a question.
-const LARGE: (i32, i32) = (640, 540);
-const SMALL: (i32, i32) = (420, 340);
-/// The greatest height of the drawing's answer, which fits on one page.
-const ANSWER_HEIGHT: i32 = 800;
-/// The lifelines are higher than a page. The style cuts them off.
-const BLANK_HEIGHT: i32 = 1000;
-/// The room that the newest marks take below their moment.
-const BELOW: i32 = 40;
-
 /// The path of a lesson's hand-out in a site.
 pub fn worksheet_file(lesson: &Lesson) -> String {
     format!("{HAND_OUTS}{}.html", lesson.stem())
-}
-
-/// A run that stops at an event.
-struct Stop<'l> {
-    lesson: &'l Lesson,
-    run: &'l Run,
-    variant: &'l str,
-    event: EventId,
-    question: Option<&'l Predict>,
-}
-
-impl Stop<'_> {
-    /// The story's parts in this run, with their events.
-    fn beats(&self) -> impl Iterator<Item = (&Beat, EventId)> {
-        let own = self.lesson.story().iter().filter(|beat| beat.variant == self.variant);
-        own.filter_map(|beat| Some((beat, anchor(self.run, &beat.at.text).ok()?)))
-    }
-
-    /// The event that answers the question.
-    fn shown(&self) -> Option<EventId> {
-        anchor(self.run, &self.question?.shown.text).ok()
-    }
-
-    /// The last parts that the story has told of this run. A deed would lead away from it.
-    fn words(&self, most: usize) -> Element {
-        let shown = self.shown();
-        let known = Vec::from_iter(self.beats().filter(|(beat, at)| {
-            beat.deed.is_none() && *at <= self.event && shown.is_none_or(|shown| *at < shown)
-        }));
-        let last = &known[known.len().saturating_sub(most)..];
-        tag("div", "prose", last.iter().flat_map(|(beat, _)| self.prose(beat)))
-    }
-
-    /// The words on the front. If the story asks right after a deed, the deed's part sets the scene.
-    fn situation(&self) -> Element {
-        let own = self.words(2);
-        let before = self.lesson.story().iter().find_map(|beat| {
-            let deed = beat.deed.as_ref().filter(|deed| deed.variant == self.variant)?;
-            Some((
-                beat,
-                said("p", "", format!("The picture shows the next step: “{}”.", deed.button)),
-            ))
-        });
-        match before.filter(|_| own.children.is_empty()) {
-            Some((beat, step)) => own.holding(self.prose(beat)).holding([step]),
-            None => own,
-        }
-    }
-
-    fn prose(&self, beat: &Beat) -> Vec<Element> {
-        Prose { lesson: self.lesson, links: false }.blocks(&beat.blocks)
-    }
-
-    /// Empty lifelines, under the nodes as the front leaves them.
-    fn lifelines(&self) -> Element {
-        let picture = self.layout(LARGE.0);
-        let lines = picture.lanes.iter().map(|lane| {
-            tag("path", "lifeline", [])
-                .with("d", format!("M{} {}V{BLANK_HEIGHT}", lane.x, picture.header_height))
-        });
-        let nodes = header(&picture, Some(self.run.record.event(self.event).at));
-        tag("svg", "still", lines.chain(nodes.iter().map(Primitive::element)))
-            .with("role", "img")
-            .with("aria-label", "Empty lifelines to draw on")
-            .with("viewBox", format!("0 0 {} {BLANK_HEIGHT}", picture.width))
-    }
-
-    fn layout(&self, width: i32) -> Picture {
-        let told = self.beats().map(|(_, at)| at).chain([self.event]).chain(self.shown()).collect();
-        layout_story(self.run, &StoryLayout { width, height: ANSWER_HEIGHT, tokens: true, told })
-    }
-
-    /// The run up to an event. A long run loses its beginning.
-    fn picture(&self, last: EventId, (width, height): (i32, i32)) -> Element {
-        let (mut picture, at) = (self.layout(width), self.run.record.event(last).at);
-        // The answer may come in the same instant as the question.
-        if last == self.event {
-            picture.marks.retain(|mark| mark.from < at || mark.event <= last);
-        }
-        let top = picture.header_height + (picture.y_of(at) + BELOW - height).max(0);
-        still(self.run, &picture, &Still { at: Some(at), top: Some(top), ..Still::default() })
-    }
-
-    /// The run up to the last event that the story tells.
-    fn outcome(&self) -> Element {
-        let told = self.beats().map(|(_, at)| at).chain(self.shown()).max();
-        let end = EventId(self.run.record.events.len() as u32 - 1);
-        self.picture(told.filter(|at| *at > self.event).unwrap_or(end), (LARGE.0, ANSWER_HEIGHT))
-    }
 }
 
 /// One numbered thing to do.
@@ -143,19 +44,12 @@ fn with_items<T>(
     render: impl FnOnce(Option<&Stop<'_>>, &[Item<'_>]) -> T,
 ) -> T {
     let asked = PrintedQuestion::of(lesson, runs);
-    let stops = asked.each().filter_map(|(question, run)| {
-        let (variant, event) = (&question.variant, anchor(run?, &question.at.text).ok()?);
-        Some(Stop { lesson, run: run?, variant, event, question: Some(question) })
-    });
+    let stops =
+        asked.each().filter_map(|(question, run)| Stop::at_question(lesson, run?, question));
     let mut stops = Vec::from_iter(stops.take(2));
-    // Without a question, the run stops in the middle of what the story tells about it.
     let variant = lesson.story().first().map_or(BASE, |beat| &beat.variant);
     let run = stops.is_empty().then(|| lesson.compile(variant, &[]).ok().map(Run::of)).flatten();
-    stops.extend(run.as_ref().and_then(|run| {
-        let stop = Stop { lesson, run, variant, event: EventId(0), question: None };
-        let (_, event) = stop.beats().nth(stop.beats().count().saturating_sub(1) / 2)?;
-        Some(Stop { event, ..stop })
-    }));
+    stops.extend(run.as_ref().map(|run| Stop::halfway(lesson, run, variant)));
     let mut items = Vec::from_iter(stops.iter().filter_map(|s| Some(Item::Choose(s, s.question?))));
     // A question from another lesson would need that lesson.
     let recall =
@@ -191,8 +85,8 @@ impl Item<'_> {
                 if number == 1 {
                     return tag("section", "", asked).holding(rules(2));
                 }
-                let words = tag("div", "", [stop.words(1)]).holding(asked).holding(rules(1));
-                tag("section", "with-picture", [words, stop.picture(stop.event, SMALL)])
+                let words = tag("div", "", [stop.words()]).holding(asked).holding(rules(1));
+                tag("section", "with-picture", [words, stop.picture(SMALL)])
             }
             Item::Draw(stop) => {
                 tag("section", "to-draw", [heading, tag("div", "", [stop.lifelines()])])
@@ -222,8 +116,9 @@ pub fn worksheet_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
         let name = tag("p", "because", [plain("Name"), tag("span", "rule", [])]);
         let title = tag("div", "side-head", [said("h1", "", &lesson.title), name]);
         let intro = tag("div", "prose", Prose { lesson, links: false }.blocks(&lesson.intro));
+        let intro = intro.holding(lesson.intro.is_empty().then(|| said("p", "", &lesson.hook)));
         let figure = stop.map(|stop| {
-            let picture = stop.picture(stop.event, LARGE).with("preserveAspectRatio", "xMidYMin");
+            let picture = stop.picture(LARGE).with("preserveAspectRatio", "xMidYMin");
             let caption = said("figcaption", "quiet", HOW_TO_READ);
             tag("figure", "", [caption, tag("div", "", [picture])])
         });
