@@ -127,7 +127,7 @@ let hasOpenedProblem = false;
 function leaveForProblem() {
   hasOpenedProblem = true;
   try {
-    sessionStorage.setItem(KEY, JSON.stringify({ id: begun.id, typed: ownAnswer.value }));
+    siteStorage("session").setItem(KEY, JSON.stringify({ id: begun.id, typed: ownAnswer.value }));
   } catch {
     // The reader then compares from memory.
   }
@@ -135,8 +135,8 @@ function leaveForProblem() {
 
 function returnFromProblem() {
   try {
-    const kept = JSON.parse(sessionStorage.getItem(KEY));
-    sessionStorage.removeItem(KEY);
+    const kept = JSON.parse(siteStorage("session").getItem(KEY));
+    siteStorage("session").removeItem(KEY);
     if (!kept || kept.id !== begun?.id) return;
     ownAnswer.value = kept.typed;
     hasOpenedProblem = true;
