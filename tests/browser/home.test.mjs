@@ -52,7 +52,7 @@ test("the main button is one Tab away, beside the playground or right below it, 
 test("each lesson is one tab stop and links to its bare address", page(async ({ open }) => {
   const tab = await open("", { url });
   await cards(tab).first().focus();
-  for (const card of await cards(tab).all()) {
+  for (const card of await cards(tab).or(tab.locator(".problems a")).all()) {
     assert.ok(await hasFocus(card));
     assert.match(await card.getAttribute("href"), /^lessons\/[a-z0-9-]+\.html$/);
     await tab.keyboard.press("Tab");
