@@ -12,6 +12,7 @@ mod attack;
 mod build;
 mod built_in;
 mod check;
+mod grade;
 mod lesson_args;
 mod lesson_file;
 mod link;
@@ -52,6 +53,7 @@ const COMMANDS: &[Subcommand] = &[
     Subcommand { name: "run", help: run::HELP, run: run::command },
     Subcommand { name: "search", help: search::HELP, run: search::command },
     Subcommand { name: "attack", help: attack::HELP, run: attack::command },
+    Subcommand { name: "grade", help: grade::HELP, run: grade::command },
     Subcommand { name: "sweep", help: sweep::HELP, run: sweep::command },
     Subcommand { name: "race", help: race::HELP, run: race::command },
     Subcommand { name: "check", help: check::HELP, run: check::command },
@@ -68,6 +70,8 @@ lockscope serve [DIR]   Show the lessons in your browser: the built-in ones, or 
 lockscope list          List the built-in lessons and problems.
 lockscope new           Start a folder of your own lessons.
 lockscope build DIR     Make a site of a folder of lessons.
+lockscope grade ASSIGNMENT FOLDER
+                        Grade the homework files of a class.
 
 lockscope run FILE      Run a lesson and print what happens.
 lockscope search FILE   Look for the fewest faults that break a scenario.
@@ -82,7 +86,7 @@ lockscope pack FILE     Print a lesson as the page fetches it.
 lockscope schema        Print the grammar of lessons and edits as JSON.
 lockscope help [PAGE]   Print this text, or a page of the manual: own-lessons, writing, format,
                         settings, programs, assertions, teaching-material, examples,
-                        command-line, hosting, problems, sweeps, model, verdict, upgrading
+                        command-line, homework, hosting, problems, sweeps, model, verdict, upgrading
                         or misconceptions.
 
 `lockscope run --help` says more about one command.

@@ -1,13 +1,15 @@
-// Reads one lesson file. It runs in a worker, so that a long check or a crash leaves the page usable.
+// Reads a lesson file, or homework. It runs in a worker, so that a long check or a crash leaves the page usable.
 
-import start, { read } from "./lockscope.js";
+import start, { read, unpack } from "./lockscope.js";
 
-addEventListener("message", async ({ data: [name, bytes] }) => {
+let started;
+
+addEventListener("message", async ({ data: [name, content] }) => {
   try {
     // Streaming compilation would need a MIME type that some servers do not send.
-    const response = await fetch("lockscope_bg.wasm");
-    await start({ module_or_path: await response.arrayBuffer() });
-    postMessage(read(name, bytes));
+    started ??= start({ module_or_path: fetch("lockscope_bg.wasm").then((response) => response.arrayBuffer()) });
+    await started;
+    postMessage(content.homework ? unpack(name, content.homework) : read(name, content));
   } catch (error) {
     console.error(error);
     postMessage(null);

@@ -55,6 +55,11 @@ impl<'r> Release<'r> {
         }
         let has_id = |lesson: &&Lesson| lesson.id == id;
         let listed = self.lessons.iter().find(has_id);
+        if id == lockscope_homework::PAGE && listed.is_none() {
+            let chunks = self.program.files_of([WORKBENCH].into_iter());
+            let facts = vec![("data-kind", "homework".into())];
+            return Some(ProgramPage { id: id.into(), chunks, facts, preview: None });
+        }
         let lesson =
             self.tools.sandbox.iter().chain(&self.tools.designs).find(has_id).or(listed)?;
         let problem = self.problems.iter().find(|problem| problem.lesson.as_deref() == Some(id));

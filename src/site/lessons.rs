@@ -28,7 +28,8 @@ pub fn pack_lessons(folders: &[&Folder], files: &mut Files) -> Result<Vec<Lesson
     Ok(lessons)
 }
 
-fn read(folder: &Folder) -> Result<Vec<Lesson>, String> {
+/// Each edition of each lesson of a folder.
+pub fn read(folder: &Folder) -> Result<Vec<Lesson>, String> {
     let mut lessons: Vec<Lesson> = Vec::new();
     for name in folder.list()?.lessons {
         let file = folder.shown(&name);

@@ -11,6 +11,7 @@ pub mod bundle;
 mod evidence;
 pub mod files;
 mod folder;
+mod homework;
 pub mod http;
 mod index_page;
 mod lessons;
@@ -31,6 +32,8 @@ pub use assemble::Site;
 pub use base::{Base, Compiled, TRANSCRIPTS};
 pub use boot_tags::preview_file;
 pub use folder::{Folder, Listing};
+#[doc(hidden)]
+pub use lessons::read as read_lessons;
 pub use offline::stays_online;
 pub use outline::Outline;
 pub use playground::read as read_playground;

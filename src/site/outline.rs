@@ -15,7 +15,7 @@ use crate::program::Program;
 use crate::scripts::{self, Imports};
 use crate::tools::{self, Tools};
 use crate::unwritten::Unwritten;
-use crate::{index_page, lessons, problems};
+use crate::{homework, index_page, lessons, problems};
 
 /// A site before any run has been simulated.
 pub struct Outline {
@@ -60,7 +60,9 @@ impl Outline {
         let place = folder.shown(index_page::COURSE);
         let unknown =
             |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.");
-        let warnings = course.unknown_lessons(&lessons).into_iter().map(unknown).collect();
+        let mut warnings =
+            Vec::from_iter(course.unknown_lessons(&lessons).into_iter().map(unknown));
+        warnings.extend(homework::add(&problems, &lessons, &mut files, &mut unwritten));
         // The borrowed causes may name cases that this site lacks, which deserves no warning.
         course.borrow_finding_aids(index_page::course(built_in)?);
         let index = search_index(&course, &lessons, tools.interview.as_ref());

@@ -8,6 +8,10 @@ use super::script::Content;
 use super::{Action, State};
 use crate::strings;
 
+/// The page keeps the query of its address, which names the assignment.
+#[doc(hidden)]
+pub const ASSIGNMENT_ROUTE: &str = "#/lesson/homework";
+
 /// The main button.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MainButton {
@@ -41,6 +45,10 @@ impl State {
         let (label, action) = if self.playback.playing && !self.is_travelling() {
             (strings::STOP_PLAYING.into(), Action::Playback(PlaybackAction::Pause))
         } else if self.has_solved() {
+            if self.is_homework() {
+                let effect = MainEffect::Visit(ASSIGNMENT_ROUTE.into());
+                return MainButton { label: strings::BACK_TO_ASSIGNMENT.into(), effect };
+            }
             self.button_after_task()
         } else if let Some((act, label)) = self.awaited_act() {
             (label, Action::Hand(act, self.head.at))

@@ -1,14 +1,20 @@
 //! State of the learner's tasks: guidance levels, steps, goals and tokens sent by hand.
 
+use std::rc::Rc;
+
 use lockscope_core::run::{EditForm, NodeKind, Run};
 use lockscope_core::sim::Micros;
-use lockscope_lesson::{Assertion, Lesson, LessonTask, Level, SourceText};
+use lockscope_lesson::{Assertion, Lesson, LessonTask, Level, NextLesson, SourceText};
 
 use super::action::TaskAction;
 use super::playhead::Playhead;
 use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::strings;
+
+/// The id of the page that sets, shows and grades assignments.
+#[doc(hidden)]
+pub const HOMEWORK_PAGE: &str = "homework";
 
 /// The spacing between manually sent tokens, so that each has room in the diagram.
 const APART: Micros = Micros::from_secs(1);
@@ -65,6 +71,23 @@ impl State {
             TaskAction::Solve => self.solve(),
             TaskAction::Restart => self.start_task(self.tasks.level),
         }
+    }
+
+    /// Lets a solved task and the story's end lead back to the assignment. Its pages show no
+    /// solution, so the run is the learner's own.
+    #[doc(hidden)]
+    pub fn begin_homework(&mut self) {
+        let next = NextLesson { id: HOMEWORK_PAGE.into(), title: strings::YOUR_ASSIGNMENT.into() };
+        Rc::make_mut(&mut self.lesson).next = Some(next);
+        self.tasks.shown_solution = false;
+    }
+
+    pub(crate) fn is_homework(&self) -> bool {
+        // An author's own lesson may have that id too.
+        self.lesson
+            .next
+            .as_ref()
+            .is_some_and(|next| next.id == HOMEWORK_PAGE && next.title == strings::YOUR_ASSIGNMENT)
     }
 
     /// The task on screen, and its index.

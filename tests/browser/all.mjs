@@ -11,7 +11,7 @@ import { spec } from "node:test/reporters";
 /** These take longest. They start first, so that no core idles at the end. */
 const SLOW = [
   "accessibility", "playground", "webkit", "geometry", "cluster_layout", "cluster", "firefox", "touch", "offline", "hosting", "keyboard", "saved_work", "story", "workbench",
-  "problem", "drag", "frame", "chromium", "home", "perspective", "debate", "shortcuts", "print", "determinism", "sweep", "startup",
+  "problem", "homework", "drag", "frame", "chromium", "home", "perspective", "debate", "shortcuts", "print", "determinism", "sweep", "startup",
 ];
 /** Tests often wait for the page's timers, so two processes for each core keep every core busy. */
 const PROCESSES = 2 * availableParallelism();

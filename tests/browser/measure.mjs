@@ -1,8 +1,9 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 // Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
-//     cargo xtask build && node tests/browser/measure.mjs [line | start | cluster | frames | long | crowd | sweep | adversary]
+//     cargo xtask build && node tests/browser/measure.mjs [line | start | cluster | frames | long | crowd | sweep | adversary | grading]
 
+import { classOf } from "./homework.mjs";
 import { DIST, TESTED, launch } from "./lib.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
 import { compressingHost, slowDown } from "./slow_line.mjs";
@@ -426,6 +427,24 @@ const parts = {
         await tab.close();
       }
       console.log(`${id}: wrong ${times.wrong.join(" ")} ms, right ${times.right.join(" ")} ms`);
+    }
+    site.close();
+  },
+  async grading() {
+    const [site, all] = [await compressingHost(DIST), problemFiles()];
+    for (let first = 0; first < all.length; first += 3) {
+      const problems = all.slice(first, first + 3);
+      const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
+      await tab.goto(`${site.url}lessons/homework.html#view=set`);
+      for (const index of problems.keys()) await tab.getByRole("checkbox").nth(first + index).check();
+      const files = classOf(30, await tab.getByLabel("Link for your students").inputValue(), problems);
+      await tab.getByRole("link", { name: "Grade this assignment" }).click();
+      const start = Date.now();
+      await tab.getByLabel("Choose files").setInputFiles(files);
+      await tab.getByRole("button", { name: "Download CSV" }).waitFor({ timeout: 3_600_000 });
+      const [seconds, passed] = [(Date.now() - start) / 1000, await tab.getByRole("link", { name: "passed" }).count()];
+      console.log(`30 files of ${problems.map(({ id }) => id).join(", ")}: ${seconds.toFixed(0)} s, ${passed} answers passed`);
+      await tab.close();
     }
     site.close();
   },

@@ -71,6 +71,11 @@ mod adversary {
     mod reductions;
     mod search;
 }
+mod homework {
+    mod files;
+    mod grading;
+    pub mod support;
+}
 mod problem {
     mod attempts;
     mod page;

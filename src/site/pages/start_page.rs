@@ -5,6 +5,7 @@
 use lockscope_core::run::Link;
 use lockscope_diagram::Element;
 use lockscope_documents::prose::{said, tag};
+use lockscope_homework::{self as homework, strings};
 use lockscope_lesson::Lesson;
 use lockscope_problem::Problem;
 use lockscope_state::problem::page_id;
@@ -50,7 +51,7 @@ pub fn start_page_with(
     let hero = hero(course, &lessons, playground);
     let mut views = vec![lessons_view(hero, course, &paths, &lessons, tools, problems)];
     views.extend(paths.iter().map(|path| path_view(path, &lessons, tools)));
-    views.extend([cases_view(course, &cases), teachers_view(&lessons, &cases)]);
+    views.extend([cases_view(course, &cases), teachers_view(&lessons, &cases, problems)]);
     views.iter().map(html).collect()
 }
 
@@ -191,7 +192,10 @@ fn case_card(course: &Course, case: &Lesson) -> Option<Element> {
     Some(tag("li", "", [link]).with("data-system", software.system.unwrap_or_default()))
 }
 
-fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson]) -> Element {
+fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson], problems: &[Problem]) -> Element {
+    let mut all = lessons.iter().chain(cases);
+    let has_tasks = !problems.is_empty() || all.clone().any(|lesson| !lesson.tasks.is_empty());
+    let has_homework = has_tasks && all.all(|lesson| lesson.id != homework::PAGE);
     let row = |lesson: &Lesson| {
         let title = Element { text: lesson.title.clone(), ..lesson_link(lesson, false) };
         tag("li", "", [title.with("class", "material-title")])
@@ -206,8 +210,20 @@ fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson]) -> Element {
     });
     let cases = cases.iter().map(|case| row(case).holding([labelled(text_link(case), READ, case)]));
     view("/teachers", "For teachers", TEACHERS_LEAD)
+        .holding(homework_section().filter(|_| has_homework))
         .holding(section("Lessons", "material", lessons))
         .holding(section("Reported cases", "material", cases))
+}
+
+fn homework_section() -> Option<Element> {
+    let link = |view| {
+        tag("a", "", []).with("href", format!("lessons/{}.html#view={view}", homework::PAGE))
+    };
+    let cards = [
+        card(link("set"), strings::SET, strings::SET_LEAD, "No accounts, no server".into()),
+        card(link("grade"), strings::GRADE, strings::GRADE_LEAD, "CSV and Gradescope".into()),
+    ];
+    section(strings::HOMEWORK, "cards", cards.into_iter())
 }
 
 fn view(fragment: &str, title: &str, lead: &str) -> Element {

@@ -19,6 +19,9 @@ pub const USE_YOUR_HAND: &str = "Play the run, and press a client, a server, a w
 pub const START_TASK_AGAIN: &str = "Start again";
 pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";
 pub const TASKS: &str = "Tasks";
+#[doc(hidden)]
+pub const BACK_TO_ASSIGNMENT: &str = "Back to the assignment";
+pub(crate) const YOUR_ASSIGNMENT: &str = "Your assignment";
 pub const LEAVE_TASK: &str = "Back to the story";
 pub const GOAL_UNSEEN: &str = "Play the run to see whether it reaches the goal.";
 pub const GOAL_REACHED: &str = "You have reached the goal.";

@@ -29,6 +29,11 @@ pub fn draft(key: &str) -> Option<String> {
     KNOWN.with_borrow_mut(|known| known.entry(key.into()).or_insert_with(stored).clone())
 }
 
+/// The draft that any tab has stored last.
+pub fn newest_draft(key: &str) -> Option<String> {
+    storages().filter_map(|storage| storage.get_item(&name(key)).ok()?).last()
+}
+
 /// Stores a draft at once. `None` removes it, but leaves what another tab has typed.
 pub fn keep_draft(key: &str, text: Option<String>) {
     let (name, own) = (name(key), draft(key));

@@ -1,7 +1,9 @@
 //! Fetches an edition of a lesson or a problem from the site, and the chunks of its systems.
 
 use lockscope_core::systems::Registry;
+use lockscope_homework::{Catalogue, PAGE};
 use lockscope_lesson::{self as lesson, Lesson};
+use lockscope_narrate::Compact;
 use lockscope_state::problem::PackedProblem;
 use lockscope_state::strings;
 
@@ -44,6 +46,18 @@ pub async fn problem(id: &str) -> Result<PackedProblem, String> {
     let packed = PackedProblem::unpack(&text).map_err(|why| strings::not_readable(what, &why))?;
     Registry::load(packed.problem.system()).await.map_err(|_| strings::SYSTEM_NOT_LOADED)?;
     Ok(packed)
+}
+
+/// Fetches what a teacher can set as homework.
+///
+/// # Errors
+/// Tells the teacher why it did not arrive.
+pub async fn catalogue() -> Result<Catalogue, String> {
+    let (what, text) =
+        (lockscope_homework::strings::THE_LIST, text_of(site::fetch_lesson(PAGE)).await);
+    let text = text.map_err(|why| strings::not_loaded(what, &why))?;
+    let read = serde_json::from_str(&text).map(|Compact(catalogue)| catalogue);
+    read.map_err(|why| strings::not_readable(what, &why.to_string()))
 }
 
 /// Fetches the scenario of the start page's playground.

@@ -2,6 +2,7 @@
 
 pub(super) mod adversary_workers;
 pub(super) mod animation;
+pub(super) mod assignment;
 mod device;
 pub(super) mod diagram_scroll;
 pub(super) mod dispatch;
@@ -10,6 +11,8 @@ pub(super) mod drafts;
 mod flush;
 mod focus;
 pub(super) mod frames;
+pub(super) mod grader;
+pub(super) mod homework_files;
 pub(super) mod lessons;
 pub(super) mod live_region;
 mod location;

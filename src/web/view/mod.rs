@@ -11,6 +11,7 @@ mod editor;
 mod evidence;
 mod handout;
 mod header;
+mod homework;
 mod lesson_page;
 mod live_number;
 mod open_file;

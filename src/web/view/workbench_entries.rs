@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::dialogs::current::dialogs;
 use super::handout::handout;
+use super::homework;
 use super::open_file::OpenFile;
 use super::problem;
 use super::race_page::RacePage;
@@ -25,10 +26,13 @@ use crate::browser::dispatch::{Shared, StateProps};
 
 /// The chunk.
 pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
-    open: State::open,
+    open: homework::in_task::open_lesson,
     after: State::after,
     race_page,
-    other_page: |_, id| Box::pin(problem::page::open(id)),
+    other_page: |kind, id| match kind {
+        "homework" => Box::pin(homework::page::open()),
+        _ => Box::pin(problem::page::open(id)),
+    },
     ask_for_file: |id| {
         html! { <OpenFile needed={id.to_owned()} /> }
     },

@@ -3,6 +3,7 @@
 mod attack;
 mod check;
 mod commands;
+mod grade;
 mod mistakes;
 mod own_lessons;
 mod serve;

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::task::page_url;
 use crate::browser::{self, site};
 use crate::view::header::header;
+use crate::view::homework::in_task::{assignment_link, is_homework};
 
 pub fn problem_header(packed: &PackedProblem, link: &ProblemLink, programs: &[String]) -> Html {
     let step = |index: usize, page: &NextLesson| {
@@ -29,7 +30,9 @@ pub fn problem_header(packed: &PackedProblem, link: &ProblemLink, programs: &[St
     header(html! {
         <>
             <nav class="ladder" aria-label={strings::LADDER}>
-                if link.question.is_some() {
+                if is_homework() {
+                    { assignment_link(None) }
+                } else if link.question.is_some() {
                     { question_link(link, None) }
                 } else {
                     <span>{ strings::LADDER }</span>

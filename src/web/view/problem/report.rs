@@ -10,6 +10,7 @@ use super::attempt::Attempt;
 use super::header::question_link;
 use super::task::{lesson_link, page_url};
 use crate::view::editor::with_code;
+use crate::view::homework::in_task::{assignment_link, is_homework};
 
 /// What the answer is made of.
 pub struct Answer<'a> {
@@ -71,7 +72,7 @@ impl Answer<'_> {
     }
 
     fn ways_on(&self, pass: &Pass) -> Html {
-        let next = self.packed.ladder.get(self.packed.place() + 1);
+        let next = self.packed.ladder.get(self.packed.place() + 1).filter(|_| !is_homework());
         let choose = |index| {
             let sample = self.sample.setter();
             move |_| sample.set(index)
@@ -79,6 +80,7 @@ impl Answer<'_> {
         html! {
             <>
                 <p class="problem-ways">
+                    { assignment_link(Some("next")) }
                     { question_link(self.link, Some("next")) }
                     if let Some(next) = next.filter(|_| self.link.question.is_none()) {
                         <a class="next" href={page_url(&next.id)}>{ isolated(&strings::next_problem(&next.title)) }</a>

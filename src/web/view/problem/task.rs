@@ -11,6 +11,7 @@ use crate::browser::dispatch::Shared;
 use crate::browser::site::url_of;
 use crate::browser::{self, drafts};
 use crate::view::editor::with_code;
+use crate::view::homework::in_task::is_homework;
 
 /// The URL of the lesson or problem page with this id.
 pub fn page_url(id: &str) -> String {
@@ -74,6 +75,8 @@ pub struct HintsProps {
 #[component]
 pub fn Hints(HintsProps { packed }: &HintsProps) -> Html {
     let (hints, shown) = (&packed.problem.hints, use_state(|| 0));
+    // The last hint spells the solution out.
+    let hints = &hints[..hints.len().saturating_sub(is_homework().into())];
     let count = *shown;
     let onclick = move |_| {
         shown.set(count + 1);

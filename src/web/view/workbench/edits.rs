@@ -12,6 +12,7 @@ use crate::browser;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::view::dialogs::frame::opener;
 use crate::view::dialogs::threshold::shortest_pause_button;
+use crate::view::homework::in_task::is_homework;
 use crate::view::live_number::{STEP, number_field};
 
 /// Lists the run's faults, with controls to add, change and remove them. Fixes and the TTL have
@@ -27,7 +28,10 @@ pub fn faults(props: &StateProps) -> Html {
                 <h2 id="edits-title" tabindex="-1">{ strings::EDITS }</h2>
                 { opener(to, DialogKind::Fault(None), strings::ADD_FAULT) }
             </div>
-            { shortest_pause_button(props) }
+            // The search would solve some exercises.
+            if !is_homework() {
+                { shortest_pause_button(props) }
+            }
             if items.is_empty() {
                 <p class="quiet">{ strings::NO_EDITS }</p>
             } else {
@@ -49,8 +53,9 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
     let numbers = state.show.numbers(index);
     // The button above the list searches the first pause.
     let first_pause = state.show.run.compiled.edits.iter().position(Edit::is_stop);
-    let sought =
-        Some(index) != first_pause && numbers.iter().any(|n| n.0.span == EditNumber::Length);
+    let sought = !is_homework()
+        && Some(index) != first_pause
+        && numbers.iter().any(|n| n.0.span == EditNumber::Length);
     let search = on_click(to, Action::Search(SearchAction::Threshold(Some(index))));
     let time = |number: Number| {
         field(state, to, number, strings::number_word(number.span), number_id(number))

@@ -12,6 +12,7 @@ use super::fixes::switches;
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::dialogs::frame::opener;
+use crate::view::homework::in_task::{KeptAnswer, assignment_link, is_homework};
 use crate::view::widgets::icon;
 
 const TICK: &str = "M4 10.5l4 4 8-9";
@@ -54,6 +55,9 @@ pub fn task(props: &StateProps) -> Html {
             }
             { steps(state, task) }
             { guidance(props, task) }
+            if is_homework() {
+                <KeptAnswer ..props.clone() />
+            }
         </section>
     }
 }
@@ -166,6 +170,9 @@ fn steps(state: &State, task: &LessonTask) -> Html {
 
 /// The hint, the solution and the way back.
 fn guidance(props: &StateProps, task: &LessonTask) -> Html {
+    if is_homework() {
+        return html! { <>{ hint(task.hint.as_ref()) }<p class="pair">{ assignment_link(None) }</p></> };
+    }
     let state = &props.state;
     // Both buttons disappear when pressed, so each passes the focus on.
     let to = props.to.clone();

@@ -1,0 +1,47 @@
+//! The grades for a terminal: a table, identical answers, and each failure with its link.
+
+use lockscope_homework::{Grade, Gradebook, Row, strings};
+
+/// Fits the longest word of a grade.
+const COLUMN: usize = 14;
+
+pub fn report(book: &Gradebook, site: &str) -> String {
+    let mut lines = vec![book.assignment.title.clone()];
+    lines.extend(
+        book.tasks.iter().zip(1..).map(|(task, n)| format!("  task {n}: {}", task.title())),
+    );
+    let heads = (1..=book.tasks.len()).map(|n| format!("{:COLUMN$}", format!("task {n}")));
+    lines.push(format!("\npoints  {}student", String::from_iter(heads)));
+    lines.extend(book.rows.iter().map(|row| line(book, row)));
+    let groups = book.groups();
+    if !groups.is_empty() {
+        lines.push(format!("\n{}. {}", strings::IDENTICAL, strings::IDENTICAL_NOTE));
+        lines
+            .extend(groups.iter().map(|(heading, who)| format!("  {heading}: {}", who.join(", "))));
+    }
+    for row in book.rows.iter().filter(|row| row.counts) {
+        for cell in &row.cells {
+            if let Some((outcome, run)) = book.outcome(cell).zip(book.address(cell))
+                && outcome.grade != Grade::Passed
+            {
+                let (who, task) = (row.who(), cell.task + 1);
+                lines.push(format!("\n{who}, task {task}: {}\n  {site}{run}", outcome.why));
+            }
+        }
+    }
+    format!("{}\n\n{}\n", lines.join("\n"), book.summary())
+}
+
+/// The name comes last, because its width on screen is unknown.
+fn line(book: &Gradebook, row: &Row) -> String {
+    let points = match book.score(row) {
+        Some(score) if row.counts => format!("{score}/{}", book.tasks.len()),
+        Some(score) => format!("({score})"),
+        None => "-".into(),
+    };
+    let word = |task| Some(book.outcome(row.cells.get(task)?)?.grade.word());
+    let words = (0..book.tasks.len()).map(|task| format!("{:COLUMN$}", word(task).unwrap_or("-")));
+    let file = if row.name.is_empty() { String::new() } else { format!("  [{}]", row.file) };
+    let line = format!("{points:8}{}{}{file}  {}", String::from_iter(words), row.who(), row.note);
+    line.trim_end().into()
+}

@@ -1,0 +1,11 @@
+//! Homework: the teacher's picker, the student's page and the grading, all at `lessons/homework.html`.
+
+mod answers;
+mod desk;
+mod field;
+mod grades;
+mod grading;
+pub(super) mod in_task;
+pub(super) mod page;
+mod picker;
+mod student;

@@ -1,0 +1,60 @@
+//! `lockscope grade`.
+
+use expect_test::expect;
+use lockscope_homework::{Assignment, Item, Submission};
+
+use super::{file, lockscope};
+use crate::homework::support::{DELAY, WRONG, assignment, submission, zipped};
+
+#[test]
+fn a_folder_gets_its_table_and_a_student_gets_results() {
+    let link = format!("https://a.example/lessons/homework.html#{}", assignment().query());
+    let ada = file("grade/class/ada", "renamed.txt", &submission("Ada", &[WRONG, DELAY]).write());
+    let archive = file("grade/class", "all.zip", "");
+    let bo = submission("Bo", &["fly", DELAY]).write();
+    std::fs::write(&archive, zipped(&[("bo", bo.as_bytes()), ("cy", b"")])).unwrap();
+    let class = archive.parent().unwrap().to_str().unwrap();
+    let said = lockscope(&["grade", &link, class], b"");
+    assert_eq!(said.code, Some(0), "{}", said.err);
+    expect![[r#"
+        Week 3: é & #1
+          task 1: Take turns
+          task 2: Challenge: The lease-expiration race, slowly
+
+        points  task 1        task 2        student
+        1/2     failed        passed        Ada  [ada/renamed.txt]
+        1/2     does not run  passed        Bo  [all.zip/bo]
+        -       -             -             all.zip/cy  The file is empty.
+
+        Identical answers. Comments and spacing do not count. Short answers often agree by chance, so this is no proof of copying.
+          Group 1, Challenge: The lease-expiration race, slowly: Ada, Bo
+
+        Ada, task 1: The balance is $140, but the deposits should leave $170.
+          https://a.example/lessons/problem-take-turns.html#sum=bfcf7dec&program=read+balance%0Alet+new+%3D+deposit%28balance%29%0Awrite+balance+%3D+new&attack=1
+
+        Bo, task 1: Line 1 of the teller: found `fly`, expected an instruction; the nearest words are `job`, `let` and `if`
+          https://a.example/lessons/problem-take-turns.html#sum=39a0f942&program=fly&attack=1
+
+        Graded 2 students from 3 files. 1 file could not be graded.
+    "#]].assert_eq(&said.out);
+    for (path, code, score) in [(ada.to_str().unwrap(), 0, 1), (class, 1, 0)] {
+        let said = lockscope(&["grade", "-", path, "--format", "gradescope"], link.as_bytes());
+        let json: serde_json::Value = serde_json::from_str(&said.out).unwrap();
+        assert_eq!((said.code, &json["score"]), (Some(code), &score.into()));
+    }
+}
+
+#[test]
+fn an_own_problem_needs_its_folder() {
+    let text = include_str!("../../../lessons/problems/01-take-turns.toml");
+    let problem = file("grade/own/problems", "01-exam.toml", text);
+    let own = problem.ancestors().nth(2).unwrap().to_str().unwrap();
+    let link = Assignment::new("Exam", vec![Item::Problem("exam".into())]).query();
+    let answers = [("exam".into(), vec![WRONG.into()])].into();
+    let ada = Submission { assignment: link.clone(), answers, ..submission("Ada", &[]) };
+    let ada = file("grade", "exam.json", &ada.write());
+    let arguments = ["grade", &link, ada.to_str().unwrap(), "--format", "csv", "--lessons", own];
+    let said = lockscope(&arguments[..3], b"");
+    assert!(said.code == Some(2) && said.err.contains("--lessons"), "{}", said.err);
+    assert!(lockscope(&arguments, b"").out.ends_with("Ada,,exam.json,yes,0,1,failed,,\n"));
+}
