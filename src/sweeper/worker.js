@@ -15,7 +15,11 @@ function fail(error) {
   postMessage(null);
 }
 
+const download = async (cache) => (await fetch("lockscope_bg.wasm", { cache })).arrayBuffer();
+
 // Streaming compilation would need a MIME type that some servers do not send. The empty reply asks for the first jobs.
-fetch("lockscope_bg.wasm")
-  .then(async (response) => start({ module_or_path: await response.arrayBuffer() }))
+download("default")
+  // In a private window, Chromium's cache can fail while several workers fetch one large module.
+  .catch(() => download("no-store"))
+  .then((bytes) => start({ module_or_path: bytes }))
   .then(() => postMessage(""), fail);
