@@ -6,14 +6,13 @@ addEventListener("message", ({ data: [order, job] }) => {
   try {
     postMessage(work(order, job));
   } catch (error) {
-    fail(error);
+    console.error(error);
+    fail();
   }
 });
 
-function fail(error) {
-  console.error(error);
-  postMessage(null);
-}
+// The page tells the learner. A download also fails when the learner leaves the page, which is no error to log.
+const fail = () => postMessage(null);
 
 const download = async (cache) => (await fetch("lockscope_bg.wasm", { cache })).arrayBuffer();
 

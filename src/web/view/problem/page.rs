@@ -70,15 +70,15 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
                     </div>
                     { controls(&programs, running, is_outdated, on_attack) }
                 </div>
-                <section class="problem-answer" id="answer" aria-label={RESULT}>
-                    <div class="problem-words" tabindex={is_wide.then_some("0")}>
+                <div class="problem-answer" id="answer">
+                    <div class="problem-words" role="region" aria-label={RESULT} tabindex={is_wide.then_some("0")}>
                         if is_wide && attempt.is_none() {
                             { rules(problem) }
                         }
                         { Answer { packed, link, attempt, report, sample: &sample, is_outdated }.view() }
                     </div>
                     <>{ stage }</>
-                </section>
+                </div>
             </main>
         </div>
     }
