@@ -323,7 +323,7 @@ fn are_located(errors: &[ScenarioError], text_of: impl Fn(&[String]) -> Option<S
 #[test]
 fn edits_are_read_or_refused_at_a_place_inside_them() {
     let samples = edits();
-    fuzz(6_000, |draws| {
+    fuzz(12_000, |draws| {
         let text = mutated(draws, &samples);
         match parse_edit(&text, &NODES) {
             Err(error) => assert!(error.at <= text.chars().count(), "{error:?} in `{text}`"),
@@ -341,7 +341,7 @@ fn edits_are_read_or_refused_at_a_place_inside_them() {
 #[test]
 fn runs_with_strange_edits_come_to_an_end() {
     let samples = edits();
-    fuzz(600, |draws| {
+    fuzz(1_200, |draws| {
         let mut case = if draws.up_to(1) == 0 { race() } else { busy(draws) };
         case.edits = (0..1 + draws.up_to(3)).map(|_| mutated(draws, &samples)).collect();
         match compile(&case.scenario, &case.edits, &Registry::standard()) {
@@ -367,7 +367,7 @@ fn programs_run_or_are_refused_at_a_place_inside_them() {
     for lesson in all_lessons() {
         samples.extend(lesson.scenario.clients.values().map(|c| c.program.join("; ")));
     }
-    fuzz(1_250, |draws| {
+    fuzz(2_500, |draws| {
         let program = lines(&mutated(draws, &samples));
         let mut case = busy(draws).until("8s");
         let own = case.scenario.clients.get_mut("client-a").expect("it is there");
@@ -424,7 +424,7 @@ fn assertions_are_read_or_refused_at_a_place_inside_them() {
         }
     }
     let run = race().run();
-    fuzz(2_000, |draws| {
+    fuzz(4_000, |draws| {
         let text = mutated(draws, &samples);
         match Assertion::parse(&text, run.names()) {
             Ok(claim) => drop(claim.test(&run)),
@@ -436,7 +436,7 @@ fn assertions_are_read_or_refused_at_a_place_inside_them() {
 #[test]
 fn lesson_files_are_read_or_refused_at_places_inside_them() {
     let samples = lesson_files();
-    fuzz(250, |draws| {
+    fuzz(500, |draws| {
         let text = mutated(draws, &samples);
         match lesson::parse(&text) {
             Ok(lesson) => {
@@ -460,7 +460,7 @@ fn lesson_files_are_read_or_refused_at_places_inside_them() {
 #[test]
 fn packed_lessons_open_or_are_refused() {
     let samples: Vec<String> = all_lessons().iter().map(lesson::pack).collect();
-    fuzz(125, |draws| {
+    fuzz(250, |draws| {
         let text = mutated(draws, &samples);
         let _ = Json::parse(&text).map(|json| json.to_string());
         if let Ok(lesson) = lesson::unpack(&text) {
@@ -485,7 +485,7 @@ fn links_open_with_what_can_be_followed() {
             samples.push(Route::of(&state));
         }
     }
-    fuzz(175, |draws| {
+    fuzz(350, |draws| {
         let text = mutated(draws, &samples);
         let Route::Lesson { place, .. } = Route::parse(&text) else { return };
         let lesson = &lessons[draws.up_to(lessons.len() as u64 - 1) as usize];
@@ -505,7 +505,7 @@ fn links_open_with_what_can_be_followed() {
 fn any_text_comes_back_from_a_link_and_any_letters_are_read() {
     let samples = edits();
     let nodes: Vec<String> = NODES.iter().map(|n| n.to_string()).collect();
-    fuzz(3_000, |draws| {
+    fuzz(6_000, |draws| {
         let texts: Vec<String> =
             (0..1 + draws.up_to(3)).map(|_| mutated(draws, &samples)).collect();
         let short = shorten(&texts, &nodes);
@@ -532,7 +532,7 @@ fn files_of_branches_come_in_or_are_refused_and_what_came_in_can_be_written() {
         saved_format::write([(lesson.id.as_str(), kept)].into_iter()).to_string()
     };
     let samples: Vec<String> = kept.iter().map(text).collect();
-    fuzz(300, |draws| {
+    fuzz(600, |draws| {
         let (file, browser) = (mutated(draws, &samples), Browser::default());
         let mut memory = SavedStore::default();
         if draws.up_to(1) == 0 {

@@ -12,7 +12,7 @@ use lockscope::systems::redis::PROFILES;
 
 use crate::support::{Case, Draws, counters, replaying, seeds};
 
-const CASES: u64 = 2_000;
+const CASES: u64 = 4_000;
 
 /// A known cause of a broken promise or a double grant in Redis.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

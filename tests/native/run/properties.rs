@@ -12,7 +12,7 @@ use lockscope::systems::Locks;
 
 use crate::support::{Draws, random_case, random_edit, replay_hint, seeds};
 
-const CASES: u64 = 750;
+const CASES: u64 = 1_500;
 
 fn line(run: &Run, index: usize) -> String {
     let event = &run.record.events[index];

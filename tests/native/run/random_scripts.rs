@@ -14,7 +14,7 @@ use lockscope::{diagram, narrate};
 
 use crate::support::{self, Case, Draws, busy, random_edit};
 
-const SCRIPTS: u64 = 600;
+const SCRIPTS: u64 = 1_200;
 
 /// Building blocks for random programs. All jumps go forward, so every program terminates.
 const PIECES: &[&str] = &[
