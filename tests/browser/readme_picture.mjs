@@ -1,16 +1,52 @@
-// Takes the README's picture: the first lesson at its lost update.
+// Films the README's picture: the start page loses a deposit, and then rejects the stale write. It needs FFmpeg.
 //
 //     cargo xtask build && node tests/browser/readme_picture.mjs
 
-import { fileURLToPath } from "node:url";
-import { DIST, launch, running, serveDist } from "./lib.mjs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { DIST, ROOT, launch, serveDist } from "./lib.mjs";
 
-const server = await serveDist({ site: DIST });
-const browser = await launch();
-const tab = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-await tab.goto(`${server.url}#/lesson/break-it?edition=2&part=lost`);
-await running(tab);
-await tab.waitForTimeout(500);
-await tab.screenshot({ path: fileURLToPath(new URL("../snapshots/page.png", import.meta.url)) });
+const FRAME_MS = 80;
+const READING_MS = 2000;
+
+const [server, browser] = [await serveDist({ site: DIST }), await launch()];
+const tab = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
+const playground = tab.locator("#playground");
+const folder = mkdtempSync(join(tmpdir(), "lockscope-frames-"));
+const frames = [];
+
+/** The page's clock moves only between two frames, so a slow machine gives the same film. */
+async function filmFrame(shownMs = FRAME_MS) {
+  await tab.clock.runFor(FRAME_MS);
+  const path = join(folder, `${frames.length}.png`);
+  await tab.screenshot({ path, clip: await playground.boundingBox(), animations: "disabled" });
+  frames.push(`file '${basename(path)}'\nduration ${shownMs / 1000}\n`);
+}
+
+async function filmUntil(words) {
+  while (!(await playground.locator("[aria-live] p:visible", { hasText: words }).count())) await filmFrame();
+  await filmFrame(READING_MS);
+}
+
+await tab.clock.install({ time: 0 });
+await tab.goto(server.url);
+await playground.locator("[aria-live] p:visible", { hasText: "Now pause A" }).waitFor();
+await tab.clock.pauseAt(await tab.evaluate(() => Date.now() + 1000));
+await filmFrame(READING_MS);
+await tab.getByRole("button", { name: "Pause A" }).click();
+await filmUntil("Now wake A");
+await tab.getByRole("button", { name: "Wake A" }).click();
+await filmUntil("$20");
+await tab.getByRole("switch", { name: "Reject stale writes" }).click();
+await filmUntil("stale write is rejected");
+writeFileSync(join(folder, "frames.txt"), frames.join(""));
+execFileSync("ffmpeg", [
+  "-y", "-loglevel", "error", "-f", "concat", "-i", join(folder, "frames.txt"),
+  "-vf", "split[a][b];[a]palettegen=128[colours];[b][colours]paletteuse=dither=none",
+  "-fps_mode", "vfr", "-final_delay", String(READING_MS / 5), join(ROOT, "docs/cluster.gif"),
+]);
+rmSync(folder, { recursive: true });
 await browser.close();
 await server.close();
