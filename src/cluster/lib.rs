@@ -1,7 +1,7 @@
 //! The cluster: one moment of a run as servers, clients, storage and messages in flight.
 //!
 //! It knows no system. `scene/` reads the facts of the world at a moment, and `markup/` writes them
-//! as HTML. `static/style/cluster.css` lays that out, so the picture needs no measuring.
+//! as HTML. `static/style/cluster/` lays that out, so the picture needs no measuring.
 //!
 //! | To change | open |
 //! |---|---|
