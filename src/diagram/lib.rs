@@ -20,6 +20,7 @@
 
 mod chart;
 mod hit_test;
+mod label_placer;
 mod layout;
 mod paint;
 pub mod palette;

@@ -4,7 +4,7 @@
 //! fits in this font also fits in the others.
 
 /// The height of a line of text of 12 px.
-pub(super) const LINE: i32 = 15;
+pub(super) const LINE: i32 = line_height(SIZE);
 /// The default font size.
 pub(super) const SIZE: i32 = 12;
 /// The font size of a token's digits.
@@ -34,6 +34,10 @@ const MONO: i32 = 603;
 const LETTER: [i32; 2] = [750, 850];
 /// The advance of any other character.
 const OTHER: i32 = 1000;
+
+pub(super) const fn line_height(size: i32) -> i32 {
+    size + 3
+}
 
 /// How wide a text is at most, in pixels.
 pub(super) fn width(text: &str, size: i32, strong: bool, mono: bool) -> i32 {
@@ -67,4 +71,34 @@ pub(super) fn fit(text: &str, most: i32, size: i32, strong: bool) -> String {
         }
     }
     String::new()
+}
+
+/// Breaks text at spaces into lines of at most this width, where its words allow that.
+/// A word that `clings` never begins a line.
+pub(super) fn wrapped(
+    text: &str,
+    most: i32,
+    size: i32,
+    strong: bool,
+    clings: fn(&str) -> bool,
+) -> Vec<String> {
+    let measure = |text: &str| width(text, size, strong, false);
+    let mut lines = Vec::new();
+    for paragraph in text.lines() {
+        if measure(paragraph) <= most {
+            lines.push(paragraph.into());
+            continue;
+        }
+        let mut line = String::new();
+        for word in paragraph.split(' ') {
+            let longer = if line.is_empty() { word.into() } else { format!("{line} {word}") };
+            if line.is_empty() || clings(word) || measure(&longer) <= most {
+                line = longer;
+            } else {
+                lines.push(std::mem::replace(&mut line, word.into()));
+            }
+        }
+        lines.push(line);
+    }
+    lines
 }

@@ -121,9 +121,9 @@ impl State {
             let offset =
                 news.map_or(0, |news| self.resting_offset(self.least_offset(news, height)));
             let (foot, pending) = (offset.max(0) + height, self.pending_events());
-            let lower = picture.marks_between(foot, bottom).filter(|mark| {
-                !mark.grows() && mark.from <= self.head.at && !pending.contains(&mark.event.0)
-            });
+            let lower = picture
+                .marks_between(foot, bottom)
+                .filter(|mark| !mark.grows() && mark.has_appeared(self.head.at, &pending));
             bottom = lower.map(|mark| mark.bounds.bottom).fold(foot, i32::max).min(bottom);
         }
         bottom.max(news.map_or(0, |news| news.bottom))

@@ -3,11 +3,11 @@
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, ProcId};
 
-use super::label_placement::{LabelRequest, LabelSlots, LabelText, Placement, single};
-use super::label_space::LabelSpace;
+use super::labels::{LabelRequest, LabelSlots, LabelText, Placement, single};
 use super::lanes::{lanes, reach};
 use super::measures::{BarOffsets, HEADER};
 use super::time_axis::axis_width;
+use crate::label_placer::LabelSpace;
 use crate::palette::Role;
 use crate::picture::{Area, Knot, Lane, Layout, Mark, Picture, Point, Scale, Shape};
 use crate::scene::Scene;

@@ -5,7 +5,7 @@ use lockscope_core::sim::Micros;
 use lockscope_narrate as narrate;
 
 use super::composer::Composer;
-use super::label_placement::{LabelText, Placement, TextLine, blocks};
+use super::labels::{LabelText, Placement, TextLine, blocks};
 use crate::palette::Role;
 use crate::picture::{Area, Point, Shape};
 use crate::scene::crowd::BURST;

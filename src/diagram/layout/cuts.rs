@@ -3,7 +3,7 @@
 use lockscope_core::sim::ProcId;
 
 use super::composer::Composer;
-use super::label_placement::{LabelSlots, LabelText, Placement, blocks};
+use super::labels::{LabelSlots, LabelText, Placement, blocks};
 use crate::palette::Role;
 use crate::picture::{Point, Shape};
 use crate::scene::model::CutSpan;

@@ -5,8 +5,7 @@ use lockscope_core::sim::Micros;
 use lockscope_narrate as narrate;
 
 use super::composer::Composer;
-use super::label_placement::{LabelSlots, Placement, blocks};
-use super::label_space::LabelSlot;
+use super::labels::{LabelSlot, LabelSlots, Placement, blocks};
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Shape};
 use crate::scene::folds::Fold;

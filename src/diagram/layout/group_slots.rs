@@ -3,8 +3,7 @@
 use lockscope_core::run::NodeKind;
 
 use super::composer::Composer;
-use super::label_placement::{LabelSlots, LabelText};
-use super::label_space::LabelSlot;
+use super::labels::{LabelSlot, LabelSlots, LabelText};
 use crate::picture::{Anchor, Area, Lane};
 
 impl Composer<'_> {

@@ -4,7 +4,7 @@ use lockscope_core::sim::{EventId, Micros, MsgId, sort_by_key};
 use lockscope_narrate as narrate;
 
 use super::composer::Composer;
-use super::label_placement::{LabelSlots, LabelText, Placement, blocks, single};
+use super::labels::{LabelSlots, LabelText, Placement, blocks, single};
 use crate::palette::Role;
 use crate::picture::{Fate, Point, Shape};
 use crate::scene::broadcasts::repeated;

@@ -6,8 +6,7 @@ mod consensus;
 mod cuts;
 mod folds;
 mod group_slots;
-mod label_placement;
-pub(super) mod label_space;
+mod labels;
 mod lanes;
 mod lifelines;
 pub(super) mod measures;
@@ -23,7 +22,7 @@ pub(super) mod time_axis;
 mod votes;
 
 use composer::Composer;
-use label_placement::place_labels;
+use labels::place_labels;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Micros, sort_by_key};
 use measures::HEADER;

@@ -6,8 +6,7 @@ use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_narrate as narrate;
 
 use super::composer::Composer;
-use super::label_placement::{LabelSlots, LabelText, Placement, TextLine};
-use super::label_space::LabelSlot;
+use super::labels::{LabelSlot, LabelSlots, LabelText, Placement, TextLine};
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Lane, Point, Shape};
 

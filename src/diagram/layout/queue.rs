@@ -5,7 +5,7 @@ use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, ProcId, Table};
 
 use super::composer::Composer;
-use super::label_placement::{LabelText, Placement, TextLine};
+use super::labels::{LabelText, Placement, TextLine};
 use crate::palette::Role;
 use crate::picture::{Lane, Point, SEAT, Shape, seat_width};
 use crate::scene::crowd::BURST;

@@ -4,7 +4,7 @@ use lockscope_core::sim::Micros;
 use lockscope_narrate as narrate;
 
 use super::composer::Composer;
-use super::label_placement::{LabelSlots, Placement, single};
+use super::labels::{LabelSlots, Placement, single};
 use super::measures::BARS;
 use crate::palette::Role;
 use crate::picture::{Area, Point, Shape};

@@ -4,7 +4,7 @@ use lockscope_core::judge::Testimony;
 use lockscope_core::sim::{MsgId, sort_by_key};
 
 use super::composer::{Composer, SHORT_LINE};
-use super::label_placement::{LabelSlots, LabelText, Placement, blocks};
+use super::labels::{LabelSlots, LabelText, Placement, blocks};
 use crate::palette::Role;
 use crate::picture::{Point, Shape};
 use crate::scene::signs::{Sign, SignKind};

@@ -4,8 +4,7 @@
 use lockscope_narrate as narrate;
 
 use super::composer::Composer;
-use super::label_placement::{LabelSlots, LabelText, Placement, TextLine};
-use super::label_space::LabelSlot;
+use super::labels::{LabelSlot, LabelSlots, LabelText, Placement, TextLine};
 use super::measures::{ASIDE, BARS};
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Point, Shape, Words};

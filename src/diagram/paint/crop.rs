@@ -103,7 +103,7 @@ pub fn uncovered(
     pending: &Range<u32>,
 ) -> Element {
     let y = at.map_or(picture.header_height, |at| picture.y_of(at));
-    let seen = |m: &&Mark| Some(m.from) <= at && (m.grows() || !pending.contains(&m.event.0));
+    let seen = |m: &&Mark| at.is_some_and(|at| m.has_appeared(at, pending));
     let (growing, whole): (Vec<&Mark>, Vec<&Mark>) =
         picture.marks.iter().filter(seen).partition(|m| m.grows());
     let high = whole.iter().map(|m| m.bounds.bottom).fold(y, i32::max) + MARGIN;

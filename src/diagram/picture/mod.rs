@@ -114,6 +114,12 @@ impl Mark {
     pub fn grows(&self) -> bool {
         self.shape.behaviour().grows
     }
+
+    /// Whether the mark shows at a moment at which the `pending` events have yet to happen.
+    #[doc(hidden)]
+    pub fn has_appeared(&self, at: Micros, pending: &std::ops::Range<u32>) -> bool {
+        self.from <= at && (self.grows() || !pending.contains(&self.event.0))
+    }
 }
 
 /// A point of the time-to-height map. The map is linear between two knots.

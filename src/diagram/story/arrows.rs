@@ -6,7 +6,7 @@ use lockscope_narrate as narrate;
 
 use super::canvas::Canvas;
 use super::plot::model::{Arrow, Note};
-use crate::layout::label_space::height;
+use crate::label_placer::height;
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Fate, Mark, Point, Shape, Words};
 use crate::scene::model::{End, Flight};

@@ -3,7 +3,7 @@
 use lockscope_core::sim::{EventId, Micros, ProcId};
 
 use super::plot::Plot;
-use crate::layout::label_space::LabelSpace;
+use crate::label_placer::LabelSpace;
 use crate::palette::Role;
 use crate::picture::{Area, Knot, Mark, Picture, Point, Shape};
 use crate::text_width::SIZE;

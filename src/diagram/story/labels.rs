@@ -1,4 +1,4 @@
-//! Places the words of notes. Each label takes the wording, line breaks and side that cost least.
+//! The labels of the story's picture: their wordings, line breaks and sides, and what each costs.
 
 use lockscope_core::judge::Testimony;
 use lockscope_core::sim::{EventId, What};
@@ -7,8 +7,9 @@ use lockscope_narrate as narrate;
 use super::canvas::Canvas;
 use super::plot::model::{Note, Subject};
 use super::rows::sign;
-use crate::picture::{Anchor, Area, DurationSlot, Mark, Point, Shape, Words};
-use crate::text_width::{SIZE, fit, width};
+use crate::label_placer::lines_in;
+use crate::picture::{Anchor, Area, DurationSlot, Mark, Point, Shape};
+use crate::text_width::{SIZE, fit, line_height, width, wrapped};
 
 /// The least size of the field for a duration.
 const FIELD: (i32, i32) = (52, 24);
@@ -88,7 +89,7 @@ impl Canvas<'_> {
         setting: Setting,
         reach: i32,
         lowest: i32,
-        mut limit: i32,
+        limit: i32,
     ) -> Option<Setting> {
         // Words may follow their bar downwards. Across another lane they would seem to be about it.
         let (up, down, gap_weight) = if note.subject == Subject::Bar {
@@ -98,30 +99,22 @@ impl Canvas<'_> {
         };
         // A line through words harms them more than a gap harms a lane.
         let line_weight = if note.duration.is_some() { 20 } else { 2 };
-        let mut best = None;
         let rise = setting.area.top.max(lowest) - lowest;
         let (top, bottom) = (setting.area.top - rise, setting.area.bottom - rise);
-        for shift in (0..=down).step_by(3).flat_map(|d| [d, -d]).skip(1).filter(|d| *d >= -up) {
-            let least = setting.cost + shift.abs() / 2;
-            if least >= limit {
-                break;
-            }
+        let shifts = (0..=down).step_by(3).flat_map(|d| [d, -d]).skip(1);
+        let places = shifts.filter(|shift| *shift >= -up && top + shift <= lowest).map(|shift| {
             let area = Area { top: top + shift, bottom: bottom + shift, ..setting.area };
-            let claim = padded(area);
-            if area.top <= lowest && self.space.is_free(&claim) {
-                let cost = least
-                    + line_weight * self.space.crossings(&claim)
-                    + gap_weight * self.uprights.crossings(&claim);
-                if cost < limit {
-                    (best, limit) = (Some(area), cost);
-                }
-            }
-        }
-        Some(Setting { area: best?, cost: limit, ..setting })
+            (setting.cost + shift.abs() / 2, area)
+        });
+        let penalty = |claim: &Area| {
+            line_weight * self.space.crossings(claim) + gap_weight * self.uprights.crossings(claim)
+        };
+        let (cost, area) = self.space.cheapest(places, limit, |area| padded(*area), penalty)?;
+        Some(Setting { area, cost, ..setting })
     }
 
     fn line_height(&self) -> i32 {
-        self.picture.style.text() + 3
+        line_height(self.picture.style.text())
     }
 
     /// The reads and writes on a note's lane in its instant.
@@ -192,7 +185,9 @@ impl Canvas<'_> {
     ) -> Setting {
         let (size, line) = (self.picture.style.text(), self.line_height());
         let measure = |text: &str| width(text, size, note.strong, false);
-        let lines = wrapped(wording, most, &measure);
+        // A unit stays with its number, and a letter with the name before it.
+        let clings = |word: &str| word == "ms" || word.trim_end_matches([':', ',']).len() == 1;
+        let lines = wrapped(wording, most, size, note.strong, clings);
         let cut = |text: &String| fit(text, self.picture.width - 8, size, note.strong);
         let lines: Vec<String> = lines.iter().map(cut).collect();
         let mut breaks = (lines.len() - wording.lines().count()) as i32;
@@ -255,28 +250,26 @@ impl Canvas<'_> {
         }
         let halo = self.space.crossings(&claim) > 0;
         self.space.block(Area { top: claim.top - 2, bottom: claim.bottom + 2, ..claim });
-        let words = |text: &str, x, top, anchor| {
-            let plain =
-                Words::new(text.replace('\u{a0}', " "), Point { x, y: top + size - 1 }, anchor);
-            Shape::Words(Words { size, strong: note.strong, halo, ..plain })
-        };
         let anchor = if note.duration.is_some() { Anchor::Start } else { anchor };
-        let x = match anchor {
-            Anchor::Start => area.left,
-            Anchor::Middle => (area.left + area.right) / 2,
-            Anchor::End => area.right,
-        };
         let centred = (FIELD.1 - line + 1) / 2;
         let top = area.top + if field.x > 0 { centred } else { 0 };
-        let first = self.picture.marks.len();
-        for (row, text) in (0..).zip(&lines) {
-            self.put(note.event, note.role, note.at, words(text, x, top + row * line, anchor));
-        }
+        let lines = lines.iter().map(|text| (text.as_str(), note.strong));
+        let mut shapes = Vec::from_iter(lines_in(Area { top, ..area }, anchor, size, halo, lines));
         if let Some(((edit, lasts), wide)) = note.duration.zip(self.field_width(note)) {
             let area = Area::sized(area.left + field.x, area.top + field.y, wide, FIELD.1);
-            let shape = words(&narrate::span(lasts), area.left + 2, area.top + centred, anchor);
-            self.put(note.event, note.role, note.at, shape);
+            let inner = Area { left: area.left + 2, top: area.top + centred, ..area };
+            shapes.extend(lines_in(
+                inner,
+                anchor,
+                size,
+                halo,
+                [(&*narrate::span(lasts), note.strong)],
+            ));
             self.picture.durations.push(DurationSlot { edit, event: note.event, area });
+        }
+        let first = self.picture.marks.len();
+        for shape in shapes {
+            self.put(note.event, note.role, note.at, shape);
         }
         Mark::join(&mut self.picture.marks[first..]);
     }
@@ -284,28 +277,4 @@ impl Canvas<'_> {
 
 fn padded(area: Area) -> Area {
     Area { left: area.left - 2, right: area.right + 2, ..area }
-}
-
-/// Breaks text at spaces into lines of at most this width, where its words allow that.
-fn wrapped(text: &str, most: i32, measure: &dyn Fn(&str) -> i32) -> Vec<String> {
-    let mut lines = Vec::new();
-    for paragraph in text.lines() {
-        if measure(paragraph) <= most {
-            lines.push(paragraph.into());
-            continue;
-        }
-        let mut line = String::new();
-        for word in paragraph.split(' ') {
-            let longer = if line.is_empty() { word.into() } else { format!("{line} {word}") };
-            // A unit stays with its number, and a letter with the name before it.
-            let clings = word == "ms" || word.trim_end_matches([':', ',']).len() == 1;
-            if line.is_empty() || clings || measure(&longer) <= most {
-                line = longer;
-            } else {
-                lines.push(std::mem::replace(&mut line, word.into()));
-            }
-        }
-        lines.push(line);
-    }
-    lines
 }

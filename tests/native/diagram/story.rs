@@ -249,3 +249,11 @@ fn a_polling_crowd_has_one_dot_for_each_refusal() {
     assert!(run.judgement.metrics.failed_attempts > 100);
     assert_eq!(dots.sum::<u64>(), run.judgement.metrics.failed_attempts);
 }
+
+#[test]
+fn a_client_without_a_program_is_idle() {
+    let run = deposits().client("client-c", "0s", "").run();
+    let picture = story(&run, SIZES[0], &[]);
+    let lane = picture.lane(run.names().find("client-c").unwrap()).unwrap();
+    assert_eq!(lane.statuses.last().unwrap().text, "idle");
+}

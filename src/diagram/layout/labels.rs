@@ -1,12 +1,12 @@
-//! Label placement: generates candidate slots and gives each label one that is free.
+//! The labels of the full picture: their forms, and their slots in order of preference.
 
 use lockscope_core::judge::Ballot;
 use lockscope_core::sim::{EventId, Micros, sort_by_key};
 
-use super::label_space::{LabelSlot, LabelSpace, height};
+use crate::label_placer::{LabelSpace, height, lines_in};
 use crate::palette::Role;
-use crate::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, Words, seats_width};
-use crate::text_width::{FIGURES, LINE, SIZE, width};
+use crate::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, seats_width};
+use crate::text_width::{FIGURES, LINE, SIZE, width, wrapped};
 
 /// The height of a token's plate.
 const PLATE: i32 = 20;
@@ -29,6 +29,23 @@ pub(super) enum LabelText {
     Seats(Vec<(String, bool)>, usize),
     /// The votes of several servers, with text below.
     Ballot(Ballot, Vec<Vec<TextLine>>),
+}
+
+/// A candidate slot for a label.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct LabelSlot {
+    pub area: Area,
+    pub anchor: Anchor,
+    /// The index of the label form that fits this slot.
+    pub block: usize,
+}
+
+impl LabelSlot {
+    /// The area that the label reserves, including a small margin.
+    pub fn claim(&self) -> Area {
+        let area = &self.area;
+        Area { left: area.left - 3, top: area.top, right: area.right + 3, bottom: area.bottom + 1 }
+    }
 }
 
 /// The candidate slots of a label.
@@ -90,36 +107,20 @@ pub(super) fn single(text: &str) -> LabelText {
     LabelText::Blocks(vec![vec![TextLine { text: text.into(), strong: false }]])
 }
 
-/// Wraps lines at spaces to at most this width, where possible.
-fn wrapped(lines: &[TextLine], most: i32) -> Vec<TextLine> {
-    let mut out: Vec<TextLine> = Vec::new();
-    for line in lines {
-        let mut begun = false;
-        for word in line.text.split(' ') {
-            let last = out.last_mut().filter(|_| begun);
-            let longer = last.as_ref().map(|l| format!("{} {word}", l.text));
-            // Never break before a unit or a symbol.
-            let clings = word.len() <= 2 && !word.starts_with(|c: char| c.is_ascii_digit());
-            match (last, longer) {
-                (Some(last), Some(longer))
-                    if clings || width(&longer, SIZE, line.strong, false) <= most =>
-                {
-                    last.text = longer;
-                }
-                _ => out.push(TextLine { text: word.into(), strong: line.strong }),
-            }
-            begun = true;
-        }
-    }
-    out
-}
-
 impl LabelText {
     /// Adds a fallback form: the first form wrapped to this width.
     pub fn or_wrapped(self, most: i32) -> LabelText {
         match self {
             LabelText::Blocks(mut forms) if forms.len() < FORMS => {
-                forms.extend(forms.first().map(|lines| wrapped(lines, most)));
+                // Units and symbols cling. A digit does not, or `emails = 1` would find no room.
+                let clings =
+                    |word: &str| word.len() <= 2 && !word.starts_with(|c: char| c.is_ascii_digit());
+                let wrap = |&TextLine { ref text, strong }: &TextLine| {
+                    wrapped(text, most, SIZE, strong, clings)
+                        .into_iter()
+                        .map(move |text| TextLine { text, strong })
+                };
+                forms.extend(forms.first().map(|lines| lines.iter().flat_map(wrap).collect()));
                 LabelText::Blocks(forms)
             }
             other => other,
@@ -134,22 +135,28 @@ impl LabelText {
         }
     }
 
+    fn lines(&self, block: usize) -> &[TextLine] {
+        match self {
+            LabelText::Plate(_) | LabelText::Seats(..) => &[],
+            LabelText::Blocks(blocks) | LabelText::Ballot(_, blocks) => {
+                blocks.get(block).map_or(&[], Vec::as_slice)
+            }
+        }
+    }
+
     /// The width and height of one form.
     pub fn size(&self, block: usize) -> (i32, i32) {
+        let lines = self.lines(block);
+        let wide = lines.iter().map(|l| width(&l.text, SIZE, l.strong, false)).max().unwrap_or(0);
+        let high = LINE * lines.len() as i32;
         match self {
             LabelText::Plate(text) => (width(text, FIGURES, true, true) + 10, PLATE),
             LabelText::Seats(seats, more) => (seats_width(seats, *more), SEAT),
-            LabelText::Ballot(ballot, blocks) => {
-                let lines = blocks.get(block).map_or(&[][..], Vec::as_slice);
+            LabelText::Ballot(ballot, _) => {
                 let (boxes, under) = boxed(*ballot, block);
-                let wide = lines.iter().map(|l| width(&l.text, SIZE, l.strong, false)).max();
-                (boxes.max(wide.unwrap_or(0)), under + LINE * lines.len() as i32)
+                (boxes.max(wide), under + high)
             }
-            LabelText::Blocks(blocks) => {
-                let lines = blocks.get(block).map_or(&[][..], Vec::as_slice);
-                let wide = lines.iter().map(|l| width(&l.text, SIZE, l.strong, false)).max();
-                (wide.unwrap_or(0), LINE * lines.len() as i32 - 1)
-            }
+            LabelText::Blocks(_) => (wide, high - 1),
         }
     }
 }
@@ -270,12 +277,13 @@ pub(super) fn place_labels(
     sort_by_key(&mut labels, |w| (w.placement.priority, w.placement.y, w.event));
     let mut missing = Vec::new();
     for request in labels {
-        let Some((slot, crossed)) = choose(&request, space) else {
+        let Some(slot) = choose(&request, space) else {
             if request.placement.needed {
                 missing.push(request.placement.y);
             }
             continue;
         };
+        let crossed = space.crossings(&slot.claim()) > 0;
         space.block(slot.claim());
         // Only the ink colour has enough contrast on a tinted band.
         let inside = bands.iter().any(|b| b.meets(&slot.area));
@@ -291,24 +299,28 @@ pub(super) fn place_labels(
     missing
 }
 
-fn choose(request: &LabelRequest, space: &LabelSpace) -> Option<(LabelSlot, bool)> {
+fn choose(request: &LabelRequest, space: &LabelSpace) -> Option<LabelSlot> {
+    let best = |slots: &mut dyn Iterator<Item = LabelSlot>| {
+        let penalty = |claim: &Area| space.crossings(claim);
+        Some(space.cheapest((0..).zip(slots), i32::MAX, LabelSlot::claim, penalty)?.1)
+    };
     let size = |block| (block < request.text.forms()).then(|| request.text.size(block));
     let first = request.text.size(0);
     match &request.slots {
-        LabelSlots::Given(slots) => space.choose(slots.iter().copied()),
+        LabelSlots::Given(slots) => best(&mut slots.iter().copied()),
         LabelSlots::Beside { at, right, left, down } => {
-            space.choose(beside([size(0), size(1), size(2)], *at, *right, *left, *down))
+            best(&mut beside([size(0), size(1), size(2)], *at, *right, *left, *down))
         }
         LabelSlots::Along { track, stretches } => {
             let forms = [0, 1, 2].into_iter().filter_map(|block| Some((block, size(block)?)));
-            space.choose(forms.flat_map(|form| along(form, track, stretches)))
+            best(&mut forms.flat_map(|form| along(form, track, stretches)))
         }
-        LabelSlots::Upon { track, stretches } => space.choose(upon(first, track, stretches)),
+        LabelSlots::Upon { track, stretches } => best(&mut upon(first, track, stretches)),
     }
 }
 
 fn draw(request: &LabelRequest, slot: &LabelSlot, role: Role, halo: bool, marks: &mut Vec<Mark>) {
-    let area = &slot.area;
+    let mut area = slot.area;
     let middle = (area.left + area.right) / 2;
     let mut push = |shape: Shape| {
         let (event, from) = (request.event, request.from);
@@ -323,46 +335,21 @@ fn draw(request: &LabelRequest, slot: &LabelSlot, role: Role, halo: bool, marks:
             let at = Point { x: area.left, y: area.top };
             push(Shape::Seats { at, seats: seats.clone(), more: *more });
         }
-        LabelText::Ballot(ballot, blocks) => {
-            let lines = blocks.get(slot.block).map_or(&[][..], Vec::as_slice);
-            let at = Point { x: area.left, y: area.top };
+        LabelText::Ballot(ballot, _) => {
             let (boxes, under) = boxed(*ballot, slot.block);
             if boxes > 0 {
-                push(Shape::Ballot { at, ballot: *ballot });
+                push(Shape::Ballot { at: Point { x: area.left, y: area.top }, ballot: *ballot });
             }
-            let slot = LabelSlot { area: Area { top: area.top + under, ..*area }, ..*slot };
-            written(lines, &slot, halo, push);
+            area.top += under;
         }
-        LabelText::Blocks(blocks) => {
-            let lines = blocks.get(slot.block).map_or(&[][..], Vec::as_slice);
-            written(lines, slot, halo, push);
-        }
+        LabelText::Blocks(_) => {}
     }
+    let lines = request.text.lines(slot.block).iter().map(|line| (&*line.text, line.strong));
+    lines_in(area, slot.anchor, SIZE, halo, lines).for_each(push);
 }
 
 /// The width of a ballot's boxes, and the vertical offset of the text. The third form omits the
 /// boxes to save room.
 fn boxed(ballot: Ballot, block: usize) -> (i32, i32) {
     if block < 2 { (TICK * ballot.counts()[2] as i32, TICK + 1) } else { (0, 0) }
-}
-
-/// Emits lines of text in a slot.
-fn written(lines: &[TextLine], slot: &LabelSlot, halo: bool, mut push: impl FnMut(Shape)) {
-    let area = &slot.area;
-    let x = match slot.anchor {
-        Anchor::Start => area.left,
-        Anchor::Middle => (area.left + area.right) / 2,
-        Anchor::End => area.right,
-    };
-    for (row, line) in lines.iter().enumerate() {
-        push(Shape::Words(Words {
-            strong: line.strong,
-            halo,
-            ..Words::new(
-                line.text.clone(),
-                Point { x, y: area.top + 11 + LINE * row as i32 },
-                slot.anchor,
-            )
-        }));
-    }
 }

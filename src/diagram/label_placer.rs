@@ -1,6 +1,9 @@
-//! Collision index for label placement. Labels must avoid its boxes and should avoid its lines.
+//! Places the labels of both pictures. A label must avoid boxes, and should avoid lines.
+//!
+//! `layout/labels.rs` and `story/labels.rs` say where their labels may stand, and at what cost.
 
-use crate::picture::{Anchor, Area, Point};
+use crate::picture::{Anchor, Area, Point, Shape, Words};
+use crate::text_width::line_height;
 
 /// The height of a row of the index.
 const ROW: i32 = 64;
@@ -8,23 +11,6 @@ const ROW: i32 = 64;
 /// legible.
 const CROSSING: i32 = 26;
 const DOTTED: i32 = 12;
-
-/// A candidate slot for a label.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct LabelSlot {
-    pub area: Area,
-    pub anchor: Anchor,
-    /// The index of the label form that fits this slot.
-    pub block: usize,
-}
-
-impl LabelSlot {
-    /// The area that the label reserves, including a small margin.
-    pub fn claim(&self) -> Area {
-        let area = &self.area;
-        Area { left: area.left - 3, top: area.top, right: area.right + 3, bottom: area.bottom + 1 }
-    }
-}
 
 /// The occupied areas and lines of a picture.
 pub(crate) struct LabelSpace {
@@ -110,26 +96,56 @@ impl LabelSpace {
         cost
     }
 
-    /// Picks the best free slot by rank and crossing penalty, and returns whether a line crosses
-    /// it. `slots` is in order of preference. The search stops once no later slot can be better.
-    pub fn choose(&self, slots: impl Iterator<Item = LabelSlot>) -> Option<(LabelSlot, bool)> {
-        let mut best: Option<(i32, LabelSlot, bool)> = None;
-        for (rank, slot) in slots.enumerate() {
-            let rank = rank as i32;
-            if best.is_some_and(|b| b.0 <= rank) {
+    /// The free place that costs least, with its cost, if that is less than `limit`.
+    ///
+    /// `places` come with their own cost, cheapest first. `claim` is the box that a place needs, and
+    /// `penalty` adds to the cost of that box.
+    pub fn cheapest<P>(
+        &self,
+        places: impl Iterator<Item = (i32, P)>,
+        mut limit: i32,
+        claim: impl Fn(&P) -> Area,
+        penalty: impl Fn(&Area) -> i32,
+    ) -> Option<(i32, P)> {
+        let mut best = None;
+        for (least, place) in places {
+            if least >= limit {
                 break;
             }
-            let area = slot.claim();
+            let area = claim(&place);
             if self.is_free(&area) {
-                let crossings = self.crossings(&area);
-                let cost = rank + crossings;
-                if best.is_none_or(|b| cost < b.0) {
-                    best = Some((cost, slot, crossings > 0));
+                let cost = least + penalty(&area);
+                if cost < limit {
+                    (best, limit) = (Some((cost, place)), cost);
                 }
             }
         }
-        best.map(|b| (b.1, b.2))
+        best
     }
+}
+
+/// Sets lines from the top of an area. Each comes with whether it is bold.
+pub(crate) fn lines_in<'t>(
+    area: Area,
+    anchor: Anchor,
+    size: i32,
+    halo: bool,
+    lines: impl IntoIterator<Item = (&'t str, bool)>,
+) -> impl Iterator<Item = Shape> {
+    let x = match anchor {
+        Anchor::Start => area.left,
+        Anchor::Middle => (area.left + area.right) / 2,
+        Anchor::End => area.right,
+    };
+    (0..).zip(lines).map(move |(row, (text, strong))| {
+        let at = Point { x, y: area.top + size - 1 + row * line_height(size) };
+        Shape::Words(Words {
+            size,
+            strong,
+            halo,
+            ..Words::new(text.replace('\u{a0}', " "), at, anchor)
+        })
+    })
 }
 
 /// Whether a line from left to right meets a box.
