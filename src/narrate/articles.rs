@@ -1,5 +1,7 @@
 //! Turns a node's label into its name in a sentence: `Lock service` becomes `the lock service`.
 
+use lockscope_core::run::{Names, NodeKind};
+
 use super::format::{capital, one_line};
 
 /// The common nouns that labels end in. Spelling cannot tell `Storage` from `Redis`, so any other
@@ -29,8 +31,15 @@ pub fn with_article(label: &str) -> String {
 
 /// Capitalises the start of a text, and each article that begins a later sentence. Also mends the
 /// possessive of a label in the plural.
-pub(super) fn sentence_case(text: &str) -> String {
-    plural_possessives(&capital(text).replace(". the ", ". The "), "s's")
+pub(super) fn sentence_case(names: &Names, text: &str) -> String {
+    // A product may write its name with a small letter.
+    let is_name = |node| {
+        text.strip_prefix(&names.node(node).label)
+            .is_some_and(|rest| !rest.starts_with(char::is_alphabetic))
+    };
+    let text =
+        if names.of_kind(NodeKind::Service).any(is_name) { text.into() } else { capital(text) };
+    plural_possessives(&text.replace(". the ", ". The "), "s's")
 }
 
 /// Turns `Hotels's` into `Hotels'`. An ending as in `Redis`, `Status` or `Process` is no plural.
@@ -56,13 +65,14 @@ mod tests {
         for name in ["Client A", "Redis", "Redis 1", "Alice", "Stripe gateway", "Speicher", ""] {
             assert_eq!(with_article(name), name);
         }
-        let text = sentence_case("the client waits. the storage is down.");
+        let text = sentence_case(&Names::default(), "the client waits. the storage is down.");
         assert_eq!(text, "The client waits. The storage is down.");
     }
 
     #[test]
     fn only_a_plural_loses_the_s_of_its_possessive() {
-        let text = sentence_case("Hotels's clock, Redis's key and the process's lock");
+        let text =
+            sentence_case(&Names::default(), "Hotels's clock, Redis's key and the process's lock");
         assert_eq!(text, "Hotels' clock, Redis's key and the process's lock");
     }
 }

@@ -15,7 +15,7 @@ pub fn findings(run: &Run) -> Vec<(EventId, String)> {
     let narrator = Narrator::of(run);
     let found = run.judgement.findings.iter();
     let mut said: Vec<_> =
-        found.map(|f| (f.event(), sentence_case(&narrator.finding(f)))).collect();
+        found.map(|f| (f.event(), sentence_case(run.names(), &narrator.finding(f)))).collect();
     said.dedup();
     // A finding that is irrelevant under these settings is counted, but gets no sentence.
     said.retain(|f| !f.1.is_empty());

@@ -80,7 +80,7 @@ impl Narrator<'_> {
         };
         let said =
             [self.service_fault(), self.stranger(), self.overlap(), Some(what), self.ran_in_vain()];
-        sentence_case(&paragraph(&said))
+        sentence_case(self.run.names(), &paragraph(&said))
     }
 
     fn find<T>(&self, pick: impl Fn(&Finding) -> Option<T>) -> Option<T> {

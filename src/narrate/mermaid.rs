@@ -157,14 +157,16 @@ impl<'r> MermaidWriter<'r> {
         };
         self.lines.push(MermaidLine::Note(format!(
             "Note over {place}: {}",
-            escape(&sentence_case(text))
+            escape(&sentence_case(self.narrator.run.names(), text))
         )));
     }
 
     fn self_arrow(&mut self, node: ProcId, text: &str) {
         let id = id(node);
-        self.lines
-            .push(MermaidLine::Note(format!("{id}->>{id}: {}", escape(&sentence_case(text)))));
+        self.lines.push(MermaidLine::Note(format!(
+            "{id}->>{id}: {}",
+            escape(&sentence_case(self.narrator.run.names(), text))
+        )));
     }
 
     fn event(&mut self, id: EventId) {

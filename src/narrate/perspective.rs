@@ -24,7 +24,7 @@ pub fn reading(at: Local) -> String {
 /// The sentence for an event that a node has seen, without the time.
 pub fn seen_sentence(run: &Run, node: ProcId, seen: &Observation) -> String {
     let narrator = Narrator::of(run);
-    sentence_case(&match seen.what {
+    let text = match seen.what {
         ObservationKind::Got(msg) => narrator.arrives(msg),
         ObservationKind::Gone(peer) => {
             format!(
@@ -34,7 +34,8 @@ pub fn seen_sentence(run: &Run, node: ProcId, seen: &Observation) -> String {
             )
         }
         ObservationKind::Sent(_) | ObservationKind::Did => narrator.own(seen.event, node),
-    })
+    };
+    sentence_case(run.names(), &text)
 }
 
 /// A short label for a seen event, if it deserves a mark beside the node's lane.

@@ -1,6 +1,6 @@
 //! Says who makes no progress, and why.
 
-use lockscope_core::judge::{IntervalKind, Stall, Testimony};
+use lockscope_core::judge::{IntervalKind, Stall, Testimony, WaitFor};
 use lockscope_core::sim::{Event, EventId, ProcId, What};
 
 use super::format::and;
@@ -53,13 +53,11 @@ impl Narrator<'_> {
 
     fn blocked_by(&self, client: ProcId, blocker: ProcId) -> String {
         let mut own = self.events.iter().rev().filter_map(|event| event.note());
-        let is_pool = own.find_map(|note| match note {
-            Testimony::Own(own) if own.client == Some(client) => {
-                own.is_wait().then_some(own.other.is_none())
-            }
+        let wait = own.find_map(|note| match note {
+            Testimony::Own(own) => own.wait_of(client),
             _ => None,
         });
-        let what = if is_pool == Some(true) { "a session of the pool" } else { "a row" };
+        let what = if wait == Some(WaitFor::Pool) { "a session of the pool" } else { "a row" };
         let (who, other) = (self.name(client), self.name(blocker));
         let has_crashed = |event: &Event<Testimony>| {
             event.node == blocker && matches!(event.what, What::Crash(_))

@@ -28,7 +28,7 @@ pub fn summary(run: &Run, world: &World<Locks>) -> String {
     if parts.is_empty() {
         return "Nothing has happened yet.".into();
     }
-    sentence_case(&format!("{}.", parts.join(". ")))
+    sentence_case(run.names(), &format!("{}.", parts.join(". ")))
 }
 
 impl Narrator<'_> {

@@ -28,14 +28,14 @@ pub struct Missing {
 }
 
 impl Missing {
-    fn in_sentence_case(self) -> Missing {
-        Missing { words: sentence_case(&self.words), ..self }
+    fn in_sentence_case(self, run: &Run) -> Missing {
+        Missing { words: sentence_case(run.names(), &self.words), ..self }
     }
 }
 
 /// The unmet condition behind a refusal or an unsuccessful wait.
 pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
-    unmet(run, id).map(Missing::in_sentence_case)
+    unmet(run, id).map(|missing| missing.in_sentence_case(run))
 }
 
 fn unmet(run: &Run, id: EventId) -> Option<Missing> {
@@ -87,7 +87,7 @@ fn unmet(run: &Run, id: EventId) -> Option<Missing> {
 
 /// Explains what a blocked node is waiting for. `None` if the node is not blocked.
 pub fn waits(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
-    blocker(run, world, node).map(Missing::in_sentence_case)
+    blocker(run, world, node).map(|missing| missing.in_sentence_case(run))
 }
 
 fn blocker(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
@@ -126,7 +126,7 @@ pub fn beliefs(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<Missing> {
     let open = narrator.open_at(IntervalKind::Belief, last);
     let own = open.filter(|i| i.client == node && i.ended != Some(last));
     own.map(|belief| Missing {
-        words: sentence_case(&narrator.rule(world, belief, last)),
+        words: sentence_case(run.names(), &narrator.rule(world, belief, last)),
         because: Some(belief.began),
         decides: belief.ended,
     })

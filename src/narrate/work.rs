@@ -68,7 +68,7 @@ impl<'r> Narrator<'r> {
     /// `The job “mail” ran twice.` `how_often` can also be `again`.
     pub fn repeated(&self, event: EventId, Work { job, subject }: Work, how_often: &str) -> String {
         let what = self.work(job, subject);
-        let is_append = self.own_event(event).is_some_and(|own| own.spec.kind == "append");
+        let is_append = self.own_event(event).is_some_and(|own| own.is_append());
         match (job, subject) {
             (Work::UNNAMED, Subject::Row(_)) => {
                 let whose = self.client(event).map_or("a".into(), |client| self.whose(client));

@@ -1,6 +1,6 @@
 //! A client's card: what it thinks, its token, and the votes that it has counted.
 
-use lockscope_core::judge::{Ask, BeliefEnd, EventSpec, SessionState, Testimony};
+use lockscope_core::judge::{Ask, BeliefEnd, SessionState, Testimony, WaitFor};
 use lockscope_core::sim::{EventId, Micros, ProcId, TaskState, What, World};
 use lockscope_core::systems::{Fact, Locks};
 use lockscope_narrate as narrate;
@@ -190,7 +190,7 @@ impl Reading<'_> {
     fn waits_for_row(&self, node: ProcId) -> bool {
         let mut since = self.past().take_while(|(_, event)| event.node != node);
         since.any(|(_, event)| {
-            matches!(event.note(), Some(Testimony::Own(own)) if own.spec.kind == EventSpec::ROW_WAIT && own.client == Some(node))
+            matches!(event.note(), Some(Testimony::Own(own)) if own.wait_of(node) == Some(WaitFor::Row))
         })
     }
 

@@ -14,7 +14,6 @@ use super::corruption::History;
 use super::data::{Data, Measure};
 use super::grants::Grants;
 use super::ids::{Access, CellId, Cells, Grant, LockId, RowId, Section, Token};
-use super::own_event::EventSpec;
 use super::queue_state::QueueState;
 use super::read_sets::ReadSets;
 use super::report::Report;
@@ -340,9 +339,6 @@ impl Judge {
             Testimony::Own(own) => {
                 if let (Some(report), Some(hears)) = (&own.report, self.setup.hears) {
                     (hears.report)(self, Heard { id, at, node, msg }, &report.0);
-                    if own.is_wait() && own.spec.kind != EventSpec::ROW_WAIT {
-                        self.progress.waits_for_pool();
-                    }
                 }
             }
             _ => self.at_resource(Heard { id, at, node, msg }, note),

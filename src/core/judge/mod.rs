@@ -34,9 +34,9 @@ pub(crate) use judge::Feed;
 pub use judge::{Hearing, Judge, Setup, judge};
 pub(crate) use own_event::RowDetail;
 pub use own_event::{EventMark, EventSpec, MarkIcon, MarkTone, OwnEvent};
-#[doc(hidden)]
-pub use report::SealedReport;
 pub(crate) use report::{Attempt, Report, RowChange, RowQuery, RowWrite};
+#[doc(hidden)]
+pub use report::{SealedReport, WaitFor};
 pub use spans::{Span, total, union, without};
 pub use terms::{
     Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,

@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use super::ids::{LockId, Section, Token};
-use super::report::{Report, SealedReport};
+use super::report::{Report, SealedReport, WaitFor};
 use super::terms::Weight;
 use crate::sim::{Micros, ProcId};
 
@@ -94,9 +94,17 @@ impl OwnEvent {
         }
     }
 
-    /// Whether a client begins to wait for a row or a pooled session.
-    pub fn is_wait(&self) -> bool {
-        self.report.as_ref().is_some_and(|report| matches!(*report.0, Report::Waits(..)))
+    /// Whether the event appends a message to a queue.
+    pub fn is_append(&self) -> bool {
+        self.report.as_ref().is_some_and(|report| matches!(*report.0, Report::Appends(..)))
+    }
+
+    /// What this client begins to wait for.
+    pub fn wait_of(&self, client: ProcId) -> Option<WaitFor> {
+        match *self.report.as_ref()?.0 {
+            Report::Waits(what, _, waiter, _) if waiter == client => Some(what),
+            _ => None,
+        }
     }
 }
 

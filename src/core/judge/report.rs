@@ -58,6 +58,16 @@ pub(crate) struct RowChange {
     pub values: Option<Vec<i64>>,
 }
 
+/// What a client's statement waits for.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum WaitFor {
+    /// A row that another transaction uses.
+    Row,
+    /// A session of the pool.
+    Pool,
+}
+
 /// A statement about rows or messages.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Report {
@@ -84,7 +94,7 @@ pub(crate) enum Report {
     /// The server ends a deadlock by failing this client's statement.
     Sacrifices(ProcId),
     /// A client's statement waits for a row or a session that these clients use.
-    Waits(ConnId, ProcId, Vec<ProcId>),
+    Waits(WaitFor, ConnId, ProcId, Vec<ProcId>),
     /// That wait is over.
     Proceeds(ConnId),
     /// Of the writes that this server has committed, its successor has only so many.

@@ -1,6 +1,7 @@
 //! Records failed attempts, waits and finished work, from which the judge finds stalled clients.
 
 use super::ids::LockId;
+use super::report::WaitFor;
 use super::verdict::Stall;
 use crate::sim::{ConnId, Micros, ProcId, Set, Table};
 
@@ -162,15 +163,16 @@ impl Progress {
     }
 
     /// A statement begins to wait.
-    pub fn wait(&mut self, at: Micros, conn: ConnId, client: ProcId, blockers: &[ProcId]) {
-        self.row_wait(at, client, blockers.to_vec()).conn = Some(conn);
-    }
-
-    /// The wait that began last is for a session of the pool.
-    pub fn waits_for_pool(&mut self) {
-        if let Some(wait) = self.row_waits.last_mut() {
-            wait.is_for_pool = true;
-        }
+    pub fn wait(
+        &mut self,
+        at: Micros,
+        what: WaitFor,
+        conn: ConnId,
+        client: ProcId,
+        blockers: &[ProcId],
+    ) {
+        let wait = self.row_wait(at, client, blockers.to_vec());
+        (wait.conn, wait.is_for_pool) = (Some(conn), what == WaitFor::Pool);
     }
 
     /// Whether a client's last attempt at a lock has failed.

@@ -127,13 +127,11 @@ const KINDS: &[(&str, &str)] = &[
 /// The kinds that all systems share, with one sentence each: the built-in ones, then the generic
 /// events of faults.
 pub fn common_kinds() -> Vec<(&'static str, &'static str)> {
-    let mut kinds = KINDS.to_vec();
-    for fault in FAULTS {
-        if fault.event.is_some() && kinds.iter().all(|kind| kind.0 != fault.word) {
-            kinds.push((fault.word, fault.docs.first().map_or("", |(_, _, about)| about)));
-        }
-    }
-    kinds
+    let of_faults = kinds(&[])
+        .skip(KINDS.len())
+        .filter_map(|kind| FAULTS.iter().find(|fault| fault.word == kind));
+    let of_faults = of_faults.map(|fault| (fault.word, fault.docs.first().map_or("", |doc| doc.2)));
+    KINDS.iter().copied().chain(of_faults).collect()
 }
 
 /// The kinds that a run can have: the common ones, then the system's own.

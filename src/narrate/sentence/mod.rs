@@ -45,7 +45,7 @@ fn told_by(narrator: Narrator<'_>, id: EventId) -> String {
         text.push(' ');
         text.push_str(&consequence);
     }
-    sentence_case(&text)
+    sentence_case(narrator.run.names(), &text)
 }
 
 impl Narrator<'_> {

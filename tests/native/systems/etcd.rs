@@ -178,3 +178,9 @@ fn a_grant_that_arrives_after_the_sessions_end_keeps_that_sessions_deadline() {
     case.expect("write client-a");
     case.set("lease.deadline", "send").expect("check client-a; no write client-a");
 }
+
+#[test]
+fn a_sentence_keeps_the_small_letter_of_etcd() {
+    let log = narrate::log(&etcd(DEPOSIT).run());
+    assert!(log.contains("etcd C grants") && !log.contains("Etcd"), "{log}");
+}

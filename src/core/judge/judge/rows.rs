@@ -66,8 +66,8 @@ impl Judge {
                 self.fail(heard, *client);
             }
             Report::Fails(client) => self.fail(heard, *client),
-            Report::Waits(conn, client, blockers) => {
-                self.progress.wait(heard.at, *conn, *client, blockers);
+            Report::Waits(what, conn, client, blockers) => {
+                self.progress.wait(heard.at, *what, *conn, *client, blockers);
             }
             Report::Proceeds(conn) => self.waits.extend(self.progress.proceed(heard.at, *conn)),
             Report::Loses(server, kept) => self.lose(heard.id, *server, *kept),

@@ -8,7 +8,7 @@ use super::engine::{
 use super::events::{self, report};
 use super::protocol::{Command, Patience, Reply, Response};
 use super::state::{Alarm, Connection, Holder, Received, Server};
-use crate::judge::{OwnEvent, Report, Testimony, TruthEnd};
+use crate::judge::{OwnEvent, Report, Testimony, TruthEnd, WaitFor};
 use crate::sim::{ClockKind, Cx, ProcId};
 use crate::systems::Locks;
 
@@ -86,8 +86,12 @@ impl Server {
         } else {
             let blocker = self.db.blockers(session).first().and_then(|other| self.user_of(*other));
             let other = blocker.map(|index| self.connections[index].client);
-            let meaning =
-                Report::Waits(self.connections[index].id, client, other.into_iter().collect());
+            let meaning = Report::Waits(
+                WaitFor::Row,
+                self.connections[index].id,
+                client,
+                other.into_iter().collect(),
+            );
             report(
                 cx,
                 client,

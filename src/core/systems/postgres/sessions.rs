@@ -6,7 +6,7 @@ use super::events::{
 };
 use super::protocol::{Reply, Response};
 use super::state::{Alarm, Connection, Received, Server};
-use crate::judge::{OwnEvent, Report, Testimony, TruthEnd};
+use crate::judge::{OwnEvent, Report, Testimony, TruthEnd, WaitFor};
 use crate::sim::{ConnId, Cx, Micros, ProcId};
 use crate::systems::Locks;
 
@@ -41,7 +41,7 @@ impl Server {
         self.connections[index].inbox.push(received);
         if self.connections[index].session.is_none() && self.pool_is_full() {
             let users = self.connections.iter().filter(|c| c.session.is_some()).map(|c| c.client);
-            let meaning = Report::Waits(id, client, users.collect()).sealed();
+            let meaning = Report::Waits(WaitFor::Pool, id, client, users.collect()).sealed();
             report(cx, client, OwnEvent { report: meaning, ..POOL_WAIT.event() });
         }
         self.cancel_probe(cx, id);
