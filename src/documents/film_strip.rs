@@ -2,7 +2,7 @@
 
 use lockscope_core::run::event::{self, Weight};
 use lockscope_core::run::{Link, Run};
-use lockscope_core::sim::{EventId, Micros, What, sort};
+use lockscope_core::sim::{EventId, Micros, What, sort, sort_by_key};
 use lockscope_diagram::{Element, Picture, Still, still};
 use lockscope_lesson::{Beat, Block, Lesson};
 use lockscope_narrate as narrate;
@@ -163,7 +163,7 @@ fn window(picture: &Picture, from: Micros, to: Micros, event: EventId) -> (Still
     (Still { top: Some(top), highlight: vec![event], ..crop }, omission)
 }
 
-/// The event log as a table. A long log keeps only its first decisions, and says so.
+/// The event log as a table. A long log keeps only its findings and first decisions, and says so.
 pub fn log(run: &Run) -> Element {
     let harmful = |id: EventId| run.judgement.findings.iter().any(|f| f.event() == id);
     let event = |id: EventId| &run.record.events[id.0 as usize];
@@ -173,7 +173,10 @@ pub fn log(run: &Run) -> Element {
     let all = told.len();
     if all > MOST_ROWS {
         told.retain(|id| event::weight(event(*id)) == Weight::Decision || harmful(*id));
+        // The harm often comes last, and must not be cut off.
+        sort_by_key(&mut told, |id| (!harmful(*id), *id));
         told.truncate(MOST_ROWS);
+        sort(&mut told);
     }
     let rows = told.iter().map(|id| {
         let time = said("td", "time", narrate::moment(event(*id).at));

@@ -35,7 +35,7 @@ impl<'l> PrintedQuestion<'l> {
     /// index.
     pub fn of(lesson: &'l Lesson, written: &[Option<Rc<Run>>]) -> PrintedQuestion<'l> {
         let run = |question: &Predict| {
-            let place = lesson.variants.iter().position(|v| v.name == question.variant)?;
+            let place = lesson.variant_index(&question.variant)?;
             let there = written.get(place).cloned().flatten();
             let made = || lesson.compile(&question.variant, &[]).ok().map(|c| Rc::new(Run::of(c)));
             there.or_else(made)

@@ -63,7 +63,7 @@ impl<'l> Scenes<'l> {
     /// One scene for each stretch of beats that share a variant.
     fn printed(&self, beats: &'l [Beat]) -> Vec<PrintedRun<'_>> {
         let scene = |beats: &'l [Beat]| {
-            let index = self.lesson.variants.iter().position(|v| v.name == beats[0].variant)?;
+            let index = self.lesson.variant_index(&beats[0].variant)?;
             let run = self.runs[index].as_deref()?;
             let frame = |beat: &'l Beat| {
                 Some(Frame { event: anchor(run, &beat.at.text).ok()?, beat: Some(beat) })

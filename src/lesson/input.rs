@@ -19,10 +19,10 @@ pub fn begins_as_json(bytes: &[u8]) -> bool {
     bytes.iter().find(|byte| byte.is_ascii_graphic()) == Some(&b'{')
 }
 
-/// Whether a file is an exported run, by its first key.
+/// Whether a file is an exported run, by its first key. A tool may have sorted the keys.
 pub fn is_exported_run(bytes: &[u8]) -> bool {
-    let signs = bytes.iter().copied().filter(u8::is_ascii_graphic);
-    signs.take(9).eq(*b"{\"schema\"")
+    let signs = || bytes.iter().copied().filter(u8::is_ascii_graphic);
+    ["{\"schema\"", "{\"edits\""].iter().any(|start| signs().take(start.len()).eq(start.bytes()))
 }
 
 /// A decoding error.

@@ -7,9 +7,11 @@
 
 mod answer_order;
 mod assertion;
-mod attack;
+mod beat;
 mod debate;
+mod design_challenge;
 mod edition;
+mod evidence;
 mod exercise;
 mod figures;
 mod file;
@@ -20,18 +22,22 @@ mod model;
 mod packed;
 mod position;
 mod race;
-mod restriction;
+mod real_server;
 pub mod sandbox;
 mod standings;
 mod sweep;
 mod sweep_plan;
+mod teacher;
 mod text;
 mod unmet;
+mod variant;
 
 pub use assertion::{Assertion, EventRef, anchor, cells_at_end};
-pub use attack::{Design, RunOutcome};
+pub use beat::{Beat, Deed, Detail, PictureKind};
 pub use debate::{DebatePoint, Pin, PointRun, Ruling};
+pub use design_challenge::{Design, RunOutcome};
 pub use edition::earlier_stem;
+pub use evidence::{CaseReport, Evidence};
 pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 pub use figures::{FIGURES, Figure, figures};
 pub use file::{
@@ -39,14 +45,14 @@ pub use file::{
     plain_toml, read, read_for_page, scenario_without_clients, schema, schema_of,
 };
 pub use misconception::{MISCONCEPTIONS, misconception, mistaken_belief};
-pub use model::{
-    BASE, Beat, Card, CaseReport, Class, Cue, Deed, Defence, Evidence, Lesson, NextLesson,
-    PictureKind, RealServer, Teach, Typed, Variant,
-};
+pub use model::{Card, Class, Defence, Lesson, NextLesson};
 pub use packed::{pack, unpack};
 pub use position::{SourcePosition, SourceText};
 pub use race::{FaultScript, RACE_VIEW, Race};
+pub use real_server::{RealServer, Typed};
 pub use standings::{Finish, RaceSearch, SkippedFault, Standing, Standings};
 pub use sweep::{Sweep, SweepLine};
+pub use teacher::{Cue, Teach};
 pub use text::{Block, Inline, LinkTarget};
 pub use unmet::unmet;
+pub use variant::{BASE, Variant};

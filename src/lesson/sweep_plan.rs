@@ -3,7 +3,8 @@
 use lockscope_core::sim::instead;
 use lockscope_sweep::{Figure, Line, Plan, Results};
 
-use super::model::{Beat, Lesson};
+use super::beat::Beat;
+use super::model::Lesson;
 use super::sweep::{DRAW, Sweep, SweepLine};
 
 impl Lesson {

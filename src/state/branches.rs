@@ -104,7 +104,7 @@ impl State {
 
     /// The index of a course's variant.
     pub(crate) fn variant_of(&self, run_key: &RunKey) -> Option<usize> {
-        self.lesson.variants.iter().position(|v| v.name == run_key.variant)
+        self.lesson.variant_index(&run_key.variant)
     }
 
     /// Updates saved work after an action.
@@ -413,7 +413,7 @@ impl State {
 
 /// The default name of a course: `A long pause, with: set resource.check token`.
 pub fn name_of(lesson: &Lesson, run_key: &RunKey) -> String {
-    let Some(variant) = lesson.variants.iter().position(|v| v.name == run_key.variant) else {
+    let Some(variant) = lesson.variant_index(&run_key.variant) else {
         return run_key.variant.clone();
     };
     let title = lesson.variants.get(variant).map_or("", |v| v.title.as_str());

@@ -37,7 +37,7 @@ impl State {
         let Some(point) = lesson.debate.get(index) else { return };
         let Some(run) = point.runs.get(shown) else { return };
         let name = &run.variant.text;
-        let Some(variant) = lesson.variants.iter().position(|v| v.name == *name) else { return };
+        let Some(variant) = lesson.variant_index(name) else { return };
         self.open_content(Content::Point(index));
         self.load_variant(variant);
         self.set_slide(self.story.slide);
@@ -104,7 +104,7 @@ impl State {
         let lesson = self.lesson.clone();
         let name = lesson.pin.as_ref().and_then(|pin| pin.attacks.get(attack));
         let Some(name) = name.map(|name| name.text.as_str()) else { return };
-        let Some(variant) = lesson.variants.iter().position(|v| v.name == name) else { return };
+        let Some(variant) = lesson.variant_index(name) else { return };
         let edits = lesson.attack(name, &lesson.design(&self.edits));
         let words = strings::attack_shown(self.attack_title(attack));
         self.edit(variant, edits, None, words.clone());

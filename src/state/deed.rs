@@ -1,8 +1,9 @@
 //! Deeds: what a part of the story asks the learner to do, and whether it is done.
 
 use lockscope_core::judge::Testimony;
-use lockscope_core::run::{Edit, Run, When};
-use lockscope_lesson::{Defence, live, unmet};
+use lockscope_core::run::{Edit, EditForm, Run, When};
+use lockscope_core::sim::Halt;
+use lockscope_lesson::{Defence, unmet};
 
 use super::model::Fit;
 use super::script::{Content, Slide, first_harm, variant_index};
@@ -139,7 +140,12 @@ impl State {
         let pauses = [0, 1].map(|index| {
             let variant = self.story.script.slides.get(index)?.variant;
             let run = self.written[variant].as_ref()?;
-            first_harm(run).and(live::value(run, "pause"))
+            let pauses = run
+                .compiled
+                .edits
+                .iter()
+                .filter(|edit| matches!(edit.fault.form, EditForm::Stop(Halt::Pause)));
+            first_harm(run).and(pauses.filter_map(|edit| edit.lasts).max())
         });
         has_room && matches!(pauses, [None, Some(_)]) && (answered || self.story.fit != Fit::Exact)
     }

@@ -6,6 +6,7 @@ use lockscope_core::run::{
     parse_edit,
 };
 use lockscope_core::sim::{EventId, Micros, ProcId, Ratio, sort_by_key};
+use lockscope_lesson::Assertion;
 use lockscope_narrate as narrate;
 
 use super::State;
@@ -114,17 +115,18 @@ impl State {
         let names = self.show.run.names();
         let span = self.ttl().map_or(Micros::ZERO, |ttl| ttl.1).plus(PAST_TTL).max(SUGGESTED_PAUSE);
         let mut edits = Vec::new();
-        let goal = self.task().map_or(&[][..], |(_, task)| &task.done);
-        let forbids_pauses = goal.iter().any(|line| line.text.starts_with("without pause"));
-        for word in
-            ["write", "release"].into_iter().filter(|_| self.offers("pause") && !forbids_pauses)
-        {
+        for word in ["write", "release"].into_iter().filter(|_| self.offers("pause")) {
             for client in names.of_kind(NodeKind::Client).take(2) {
                 edits.push(format!("pause {} before {word}#1 for {span}", names.node(client).id));
             }
         }
         for variant in self.lesson.variants.iter().filter(|_| self.tasks.level.is_none()) {
             edits.extend(variant.edits.iter().map(|edit| edit.text.clone()));
+        }
+        let nodes = Vec::from_iter(names.nodes.iter().map(|node| node.id.as_str()));
+        let goal = self.task().map_or(&[][..], |(_, task)| &task.done);
+        for rule in goal.iter().filter_map(|line| Assertion::parse(&line.text, names).ok()) {
+            edits.retain(|text| !parse_edit(text, &nodes).is_ok_and(|edit| rule.forbids(&edit)));
         }
         edits
     }

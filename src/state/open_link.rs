@@ -235,7 +235,7 @@ fn wanted(lesson: &Lesson, place: &Destination, notes: &mut Vec<String>) -> (usi
     if let (Some(missing), None) = (place.level, level) {
         notes.push(strings::no_task(missing));
     }
-    let find = |name: &String| lesson.variants.iter().position(|v| v.name == *name);
+    let find = |name: &String| lesson.variant_index(name);
     let named = place.variant.as_ref().map(|name| (name, find(name)));
     if let Some((name, None)) = named {
         let known = lockscope_core::sim::list(lesson.variants.iter().map(|v| v.name.as_str()));

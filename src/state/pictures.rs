@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use lockscope_cluster::{Cluster, Moment, Options};
 use lockscope_core::run::Run;
-use lockscope_lesson::{Beat, PictureKind, anchor};
+use lockscope_lesson::{Beat, Detail, PictureKind, anchor};
 
 use super::State;
 use super::model::{Fit, Pace, View};
 use super::playhead::Playhead;
-use super::script::{Content, Slide, plain_text, variant_index};
+use super::script::{Content, variant_index};
 
 impl Playhead {
     /// The same position for the cluster.
@@ -127,10 +127,11 @@ impl State {
         edits.any(|edit| ["clock", "rate", "suspend", "freeze"].contains(&edit.fault.word))
     }
 
-    /// The index of the story's first part that has these words.
-    fn first_part_with(&self, words: &str) -> Option<usize> {
-        let has_them = |slide: &Slide| matches!(slide.content, Content::Part(beat) if plain_text(&self.lesson.beats[beat].blocks).contains(words));
-        self.story.script.slides[..self.story.script.end].iter().position(has_them)
+    /// Whether the story has reached the part that explains a detail, if it has such a part.
+    fn has_explained(&self, detail: Detail) -> Option<bool> {
+        let beat = self.lesson.beats.iter().position(|beat| beat.explains == Some(detail))?;
+        let mut so_far = self.story.script.slides[..=self.story.slide].iter();
+        Some(so_far.any(|slide| slide.content == Content::Part(beat)))
     }
 
     /// What the page asks of the cluster now.
@@ -139,11 +140,12 @@ impl State {
         let mark = self.part().filter(|_| self.shows_slide()).and_then(|part| part.mark.as_deref());
         Options {
             tokens: self.shows_tokens(),
+            // A lesson that was written for the history shows in the cluster what it shows there.
             random_values: self
-                .first_part_with(" value")
-                .is_some_and(|part| part <= self.story.slide),
+                .has_explained(Detail::Value)
+                .unwrap_or(self.lesson.picture == PictureKind::History && self.shows_tokens()),
             hides_deadlines: self.shows_slide()
-                && self.first_part_with("validity time") > Some(self.story.slide),
+                && self.has_explained(Detail::Validity) == Some(false),
             menus: !self.presenter.present,
             marked: mark.and_then(|id| self.show.run.names().find(id)),
             invited: self.invited(),

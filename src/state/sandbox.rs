@@ -13,7 +13,7 @@ use crate::strings;
 
 /// Gives the sandbox's lesson the variant with this name, if the name is a setup. Returns the variant's index.
 fn add_variant(sandbox: &mut Lesson, name: &str) -> Option<usize> {
-    let known = sandbox.variants.iter().position(|variant| variant.name == name);
+    let known = sandbox.variant_index(name);
     known.or_else(|| {
         let variant = match ProgramSetup::parse(name) {
             Some(setup) => setup.variant(sandbox),
@@ -111,7 +111,7 @@ impl State {
 
     fn variant_named(&mut self, name: &str) -> Option<usize> {
         // Most calls find the variant, and need no copy of the lesson.
-        let known = self.lesson.variants.iter().position(|variant| variant.name == name);
+        let known = self.lesson.variant_index(name);
         let index = known.or_else(|| add_variant(Rc::make_mut(&mut self.lesson), name))?;
         if self.written.len() <= index {
             Rc::make_mut(&mut self.written).resize(index + 1, None);

@@ -126,7 +126,7 @@ impl Slide {
 
 /// The index of a variant. `check` has made sure that the names in a lesson exist.
 pub fn variant_index(lesson: &Lesson, name: &str) -> usize {
-    lesson.variants.iter().position(|variant| variant.name == name).unwrap_or(0)
+    lesson.variant_index(name).unwrap_or(0)
 }
 
 /// The blocks as one line of text.

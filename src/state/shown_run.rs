@@ -95,7 +95,7 @@ impl ShownRun {
         let beats: Vec<_> = lesson.beats.iter().map(|b| find(&b.at.text)).collect();
         let told = |i: &usize| match (lesson.beats.get(*i), beats.get(*i)) {
             (Some(beat), Some(Ok(event))) => {
-                let place = lesson.variants.iter().position(|v| v.name == beat.variant);
+                let place = lesson.variant_index(&beat.variant);
                 let other = place.and_then(|p| written.get(p)).and_then(Option::as_ref);
                 other.is_some_and(|o| *event < same_until(o, &run))
             }

@@ -60,7 +60,7 @@ pub(crate) fn given(lesson: &Lesson, level: Option<Level>) -> Vec<bool> {
 
 /// The index of the variant that a task begins with.
 fn start(lesson: &Lesson, task: &LessonTask) -> usize {
-    lesson.variants.iter().position(|v| v.name == task.variant).unwrap_or(0)
+    lesson.variant_index(&task.variant).unwrap_or(0)
 }
 
 /// Tasks.

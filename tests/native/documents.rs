@@ -347,3 +347,15 @@ fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
         }
     }
 }
+
+#[test]
+fn a_shortened_log_keeps_its_harm() {
+    let program = "loop; acquire; read x; work 1s; write x = x + 1; release; end";
+    let case =
+        crate::support::counters("lease", program, "500ms").set("lease.ttl", "5s").until("250s");
+    let run = case.edits("pause client-a before write#70 for 12s").run();
+    let harm = run.judgement.findings.iter().find(|f| f.is_harm()).expect("a stale write").event();
+    let table = documents::html(&lockscope_documents::film_strip::log(&run));
+    assert!(table.contains("This list has 120 of"));
+    assert!(table.contains(&lockscope::narrate::moment(run.record.event(harm).at)));
+}

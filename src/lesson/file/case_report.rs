@@ -1,7 +1,7 @@
 //! Parses the front matter's `[report]` table, which names the public report behind a case study.
 
 use super::toml_reader::{FrontMatterReader, TomlValue};
-use crate::model::{CaseReport, is_address};
+use crate::evidence::{CaseReport, is_address};
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn report(&mut self, value: &TomlValue<'_>) -> Option<CaseReport> {

@@ -10,14 +10,16 @@ use super::debate::MOST_PINNED;
 use super::source::Located;
 use super::toml_reader::short;
 use crate::assertion::{Assertion, EventRef, anchor};
-use crate::attack::{Design, RunOutcome};
+use crate::beat::Beat;
 use crate::debate::Pin;
+use crate::design_challenge::{Design, RunOutcome};
 use crate::exercise::{LessonTask, Level, Predict};
 use crate::live::{self, LiveValue};
-use crate::model::{Beat, Card, Class, Lesson, Variant};
+use crate::model::{Card, Class, Lesson};
 use crate::position::SourceText;
 use crate::standings::{Finish, Standings};
 use crate::text::{Block, Inline, LinkTarget};
+use crate::variant::Variant;
 
 /// The result of checking a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -3,7 +3,7 @@
 use lockscope_core::systems::Basis;
 
 use super::toml_reader::{FrontMatterReader, TomlValue, one_of};
-use crate::model::Evidence;
+use crate::evidence::Evidence;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn evidence(&mut self, value: &TomlValue<'_>) -> Option<Vec<Evidence>> {

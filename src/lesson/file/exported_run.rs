@@ -4,8 +4,9 @@ use lockscope_core::run::{Run, Scenario};
 use serde::Deserialize;
 
 use crate::input;
-use crate::model::{BASE, Lesson};
+use crate::model::Lesson;
 use crate::position::{SourcePosition, SourceText};
+use crate::variant::BASE;
 
 const MEND: &str = "export the run again with `lockscope run --format json`, or under Share";
 

@@ -8,7 +8,8 @@ use super::grammar::fault_words;
 use super::source::Source;
 use super::toml_reader::{Fields, FrontMatterReader, TomlValue, one_of};
 use super::variants::default_base;
-use crate::model::{Class, Lesson, PictureKind};
+use crate::beat::PictureKind;
+use crate::model::{Class, Lesson};
 
 pub const MOST_FAULTS: usize = 4;
 pub const MOST_MINUTES: u32 = 60;

@@ -4,11 +4,15 @@ use std::ops::Range;
 
 use super::source::Source;
 use super::toml_reader::{is_id, one_of, short};
-use crate::model::{BASE, Beat, Deed, PictureKind};
+use crate::beat::{Beat, Deed, Detail, PictureKind};
 use crate::position::SourceText;
+use crate::variant::BASE;
 
-const KEYS: [&str; 11] =
-    ["at", "variant", "do", "button", "on", "goal", "hint", "sweep", "picture", "mark", "beside"];
+const KEYS: [&str; 12] = [
+    "at", "variant", "do", "button", "on", "goal", "hint", "sweep", "picture", "mark", "beside",
+    "explains",
+];
+const DETAILS: [(&str, Detail); 2] = [("value", Detail::Value), ("validity", Detail::Validity)];
 const WANTED: &str = "expected `{#id at=\"EVENT\"}` at the end of the heading";
 
 /// A beat, with the byte offsets of its attributes. A missing attribute has that of the heading.
@@ -31,7 +35,7 @@ type Attribute<'t> = Option<(&'t str, usize)>;
 /// Reads the heading in this range of the file as a beat without title and text.
 pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft> {
     let heading_byte = heading.start;
-    let (id, [at, variant, leads_to, button, on, goal, hint, sweep, shown, mark, beside]) =
+    let (id, [at, variant, leads_to, button, on, goal, hint, sweep, shown, mark, beside, explains]) =
         attributes(source, heading)?;
     let (Some((id, id_byte)), Some((at, at_byte))) = (id, at) else {
         source.wrong(heading_byte, format!("found no anchor, {WANTED}"));
@@ -49,7 +53,8 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
         blocks: Vec::new(),
         deed: deed(source, [leads_to, button, on, goal, hint]),
         sweep: sweep.map(|(id, _)| id.into()),
-        picture: picture(source, shown),
+        picture: choice(source, shown, "picture", PictureKind::ALL.map(|kind| (kind.word(), kind))),
+        explains: choice(source, explains, "detail", DETAILS),
         mark: mark.map(|(id, _)| id.into()),
         beside: beside.map(|(name, _)| name.into()),
         deeper: false,
@@ -70,14 +75,19 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
     })
 }
 
-fn picture(source: &mut Source<'_>, attribute: Attribute<'_>) -> Option<PictureKind> {
+fn choice<T: Copy>(
+    source: &mut Source<'_>,
+    attribute: Attribute<'_>,
+    what: &str,
+    choices: [(&str, T); 2],
+) -> Option<T> {
     let (word, byte) = attribute?;
-    let picture = PictureKind::of_word(word);
-    if picture.is_none() {
-        let known = one_of(&PictureKind::ALL.map(PictureKind::word));
-        source.wrong(byte, format!("found the picture `{}`, expected {known}", short(word)));
+    let chosen = choices.iter().find(|choice| choice.0 == word).map(|choice| choice.1);
+    if chosen.is_none() {
+        let known = one_of(&choices.map(|choice| choice.0));
+        source.wrong(byte, format!("found the {what} `{}`, expected {known}", short(word)));
     }
-    picture
+    chosen
 }
 
 fn deed(

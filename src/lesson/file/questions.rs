@@ -3,7 +3,7 @@
 use super::toml_reader::{FrontMatterReader, TomlValue};
 use crate::exercise::{Answer, Predict, Recall};
 use crate::misconception::{MISCONCEPTIONS, misconception};
-use crate::model::BASE;
+use crate::variant::BASE;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn predictions(&mut self, value: &TomlValue<'_>) -> Option<Vec<Predict>> {

@@ -1,8 +1,8 @@
 //! Parses the front matter's exercises for real servers (`[[machine]]`).
 
 use super::toml_reader::{FrontMatterReader, TomlValue};
-use crate::model::{RealServer, Typed};
 use crate::position::SourceText;
+use crate::real_server::{RealServer, Typed};
 
 /// The maximum number of commands in an exercise. A lesson is not a server manual.
 pub const MOST_LINES: usize = 12;

@@ -3,8 +3,8 @@
 use lockscope_core::sim::Table;
 
 use super::toml_reader::{FrontMatterReader, TomlValue};
-use crate::model::BASE;
 use crate::sweep::{Sweep, SweepLine};
+use crate::variant::BASE;
 
 /// A chart has as many shapes of markers.
 const MOST_LINES: usize = 5;

@@ -2,7 +2,7 @@
 
 use super::toml_reader::{FrontMatterReader, TomlValue, one_of};
 use crate::exercise::{LessonTask, Level, TaskStep};
-use crate::model::BASE;
+use crate::variant::BASE;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn tasks_to_do(&mut self, value: &TomlValue<'_>) -> Option<Vec<LessonTask>> {

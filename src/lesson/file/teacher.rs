@@ -6,8 +6,8 @@ use toml::de::DeValue;
 use super::markdown::LessonBody;
 use super::source::Source;
 use super::toml_reader::{FrontMatterReader, TomlValue, short};
-use crate::model::{Cue, Teach};
 use crate::position::SourceText;
+use crate::teacher::{Cue, Teach};
 
 /// The last minute of a teacher's script, which must stay shorter than a lecture.
 pub const LAST_MINUTE: i64 = 9;

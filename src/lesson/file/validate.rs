@@ -17,7 +17,8 @@ use super::source::Source;
 use super::toml_reader::short;
 use crate::assertion::{Assertion, EventRef};
 use crate::exercise::{LessonTask, Predict};
-use crate::model::{BASE, Lesson, Variant};
+use crate::model::Lesson;
+use crate::variant::{BASE, Variant};
 
 /// Runs the checks that need a compiled scenario, and locates their errors in the file.
 pub(super) struct Checker<'c, 's, 't> {

@@ -1,7 +1,7 @@
 //! Parses the front matter's variants.
 
 use super::toml_reader::{FrontMatterReader, TomlValue, is_id, short};
-use crate::model::{BASE, Variant};
+use crate::variant::{BASE, Variant};
 
 pub const MOST_VARIANTS: usize = 40;
 

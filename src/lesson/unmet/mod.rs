@@ -9,9 +9,9 @@ use lockscope_core::sim::Micros;
 use lockscope_narrate::{self as narrate, span};
 
 use super::assertion::{Assertion, AssertionForm};
+use super::assertion::{fault_count, pause_length};
 use super::live::LiveValue;
 use super::position::SourceText;
-use super::restriction::{fault_count, pause_length};
 
 /// The first condition of `goal` that the run misses, as a sentence. `None` if the goal holds.
 pub fn unmet(run: &Run, goal: &SourceText) -> Option<String> {

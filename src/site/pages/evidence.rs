@@ -10,6 +10,7 @@ use lockscope_core::systems::{RESOURCE_RULES, Registry, Rules};
 use lockscope_diagram::Element;
 use lockscope_documents::evidence_links::{anchor, whereabouts};
 use lockscope_documents::prose::{plain, said, tag};
+use lockscope_narrate::adversary::capital;
 
 use super::static_page::{Shell, page};
 
@@ -186,12 +187,6 @@ fn rules_of(rules: &'static Rules, recordings: &[Recording]) -> Element {
 /// Capitalises a text and ends it with a full stop.
 fn sentence(text: &str) -> String {
     format!("{}.", capital(text.trim_end_matches('.')))
-}
-
-fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    let first = letters.next().map(|c| c.to_uppercase().collect::<String>()).unwrap_or_default();
-    first + letters.as_str()
 }
 
 fn evidence_kicker(version: &str) -> String {

@@ -122,7 +122,7 @@ impl TeacherSheet<'_> {
 
     /// A link to an event and its part of the story, with the URL spelled out for the printed sheet.
     fn moment(&self, title: &str, variant: &str, line: &str, part: String) -> Element {
-        let place = self.lesson.variants.iter().position(|v| v.name == variant);
+        let place = self.lesson.variant_index(variant);
         let run = place.and_then(|p| self.runs.get(p)).and_then(Option::as_ref);
         let event = run.and_then(|run| Some((run, anchor(run, line).ok()?)));
         let to = address(

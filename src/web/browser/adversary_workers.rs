@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockscope_adversary::{Brief, Search};
 
 use super::device::now;
-use super::news::News;
+use super::worker_news::News;
 use super::worker_pool::{self, Workload};
 
 /// A search during or after its work.

@@ -9,7 +9,7 @@ use lockscope_state::problem::page_id;
 
 use super::adversary_workers::SearchProgress;
 use super::device::now;
-use super::news::News;
+use super::worker_news::News;
 use super::{lessons, site};
 
 /// Exercises run in the page itself, which must draw and take presses between them.

@@ -17,7 +17,6 @@ pub(super) mod lessons;
 pub(super) mod live_region;
 mod location;
 mod measure;
-mod news;
 pub(super) mod own_file;
 mod page_scroll;
 pub(super) mod panel_feed;
@@ -31,6 +30,7 @@ pub(super) mod tab_memory;
 pub(super) mod text_field;
 mod transfer;
 pub(super) mod worker;
+mod worker_news;
 pub(super) mod worker_pool;
 
 pub use device::{apple, is_dark, is_framed, is_narrow, now, reduced_motion, use_media};

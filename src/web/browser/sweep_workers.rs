@@ -7,7 +7,7 @@ use lockscope_narrate::plan_json;
 use lockscope_state::strings;
 use lockscope_sweep::Results;
 
-use super::news::News;
+use super::worker_news::News;
 use super::worker_pool::{self, Workload};
 
 /// A sweep before, during or after its measurement.

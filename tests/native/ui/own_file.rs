@@ -58,3 +58,12 @@ fn other_files_are_refused_with_a_reason() {
     }
     assert!(is_saved_work("\u{feff}\n{}".as_bytes()));
 }
+
+#[test]
+fn an_exported_run_opens_with_its_keys_sorted() {
+    let export = lockscope::narrate::json(&crate::support::race().run()).to_string();
+    let sorted: std::collections::BTreeMap<String, serde_json::Value> =
+        serde_json::from_str(&export).unwrap();
+    let (file, lesson) = read("run.json", &serde_json::to_vec(&sorted).unwrap());
+    assert!(lesson.is_some() && file.problems.is_empty(), "{file:?}");
+}

@@ -105,3 +105,17 @@ fn the_menu_and_the_program_know_redis_commands_and_given_steps() {
         assert_eq!(chosen.and_then(|event| end.line_of(event)), Some((0, line)));
     }
 }
+
+#[test]
+fn a_task_gets_no_suggestion_that_it_forbids() {
+    let suggestion = |rule: &str| {
+        let mut state = healthy();
+        let task = &mut std::rc::Rc::make_mut(&mut state.lesson).tasks[0];
+        task.done =
+            vec![lockscope::lesson::SourceText { text: rule.into(), place: Default::default() }];
+        state.tasks.level = Some(task.level);
+        state.suggested_fault().map(|(edit, _)| edit)
+    };
+    assert_eq!(suggestion("without freeze pause"), None);
+    assert!(suggestion("without faults on client-a").unwrap().starts_with("pause client-b"));
+}

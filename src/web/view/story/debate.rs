@@ -35,7 +35,7 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
     let state = &props.state;
     let runs = point.runs.iter().enumerate().map(|(i, run)| {
         let name = &run.variant.text;
-        let variant = state.lesson.variants.iter().position(|v| v.name == *name);
+        let variant = state.lesson.variant_index(name);
         let title =
             variant.and_then(|v| state.lesson.variants.get(v)).map_or("", |v| v.title.as_str());
         let now = i == shown && variant.is_some_and(|v| own_edits(&state.lesson, v) == state.edits);
@@ -117,7 +117,7 @@ pub fn claims_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
             let runs = lesson.debate.get(p)?.runs.iter();
             Some((p, runs.clone().position(|r| r.variant.text == run)?))
         });
-        match (shown, lesson.variants.iter().position(|v| v.name == run)) {
+        match (shown, lesson.variant_index(&run)) {
             (Some((point, shown)), _) => {
                 sender.dispatch(Action::Debate(DebateAction::Point(point, shown)))
             }

@@ -250,7 +250,7 @@ fn worst_run(lesson: &Lesson, open: &OpenSweep) -> Option<Vec<EditAction>> {
         *figures.iter().find(|(f, line)| results.exceeds(pin, *line, f)).or(figures.first())?;
     let seed = results.summary(pin, line, figure)?.worst_seed;
     let edits = results.plan.edits(results.point(pin, line), seed).ok()?;
-    let variant = lesson.variants.iter().position(|v| v.name == open.sweep.lines[line].variant)?;
+    let variant = lesson.variant_index(&open.sweep.lines[line].variant)?;
     let mut scenario = lesson.scenario_of(&lesson.variants[variant]);
     let [usual, seeded] = [scenario.seed, seed].map(|seed| {
         scenario.seed = seed;

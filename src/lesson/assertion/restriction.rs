@@ -37,21 +37,23 @@ impl Without {
 
     /// The first edit that breaks the restriction.
     pub fn broken_by<'r>(&self, run: &'r Run) -> Option<&'r Edit> {
-        applied(run).find(|edit| {
-            let named = self.kinds.contains(&edit.fault.word);
-            let spared = |id: &str| self.nodes.iter().any(|node| node == id);
-            // A node is well even if its network is not, so `faults` does not cover its links.
-            let hits = match &edit.target {
-                EditTarget::Node(node) | EditTarget::Task(node, _) => spared(node),
-                EditTarget::Message(from, to, _) => named && (spared(from) || spared(to)),
-                EditTarget::Links(ways) => {
-                    named && ways.pairs().iter().any(|(from, to)| spared(from) || spared(to))
-                }
-                EditTarget::Setting(_) => false,
-            };
-            (named || edit.fault.is_fault && self.kinds.contains(&ANY))
-                && (hits || self.nodes.is_empty())
-        })
+        applied(run).find(|edit| self.forbids(edit))
+    }
+
+    pub fn forbids(&self, edit: &Edit) -> bool {
+        let named = self.kinds.contains(&edit.fault.word);
+        let spared = |id: &str| self.nodes.iter().any(|node| node == id);
+        // A node is well even if its network is not, so `faults` does not cover its links.
+        let hits = match &edit.target {
+            EditTarget::Node(node) | EditTarget::Task(node, _) => spared(node),
+            EditTarget::Message(from, to, _) => named && (spared(from) || spared(to)),
+            EditTarget::Links(ways) => {
+                named && ways.pairs().iter().any(|(from, to)| spared(from) || spared(to))
+            }
+            EditTarget::Setting(_) => false,
+        };
+        (named || edit.fault.is_fault && self.kinds.contains(&ANY))
+            && (hits || self.nodes.is_empty())
     }
 }
 

@@ -1,0 +1,179 @@
+//! A variant: what it changes in the lesson's scenario.
+
+use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario};
+use lockscope_core::sim::Table;
+use serde::{Deserialize, Serialize};
+
+use super::position::SourceText;
+
+/// The variant that is run by default; every lesson has it.
+pub const BASE: &str = "base";
+
+/// The scenario with some edits, and the expected results.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Variant {
+    /// The variant's name: `base`, `fixed`, or one that the author chooses.
+    pub name: String,
+    /// The title on the variant's tab.
+    pub title: String,
+    /// See [`Scenario::typed`].
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub typed: bool,
+    /// A system in place of the scenario's. It makes the variant a design of its own, which
+    /// inherits less: see [`crate::Lesson::scenario_of`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub system: Option<String>,
+    /// Locks that replace all of the scenario's locks, unless this is empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub locks: Vec<String>,
+    /// Resources that replace all of the scenario's resources, unless this is empty.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub resources: Table<String, ResourceSpec>,
+    /// Tables that replace all of the scenario's tables, unless this is empty.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub tables: Table<String, Vec<String>>,
+    /// Overrides of the scenario's settings, for those that no edit can change.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub settings: Table<String, String>,
+    /// Clients that replace the scenario's clients of the same ids.
+    #[serde(default, skip_serializing_if = "Clients::is_empty")]
+    pub clients: Clients,
+    /// Cells that replace all of the scenario's cells, unless this is empty.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub cells: Table<String, i64>,
+    /// Overrides of the scenario's labels.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub labels: Table<String, String>,
+    /// An invariant in place of the scenario's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub invariant: Option<String>,
+    /// A final condition in place of the scenario's.
+    #[serde(default, rename = "final", skip_serializing_if = "Option::is_none")]
+    pub final_condition: Option<String>,
+    /// First rows that replace all of the scenario's, unless this is empty.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub rows: Table<String, Vec<Table<String, i64>>>,
+    /// Whether the variant adds a gateway to a scenario without one.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub gateway: bool,
+    /// The edits applied to the scenario.
+    #[serde(default)]
+    pub edits: Vec<SourceText>,
+    /// The assertions about the variant's run.
+    #[serde(default)]
+    pub expect: Vec<SourceText>,
+    /// A description of the run, for learners who arrive by a link.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shows: Option<String>,
+    /// The event that a link to the variant jumps to. Without one, the playhead stays where it is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub at: Option<SourceText>,
+}
+
+/// Clients by node id.
+pub type Clients = Table<String, ClientSpec>;
+
+impl Variant {
+    /// A variant that leaves the scenario unchanged.
+    pub fn plain(name: &str, title: String) -> Variant {
+        Variant {
+            typed: false,
+            name: name.into(),
+            title,
+            system: None,
+            locks: Vec::new(),
+            resources: Table::new(),
+            tables: Table::new(),
+            settings: Table::new(),
+            clients: Table::new(),
+            cells: Table::new(),
+            labels: Table::new(),
+            invariant: None,
+            final_condition: None,
+            rows: Table::new(),
+            gateway: false,
+            edits: Vec::new(),
+            expect: Vec::new(),
+            shows: None,
+            at: None,
+        }
+    }
+
+    /// Whether two variants differ in their edits only.
+    pub fn same_scene(&self, other: &Variant) -> bool {
+        (&self.settings, &self.clients, &self.cells, &self.invariant, self.gateway)
+            == (&other.settings, &other.clients, &other.cells, &other.invariant, other.gateway)
+            && self.labels == other.labels
+            && (&self.rows, &self.final_condition) == (&other.rows, &other.final_condition)
+            && (&self.system, &self.locks, &self.resources, &self.tables)
+                == (&other.system, &other.locks, &other.resources, &other.tables)
+    }
+
+    /// Whether the variant overrides the part of the scenario at this path.
+    pub fn has_own(&self, path: &[&str]) -> bool {
+        match path.first() {
+            Some(&"settings") => path.get(1).is_some_and(|key| self.settings.contains_key(*key)),
+            Some(&"system") => self.system.is_some(),
+            Some(&"locks") => !self.locks.is_empty(),
+            Some(&"resources") => !self.resources.is_empty(),
+            Some(&"clients") => path.get(1).is_some_and(|id| self.clients.contains_key(*id)),
+            Some(&"tables") => !self.tables.is_empty(),
+            Some(&"cells") => !self.cells.is_empty(),
+            Some(&"rows") => !self.rows.is_empty(),
+            Some(&"final") => self.final_condition.is_some(),
+            Some(&"invariant") => self.invariant.is_some(),
+            _ => false,
+        }
+    }
+
+    pub(crate) fn applied_to(&self, mut scenario: Scenario) -> Scenario {
+        scenario.typed |= self.typed;
+        if let Some(system) = &self.system {
+            scenario.system.clone_from(system);
+            (scenario.settings, scenario.gateway) = (Table::new(), false);
+            (scenario.tables, scenario.rows) = (Table::new(), Table::new());
+            if !self.clients.is_empty() {
+                scenario.clients = Table::new();
+                scenario.hidden.clear();
+            }
+            if !self.cells.is_empty() || !self.resources.is_empty() {
+                (scenario.cells, scenario.resources) = (Table::new(), Table::new());
+            }
+        }
+        if !self.tables.is_empty() {
+            scenario.tables = self.tables.clone();
+            let rows = std::mem::take(&mut scenario.rows).into_iter();
+            scenario.rows = rows.filter(|(table, _)| self.tables.contains_key(table)).collect();
+        }
+        if !self.rows.is_empty() {
+            scenario.rows = self.rows.clone();
+        }
+        if self.final_condition.is_some() {
+            scenario.final_condition.clone_from(&self.final_condition);
+        }
+        if !self.locks.is_empty() {
+            scenario.locks = self.locks.clone();
+        }
+        if !self.resources.is_empty() {
+            scenario.resources = self.resources.clone();
+        }
+        for (key, value) in &self.settings {
+            scenario.settings.insert(key.clone(), value.clone());
+        }
+        for (id, client) in &self.clients {
+            scenario.clients.insert(id.clone(), client.clone());
+        }
+        for (id, label) in &self.labels {
+            scenario.labels.insert(id.clone(), label.clone());
+        }
+        if !self.cells.is_empty() {
+            scenario.cells.clone_from(&self.cells);
+        }
+        scenario.gateway |= self.gateway;
+        if self.invariant.is_some() {
+            scenario.invariant.clone_from(&self.invariant);
+        }
+        scenario
+    }
+}
