@@ -48,8 +48,11 @@ mod systems {
     mod sent_tokens;
     mod shutdown;
     mod zookeeper;
+    mod zookeeper_ensemble;
     mod zookeeper_lock;
+    mod zookeeper_mistakes;
     mod zookeeper_places;
+    mod zookeeper_sessions;
     mod zookeeper_words;
 }
 mod run {
@@ -86,12 +89,16 @@ mod search {
     mod threshold;
 }
 mod narrate {
+    mod exports;
     mod headline;
+    mod live_verdict;
     mod phases;
     mod sentences;
     mod sessions;
     mod short_verdict;
     mod why;
+    mod why_not;
+    mod why_sessions;
 }
 mod diagram {
     mod consensus;
@@ -145,10 +152,10 @@ mod ui {
 mod architecture;
 mod cli;
 mod documents;
-mod finding;
 mod fuzz;
 mod playground;
 mod released;
+mod search_index;
 mod start_page;
 mod support;
 mod sweep;

@@ -14,6 +14,7 @@ use lockscope::run::{Run, compile, lengthen, parse_edit, shorten};
 use lockscope::systems::Registry;
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::saved_store::{OLD_KEY, SavedStore};
+use lockscope::ui::state::saved_work::SavedWork;
 use lockscope::ui::state::settings::PageSettings;
 use lockscope::ui::state::{State, saved_format};
 use lockscope::ui::strings;
@@ -186,9 +187,42 @@ fn in_full(lesson: &Value) -> Value {
         }
     }
     let mut full = write(lesson, lesson);
-    let branches = full["branches"].as_array_mut().expect("branches");
-    branches.sort_by_key(|branch| branch["made"].as_u64());
+    if let Some(Value::Array(branches)) = full.get_mut("branches") {
+        branches.sort_by_key(|branch| branch["made"].as_u64());
+    }
     full
+}
+
+fn assert_written_again(work: &str, id: &str, kept: &SavedWork) {
+    let again = saved_format::write([(id, kept)].into_iter()).to_string();
+    let was = in_full(&json(work)["lessons"][id]);
+    let now = in_full(&json(&again)["lessons"][id]);
+    assert_eq!(lost(&was, &now, id), Vec::<String>::new());
+}
+
+fn assert_file_loads(name: &str, runs: usize) {
+    let file = text(name);
+    let (mut memory, browser) = (SavedStore::default(), Browser::default());
+    let came = memory.load(&browser, file.as_bytes()).expect("it can be read");
+    assert_eq!(came.iter().map(|came| came.new).sum::<usize>(), runs);
+    let all = json(&memory.file(&browser));
+    for (id, was) in json(&file)["lessons"].as_object_mut().expect("lessons by their ids") {
+        // Undo history belongs to its tab and is not imported.
+        was.as_object_mut().expect("its fields").remove("undo");
+        assert_eq!(lost(&in_full(was), &in_full(&all["lessons"][id]), id), Vec::<String>::new());
+    }
+}
+
+#[test]
+fn saved_work_of_versions_2_and_3_is_there_again() {
+    let storage = json(&text("kept/0.2.0/localStorage.json"));
+    for id in
+        ["slow-deposit.file", "break-it.2", "fencing-tokens.2", "lease-expiration.2", "sandbox"]
+    {
+        let work = storage[format!("lockscope.kept.{id}")].as_str().expect("it is a text");
+        assert_written_again(work, id, &saved_format::read(work).expect("it can be read")[0].1);
+    }
+    assert_file_loads("kept/0.2.0/lockscope-branches.json", 14);
 }
 
 #[test]
@@ -196,10 +230,7 @@ fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
     let storage = json(&text("kept/localStorage.json"));
     let work = storage[OLD_KEY].as_str().expect("it is a text");
     for (id, kept) in saved_format::read(work).expect("it can be read") {
-        let again = saved_format::write([(id.as_str(), &kept)].into_iter()).to_string();
-        let was = in_full(&json(work)["lessons"][&id]);
-        let now = in_full(&json(&again)["lessons"][&id]);
-        assert_eq!(lost(&was, &now, &id), Vec::<String>::new());
+        assert_written_again(work, &id, &kept);
         // Every saved branch must still compile.
         for branch in kept.branches.list() {
             let (lesson, run_key) = (lesson(&id), &branch.run_key);
@@ -208,16 +239,7 @@ fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
             compile(&scenario, &run_key.edits, &Registry::standard()).expect("it runs");
         }
     }
-    let file = text("kept/lockscope-branches.json");
-    let (mut memory, browser) = (SavedStore::default(), Browser::default());
-    let came = memory.load(&browser, file.as_bytes()).expect("it can be read");
-    assert_eq!(came.iter().map(|came| came.new).sum::<usize>(), 7);
-    let all = json(&memory.file(&browser));
-    for (id, was) in json(&file)["lessons"].as_object_mut().expect("lessons by their ids") {
-        // Undo history belongs to its tab and is not imported.
-        was.as_object_mut().expect("its fields").remove("undo");
-        assert_eq!(lost(&in_full(was), &in_full(&all["lessons"][id]), id), Vec::<String>::new());
-    }
+    assert_file_loads("kept/lockscope-branches.json", 7);
     let settings = storage["lockscope.settings"].as_str().expect("it is a line");
     // The story no longer stops at every part, so `stops=off` has nothing left to switch off.
     let kept = settings.strip_suffix(" stops=off").expect("the sample has it");

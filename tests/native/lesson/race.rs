@@ -38,6 +38,18 @@ fn assert_holds(run: &Run, claim: &str) {
     );
 }
 
+/// The longest wait for a row that has ended, from the log alone.
+fn longest_row_wait(run: &Run) -> u64 {
+    let at = |kind, client, n| {
+        lesson::anchor(run, &format!("{kind} {client}#{n}")).ok().map(|id| run.record.event(id).at)
+    };
+    let waits = |client| {
+        (1..)
+            .map_while(move |n| Some(at("proceed", client, n)?.since(at("row-wait", client, n)?).0))
+    };
+    ["client-a", "client-b"].into_iter().flat_map(waits).max().unwrap_or(0)
+}
+
 #[test]
 fn the_scoreboard_equals_single_runs() {
     let OpenRace { lesson, race, .. } = opened();
@@ -54,7 +66,13 @@ fn the_scoreboard_equals_single_runs() {
                     ("waiting_us", value) if count(&single, "row-wait") == 0 => {
                         assert_eq!(value, single.judgement.metrics.wait_us_max)
                     }
-                    ("waiting_us", value) => assert_eq!(value, (column.value)(&single)),
+                    ("waiting_us", value) => assert_eq!(
+                        value.unwrap_or(0),
+                        longest_row_wait(&single),
+                        "{} {}",
+                        script.id.text,
+                        entry.name
+                    ),
                     (key, Some(value)) => assert_holds(&single, &format!("{key} == {value}")),
                     (key, None) => assert_holds(&single, &format!("{key} == null")),
                 }
