@@ -149,7 +149,7 @@ fn misconceptions() -> String {
         Write a sentence of your own, or one of these codes: misconception = \"M3\"\n";
     let rows = lockscope_lesson::MISCONCEPTIONS.iter().zip(1..);
     let rows = Vec::from_iter(rows.map(|(belief, number)| format!("  M{number:<4}{belief}")));
-    format!("{lead}\n{}\n", rows.join("\n"))
+    format!("# Misconceptions\n\n{lead}\n{}\n", rows.join("\n"))
 }
 
 fn find(name: &str) -> Option<&'static Subcommand> {
