@@ -86,8 +86,8 @@ lockscope pack FILE     Print a lesson as the page fetches it.
 lockscope schema        Print the grammar of lessons and edits as JSON.
 lockscope help [PAGE]   Print this text, or a page of the manual: own-lessons, writing, format,
                         settings, programs, assertions, teaching-material, examples,
-                        command-line, homework, hosting, problems, sweeps, model, verdict, upgrading
-                        or misconceptions.
+                        command-line, adversary, cluster, editor, homework, hosting, problems,
+                        sweeps, teaching, tools, model, verdict, upgrading or misconceptions.
 
 `lockscope run --help` says more about one command.
 FILE may be the name of a built-in lesson, an exported run, or `-` for standard input.

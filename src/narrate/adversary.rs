@@ -39,7 +39,7 @@ pub fn fault_count(faults: usize) -> String {
 pub fn attack_sentence(run: &Run, attack: &Attack) -> String {
     let clauses = Vec::from_iter(attack.faults.iter().filter_map(|fault| clause(run, fault)));
     match &clauses[..] {
-        [] => "It takes no fault.".into(),
+        [] => "The clients run undisturbed.".into(),
         [one] => format!("{}.", capital(one)),
         [most @ .., last] => format!("{}, and {last}.", capital(&most.join(", "))),
     }
@@ -102,7 +102,10 @@ pub fn outcome(run: &Run, attack: &Attack) -> String {
         Some(NamedGoal::Unfinished) => "A program does not end.".into(),
         Some(NamedGoal::Final) => "The final condition is false.".into(),
         Some(NamedGoal::Harm | NamedGoal::Corruption) => match blind_write(run) {
-            Some(slip) => format!("{}: {slip}.", result(run).word.trim_end_matches('.')),
+            Some(slip) => format!(
+                "{}: {slip}. That is a flaw of its program, which no lock prevents.",
+                result(run).word.trim_end_matches('.')
+            ),
             None => result(run).word,
         },
         None if attack.values.is_empty() => result(run).word,

@@ -148,7 +148,7 @@ test("the log follows a jump to a step", page(async ({ open }) => {
   await tab.locator("#log li").first().scrollIntoViewIfNeeded();
   await tool(tab, /Go to step…/).click();
   await tab.keyboard.type("25\n");
-  assert.match(await tab.locator(".event-number").innerText(), /^Event 25 of \d+$/);
+  assert.match(await tab.locator(".event-number").innerText(), /^Step 25 of \d+$/);
   assert.ok(await inSight(tool(tab, /^Go to step 25/)));
 }));
 

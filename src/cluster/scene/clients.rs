@@ -123,6 +123,12 @@ impl Reading<'_> {
         if matches!(end.what, What::Restart) {
             return Some("restarted".into());
         }
+        let mut before =
+            self.own_past(node).skip_while(|event| !matches!(event.what, What::Resume));
+        if !before.any(|event| matches!(event.what, What::Send(..) | What::Work(_) | What::Note(_)))
+        {
+            return Some("started late".into());
+        }
         let stop = since.take_while(|event| !matches!(event.what, What::Resume | What::Restart));
         let halts = stop.filter_map(|event| match event.what {
             What::Halt(how, _) => Some((how, end.at.since(event.at))),

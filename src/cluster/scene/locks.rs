@@ -82,7 +82,11 @@ impl Reading<'_> {
                 }
                 Fact::Ring { lock: of, until, span } if of == lock => {
                     if let Some(key) = keys.last_mut() {
-                        key.timer = Some(Timer { until, span });
+                        let term = key
+                            .holder
+                            .filter(|_| !is_independent)
+                            .and_then(|holder| self.term(lock, holder));
+                        key.timer = Some(Timer { until, span: term.unwrap_or(span) });
                     }
                 }
                 Fact::HoldCount { lock: of, count } if of == lock => {
@@ -119,6 +123,14 @@ impl Reading<'_> {
         }
         (keys[0].waiting, keys[0].version) = (waiting, version);
         keys
+    }
+
+    /// The TTL of a holder's grant. A program can name another one than the setting.
+    fn term(&self, lock: LockId, holder: ProcId) -> Option<Micros> {
+        match self.run.record.event(self.truth(lock, holder)?.began).note()? {
+            Testimony::Grant { term, .. } => *term,
+            _ => None,
+        }
     }
 
     fn is_replica(&self, facts: &[Fact]) -> bool {

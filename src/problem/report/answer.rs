@@ -46,7 +46,9 @@ impl Report {
         let data_sets = tally(problem.data_sets.len() as u32, "data set");
         let headline = format!("{}, on {data_sets}.", answer.trim_end_matches('.'));
         let sample = |attack| Some(shown(problem, &search.run_of(attack)?, attack));
-        let samples = search.samples().chain([&calm]).take(3).filter_map(sample).collect();
+        let mut samples = Vec::from_iter(search.samples().chain([&calm]).filter_map(sample));
+        samples.dedup_by(|one, other| one.attack == other.attack);
+        samples.truncate(2);
         Report {
             headline,
             verdict: Verdict::Passed(pass(problem, programs, &run, samples)),
@@ -93,14 +95,15 @@ fn failure(problem: &Problem, programs: &[String], run: &Run, attack: &Attack) -
 fn pass(problem: &Problem, programs: &[String], calm: &Run, samples: Vec<ShownRun>) -> Pass {
     let lines = count_lines(programs);
     let skipped = problem.work_first.as_ref().filter(|_| !works_under_lock(calm));
+    let idea = problem.idea.as_ref().map(|idea| format!("Remember: {idea}"));
     Pass {
         lines,
         against_par: format!(
-            "Your solution has {}. Par is {}.",
+            "Your solution has {}. Par is {}, the shortest that we know.",
             tally(lines as u32, "line"),
             problem.par
         ),
-        remark: skipped.map(|skipped| format!("{WORK_FIRST} {skipped}")).or(problem.idea.clone()),
+        remark: skipped.map(|skipped| format!("{WORK_FIRST} {skipped}")).or(idea),
         skips_lesson: skipped.is_some(),
         samples,
     }

@@ -29,12 +29,13 @@ impl Scene<'_> {
         let (unchecked, overwrite) = (self.unchecked_call(), self.overwrite());
         let writers = overwrite.as_ref().map(|clue| self.last_writers(clue.0));
         let lost = self.lost_lock(writers.as_deref());
+        let lost_earlier = lost.as_ref().and_then(|lost| self.removers_loss(lost.0));
         if let Some(writers) = writers {
-            in_order([lost, unchecked, self.unlocked_write(&writers), overwrite])
+            in_order([lost_earlier, lost, unchecked, self.unlocked_write(&writers), overwrite])
         } else if unchecked.is_some() && self.run.compiled.scenario.tables.is_empty() {
             in_order([lost, unchecked])
         } else {
-            self.trail(Table::from_iter(lost.into_iter().chain(unchecked)))
+            self.trail([lost, unchecked, self.tested_release()].into_iter().flatten().collect())
         }
     }
 
@@ -107,6 +108,31 @@ impl Scene<'_> {
             let (at, name) = (span(event.at), self.name(holder));
             Some((id, format!("At {at}, {name} is at {line}, and its lock {how}.")))
         })
+    }
+
+    /// A client that removes another's lock has mostly lost its own before, which is the cause.
+    fn removers_loss(&mut self, removal: EventId) -> Clue {
+        let note = self.run.record.event(removal).note()?;
+        let Testimony::Free(_, TruthEnd::Removed(remover)) = note else { return None };
+        self.lost_lock(Some(&[*remover])).filter(|clue| clue.0 < removal)
+    }
+
+    /// A test after a release is often meant for the write before it.
+    fn tested_release(&self) -> Clue {
+        let (id, event, outcome) = self.events().find_map(|(id, event)| match event.note()? {
+            Testimony::Answer(_, Ask::Release, outcome) if *outcome != Outcome::Ok => {
+                Some((id, event, *outcome))
+            }
+            _ => None,
+        })?;
+        let (world, client) = (self.before(id), event.node);
+        let lines = &self.run.compiled.plan.procs[usize::from(client.0)].tasks[0].lines;
+        let (name, line) = (capital(&self.name(client)), world.source_line(client, 0)?.1 + 1);
+        let told = format!(
+            "{name}’s release in line {line} ends in `{}`. The next test sees that, and not the outcome of an earlier call.",
+            outcome.word()
+        );
+        is_tested(lines, world.next_instruction(client, 0)?.1, outcome).then_some((id, told))
     }
 
     /// A client's last request, if its server is down.
@@ -216,7 +242,9 @@ impl Scene<'_> {
             let name = capital(&self.name(client));
             Some((
                 id,
-                format!("{name}’s call in {line} {fate}. No line tests that before the next call or the end."),
+                format!(
+                    "{name}’s call in {line} {fate}. Your program goes on as if it had worked."
+                ),
             ))
         })
     }

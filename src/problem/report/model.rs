@@ -42,7 +42,7 @@ pub struct Failure {
 pub struct Pass {
     /// The lines of all programs.
     pub lines: usize,
-    /// `Your solution has 11 lines. Par is 9.`
+    /// `Your solution has 11 lines. Par is 9, …`
     pub against_par: String,
     /// The problem's idea, or what this solution skips.
     pub remark: Option<String>,

@@ -12,6 +12,8 @@ use super::scene::Scene;
 const MOST_DEEDS: usize = 16;
 /// A longer trail begins so many deeds before the first fault.
 const BEFORE_FAULT: usize = 5;
+/// Each look at a write replays a part of the run.
+const MOST_SEARCHED: usize = 60;
 const MOST_IN_SENTENCE: usize = 3;
 
 /// Something that a client does or learns.
@@ -28,6 +30,12 @@ enum Sort {
     /// Only the first of its kind is told, so that polls do not fill the trail.
     Look,
     Change,
+    /// A change of the cell or row with this number.
+    Write(i64),
+    /// A call without an answer. The client's next look is news again.
+    Silence,
+    /// It undoes the client's writes, and no line need ask for it.
+    Rollback,
     /// A commit or a release. An end after it is no news.
     Close,
     End,
@@ -39,7 +47,10 @@ impl Scene<'_> {
     /// The trail's sentences, with these clues in their places.
     pub fn trail(&self, mut told: Table<EventId, String>) -> Vec<String> {
         let mut all = self.deeds();
-        all.retain(|deed| !told.contains_key(&deed.event));
+        let repeat = self.repeated_write(&all);
+        all.retain(|deed| {
+            !told.contains_key(&deed.event) && (repeat.is_none() || deed.sort != Sort::End)
+        });
         let fault = self.run.edit_events.iter().flatten().min();
         let calm = all.partition_point(|deed| Some(&deed.event) < fault);
         let first = calm.saturating_sub(BEFORE_FAULT).min(all.len().saturating_sub(MOST_DEEDS));
@@ -58,7 +69,28 @@ impl Scene<'_> {
         if let Some(next) = all.get(first + MOST_DEEDS) {
             told.insert(next.event, "Later steps are left out here.".into());
         }
-        told.into_values().collect()
+        told.into_values().chain(repeat).collect()
+    }
+
+    /// Says so if one line of a client changes the same cell or row twice.
+    fn repeated_write(&self, deeds: &[Deed]) -> Option<String> {
+        let mut kept: Vec<(&Deed, usize)> = Vec::new();
+        for deed in deeds.iter().take(MOST_SEARCHED) {
+            match deed.sort {
+                Sort::Write(_) => kept.extend(self.asking_line(deed).map(|line| (deed, line))),
+                Sort::Rollback => kept.retain(|write| write.0.client != deed.client),
+                _ => {}
+            }
+        }
+        let key = |&(deed, line): &(&Deed, usize)| (deed.client, deed.sort, line);
+        let (deed, line) = kept
+            .iter()
+            .find(|one| kept.iter().filter(|other| key(other) == key(one)).count() > 1)?;
+        Some(format!(
+            "So line {} takes effect more than once for {}.",
+            line + 1,
+            self.name(deed.client)
+        ))
     }
 
     /// The deeds that are worth telling.
@@ -66,7 +98,9 @@ impl Scene<'_> {
         let (mut seen, mut last) = (Set::new(), Table::new());
         let mut all = Vec::from_iter(self.events().filter_map(|(id, event)| self.deed(id, event)));
         all.retain(|deed| match (last.insert(deed.client, deed.sort), deed.sort) {
-            (_, Sort::Look) => seen.insert((deed.client, deed.does.clone())),
+            (before, Sort::Look) => {
+                seen.insert((deed.client, deed.does.clone())) || before == Some(Sort::Silence)
+            }
             (Some(Sort::Close), Sort::End) => false,
             _ => true,
         });
@@ -85,7 +119,7 @@ impl Scene<'_> {
     }
 
     fn asking_line(&self, deed: &Deed) -> Option<usize> {
-        if matches!(deed.sort, Sort::Fate | Sort::End) {
+        if matches!(deed.sort, Sort::Fate | Sort::Rollback | Sort::End) {
             return None;
         }
         let record = &self.run.record;
@@ -123,8 +157,8 @@ impl Scene<'_> {
         Some(match note {
             Testimony::Accept(..) if is_hidden => (Sort::Change, String::new()),
             _ if is_hidden => return None,
-            Testimony::Accept(_, write, ..) => {
-                (Sort::Change, format!("writes {}", amount(run, write.value)))
+            Testimony::Accept(op, write, ..) => {
+                (Sort::Write(op.cell.0.into()), format!("writes {}", amount(run, write.value)))
             }
             Testimony::Serve(_, _, value) => (Sort::Look, format!("reads {}", amount(run, *value))),
             Testimony::Reject(op, write, _) => {
@@ -163,13 +197,13 @@ fn row_deed(own: &OwnEvent) -> Option<(Sort, String)> {
         "skip" => (Sort::Look, format!("skips the locked {row}")),
         "conflict" => (Sort::Look, format!("finds its key taken in `{table}`")),
         "row-wait" => (Sort::Look, "waits for a row that another transaction has locked".into()),
-        "no-answer" => (Sort::Change, "gets no answer".into()),
+        "no-answer" => (Sort::Silence, "gets no answer".into()),
         "insert" => (Sort::Change, format!("inserts {}", with("with"))),
-        "update" => (Sort::Change, format!("sets {}", with("to"))),
+        "update" => (Sort::Write(own.value.unwrap_or_default()), format!("sets {}", with("to"))),
         "delete" => (Sort::Change, format!("deletes {row}")),
         "commit" => (Sort::Close, "commits".into()),
         "deadlock" => (Sort::Change, "is cancelled in a deadlock".into()),
-        "rollback" => (Sort::Fate, "has its transaction rolled back".into()),
+        "rollback" => (Sort::Rollback, "has its transaction rolled back".into()),
         "idle-timeout" => {
             (Sort::Fate, format!("loses its session after being idle for {}", span(own.span?)))
         }

@@ -24,10 +24,12 @@ pub const STOP_ATTACK: &str = "Stop the attack";
 pub const ATTACKING: &str = "The adversary attacks your program…";
 pub const SOLVED: &str = "Solved";
 pub const OUTDATED: &str = "You have changed the program since this attack.";
+pub const TO_PROGRAM: &str = "Back to my program";
 pub const WITHSTOOD: &str = "Watch what it withstood";
 pub const BOUNDS: &str = "What the adversary tried, and what it left out";
 
 pub const PLAY: &str = "Play";
+pub const ENDED: &str = "The run has ended.";
 pub const REPLAY: &str = "Replay";
 pub const BEFORE_PLAYING: &str = "Play the program, and pause a client yourself.";
 pub const UNDO_MY_FAULTS: &str = "Undo my faults";
@@ -51,7 +53,7 @@ pub fn next_hint(shown: usize, all: usize) -> String {
 }
 
 pub fn mend_first(mistake: &RoleMistake) -> String {
-    format!("Mend line {} first.", mistake.mistake.line + 1)
+    format!("Fix line {} first.", mistake.mistake.line + 1)
 }
 
 pub fn next_problem(title: &str) -> String {

@@ -26,7 +26,7 @@ pub const ALL_RECORDINGS: &str = "All recordings of real servers, and the eviden
 pub const STEP_SIZES: [&str; 3] = ["event", "decision", "part"];
 
 pub fn event_number(event: usize, all: usize) -> String {
-    format!("Event {event} of {all}")
+    format!("Step {event} of {all}")
 }
 
 pub fn events_seen(count: usize) -> String {

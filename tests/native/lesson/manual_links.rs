@@ -6,8 +6,11 @@ use std::path::{Path, PathBuf};
 #[test]
 fn every_relative_link_leads_to_a_file_and_a_heading() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut pages: Vec<PathBuf> =
-        vec![root.join("lessons/README.md"), root.join("tests/golden/README.md")];
+    let mut pages: Vec<PathBuf> = vec![
+        root.join("lessons/README.md"),
+        root.join("tests/golden/README.md"),
+        root.join("tests/released/README.md"),
+    ];
     for folder in [".", "docs"] {
         let files = fs::read_dir(root.join(folder)).expect(folder).flatten().map(|f| f.path());
         pages.extend(files.filter(|file| file.extension().is_some_and(|ending| ending == "md")));

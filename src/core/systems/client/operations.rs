@@ -325,7 +325,8 @@ fn fence(
     }
     s.demand("fence")?;
     vocabulary.fences = true;
-    let advice = s.expected("a local with a token; `acquire as token` sets one");
+    let advice =
+        s.expected("a name that an earlier line has set; take the lock with `acquire as token`");
     Expr::parse(s, &names.locals).map(Some).map_err(|_| advice)
 }
 

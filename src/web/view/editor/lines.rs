@@ -22,7 +22,9 @@ pub fn lines(text: &str, words: &[Word], marks: &[LineMark], notes: &[Note]) -> 
 fn line(index: usize, code: &str, words: &[Word], marks: &[LineMark], is_wrong: bool) -> Html {
     let here = || marks.iter().filter(|mark| mark.line == index);
     let has = |kind| here().any(|mark| mark.kind == kind);
-    let labels = Vec::from_iter(here().map(|mark| mark.label.as_str())).join(" · ");
+    // A client's letter after a fault's words would read as a part of them.
+    let told = here().filter(|mark| mark.kind == MarkKind::Fault || !has(MarkKind::Fault));
+    let labels = Vec::from_iter(told.map(|mark| mark.label.as_str())).join(" · ");
     let class = classes!(
         has(MarkKind::Client).then_some("has-client"),
         has(MarkKind::Fault).then_some("has-fault"),

@@ -35,7 +35,7 @@ pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
                 tabindex={if stop == index { "0" } else { "-1" }}
                 title={word.help.replace('`', "")}
                 onfocus={choose.reform(move |_| focused.set(index))}
-                onpointerenter={choose.reform(|_| ())}
+                onpointermove={choose.reform(|_| ())}
                 onkeydown={on_arrow(id.clone(), index, words.len())}
                 onclick={field.on_press(move |text, caret| insertion(text, caret, &inserted))}
             >

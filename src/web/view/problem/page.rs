@@ -76,6 +76,9 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
                             { rules(problem) }
                         }
                         { Answer { packed, link, attempt, report, sample: &sample, is_outdated }.view() }
+                        if !is_wide && report.is_some() {
+                            <button type="button" class="link" onclick={|_| _ = browser::focus(&field_id(0))}>{ strings::TO_PROGRAM }</button>
+                        }
                     </div>
                     <>{ stage }</>
                 </div>

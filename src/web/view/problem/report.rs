@@ -105,9 +105,9 @@ fn failure(headline: &str, Failure { run, result, clues, .. }: &Failure) -> Html
     html! {
         <>
             <h2 class="word-harm">{ headline }</h2>
-            <p><strong>{ with_code(result) }</strong></p>
+            <p>{ with_code(&run.attack) }{ " " }<strong>{ with_code(result) }</strong></p>
             <ul>
-                for sentence in [&run.attack].into_iter().chain(clues) {
+                for sentence in clues {
                     <li>{ with_code(sentence) }</li>
                 }
             </ul>

@@ -1,6 +1,6 @@
 //! Plays a run of the learner's programs. The cluster takes presses as in a lesson.
 
-use lockscope_narrate::isolated;
+use lockscope_narrate::{Tone, isolated};
 use lockscope_problem::RoleMark;
 use lockscope_state::main_button::MainEffect;
 use lockscope_state::problem::{PackedProblem, client_marks};
@@ -74,9 +74,14 @@ fn remark(state: &State) -> Html {
     html! {
         if let Some(notice) = state.notices.notice {
             { notice }
+        } else if state.at_end() && last.is_none_or(|remark| remark.tone != Tone::Harm) {
+            { strings::ENDED }
         } else if let Some(remark) = last {
             <strong class={tone_class(remark.tone)}>{ isolated(&remark.title) }</strong>
-            { " " }{ isolated(&remark.text) }
+            // A calm remark's text expects a lesson's program, and gives advice for that.
+            if remark.tone != Tone::Calm {
+                { " " }{ isolated(&remark.text) }
+            }
         } else if state.head.event.is_none() && !state.playback.playing {
             <span class="quiet">{ strings::BEFORE_PLAYING }</span>
         }
