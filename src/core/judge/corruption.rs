@@ -1,4 +1,4 @@
-//! The conflict graph of a resource's accepted operations. It detects corruption and lost updates.
+//! The history of a resource's accepted operations. It detects corruption and lost updates.
 //!
 //! Two sections conflict if both access a cell and at least one writes it. Each conflict orders its
 //! two sections. A cycle means that no serial order of sections preserves all conflicts: that is
@@ -7,8 +7,7 @@
 //! Each round of a section has an index of its own in the graph. Lost updates are a matter of whole
 //! sections, which go by the index of their first round.
 
-use std::collections::VecDeque;
-
+use super::conflict_graph::{ConflictGraph, SectionSet};
 use super::ids::{CellId, Section};
 use crate::sim::{EventId, Set, Table};
 
@@ -42,6 +41,10 @@ struct CellVersion {
     event: EventId,
     /// The same write created the previous version, so this version changed nothing.
     again: bool,
+    /// The round had not changed the cell before.
+    is_first: bool,
+    /// The number of rounds that had begun by then.
+    rounds: usize,
 }
 
 #[derive(Clone, Default, Debug)]
@@ -53,67 +56,10 @@ struct CellHistory {
     /// All rounds that wrote, and all that wrote or read.
     writers: SectionSet,
     touchers: SectionSet,
+    /// The `writers` with a write that was no duplicate.
+    changers: SectionSet,
     /// The whole sections of the `touchers`.
     visitors: SectionSet,
-}
-
-/// A set of sections, by index.
-#[derive(Clone, Default, Debug)]
-struct SectionSet(Vec<u64>);
-
-impl SectionSet {
-    fn set(&mut self, index: usize) {
-        if self.0.len() <= index / 64 {
-            self.0.resize(index / 64 + 1, 0);
-        }
-        self.0[index / 64] |= 1 << (index % 64);
-    }
-
-    fn has(&self, index: usize) -> bool {
-        self.0.get(index / 64).is_some_and(|word| word >> (index % 64) & 1 == 1)
-    }
-
-    fn word(&self, index: usize) -> u64 {
-        self.0.get(index).copied().unwrap_or(0)
-    }
-
-    fn iter(&self) -> impl Iterator<Item = usize> + '_ {
-        members(self.0.iter().copied())
-    }
-
-    /// The members of this set that are not in `other`, and not `but`.
-    fn without(&self, other: &SectionSet, but: usize) -> Vec<usize> {
-        let words = self.0.iter().enumerate();
-        let left = words.map(|(n, w)| w & !other.word(n));
-        members(left).filter(|index| *index != but).collect()
-    }
-}
-
-/// The positions of the bits that are set, ascending.
-fn members(words: impl Iterator<Item = u64>) -> impl Iterator<Item = usize> {
-    words.enumerate().flat_map(|(n, mut word)| {
-        std::iter::from_fn(move || {
-            let bit = (word != 0).then(|| word.trailing_zeros() as usize)?;
-            word &= word - 1;
-            Some(n * 64 + bit)
-        })
-    })
-}
-
-/// The sections to which these edges lead from `start`, through those whose bits `allowed` has.
-fn reached(edges: &[SectionSet], start: usize, allowed: impl Fn(usize) -> u64) -> SectionSet {
-    let (mut seen, mut open) = (vec![0; edges.len().div_ceil(64)], vec![start]);
-    while let Some(here) = open.pop() {
-        for (index, (seen, next)) in seen.iter_mut().zip(&edges[here].0).enumerate() {
-            let mut new = next & !*seen & allowed(index);
-            *seen |= new;
-            while new != 0 {
-                open.push(index * 64 + new.trailing_zeros() as usize);
-                new &= new - 1;
-            }
-        }
-    }
-    SectionSet(seen)
 }
 
 /// The history so far.
@@ -121,11 +67,9 @@ fn reached(edges: &[SectionSet], start: usize, allowed: impl Fn(usize) -> u64) -
 pub struct History {
     cells: Table<CellId, CellHistory>,
     /// Each section's first round, and its present round once that has an operation.
-    sections: Table<Section, (usize, Option<usize>)>,
+    sections: Table<(u32, Section), (usize, Option<usize>)>,
     names: Vec<Section>,
-    /// If b precedes a in a conflict, `before[a]` contains b and `after[b]` contains a.
-    before: Vec<SectionSet>,
-    after: Vec<SectionSet>,
+    graph: ConflictGraph,
 }
 
 impl History {
@@ -134,16 +78,19 @@ impl History {
         let (whole, me) = self.index(section);
         let record = self.cells.entry(cell).or_default();
         let mut ruling = Harm::default();
-        let (mut earlier, mut later) = (Vec::new(), Vec::new());
+        let (mut earlier, mut later) = (SectionSet::default(), Vec::new());
         match effect {
             Effect::Read(version) if version as usize >= record.writes.len() => {
-                earlier = record.writers.without(&self.before[me], me);
+                earlier = record.writers.clone();
                 record.reads.insert((whole, version));
             }
             Effect::Read(version) => {
-                for (index, write) in record.writes.iter().enumerate().filter(|w| !w.1.again) {
-                    let seen = index < version as usize;
-                    if seen { &mut earlier } else { &mut later }.push(write.round);
+                earlier = record.changers.clone();
+                for unseen in record.writes[version as usize..].iter().filter(|w| !w.again) {
+                    later.push(unseen.round);
+                    if unseen.is_first {
+                        earlier.unset(unseen.round);
+                    }
                 }
                 record.reads.insert((whole, version));
             }
@@ -153,7 +100,9 @@ impl History {
                 let same =
                     |w: &CellVersion| (w.section, w.number, w.value) == (whole, number, value);
                 let again = record.writes.last().is_some_and(same);
+                let is_first = !record.changers.has(me);
                 if !again {
+                    record.changers.set(me);
                     let last = record.writes.last().filter(|last| last.value != value);
                     let own_later = last.filter(|last| {
                         let other = self.names[last.section];
@@ -162,7 +111,7 @@ impl History {
                     });
                     let own_later = own_later.map(|last| last.event);
                     ruling.lost = record.replaces_unread(whole, number, ordinal).or(own_later);
-                    earlier = record.touchers.without(&self.before[me], me);
+                    earlier = record.touchers.clone();
                 }
                 record.writes.push(CellVersion {
                     section: whole,
@@ -172,31 +121,27 @@ impl History {
                     value,
                     event,
                     again,
+                    is_first,
+                    rounds: self.names.len(),
                 });
                 record.writers.set(me);
             }
         }
         record.touchers.set(me);
         record.visitors.set(whole);
-        let mut fresh: Vec<(usize, usize)> = earlier.into_iter().map(|other| (other, me)).collect();
-        fresh.extend(later.into_iter().map(|other| (me, other)));
-        fresh.retain(|(from, to)| from != to && !self.after[*from].has(*to));
-        for (from, to) in &fresh {
-            self.after[*from].set(*to);
-            self.before[*to].set(*from);
-        }
-        ruling.cycle = self.cycle(me, &fresh);
+        let cycle = self.graph.order(me, earlier, &later);
+        ruling.cycle = cycle.map(|cycle| cycle.iter().map(|round| self.names[*round]).collect());
         ruling
     }
 
     /// Whether the history contains an operation of this section's present round.
     pub fn has(&self, section: Section) -> bool {
-        self.sections.get(&section).is_some_and(|rounds| rounds.1.is_some())
+        self.sections.get(&section.by_age()).is_some_and(|rounds| rounds.1.is_some())
     }
 
     /// Lets other sections come between this section's past and future operations.
     pub(super) fn end_round(&mut self, section: Section) {
-        if let Some(rounds) = self.sections.get_mut(&section) {
+        if let Some(rounds) = self.sections.get_mut(&section.by_age()) {
             rounds.1 = None;
         }
     }
@@ -212,65 +157,28 @@ impl History {
         sections: &[Section],
         mut picks: impl FnMut(EventId) -> bool,
     ) -> Option<EventId> {
-        let writes = self.cells.values().flat_map(|c| &c.writes);
-        writes
-            .filter(|w| sections.contains(&self.names[w.section]))
+        let (mut wanted, mut oldest) = (SectionSet::default(), usize::MAX);
+        for (whole, _) in sections.iter().filter_map(|one| self.sections.get(&one.by_age())) {
+            wanted.set(*whole);
+            oldest = oldest.min(*whole);
+        }
+        self.cells
+            .values()
+            .flat_map(|cell| cell.writes.iter().rev().take_while(|w| w.rounds > oldest))
+            .filter(|w| wanted.has(w.section))
             .map(|w| w.event)
             .filter(|event| picks(*event))
             .max()
     }
 
     fn index(&mut self, section: Section) -> (usize, usize) {
-        let (whole, round) = self.sections.entry(section).or_insert((self.names.len(), None));
+        let (whole, round) =
+            self.sections.entry(section.by_age()).or_insert((self.names.len(), None));
         let round = round.get_or_insert_with(|| {
             self.names.push(section);
-            self.before.push(SectionSet::default());
-            self.after.push(SectionSet::default());
             self.names.len() - 1
         });
         (*whole, *round)
-    }
-
-    /// Finds a cycle through one of the new edges, starting at section `me`. Every new edge touches
-    /// `me`. A section without successors, as in any serial run, therefore needs no search.
-    fn cycle(&self, me: usize, fresh: &[(usize, usize)]) -> Option<Vec<Section>> {
-        if fresh.is_empty() || self.after[me].0.is_empty() {
-            return None;
-        }
-        // An edge lies on a cycle if both its ends come after `me`, and also before it.
-        let later = reached(&self.after, me, |_| u64::MAX);
-        let around = reached(&self.before, me, |word| later.word(word));
-        let (from, to) =
-            fresh.iter().filter(|(from, to)| around.has(*from) && around.has(*to)).min()?;
-        let mut path = self.path(*to, *from)?;
-        if let Some(at) = path.iter().position(|s| *s == me) {
-            path.rotate_left(at);
-        }
-        Some(path.into_iter().map(|s| self.names[s]).collect())
-    }
-
-    /// A shortest path from one section to another, both ends included.
-    fn path(&self, from: usize, to: usize) -> Option<Vec<usize>> {
-        let mut came = vec![usize::MAX; self.names.len()];
-        let mut queue = VecDeque::from([from]);
-        came[from] = from;
-        while let Some(here) = queue.pop_front() {
-            if self.after[here].has(to) {
-                let mut path = vec![to, here];
-                while path[path.len() - 1] != from {
-                    path.push(came[path[path.len() - 1]]);
-                }
-                path.reverse();
-                return Some(path);
-            }
-            for next in self.after[here].iter() {
-                if came[next] == usize::MAX {
-                    came[next] = here;
-                    queue.push_back(next);
-                }
-            }
-        }
-        None
     }
 }
 

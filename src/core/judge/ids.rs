@@ -58,6 +58,13 @@ pub struct Section {
     pub task: u16,
 }
 
+impl Section {
+    /// A key that puts a new section near the end of a table, where an insertion moves little.
+    pub(super) fn by_age(self) -> (u32, Section) {
+        (self.number, self)
+    }
+}
+
 /// What a line does to a cell.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Access {

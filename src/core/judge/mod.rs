@@ -4,6 +4,7 @@
 //! follows from the accepted history alone. The judge reads only [`Testimony`], so it never knows
 //! which system it judges.
 
+mod conflict_graph;
 mod corruption;
 mod data;
 mod grants;

@@ -80,7 +80,7 @@ impl SectionState {
 /// All sections of a run.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Sections {
-    all: Table<Section, SectionState>,
+    all: Table<(u32, Section), SectionState>,
     unsettled: Vec<Section>,
     done: i64,
 }
@@ -88,7 +88,7 @@ pub(super) struct Sections {
 impl Sections {
     pub fn state(&mut self, section: Section) -> &mut SectionState {
         let unsettled = &mut self.unsettled;
-        self.all.entry(section).or_insert_with(|| {
+        self.all.entry(section.by_age()).or_insert_with(|| {
             unsettled.push(section);
             SectionState::default()
         })
@@ -146,7 +146,7 @@ impl Sections {
     /// Whether no section is in the middle of changing what a condition reads.
     pub fn are_at_rest(&self, reads_rows: bool) -> bool {
         let is_aside = |section: &Section| {
-            self.all.get(section).is_some_and(|state| {
+            self.all.get(&section.by_age()).is_some_and(|state| {
                 state.uses == (true, false) && (!reads_rows || state.writes.is_empty())
             })
         };

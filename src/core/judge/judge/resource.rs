@@ -134,7 +134,7 @@ impl Judge {
     pub(super) fn corruption(&mut self, event: EventId, intrudes: bool, cycle: Vec<Section>) {
         // A legitimate section may close the cycle. The culprit is then the illegitimate write in
         // the cycle.
-        let late = self.history.last_write(&cycle, |e| self.intruders.contains(&e));
+        let late = self.history.last_write(&cycle, |e| self.intruders.binary_search(&e).is_ok());
         let culprit = if intrudes { event } else { late.unwrap_or(event) };
         self.out.verdict.corruption += 1;
         self.out.findings.push(Finding::Corruption { event, culprit, cycle });
