@@ -157,7 +157,7 @@ impl RedisClient {
             _ if rest.is_some() => PendingCall { ttl: rest, ..open }.extend(&self.options),
             ReleaseMethod::Compare => open.release(&self.options),
             ReleaseMethod::Del | ReleaseMethod::GetThenDel => {
-                Command::Del(vec![LockKeys::of(open.lock).lock])
+                Command::Del(vec![LockKeys::lock(open.lock)])
             }
         };
         let note = asks(open.lock, Ask::Release, true, Some(self.options.timeout));
@@ -216,7 +216,7 @@ impl RedisClient {
                 (open.pexpire(), CallPurpose::Expire)
             }
             (AcquireMethod::SetThenIncr, CallPurpose::Set) => {
-                (Command::Add(LockKeys::of(open.lock).counter, 1), CallPurpose::Count)
+                (Command::Add(LockKeys::counter(open.lock), 1), CallPurpose::Count)
             }
             (_, CallPurpose::Set | CallPurpose::Expire | CallPurpose::Count)
                 if self.options.replicas > 0 =>
@@ -484,7 +484,7 @@ impl LockClient for RedisClient {
         let value = self.owner(cx, call.task).unwrap_or_else(|| self.own(cx, lock));
         let open = PendingCall { value, ..self.blank(cx, call.task, lock) };
         if self.options.giving == ReleaseMethod::GetThenDel && !self.options.is_reentrant() {
-            let command = Command::Get(LockKeys::of(lock).lock);
+            let command = Command::Get(LockKeys::lock(lock));
             let note = asks(lock, Ask::Holder, true, Some(self.options.timeout));
             self.send(cx, command, PendingCall { step: CallPurpose::Look, ..open }, note);
         } else {

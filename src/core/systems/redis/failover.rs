@@ -40,7 +40,7 @@ impl Server {
             AdminCommand::Terminate(_) => false,
             AdminCommand::Evict(lock) => {
                 let wall = clocks.get(ClockKind::Wall).read(now).0.div_euclid(1_000);
-                let key = LockKeys::of(*lock).lock;
+                let key = LockKeys::lock(*lock);
                 self.is_master() && !self.is_out() && self.keys.live(&key, wall).is_some()
             }
         }
@@ -56,7 +56,7 @@ impl Server {
     }
 
     fn throw_out(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
-        let key = LockKeys::of(lock).lock;
+        let key = LockKeys::lock(lock);
         let mut engine = self.engine(Server::now(cx));
         engine.drop_as(&key, KeyEvent::Evicted);
         let changes = engine.changes;

@@ -30,7 +30,7 @@ pub(super) struct NamedCall {
 
 impl NamedCall {
     pub fn new(cx: &ClientCx, Instruction(lock, action): &Instruction) -> (NamedCall, Command) {
-        let (key, eval) = (LockKeys::of(*lock).lock, |expr: &Expr| expr.eval(cx.locals()));
+        let (key, eval) = (LockKeys::lock(*lock), |expr: &Expr| expr.eval(cx.locals()));
         let millis = |expr: &Expr| eval(expr).min(LONGEST_TTL_MS);
         let call = |name, ask, value, ms: Option<i64>| {
             let ttl = ms.map(|ms| Micros(ms.max(0).saturating_mul(1_000).cast_unsigned()));

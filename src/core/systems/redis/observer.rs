@@ -187,7 +187,7 @@ impl RedisObserver {
         (master, request): (ProcId, u64),
     ) -> Agreed {
         let promises = &mut self.of(lock).promises;
-        let Some(promise) = promises.iter_mut().find(|promise| promise.value == *value) else {
+        let Some(promise) = promises.iter_mut().rfind(|promise| promise.value == *value) else {
             return Agreed::Before;
         };
         // A late request from an earlier attempt does not count as agreement.
@@ -204,7 +204,7 @@ impl RedisObserver {
 
     /// The remaining validity for the client with this value, or `None` if it declared no deadline.
     pub(super) fn promised(&mut self, lock: LockId, value: &Text, now: Micros) -> Option<Micros> {
-        let promise = self.of(lock).promises.iter().find(|promise| promise.value == *value);
+        let promise = self.of(lock).promises.iter().rfind(|promise| promise.value == *value);
         promise.map(|promise| promise.until.since(now))
     }
 

@@ -86,19 +86,19 @@ impl PendingCall {
     }
 
     pub fn acquire(&self, options: &RedisOptions) -> Command {
-        let LockKeys { lock: key, counter } = LockKeys::of(self.lock);
+        let counter = || Some(LockKeys::counter(self.lock));
         match (options.taking, self.ttl) {
             (AcquireMethod::SetNxPx | AcquireMethod::SetThenIncr, Some(_)) => {
                 self.set(SetCondition::Absent)
             }
-            (AcquireMethod::Script, Some(_)) => self.script(Script::Acquire, Some(counter)),
-            (AcquireMethod::Script, None) => self.script(Script::AcquireForever, Some(counter)),
+            (AcquireMethod::Script, Some(_)) => self.script(Script::Acquire, counter()),
+            (AcquireMethod::Script, None) => self.script(Script::AcquireForever, counter()),
             (AcquireMethod::Reentrant, _) => self.script(Script::AddHold, None),
-            (AcquireMethod::ReentrantFenced, _) => self.script(Script::AddHold, Some(counter)),
+            (AcquireMethod::ReentrantFenced, _) => self.script(Script::AddHold, counter()),
             _ => {
                 let (only, life, reply) =
                     (SetCondition::Absent, Lifetime::Forever, SetReply::Count);
-                let value = Text::Number(self.value);
+                let (key, value) = (LockKeys::lock(self.lock), Text::Number(self.value));
                 Command::Set(Box::new(SetCommand { key, value, only, life, reply }))
             }
         }
@@ -123,17 +123,17 @@ impl PendingCall {
     }
 
     pub fn pexpire(&self) -> Command {
-        let (key, only) = (LockKeys::of(self.lock).lock, Bounds::default());
+        let (key, only) = (LockKeys::lock(self.lock), Bounds::default());
         Command::Expire { key, life: Lifetime::For(self.ms()), only }
     }
 
     fn set(&self, only: SetCondition) -> Command {
-        Command::set_for(LockKeys::of(self.lock).lock, Text::Number(self.value), only, self.ms())
+        Command::set_for(LockKeys::lock(self.lock), Text::Number(self.value), only, self.ms())
     }
 
     fn script(&self, script: Script, second_key: Option<Text>) -> Command {
         let (mut keys, mut args) =
-            (vec![LockKeys::of(self.lock).lock], vec![Text::Number(self.value)]);
+            (vec![LockKeys::lock(self.lock)], vec![Text::Number(self.value)]);
         keys.extend(second_key);
         if script != Script::Release && self.ttl.is_some() {
             args.push(Text::Number(self.ms()));

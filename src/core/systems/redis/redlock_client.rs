@@ -63,7 +63,7 @@ impl RedlockClient {
 
     fn command(&self, round: &Round) -> Command {
         let ms = i64::try_from(round.ttl.0 / 1_000).unwrap_or(i64::MAX);
-        let (key, value) = (LockKeys::of(round.lock).lock, Text::Number(round.value));
+        let (key, value) = (LockKeys::lock(round.lock), Text::Number(round.value));
         let call = |args| ScriptCall { keys: vec![key.clone()], args };
         match round.aim {
             RoundPurpose::Acquire => Command::set_for(key, value, SetCondition::Absent, ms),

@@ -31,11 +31,15 @@ impl LockKeys {
 
     /// The keys of the n-th lock of a scenario.
     pub fn of(lock: LockId) -> LockKeys {
-        let number = lock.0;
-        LockKeys {
-            lock: Text::new(&format!("lock:{number}")),
-            counter: Text::new(&format!("lock:{number}:token")),
-        }
+        LockKeys { lock: LockKeys::lock(lock), counter: LockKeys::counter(lock) }
+    }
+
+    pub(super) fn lock(lock: LockId) -> Text {
+        Text::new(&format!("lock:{}", lock.0))
+    }
+
+    pub(super) fn counter(lock: LockId) -> Text {
+        Text::new(&format!("lock:{}:token", lock.0))
     }
 }
 
@@ -56,7 +60,7 @@ pub(super) struct LockKeyState {
     pub(super) held: Option<HeldKey>,
     /// The value and expiry last reported. Used only with several masters.
     said: Option<(Text, Option<Micros>)>,
-    /// The client that last set each value.
+    /// The clients that have set each value, the newest last.
     owners: Vec<(Text, ProcId)>,
 }
 
@@ -222,7 +226,7 @@ impl Witness {
             if known == value.clone().map(|value| (value, expires)) {
                 continue;
             }
-            let owner = |value: &Text| seat.owners.iter().find(|o| o.0 == *value).map(|o| o.1);
+            let owner = |value: &Text| seat.owners.iter().rfind(|o| o.0 == *value).map(|o| o.1);
             seat.held = value.and_then(|value| {
                 let token = value.number().map(Token);
                 Some(HeldKey { client: owner(&value)?, value, expires, token, holds: holds(there) })
@@ -313,8 +317,10 @@ impl LockKeyState {
             }
         });
         if let Some(held) = &self.held {
-            self.owners.retain(|owner| owner.0 != held.value);
-            self.owners.push((held.value.clone(), held.client));
+            let owner = (held.value.clone(), held.client);
+            if self.owners.last() != Some(&owner) {
+                self.owners.push(owner);
+            }
         }
         self.vote(cx, lock, why, context);
         if is_recount {

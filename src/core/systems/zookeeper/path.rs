@@ -72,9 +72,12 @@ pub fn number_of(name: &str) -> Option<i32> {
 
 /// The sequence number as text, with its sign.
 pub fn digits_of(name: &str) -> &str {
-    let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
-    let signed = stem.strip_suffix('-').filter(|stem| stem.ends_with('-'));
-    &name[signed.unwrap_or(stem).len()..]
+    let mut stem = name.as_bytes();
+    while let [rest @ .., b'0'..=b'9'] = stem {
+        stem = rest;
+    }
+    let is_signed = matches!(stem, [.., b'-', b'-']);
+    &name[stem.len() - usize::from(is_signed)..]
 }
 
 #[cfg(test)]

@@ -180,12 +180,12 @@ impl ZooKeeperClient {
 
     fn listed(&mut self, cx: &mut ClientCx, attempt: LockAttempt, names: &[Rc<str>]) {
         let lock = attempt.lock;
-        let Some(line) = self.line(lock, names) else {
+        let Some(is_first) = self.take_listing(lock, names) else {
             self.place(lock).znode = None;
             cx.note(Testimony::Answer(lock, Ask::List, Outcome::Lost));
             return self.gone(cx, attempt);
         };
-        if line.is_empty() {
+        if is_first {
             cx.note(Testimony::Answer(lock, Ask::List, Outcome::Ok));
             return self.hold(cx, attempt);
         }
@@ -196,27 +196,28 @@ impl ZooKeeperClient {
         }
     }
 
-    /// Returns the znodes that block this client, and stores the one to watch.
-    fn line(&mut self, lock: LockId, names: &[Rc<str>]) -> Option<Vec<Path>> {
+    /// Stores the znode to watch. Returns whether none blocks this client, or `None` if its own is gone.
+    fn take_listing(&mut self, lock: LockId, names: &[Rc<str>]) -> Option<bool> {
         let (parent, options) = (self.parent(lock), self.options);
         let place = self.place(lock);
         let (mine, strange) = place.znode.as_ref().map(|own| (own.path.clone(), own.strange))?;
-        let mut line = before(names, mine.name(), options.sorting)?;
-        line.extend(strange.then_some(mine.name()));
+        let mut ends = before(names, mine.name(), options.sorting)?;
+        if strange {
+            ends = Some((ends.map_or(mine.name(), |ends| ends.0), mine.name()));
+        }
         let owns = |kept: &RetainedPlace| kept.held && kept.mode == Mode::Exclusive;
         if place.mode == Mode::Shared && place.kept.iter().any(owns) {
             // An exclusive holder may also read (Curator's `InterProcessReadWriteLock`). But a
             // writer waits for every reader, including itself.
-            line.clear();
+            ends = None;
         }
-        let path = |name: &&str| parent.child(name);
-        place.first = line.first().map(path);
-        place.before = match options.watching {
-            Watching::Predecessor => line.last().map(path),
-            Watching::Lowest => line.first().map(path),
-            Watching::Parent => line.first().map(|_| parent.clone()),
-        };
-        Some(line.iter().map(path).collect())
+        place.first = ends.map(|(first, _)| parent.child(first));
+        place.before = ends.map(|(first, last)| match options.watching {
+            Watching::Predecessor => parent.child(last),
+            Watching::Lowest => parent.child(first),
+            Watching::Parent => parent.clone(),
+        });
+        Some(ends.is_none())
     }
 
     /// Handles a watch reply: either the watch is set, or its target is already gone.
@@ -224,7 +225,7 @@ impl ZooKeeperClient {
         let lock = attempt.lock;
         // The reply to a parent watch lists the current children.
         let first = match reply {
-            Reply::Children(names, _) => self.line(lock, names).is_none_or(|line| line.is_empty()),
+            Reply::Children(names, _) => self.take_listing(lock, names).unwrap_or(true),
             _ => false,
         };
         let set = !first && !matches!(reply, Reply::Error(_));

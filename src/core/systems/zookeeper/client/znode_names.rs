@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use super::options::Sorting;
 use crate::judge::Mode;
-use crate::sim::sort_by_key;
 use crate::systems::zookeeper::path::{digits_of, number_of};
 
 /// The name part before the sequence number, for this lock mode.
@@ -22,28 +21,40 @@ fn shares(name: &str) -> bool {
     stem.strip_suffix('-').unwrap_or(stem).trim_end_matches('-').ends_with("read")
 }
 
-/// The znodes that block `mine`, in queue order. `None` if `mine` is not in the list.
+/// The first and the last znode that block a client, in queue order. `None` if none does.
+type Blockers<'n> = Option<(&'n str, &'n str)>;
+
+/// What orders a znode in the queue. A znode with an equal rank is not a predecessor.
+fn rank(name: &str, sorting: Sorting) -> Option<(i32, &str)> {
+    let number = number_of(name)?;
+    Some(match sorting {
+        Sorting::Number => (number, name),
+        Sorting::Name => (0, name),
+        Sorting::Digits => (0, digits_of(name)),
+    })
+}
+
+/// The znodes that block `mine`. `None` if `mine` is not in the list.
 ///
 /// A reader waits only for writers, and a writer waits for all (the recipe for shared locks).
 pub(super) fn before<'n>(
     names: &'n [Rc<str>],
     mine: &str,
     sorting: Sorting,
-) -> Option<Vec<&'n str>> {
-    let numbered = names.iter().filter_map(|name| Some((number_of(name)?, &**name)));
-    let mut line: Vec<(i32, &str)> = numbered.collect();
-    match sorting {
-        Sorting::Number => sort_by_key(&mut line, |entry| *entry),
-        Sorting::Name => sort_by_key(&mut line, |entry| entry.1),
-        Sorting::Digits => {
-            // A znode with equal digits is not a predecessor.
-            line.retain(|entry| entry.1 == mine || digits_of(entry.1) < digits_of(mine));
-            sort_by_key(&mut line, |entry| (entry.1 == mine, digits_of(entry.1)));
+) -> Option<Blockers<'n>> {
+    let own = rank(names.iter().find(|name| ***name == *mine)?, sorting)?;
+    let (reads, mut ends) = (shares(mine), None);
+    for name in names.iter().filter(|name| !(reads && shares(name))) {
+        let Some(rank) = rank(name, sorting).filter(|rank| *rank < own) else { continue };
+        let entry = (rank, &**name);
+        let (first, last) = ends.get_or_insert((entry, entry));
+        if rank < first.0 {
+            *first = entry;
+        } else if rank >= last.0 {
+            *last = entry;
         }
     }
-    let place = line.iter().position(|entry| entry.1 == mine)?;
-    let earlier = line.into_iter().take(place).map(|entry| entry.1);
-    Some(earlier.filter(|name| !(shares(mine) && shares(name))).collect())
+    Some(ends.map(|(first, last)| (first.1, last.1)))
 }
 
 #[cfg(test)]
@@ -53,7 +64,16 @@ mod tests {
     fn waits_for(names: &[&str], mine: &str, sorting: Sorting) -> Option<Vec<String>> {
         let names: Vec<Rc<str>> = names.iter().map(|name| (*name).into()).collect();
         let found = before(&names, mine, sorting)?;
-        Some(found.into_iter().map(str::to_string).collect())
+        let mut ends = found.map_or(Vec::new(), |(first, last)| vec![first.into(), last.into()]);
+        ends.dedup();
+        Some(ends)
+    }
+
+    #[test]
+    fn the_head_and_the_predecessor_stand_anywhere_in_the_list() {
+        let names = ["a-lock-2", "b-lock-5", "c-lock-3", "d-lock-4", "e-lock-1"];
+        let ends = vec![names[4].into(), names[2].into()];
+        assert_eq!(waits_for(&names, names[3], Sorting::Number), Some(ends));
     }
 
     #[test]
