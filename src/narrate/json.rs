@@ -129,7 +129,7 @@ fn event(run: &Run, at: EventId, local_us: i64) -> Event<'_> {
         kind: event::kind(event),
         causes: event.causes.iter().map(|cause| cause.0).collect(),
         message: event.message().map(|m| message(run, m)),
-        token: event::token(&run.record, event).map(|token| token.0.to_string()),
+        token: run.token(event).map(|token| token.0.to_string()),
         grant: event::grant(at, event).map(|grant| grant.0.0),
         note: event.note().and_then(|testimony| note(run, testimony)),
         sentence: sentence(run, at),

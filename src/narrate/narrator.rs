@@ -193,18 +193,26 @@ impl<'r> Narrator<'r> {
 
     /// A grant's interval of the given kind.
     pub fn interval(&self, kind: IntervalKind, grant: Grant) -> Option<&'r Interval> {
-        // The intervals are sorted by their start, and none starts before its grant.
-        let (all, at) =
-            (&self.judged.intervals, self.run.record.events.get(grant.0.0 as usize)?.at);
-        all[all.partition_point(|i| i.from < at)..]
-            .iter()
-            .find(|i| i.kind == kind && i.grant == grant)
+        self.intervals_since(grant).iter().find(|i| i.kind == kind && i.grant == grant)
+    }
+
+    /// The intervals are sorted by their start, and none starts before its grant.
+    fn intervals_since(&self, grant: Grant) -> &'r [Interval] {
+        let Some(made) = self.run.record.events.get(grant.0.0 as usize) else { return &[] };
+        let all = &self.judged.intervals;
+        &all[all.partition_point(|i| i.from < made.at)..]
+    }
+
+    /// The intervals that start between the moments of a grant and of an event, both included.
+    pub fn intervals_between(&self, grant: Grant, id: EventId) -> &'r [Interval] {
+        let (since, at) = (self.intervals_since(grant), self.run.record.event(id).at);
+        &since[..since.partition_point(|i| i.from <= at)]
     }
 
     /// The newest grant that conflicts with the operation's own and was made before an event.
     pub fn newer_grant(&self, op: &Operation, id: EventId) -> Option<&'r Interval> {
         let own = self.interval(IntervalKind::Truth, op.grant?)?;
-        let truths = self.judged.intervals.iter();
+        let truths = self.intervals_between(own.grant, id).iter();
         let newer = truths.filter(|i| {
             i.kind == IntervalKind::Truth
                 && i.lock == own.lock

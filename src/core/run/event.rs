@@ -228,11 +228,19 @@ pub fn grant(id: EventId, event: &Event<Testimony>) -> Option<Grant> {
 
 /// The token of an event's message, grant or operation.
 pub fn token(record: &Record<Locks>, event: &Event<Testimony>) -> Option<Token> {
+    token_with(record, event, &|grant| token_of(record, grant))
+}
+
+pub(super) fn token_with(
+    record: &Record<Locks>,
+    event: &Event<Testimony>,
+    of_grant: &dyn Fn(Grant) -> Option<Token>,
+) -> Option<Token> {
     if let Some(message) = event.message() {
         return record.message(message).body.token;
     }
     let note = event.note()?;
-    note.token().or_else(|| token_of(record, note.earlier_grant()?))
+    note.token().or_else(|| of_grant(note.earlier_grant()?))
 }
 
 /// A grant's token, issued with the grant or later.

@@ -7,12 +7,15 @@ use super::event;
 use super::fnv::Fnv;
 use super::interval_index::IntervalIndex;
 use super::names::Names;
-use crate::judge::{Interval, Judge, Judgement, SessionState, Testimony, Token};
-use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, What, World};
+use crate::judge::{Grant, Interval, Judge, Judgement, SessionState, Testimony, Token};
+use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, Table, What, World};
 use crate::systems::{Locks, is_unordered};
 
-/// The initial number of events between keyframes. Very long runs increase it.
+/// The initial number of events between keyframes. Very long runs and many nodes increase it.
 pub const KEYFRAME_EVERY: u32 = 256;
+
+/// A keyframe copies every node. So many events for each node keep that a small part of the run.
+const EVENTS_PER_NODE: u32 = 16;
 
 /// How many keyframes a run keeps; seeking in the longest run replays a few thousand events.
 const MOST_KEYFRAMES: usize = 64;
@@ -43,6 +46,7 @@ pub struct Run {
     pub firsts: Vec<Firsts>,
     keyframes: Vec<World<Locks>>,
     interval_index: IntervalIndex,
+    tokens: Table<Grant, Token>,
 }
 
 /// The first occurrences of certain events at a node.
@@ -72,14 +76,28 @@ fn firsts(record: &Record<Locks>, nodes: usize) -> Vec<Firsts> {
     firsts.into_iter().map(|(first, _)| first).collect()
 }
 
+/// The first token of each grant that has one.
+fn tokens(record: &Record<Locks>) -> Table<Grant, Token> {
+    let mut tokens = Table::new();
+    for (id, event) in (0..).zip(&record.events) {
+        let (grant, token) = match event.note() {
+            Some(Testimony::Grant { token: Some(token), .. }) => (Grant(EventId(id)), *token),
+            Some(Testimony::Mint(grant, token)) => (*grant, *token),
+            _ => continue,
+        };
+        tokens.entry(grant).or_insert(token);
+    }
+    tokens
+}
+
 impl Run {
     /// Runs a compiled scenario to its end and judges it.
     pub fn of(compiled: Compiled) -> Run {
         let mut world = compiled.world();
         let mut record = Record::default();
         let mut keyframes = vec![world.clone()];
-        let (mut every, mut next) = (KEYFRAME_EVERY, KEYFRAME_EVERY);
-        let mut known = 0;
+        let mut every = KEYFRAME_EVERY.max(EVENTS_PER_NODE * compiled.plan.procs.len() as u32);
+        let (mut next, mut known) = (every, 0);
         while world.step(&mut record) {
             // Seeking goes by events, so it cannot find a step that has none.
             if std::mem::replace(&mut known, world.events()) < known && world.cost() >= next {
@@ -108,6 +126,7 @@ impl Run {
         let stuck = world.is_dry();
         Run {
             interval_index: IntervalIndex::of(&judgement.intervals),
+            tokens: tokens(&record),
             compiled,
             record,
             judgement,
@@ -126,6 +145,18 @@ impl Run {
     pub fn intervals_around(&self, id: EventId) -> &[Interval] {
         let at = self.record.events.get(id.0 as usize).map_or(self.end, |event| event.at);
         self.interval_index.around(&self.judgement.intervals, id, at)
+    }
+
+    /// Like [`event::token`], which searches the whole record for a grant without a token.
+    #[doc(hidden)]
+    pub fn token(&self, event: &Event<Testimony>) -> Option<Token> {
+        event::token_with(&self.record, event, &|grant| self.token_of(grant))
+    }
+
+    /// Like [`event::token_of`], without that search.
+    #[doc(hidden)]
+    pub fn token_of(&self, grant: Grant) -> Option<Token> {
+        self.tokens.get(&grant).copied()
     }
 
     /// The limit that ended the run, and the node whose program reached it.
@@ -218,9 +249,7 @@ impl Run {
             hash.number(u64::from(event.node.0));
             hash.bytes(event::kind(event).as_bytes());
             hash.number(event.message().map_or(u64::MAX, |m| u64::from(m.0)));
-            hash.number(
-                event::token(&self.record, event).map_or(u64::MAX, |t| t.0.cast_unsigned()),
-            );
+            hash.number(self.token(event).map_or(u64::MAX, |t| t.0.cast_unsigned()));
             for cause in event.causes.iter() {
                 hash.number(u64::from(cause.0));
             }

@@ -79,12 +79,7 @@ impl Narrator<'_> {
 
     pub(super) fn doubt(&self, id: EventId, node: ProcId, which: LockId, why: BeliefEnd) -> String {
         let (me, lock) = (self.name(node), self.lock(which));
-        let ends_belief = || {
-            self.judged
-                .intervals
-                .iter()
-                .any(|i| i.kind == IntervalKind::Belief && i.ended == Some(id))
-        };
+        let ends_belief = || self.open_at(IntervalKind::Belief, id).any(|i| i.ended == Some(id));
         match why {
             BeliefEnd::Released if !ends_belief() => format!("{me} stops waiting for {lock}."),
             BeliefEnd::Released => format!("{me} stops using {lock}."),
@@ -157,10 +152,16 @@ pub(crate) fn request(ask: Ask, lock: &str) -> String {
 }
 
 /// Describes the end of a section. `down` says how the client went down, if it did.
-pub(super) fn close(me: &str, number: u32, why: SectionEnd, noun: &str, down: &str) -> String {
+pub(super) fn close(
+    me: &str,
+    number: u32,
+    why: SectionEnd,
+    noun: &str,
+    down: impl Fn() -> &'static str,
+) -> String {
     let section = format!("its {} critical section", ordinal(number));
     let how = match why {
-        SectionEnd::Crashed => return format!("{me} has {down} inside {section}."),
+        SectionEnd::Crashed => return format!("{me} has {} inside {section}.", down()),
         SectionEnd::Aborted => return format!("{me} aborts {section}."),
         SectionEnd::Committed => "to commit its transaction",
         SectionEnd::Released => &format!("to release the {noun}"),

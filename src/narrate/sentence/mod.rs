@@ -96,7 +96,7 @@ impl Narrator<'_> {
             }
             Testimony::Close(section, why) => {
                 let noun = self.run.names().wording.lock;
-                close(&me, section.number, *why, noun, self.went_down(node, id))
+                close(&me, section.number, *why, noun, || self.went_down(node, id))
             }
             Testimony::Own(own) => fill(self.run, node, own, own.spec.says),
             _ => self.at_resource(id, &me, note),

@@ -151,12 +151,17 @@ impl Narrator<'_> {
     pub fn delay(&self) -> Option<String> {
         let intervals = self.judged.intervals.iter();
         let truths: Vec<&Interval> = intervals.filter(|i| i.kind == IntervalKind::Truth).collect();
+        // The value is empty in systems without this setting.
+        let delay_at =
+            |id| Some(self.setting("lock.delay", id)).filter(|d| !matches!(&**d, "" | "0s"));
+        // Most runs have no delay, and need not compare all their grants.
+        truths.iter().find_map(|truth| delay_at(truth.ended?))?;
         let waits = truths.iter().filter_map(|next| {
             let before = truths.iter().filter(|i| i.lock == next.lock && i.to <= next.from);
             let last = before.filter(|i| i.began < next.began).max_by_key(|i| i.to)?;
             let ended = self.run.record.event(last.ended?).note();
             let expired = matches!(ended, Some(Testimony::Free(_, TruthEnd::Expired(_))));
-            let delay = self.setting("lock.delay", last.ended?);
+            let delay = delay_at(last.ended?)?;
             let asked = self.events_to(next.began).filter(|e| e.node == next.client);
             let asked = asked.filter_map(|e| match e.note() {
                 Some(Testimony::Ask { lock, ask: Ask::Acquire, first: true, .. }) => {
@@ -165,9 +170,7 @@ impl Narrator<'_> {
                 _ => None,
             });
             let waited = next.from.since(asked.take(1).next()?.max(last.to));
-            // The value is empty in systems without this setting.
-            let delays = expired && !matches!(&*delay, "" | "0s") && waited > Micros::ZERO;
-            delays.then_some((waited, next.client, delay))
+            (expired && waited > Micros::ZERO).then_some((waited, next.client, delay))
         });
         waits.max_by_key(|wait| wait.0).map(|(waited, client, delay)| {
             let who = self.name(client);

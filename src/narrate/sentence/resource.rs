@@ -250,7 +250,8 @@ impl Narrator<'_> {
         if self.open_at(IntervalKind::Belief, sent).any(|i| is_own(&i) && i.ended != Some(sent)) {
             return None;
         }
-        let last = self.judged.intervals.iter().rfind(|i| i.grant == grant && is_own(i));
+        let last =
+            self.intervals_between(grant, sent).iter().rfind(|i| i.grant == grant && is_own(i));
         let note = self.run.record.event(last?.ended?).note();
         let Some(Testimony::Doubt(_, why)) = note else { return None };
         let truth = self.interval(IntervalKind::Truth, grant)?;
