@@ -18,8 +18,11 @@ export const fileUrl = (path) => new URL(path, ROOT).href;
 /** The files that one of the facts lists. */
 export const listed = (fact = "") => fact.split(" ").filter(Boolean);
 
+/** The build fills this list in. On the boot script's tag, each page would repeat it. */
+const LESSONS = listed("{{lessons}}");
+
 /** Whether the build wrote this lesson, or this edition of one. */
-export const isBuilt = (stem) => built.lessons.split(" ").includes(stem);
+export const isBuilt = (stem) => LESSONS.includes(stem);
 
 /** The URL of a packed lesson. Its hash keeps a cache from giving an old lesson to a new program. */
 export const lessonFile = (stem) => fileUrl(`lessons/${stem}.json${isBuilt(stem) ? `?v=${built.lessonsVersion}` : ""}`);

@@ -8,7 +8,6 @@ use lockscope_problem::Problem;
 use lockscope_state::problem::page_id;
 
 use super::files::{Files, content_hash, versioned};
-use super::lessons::Packed;
 use super::playground::{PACKED, Playground};
 use super::program::{Program, WORKBENCH};
 use super::scripts::Imports;
@@ -23,8 +22,8 @@ pub struct Release<'r> {
     pub imports: &'r Imports,
     /// The newest edition of each lesson.
     pub lessons: &'r [Lesson],
-    /// The packed lessons of all editions.
-    pub packed: Packed,
+    /// The version of the packed lessons.
+    pub lessons_version: String,
     /// The pages beside the lessons.
     pub tools: &'r Tools,
     /// The problems.
@@ -209,8 +208,7 @@ fn boot_script(
         .with("data-reader", &program.reader)
         .with("data-sweeper", &program.sweeper)
         .with("data-style", versioned("workbench.css", files)?)
-        .with("data-lessons", &release.packed.stems)
-        .with("data-lessons-version", &release.packed.version);
+        .with("data-lessons-version", &release.lessons_version);
     if release.offline {
         tag = tag.with("data-offline", "");
     }

@@ -81,22 +81,15 @@ fn packed(files: &Files) -> impl Iterator<Item = (&str, &[u8])> {
     })
 }
 
-/// What every page says about the packed lessons. Finding it out reads them all.
-pub struct Packed {
-    /// Their stems, separated by spaces.
-    pub stems: String,
-    /// The version that pages request, so that no cache gives an old lesson to a new program.
-    /// All lessons share it, because every page would otherwise carry a hash for each lesson.
-    pub version: String,
+/// The stems of the packed lessons, separated by spaces.
+pub fn stems(files: &Files) -> String {
+    packed(files).map(|(stem, _)| stem).collect::<Vec<_>>().join(" ")
 }
 
-impl Packed {
-    pub fn of(files: &Files) -> Packed {
-        Packed {
-            stems: packed(files).map(|(stem, _)| stem).collect::<Vec<_>>().join(" "),
-            version: content_hash(packed(files).map(|(_, bytes)| bytes))[..8].into(),
-        }
-    }
+/// The version that pages request, so that no cache gives an old lesson to a new program.
+/// All lessons share it, because every page would otherwise carry a hash for each lesson.
+pub fn version(files: &Files) -> String {
+    content_hash(packed(files).map(|(_, bytes)| bytes))[..8].into()
 }
 
 /// Adds each lesson's static page `lessons/ID.html`, its teacher's sheet `lessons/ID-teacher.html`,

@@ -42,7 +42,7 @@ fn address(name: &str, release: &Release<'_>, files: &Files) -> Result<String, S
     if let Some(index) = IMPORTED.iter().position(|module| *module == name) {
         Ok(release.imports[index].clone())
     } else if name.starts_with("lessons/") {
-        Ok(format!("{name}?v={}", release.packed.version))
+        Ok(format!("{name}?v={}", release.lessons_version))
     } else if name.contains('/') {
         // The program's folders carry a hash. For any other file, the worker asks the host first.
         Ok(name.into())

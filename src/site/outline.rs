@@ -47,7 +47,6 @@ impl Outline {
         let mut course = index_page::course(folder)?;
         let folders = if course.built_in_lessons { vec![folder, built_in] } else { vec![folder] };
         let editions = lessons::pack_lessons(&folders, &mut files)?;
-        let imports = scripts::version_imports(&mut files);
         let newest = editions.iter().filter(|lesson| lesson.newest_edition.is_none());
         let lessons: Arc<[Lesson]> = newest.cloned().collect();
         lessons::add_pages(editions, &mut unwritten);
@@ -63,6 +62,8 @@ impl Outline {
         let mut warnings =
             Vec::from_iter(course.unknown_lessons(&lessons).into_iter().map(unknown));
         warnings.extend(homework::add(&problems, &lessons, &mut files, &mut unwritten));
+        scripts::list_lessons(&lessons::stems(&files), &mut files);
+        let imports = scripts::version_imports(&mut files);
         // The borrowed causes may name cases that this site lacks, which deserves no warning.
         course.borrow_finding_aids(index_page::course(built_in)?);
         let index = search_index(&course, &lessons, tools.interview.as_ref());
@@ -84,7 +85,17 @@ impl Layout {
     ) -> Release<'r> {
         let Layout { course, tools, problems, playground, imports } = self;
         let (playground, address) = (playground.as_ref(), course.address.as_deref());
-        let packed = lessons::Packed::of(files);
-        Release { program, imports, lessons, packed, tools, problems, playground, address, offline }
+        let lessons_version = lessons::version(files);
+        Release {
+            program,
+            imports,
+            lessons,
+            lessons_version,
+            tools,
+            problems,
+            playground,
+            address,
+            offline,
+        }
     }
 }

@@ -8,6 +8,13 @@ pub const IMPORTED: [&str; 5] = ["site.js", "loader.js", "panic.js", "frame.js",
 /// The addresses of the [`IMPORTED`] modules.
 pub type Imports = [String; IMPORTED.len()];
 
+/// Tells `site.js` which lessons the site has.
+pub fn list_lessons(stems: &str, files: &mut Files) {
+    if let Some(script) = files.get_mut("site.js") {
+        *script = String::from_utf8_lossy(script).replace("{{lessons}}", stems).into();
+    }
+}
+
 /// Adds a version to each import. The modules import each other, so all share one version.
 pub fn version_imports(files: &mut Files) -> Imports {
     let version =
@@ -25,7 +32,15 @@ pub fn version_imports(files: &mut Files) -> Imports {
 
 #[cfg(test)]
 mod tests {
-    use super::{Files, version_imports};
+    use super::{Files, list_lessons, version_imports};
+
+    #[test]
+    fn the_real_script_has_a_place_for_the_lessons() {
+        let mut files =
+            Files::from([("site.js".into(), include_str!("../../static/site.js").into())]);
+        list_lessons("herd saga", &mut files);
+        assert!(String::from_utf8_lossy(&files["site.js"]).contains(r#"listed("herd saga")"#));
+    }
 
     #[test]
     fn a_changed_module_changes_the_scripts_that_import_it() {
