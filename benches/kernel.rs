@@ -88,6 +88,8 @@ fn main() {
     judged();
     searched();
     crowded();
+    lesson("13-herd", "fifty");
+    lesson("11-contention", "base");
 }
 
 /// Measures the kernel with a full record, in turns with the bare heap, in runs of about `wanted`
@@ -169,6 +171,17 @@ fn searched() {
     }
     println!("search, runs judged     {:>8.1} k runs/s", found.0 as f64 / tries / 1e3);
     println!("search, from first to last {:>6.1} ms for {} runs", whole * 1e3, found.1);
+}
+
+/// Measures what a press in a lesson costs before any drawing.
+fn lesson(stem: &str, variant: &str) {
+    let path = format!("{}/lessons/{stem}.md", env!("CARGO_MANIFEST_DIR"));
+    let lesson = lockscope::lesson::read(path.as_ref()).expect("it is a lesson");
+    let compiled = lesson.compile(variant, &[]).expect("the variant exists");
+    let mut events = 0;
+    let time = best(|| events = Run::of(compiled.clone()).record.events.len());
+    let name = format!("{}, {variant}", lesson.id);
+    println!("{name:<23} {:>8.1} ms simulated and judged, {events} events", time * 1e3);
 }
 
 /// Measures simulation, judging and layout for fifty clients on five servers. Each release wakes

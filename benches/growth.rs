@@ -1,0 +1,90 @@
+//! Whether the time of `lockscope run` and `lockscope build` grows with the work and no faster. Each
+//! command gets some work, and then ten times as much. A factor near ten is linear.
+//!
+//! `build` needs the page, so run `cargo xtask build` first.
+
+use std::fs;
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::time::Instant;
+
+use lockscope::run::Run;
+use lockscope_lesson::draft_of_bytes;
+
+const ROUNDS: usize = 3;
+const FORMATS: [&str; 5] = ["log", "json", "mermaid", "svg", "markdown"];
+
+fn main() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("growth");
+    // Only an interrupted benchmark leaves the folder behind.
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).expect("the folder can be made");
+    let deposit = r#""read x", "work 10ms", "write x = x + 1""#;
+    runs(&folder, "with a lock", &format!(r#""acquire", {deposit}, "release""#), 2_800);
+    runs(&folder, "with a lost update in each round", deposit, 6_000);
+    builds(&folder);
+    fs::remove_dir_all(folder).expect("the folder can be removed");
+}
+
+/// Prints a run of two clients that repeat these lines, in every format.
+fn runs(folder: &Path, title: &str, lines: &str, rounds: u32) {
+    let files = [("short.md", rounds / 10), ("long.md", rounds)];
+    let [few, many] = files.map(|(name, rounds)| {
+        let text = format!(
+            r#"+++
+[scenario]
+system = "lease"
+until = "20000s"
+cells = {{ x = 0 }}
+settings = {{ "link.delay" = "2ms" }}
+[scenario.clients.client]
+copies = 2
+every = "1ms"
+program = ["repeat {rounds}", {lines}, "sleep 5ms", "end"]
++++
+"#
+        );
+        fs::write(folder.join(name), &text).expect("the file can be written");
+        let lesson = draft_of_bytes(name, text.as_bytes()).runnable().expect("it is a scenario");
+        Run::of(lesson.compile("base", &[]).expect("the scenario is right")).record.events.len()
+    });
+    println!("run {title}: {few} and {many} events");
+    report("folded log", files.map(|(name, _)| best(folder, &["run", name])));
+    for format in FORMATS {
+        report(format, files.map(|(name, _)| best(folder, &["run", name, "--format", format])));
+    }
+}
+
+/// Builds sites from copies of the lesson that `lockscope new` writes.
+fn builds(folder: &Path) {
+    let template = include_str!("../src/cli/template/lesson.md");
+    let times = [100, 1_000].map(|count| {
+        let (course, site) = (format!("course-{count}"), format!("site-{count}"));
+        fs::create_dir(folder.join(&course)).expect("the folder can be made");
+        for number in 0..count {
+            let id = format!("deposit-{number}");
+            let file = folder.join(&course).join(format!("{number:04}-{id}.md"));
+            fs::write(file, template.replace("slow-deposit", &id)).expect("it can be written");
+        }
+        best(folder, &["build", &course, "--out", &site])
+    });
+    println!("build: 100 and 1000 lessons");
+    report("site", times);
+}
+
+/// Seconds of the fastest of several runs of the program.
+fn best(folder: &Path, arguments: &[&str]) -> f64 {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_lockscope"));
+    command.args(arguments).current_dir(folder).stdout(Stdio::null());
+    let seconds = |_| {
+        let start = Instant::now();
+        let output = command.output().expect("the program starts");
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        start.elapsed().as_secs_f64()
+    };
+    (0..ROUNDS).map(seconds).fold(f64::MAX, f64::min)
+}
+
+fn report(name: &str, [small, large]: [f64; 2]) {
+    println!("  {name:<10} {small:>7.3} s {large:>7.3} s {:>6.1} times", large / small);
+}
