@@ -248,7 +248,7 @@ impl Writer<'_> {
             (_, None) => return false,
         };
         let first_token = self.run(slide.variant).and_then(|run| {
-            let token = run.record.events.iter().find_map(|e| event::token(&run.record, e))?;
+            let token = run.record.events.iter().find_map(|e| run.token(e))?;
             Some(narrate::figure(run.names(), token))
         });
         text.split(|c: char| !c.is_alphanumeric())

@@ -30,7 +30,7 @@ const UNDECIDED = [
     why: "It does not know that the top layer lies above the page.",
   },
   {
-    where: ".slide *, .tool-scroll *, .lesson > .note *",
+    where: ".slide *, .tool-scroll *, .lesson > .note *, .problem-task *, .problem-words *",
     keys: OVERLAP,
     why: "A box that scrolls cuts its words at its edge.",
   },
@@ -81,7 +81,8 @@ async function findings([within, options, exemptions]) {
   // It takes the content of a section that is not laid out yet for an overlap.
   // The editor's field is transparent, because the lines behind it show its text.
   const plain = new CSSStyleSheet();
-  plain.replaceSync(`.slide { background-image: none !important; } .tool-foot, .history { position: static !important; }
+  plain.replaceSync(`.slide, .problem-task, .problem-words { background-image: none !important; }
+    .tool-foot, .history { position: static !important; }
     .editor textarea { color: inherit !important; }
     .stage-scroll > .picture { margin-block-end: 100vh; } .home section { content-visibility: visible !important; }`);
   document.adoptedStyleSheets.push(plain);

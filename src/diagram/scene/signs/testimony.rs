@@ -206,7 +206,7 @@ fn accepted(
 }
 
 fn token_of(run: &Run, op: &Operation) -> Option<Token> {
-    event::token_of(&run.record, op.grant?)
+    run.token_of(op.grant?)
 }
 
 fn late(run: &Run, token: Option<Token>) -> String {
@@ -298,7 +298,7 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
 
 /// A grant's token, formatted for a label.
 fn token_words(run: &Run, grant: Grant) -> String {
-    event::token_of(&run.record, grant)
+    run.token_of(grant)
         .map_or_else(String::new, |t| narrate::figure(run.names(), t))
 }
 
