@@ -163,7 +163,7 @@ pub fn sources(prose: Prose<'_>) -> Option<Element> {
 }
 
 /// A page to draw on.
-pub fn to_draw(picture: &Picture) -> Element {
+fn to_draw(picture: &Picture) -> Element {
     tag(
         "section",
         "leaf",

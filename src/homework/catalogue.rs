@@ -1,11 +1,12 @@
 //! What a teacher can choose from on one site.
 
 use lockscope_lesson::{Lesson, LessonTask};
-use lockscope_problem::Problem;
+use lockscope_problem::ProblemFile;
 use serde::{Deserialize, Serialize};
 
 use crate::assignment::Item;
-use crate::task::exercise_title;
+use crate::strings;
+use crate::task::{Task, essence};
 
 /// The content of `lessons/homework.json`.
 #[derive(PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -25,20 +26,43 @@ pub struct Offer {
     pub title: String,
     /// What it asks.
     pub about: String,
+    /// The address of its page, from the site's folder.
+    pub address: String,
+    /// The problems that have its starter as a right solution.
+    pub gives_away: Vec<String>,
+}
+
+impl Offer {
+    fn of(item: &Item, task: &Task) -> Offer {
+        Offer {
+            item: item.to_string(),
+            title: task.title(),
+            about: task.about().into(),
+            address: task.address(None),
+            gives_away: Vec::new(),
+        }
+    }
 }
 
 impl Catalogue {
     /// `lessons` are the newest editions.
-    pub fn of(problems: &[Problem], lessons: &[Lesson]) -> Catalogue {
-        let problem = |one: &Problem| Offer {
-            item: one.id.clone(),
-            title: one.title.clone(),
-            about: one.story.clone(),
+    pub fn of(problems: &[ProblemFile], lessons: &[Lesson]) -> Catalogue {
+        let problem = |file: &ProblemFile| {
+            let one = &file.problem;
+            let starter = essence(&one.starters(), true);
+            let solved = problems.iter().filter(|other| {
+                let mut right = other.examples.iter().filter(|example| example.is_right);
+                other.problem.id != one.id
+                    && right.any(|right| essence(&right.programs, true) == starter)
+            });
+            Offer {
+                gives_away: solved.map(|other| other.problem.id.clone()).collect(),
+                ..Offer::of(&Item::Problem(one.id.clone()), &Task::Problem(one.clone().into()))
+            }
         };
-        let exercise = |lesson: &Lesson, task: &LessonTask| Offer {
-            item: Item::Exercise(lesson.id.clone(), lesson.edition, task.level).to_string(),
-            title: exercise_title(lesson, task.level),
-            about: task.goal.clone(),
+        let exercise = |lesson: &Lesson, task: &LessonTask| {
+            let item = Item::Exercise(lesson.id.clone(), lesson.edition, task.level);
+            Offer::of(&item, &Task::Exercise(lesson.clone().into(), task.level))
         };
         let exercises =
             lessons.iter().flat_map(|one| one.tasks.iter().map(move |task| exercise(one, task)));
@@ -46,5 +70,15 @@ impl Catalogue {
             problems: problems.iter().map(problem).collect(),
             exercises: exercises.collect(),
         }
+    }
+
+    /// A sentence for each ticked problem that another ticked problem gives away.
+    pub fn warnings(&self, ticked: &[String]) -> Vec<String> {
+        let chosen = || self.problems.iter().filter(|offer| ticked.contains(&offer.item));
+        let warnings = chosen().flat_map(|giver| {
+            let solved = chosen().filter(|other| giver.gives_away.contains(&other.item));
+            solved.map(|solved| strings::gives_away(&giver.title, &solved.title))
+        });
+        warnings.collect()
     }
 }

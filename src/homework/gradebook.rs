@@ -99,6 +99,13 @@ impl Gradebook {
         if row.cells.is_empty() { None } else { row.cells.iter().map(point).sum() }
     }
 
+    /// The students who have passed a task, and all students.
+    pub fn passes(&self, task: usize) -> (usize, usize) {
+        let cells = self.rows.iter().filter(|row| row.counts).filter_map(|row| row.cells.get(task));
+        let outcomes = cells.clone().filter_map(|cell| self.outcome(cell));
+        (outcomes.filter(|one| one.grade == Grade::Passed).count(), cells.count())
+    }
+
     /// The address of an answer's run, from the site's folder.
     pub fn address(&self, cell: &Cell) -> Option<String> {
         Some(self.tasks[cell.task].address(Some(cell.answer.as_ref()?)))

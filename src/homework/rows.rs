@@ -48,10 +48,10 @@ impl Row {
     }
 }
 
-/// By name. The files without a grade come last.
+/// By name. The files without a grade come first, because the teacher has to act on them.
 pub(crate) fn rows(assignment: &Assignment, tasks: &[Task], files: &[HandedIn]) -> Vec<Row> {
     let mut rows = Vec::from_iter(files.iter().map(|file| row(assignment, file)));
-    let student = |row: &Row| (row.cells.is_empty(), row.who().to_ascii_lowercase());
+    let student = |row: &Row| (!row.cells.is_empty(), name_order(&row.who()));
     sort_by_key(&mut rows, |row| (student(row), u64::MAX - row.saved_ms, row.file.clone()));
     for own in rows.chunk_by_mut(|a, b| student(a) == student(b)) {
         if let [last, earlier @ ..] = own
@@ -68,6 +68,18 @@ pub(crate) fn rows(assignment: &Assignment, tasks: &[Task], files: &[HandedIn]) 
     }
     group_identical(tasks, &mut rows);
     rows
+}
+
+/// Puts “Student 2” before “Student 10”: a number sorts by its length first.
+fn name_order(name: &str) -> Vec<u8> {
+    let mut key = Vec::new();
+    for part in name.as_bytes().chunk_by(|a, b| a.is_ascii_digit() && b.is_ascii_digit()) {
+        if part[0].is_ascii_digit() {
+            key.extend([b'0', u8::try_from(part.len()).unwrap_or(u8::MAX)]);
+        }
+        key.extend(part.to_ascii_lowercase());
+    }
+    key
 }
 
 fn row(assignment: &Assignment, HandedIn { file, content }: &HandedIn) -> Row {

@@ -9,8 +9,12 @@ pub const SET_LEAD: &str =
     "Tick problems and exercises, and send one link to your class. Each student hands in one file.";
 pub const THE_LIST: &str = "The list of tasks";
 pub const TITLE: &str = "Title";
-pub const PROBLEMS: &str = "Problems: the student writes the program";
-pub const EXERCISES: &str = "Exercises: the student breaks or mends a lesson’s run";
+pub const TEACHERS: &str = "Back to Teachers";
+pub const PROBLEMS: &str = "Problems";
+pub const PROBLEMS_LEAD: &str = "The student writes a few lines in Lockscope’s own small language, with commands such as `SET lock me NX`. The page explains each word.";
+pub const EXERCISES: &str = "Exercises and challenges";
+pub const EXERCISES_LEAD: &str = "The student breaks or mends a lesson’s run, and writes no code. An exercise leads to its goal in steps. A challenge gives only the goal.";
+pub const OPEN: &str = "Open";
 pub const NOTHING_TO_SET: &str = "This site has no problems, and its lessons have no tasks.";
 pub const YOUR_ASSIGNMENT: &str = "Your assignment";
 pub const STUDENTS_LINK: &str = "Link for your students";
@@ -20,7 +24,21 @@ pub const LOCAL_LINK: &str =
     "This link works only on your computer. Set the homework on a published site.";
 pub const PREVIEW: &str = "See it as a student";
 pub const GRADE_THIS: &str = "Grade this assignment";
-pub const SOLUTIONS_ARE_PUBLIC: &str = "An assignment’s pages offer no solution, but the built-in solutions are public. For an exam, write a problem of your own.";
+pub const SOLUTIONS_ARE_PUBLIC: &str = "The built-in solutions are public, and some problems start with the solution of another. For an exam, write a problem of your own.";
+
+pub fn show_all(count: usize) -> String {
+    format!("Choose from {}", tally(count as u32, "task"))
+}
+
+pub fn open_task(title: &str) -> String {
+    format!("{OPEN} in a new tab: {title}")
+}
+
+pub(crate) fn gives_away(giver: &str, solved: &str) -> String {
+    format!("“{giver}” starts with a solution of “{solved}”.")
+}
+
+pub const SET_APART: &str = "Students can copy it, so set them in different weeks.";
 
 pub fn ticked(count: usize) -> String {
     match count {
@@ -73,6 +91,7 @@ pub const GRADES: &str = "Grades";
 pub const STUDENT: &str = "Student";
 pub const POINTS: &str = "Points";
 pub const GRADESCOPE: &str = "Gradescope";
+pub const SHOW_GRADESCOPE: &str = "Show files for Gradescope";
 pub const RESULTS_FILE: &str = "results.json";
 pub const DOWNLOAD_CSV: &str = "Download CSV";
 pub const CLEAR: &str = "Remove all files";
@@ -82,6 +101,10 @@ pub const IDENTICAL_NOTE: &str = "Comments and spacing do not count. Short answe
 
 pub fn graded((done, all): (usize, usize)) -> String {
     format!("{done} of {} graded", tally(all as u32, "answer"))
+}
+
+pub fn passed((passes, students): (usize, usize)) -> String {
+    format!("{passes} of {students} passed")
 }
 
 pub fn in_group(number: usize) -> String {

@@ -110,16 +110,7 @@ impl Task {
 
     /// What stays of an answer without its comments and layout, or without the order of its edits.
     pub(crate) fn essence(&self, answer: &[String]) -> Vec<String> {
-        let is_program = matches!(self, Task::Problem(_));
-        let bare = |text: &String| {
-            let code = text.lines().flat_map(|line| line.split(|c| is_program && c == '#').next());
-            String::from_iter(code.flat_map(str::split_whitespace))
-        };
-        let mut parts = Vec::from_iter(answer.iter().map(bare));
-        if !is_program {
-            sort(&mut parts);
-        }
-        parts
+        essence(answer, matches!(self, Task::Problem(_)))
     }
 
     /// The adversary's task, or the outcome if the answer needs no search.
@@ -154,7 +145,19 @@ impl Task {
     }
 }
 
-pub(crate) fn exercise_title(lesson: &Lesson, level: Level) -> String {
+pub(crate) fn essence(answer: &[String], is_program: bool) -> Vec<String> {
+    let bare = |text: &String| {
+        let code = text.lines().flat_map(|line| line.split(|c| is_program && c == '#').next());
+        String::from_iter(code.flat_map(str::split_whitespace))
+    };
+    let mut parts = Vec::from_iter(answer.iter().map(bare));
+    if !is_program {
+        sort(&mut parts);
+    }
+    parts
+}
+
+fn exercise_title(lesson: &Lesson, level: Level) -> String {
     format!("{}: {}", lockscope_state::strings::level(Some(level)), lesson.title)
 }
 

@@ -114,18 +114,22 @@ impl Folder {
     /// A file is wrong, or two have the same id.
     #[doc(hidden)]
     pub fn problems(&self) -> Result<Vec<Problem>, String> {
-        let mut problems: Vec<Problem> = Vec::new();
+        Ok(self.problems_with_solutions()?.into_iter().map(|file| file.problem).collect())
+    }
+
+    pub(crate) fn problems_with_solutions(&self) -> Result<Vec<ProblemFile>, String> {
+        let mut problems: Vec<ProblemFile> = Vec::new();
         for name in self.problem_files()? {
-            let problem = self.problem(&name)?.problem;
-            if problems.iter().any(|other| other.id == problem.id) {
-                let (file, id) = (self.shown(&name), problem.id);
+            let read = self.problem(&name)?;
+            if problems.iter().any(|other| other.problem.id == read.problem.id) {
+                let (file, id) = (self.shown(&name), read.problem.id);
                 return Err(format!(
                     "{file}:1:1: another problem has the id `{id}`; rename one file"
                 ));
             }
-            problems.push(problem);
+            problems.push(read);
         }
-        problems.sort_by_key(|problem| problem.number.unwrap_or(u32::MAX));
+        problems.sort_by_key(|file| file.problem.number.unwrap_or(u32::MAX));
         Ok(problems)
     }
 

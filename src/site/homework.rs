@@ -2,7 +2,7 @@
 
 use lockscope_homework::{Catalogue, PAGE, strings};
 use lockscope_lesson::Lesson;
-use lockscope_problem::Problem;
+use lockscope_problem::ProblemFile;
 
 use crate::files::Files;
 use crate::pages::tools::program_page;
@@ -12,7 +12,7 @@ const ABOUT: &str = "Problems and exercises about distributed locks.";
 
 /// A lesson with the page's id keeps its address. The result then warns its author.
 pub fn add(
-    problems: &[Problem],
+    problems: &[ProblemFile],
     lessons: &[Lesson],
     files: &mut Files,
     unwritten: &mut Unwritten,

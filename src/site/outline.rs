@@ -54,7 +54,8 @@ impl Outline {
         if course.built_in_lessons {
             course.borrow_groups(index_page::course(built_in)?, &lessons);
         }
-        let problems = problems::add(&folders, &lessons, &mut files, &mut unwritten)?;
+        let problem_files = problems::add(&folders, &lessons, &mut files, &mut unwritten)?;
+        let problems = Vec::from_iter(problem_files.iter().map(|file| file.problem.clone()));
         let tools = tools::add(&folders, &lessons, &problems, &mut files, &mut unwritten)?;
         let playground = playground::add(&folders, &mut files)?;
         let place = folder.shown(index_page::COURSE);
@@ -62,7 +63,7 @@ impl Outline {
             |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.");
         let mut warnings =
             Vec::from_iter(course.unknown_lessons(&lessons).into_iter().map(unknown));
-        warnings.extend(homework::add(&problems, &lessons, &mut files, &mut unwritten));
+        warnings.extend(homework::add(&problem_files, &lessons, &mut files, &mut unwritten));
         // The borrowed causes may name cases that this site lacks, which deserves no warning.
         course.borrow_finding_aids(index_page::course(built_in)?);
         let index = search_index(&course, &lessons, tools.interview.as_ref());

@@ -1,7 +1,7 @@
-//! Adds a page for each problem. No solution reaches the site.
+//! Adds a page for each problem. Its solutions stay off the site.
 
 use lockscope_lesson::{Lesson, NextLesson};
-use lockscope_problem::Problem;
+use lockscope_problem::{Problem, ProblemFile};
 use lockscope_state::problem::{PackedProblem, page_id};
 
 use crate::files::Files;
@@ -15,16 +15,16 @@ pub fn add(
     lessons: &[Lesson],
     files: &mut Files,
     unwritten: &mut Unwritten,
-) -> Result<Vec<Problem>, String> {
-    let mut problems: Vec<Problem> = Vec::new();
+) -> Result<Vec<ProblemFile>, String> {
+    let mut problems: Vec<ProblemFile> = Vec::new();
     for folder in folders {
-        let mut more = folder.problems()?;
-        more.retain(|problem| problems.iter().all(|earlier| earlier.id != problem.id));
+        let mut more = folder.problems_with_solutions()?;
+        more.retain(|file| problems.iter().all(|earlier| earlier.problem.id != file.problem.id));
         problems.append(&mut more);
     }
     let page = |one: &Problem| NextLesson { id: page_id(&one.id), title: one.title.clone() };
-    let ladder = Vec::from_iter(problems.iter().map(page));
-    for problem in problems.iter().cloned() {
+    let ladder = Vec::from_iter(problems.iter().map(|file| page(&file.problem)));
+    for problem in problems.iter().map(|file| file.problem.clone()) {
         let id = page_id(&problem.id);
         let lesson = lessons.iter().find(|lesson| Some(&lesson.id) == problem.lesson.as_ref());
         let lesson = lesson.map(|one| NextLesson { id: one.id.clone(), title: one.title.clone() });

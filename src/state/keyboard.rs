@@ -39,7 +39,15 @@ pub enum KeyCommand {
 /// shortcuts.
 pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyCommand> {
     let Press { key, shift, ctrl, alt, meta, apple } = press;
+    // On a projector the arrows turn slides, and need Shift to step through events.
+    let turns_slide = state.presenter.present && !(shift || ctrl || alt || meta);
+    let key = match key {
+        "ArrowRight" if turns_slide => "PageDown",
+        "ArrowLeft" if turns_slide => "PageUp",
+        _ => key,
+    };
     let size = match (shift, if apple { alt } else { ctrl }) {
+        (true, _) if state.presenter.present => StepSize::Event,
         (true, _) => StepSize::Decision,
         (_, true) => StepSize::Beat,
         _ => StepSize::Event,

@@ -48,11 +48,28 @@ async function setHomework(open) {
   await shot(tab, "homework-teachers");
   await link(tab, /^Set homework/).click();
   await tab.getByLabel("Title", { exact: true }).fill("Week <b>3</b> & é");
+  await tab.getByText(/^Choose from/).click();
   await tab.getByRole("checkbox", { name: /^Exercise:/ }).first().check();
   await tab.getByRole("checkbox").first().press("Space");
   await tab.getByText("2 tasks ticked").waitFor();
   return { tab, url: await tab.getByLabel("Link for your students").inputValue() };
 }
+
+test("a teacher opens a task first, and learns that one starter solves another problem", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/homework.html#view=set");
+  const [task] = await Promise.all([tab.context().waitForEvent("page"), link(tab, /^Open.*Take turns/).click()]);
+  await task.locator("#program-0").waitFor(SLOW);
+  await task.close();
+  const warning = tab.getByText("“The holder crashes” starts with a solution of “Take turns”.");
+  await tab.getByRole("checkbox", { name: /^The holder crashes/ }).check();
+  await tab.getByText("1 task ticked").waitFor();
+  assert.equal(await warning.count(), 0);
+  await tab.getByRole("checkbox", { name: /^Take turns/ }).check();
+  await warning.waitFor();
+  await looksRight(tab, "warning");
+  await link(tab, "Back to Teachers").click();
+  await tab.getByRole("heading", { name: "For teachers" }).waitFor();
+}));
 
 test("a student gets no solution, and hands in one file that earns its points", page(async ({ open }) => {
   const { tab: teacher, url } = await setHomework(open);
@@ -80,6 +97,7 @@ test("a student gets no solution, and hands in one file that earns its points", 
   await tab.getByText("Your assignment has a run that solves this task.").waitFor();
   await tab.locator("#lesson").press("End");
   await looksRight(tab, "exercise");
+  assert.equal(await tab.getByText("Back to the assignment").count(), 1);
   await button(tab, "Back to the assignment").click();
   await tab.getByText("2 of 2 solved").waitFor(SLOW);
 
@@ -101,6 +119,8 @@ test("a student gets no solution, and hands in one file that earns its points", 
   }, file);
   await graded(teacher, "Graded 1 student from 1 file.");
   assert.match(await teacher.locator("tbody tr").innerText(), /Zoë 李.*2\/2/s);
+  assert.equal(await button(teacher, "results.json").count(), 0);
+  await teacher.getByLabel("Show files for Gradescope").check();
   const results = JSON.parse(await download(teacher, button(teacher, "results.json")));
   assert.deepEqual([results.score, results.tests.map((one) => one.max_score)], [2, [1, 1]]);
 }));
@@ -129,6 +149,7 @@ test("a class with odd files gets the terminal's table, and each failure opens i
   for (const words of ["=<img src=x>", "identical: group 1", "Handed in 2 times", "“Week 2”", "is empty", "too large", "newer version", "1/2"]) {
     assert.ok(table.includes(words), `${words} in ${table}`);
   }
+  assert.match(await tab.locator("thead").innerText(), /Take turns\s+1 of 3 passed/);
   await looksRight(tab, "grades");
 
   const folder = mkdtempSync(join(tmpdir(), "lockscope-class-"));

@@ -39,6 +39,8 @@ test("the teachers' page leads to a hand-out, and only the teacher's sheet has i
   await shot(tab.locator("#hand-out"), "worksheet-answers");
   const answered = await tab.locator("#hand-out .question").allTextContents();
   assert.deepEqual(answered.map((text, index) => `${index + 1}. ${text}`), questions);
+  const sheet = await tab.locator("main").textContent();
+  for (const question of answered.slice(-2)) assert.equal(sheet.split(question).length, 2, question);
   for (const answer of await tab.locator("#hand-out .question + p").allTextContents()) assert.ok(!all.includes(answer.slice(-40)), answer);
 }));
 
@@ -55,7 +57,18 @@ test("a lesson leads to its hand-out, which a phone can read", page(async ({ ope
 
 test("a picture hides an answer that comes in the instant of its question", page(async ({ open }) => {
   const tab = await openToday(open, "handouts/clocks-lie.html", { started: false });
-  const words = await tab.locator("figure .still").textContent();
+  const words = (await tab.locator("figure .still, .to-draw .still").allTextContents()).join();
   assert.match(words, /A has it/);
   assert.doesNotMatch(words, /B has it|expires/);
+}));
+
+test("a hand-out tells its run from the start, and leads back to the teachers' page", page(async ({ open }) => {
+  const tab = await openToday(open, "handouts/break-it.html", { started: false });
+  assert.match((await tab.locator(".prose").allTextContents()).join(), /A is paused/);
+  assert.match(await tab.locator("figure .still").textContent(), /Storage\s*100/);
+  assert.match(await tab.locator(".to-draw .still").textContent(), /Storage\s*120/);
+  await tab.goto(`${TODAY.url}handouts/contention.html`);
+  assert.ok(await tab.locator("figure .still").getAttribute("height") > 200);
+  await tab.getByRole("link", { name: "Back to Teachers" }).click();
+  await tab.getByRole("heading", { name: "For teachers" }).waitFor();
 }));

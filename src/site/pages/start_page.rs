@@ -21,8 +21,9 @@ const LEAD: &str = "Pause a client or cut a link. Does the lock still protect th
 const CASES: &str = "Cases from real software";
 const CASES_LEAD: &str = "Each case retells a public bug report, incident or question as a run \
     that you can change. The cases are grouped by cause.";
-const TEACHERS_LEAD: &str = "Each lesson comes with a projector view, a teacher’s script and a \
-    hand-out of two pages. In a lesson, “Share” copies it for a course page.";
+const TEACHERS_LEAD: &str = "The hand-out has two pages of questions for students. The teacher’s \
+    sheet has what to say, and the answers. “Read and print” is the whole lesson as text. In a \
+    lesson, “Share” copies it for a course page.";
 const PROBLEMS: &str = "Write the lock yourself";
 const PROBLEMS_LEAD: &str = "You write a few lines, and an adversary attacks them with pauses, \
     crashes and lost messages.";

@@ -22,7 +22,7 @@ const SAY_THIS: &str = "What to say and show";
 const SHOW: &str = "On the projector: ";
 const BOARD: &str = "On the board";
 const VOTES: &str = "Let them vote";
-const SCRIPT_NOTE: &str = "Press “Present” in the lesson’s header. Press the main button or PageDown to advance by one part.";
+const SCRIPT_NOTE: &str = "Press “Present” in the lesson’s header. Press the main button or the right arrow key to advance by one part.";
 const VOTES_NOTE: &str = "Count hands and type the counts into the first column. Give the students 30 seconds to talk in pairs. Then count hands again and fill in the second column. Do not reveal the answer. \
     Press “Let the run decide” to show the outcome and both votes. This sheet explains why each \
     wrong answer is tempting.";
@@ -30,11 +30,10 @@ const ASK_AT: &str = "The page asks here: ";
 const PRESS: &str = "The main button then says: ";
 const CAME_TRUE: &str = "(this is what the run does)";
 const DISCUSS: &str = "Talk about it";
-const TAKE_ALONG: &str = "Takeaway";
 const MOMENTS: &str = "All moments of the story";
 
-/// Builds the sheet. `runs` is indexed by variant. `picture` is the diagram of the first run.
-pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Picture) -> Element {
+/// Builds the sheet. `runs` is indexed by variant. The picture is unused, but released programs pass one.
+pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], _picture: &Picture) -> Element {
     let sheet = TeacherSheet { lesson, runs };
     let prose = Prose { lesson, links: true };
     let asked = PrintedQuestion::of(lesson, runs);
@@ -47,6 +46,8 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
     let board = said("pre", "board", &teach.board).with("tabindex", 0);
     let votes = asked.each().zip(1..).map(|((q, run), n)| sheet.vote(n, q, run));
     let votes = vec![said("p", "quiet", VOTES_NOTE), tag("ol", "questions", votes)];
+    let (answers, answered) = worksheet::answers(lesson, runs);
+    let discussion = sheet.discussion(&answered);
     tag("main", "handout teacher", [])
         .holding([
             said("p", "kicker", teacher_kicker(lesson.minutes)),
@@ -67,14 +68,12 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
         }))
         .holding(debate::debated(lesson, RunLinks::Site))
         .holding(debate::pinned(lesson, RunLinks::Site))
-        .holding(part(teach.discuss.len() + lesson.recall.len(), DISCUSS, vec![sheet.discussion()]))
+        .holding(part(discussion.children.len(), DISCUSS, vec![discussion]))
         .holding(handout::remember(prose))
-        .holding([heading(TAKE_ALONG)])
-        .holding(lesson.ask.as_ref().map(|ask| said("p", "question", ask)))
-        .holding([said("p", "say", &lesson.say), heading(MOMENTS), sheet.moments()])
+        .holding([heading(MOMENTS), sheet.moments()])
         .holding(real_server::section(lesson))
         .holding(handout::sources(prose))
-        .holding([worksheet::answers(lesson, runs), handout::to_draw(picture)])
+        .holding([answers])
         .holding(cards::to_cut(lesson))
 }
 
@@ -170,11 +169,13 @@ impl TeacherSheet<'_> {
         )
     }
 
-    fn discussion(&self) -> Element {
+    /// The open questions that the hand-out does not ask.
+    fn discussion(&self, answered: &[String]) -> Element {
         let teach = &self.lesson.teach;
         let own = teach.discuss.iter().map(|(q, a)| (q, a));
         let recall = self.lesson.recall.iter().map(|r| (&r.question, &r.answer));
-        let items = own.chain(recall).map(|(question, answer)| {
+        let left = own.chain(recall).filter(|(question, _)| !answered.contains(question));
+        let items = left.map(|(question, answer)| {
             tag("li", "asked", [said("p", "question", question), said("p", "", answer)])
         });
         tag("ol", "questions", items)
@@ -202,10 +203,9 @@ fn link(to: &str, text: &str) -> Element {
 
 /// The teacher's sheet of a lesson.
 pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
-    let Scenes { runs, pictures, .. } = Scenes::of(lesson);
-    let picture = pictures.into_iter().next().unwrap_or_default();
+    let runs = Scenes::of(lesson).runs;
     let title = teacher_title(&lesson.title);
-    page(shell, &title, &lesson.hook, teacher(lesson, &runs, &picture))
+    page(shell, &title, &lesson.hook, teacher(lesson, &runs, &Picture::default()))
 }
 
 fn teacher_kicker(minutes: u32) -> String {

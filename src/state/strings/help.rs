@@ -46,8 +46,11 @@ pub const WORKBENCH_KEYS: &[(&str, &str)] = &[
     ("S", "switch to the selected node’s view and back"),
 ];
 pub const PRESENT_KEYS_TITLE: &str = "On a projector";
-pub const PRESENT_KEYS: &[(&str, &str)] =
-    &[(". or B", "blank the screen until you press any key"), ("Esc", "leave the class view")];
+pub const PRESENT_KEYS: &[(&str, &str)] = &[
+    ("→ and ←", "next and previous part; with Shift, event"),
+    (". or B", "blank the screen until you press any key"),
+    ("Esc", "leave the class view"),
+];
 pub const KEYS_TITLE: &str = "Keys";
 pub const KEYS_NOTE: &str = "The shortcuts work everywhere except in a text field. Space and \
     Enter press the focused button.";

@@ -22,9 +22,9 @@ fn a_folder_gets_its_table_and_a_student_gets_results() {
           task 2: Challenge: The lease-expiration race, slowly
 
         points  task 1        task 2        student
+        -       -             -             all.zip/cy  The file is empty.
         1/2     failed        passed        Ada  [ada/renamed.txt]
         1/2     does not run  passed        Bo  [all.zip/bo]
-        -       -             -             all.zip/cy  The file is empty.
 
         Identical answers. Comments and spacing do not count. Short answers often agree by chance, so this is no proof of copying.
           Group 1, Challenge: The lease-expiration race, slowly: Ada, Bo

@@ -46,17 +46,25 @@ fn a_class_gets_its_table() {
         searches += 1;
     }
     assert_eq!(searches, 3);
+    assert_eq!([book.passes(0), book.passes(1)], [(2, 5), (1, 5)]);
     expect![[r#"
         name,student_id,file,counts,score,max_score,Take turns,"Challenge: The lease-expiration race, slowly",identical,note
+        Bo,,f7,no,,2,,,,The file is from another assignment: “Week 2”.
+        ,,f8,no,,2,,,,The file is empty.
         "'=1+1;'@x,"" y",,f6,yes,0,2,does not run,does not run,,
         Ada,,f1,yes,2,2,passed,passed,group 1,Handed in 2 times. This file counts.
         ada,,f2,no,0,2,failed,no answer,,Does not count: f1 is newer.
         Ada,7,f3,yes,1,2,passed,no answer,group 1,
         Bo,,f4,yes,0,2,failed,failed,group 2,
         Cy,,f5,yes,0,2,failed,no answer,group 2,
-        Bo,,f7,no,,2,,,,The file is from another assignment: “Week 2”.
-        ,,f8,no,,2,,,,The file is empty.
     "#]].assert_eq(export::csv(&book).strip_prefix('\u{feff}').unwrap());
+}
+
+#[test]
+fn numbers_in_names_sort_by_size() {
+    let book = book(&["S 10", "s 2", "T", "S 1", "S 01"].map(|name| submission(name, &[]).write()));
+    let counted = book.rows.iter().filter(|row| row.counts).map(|row| row.name.as_str());
+    assert_eq!(Vec::from_iter(counted), ["S 1", "s 2", "S 01", "S 10", "T"]);
 }
 
 #[test]

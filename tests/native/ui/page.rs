@@ -87,8 +87,11 @@ fn on_a_projector_the_keys_of_a_presenter_work_and_no_others() {
         ("PageDown", Some(KeyCommand::Do(Action::Story(StoryAction::Next)))),
         ("PageUp", Some(KeyCommand::Do(Action::Story(StoryAction::Back)))),
         ("Escape", Some(KeyCommand::Do(Action::Present(PresentAction::Leave)))),
+        ("ArrowRight", Some(KeyCommand::Do(Action::Story(StoryAction::Next)))),
+        ("ArrowLeft", Some(KeyCommand::Do(Action::Story(StoryAction::Back)))),
+        ("alt+ArrowLeft", None),
         (
-            "ArrowRight",
+            "shift+ArrowRight",
             Some(KeyCommand::Do(Action::Playback(PlaybackAction::Step(StepSize::Event, true)))),
         ),
     ] {

@@ -10,6 +10,8 @@ use lockscope_core::run::Run;
 use lockscope_diagram::Element;
 use lockscope_documents::prose::{Prose, plain, said, tag};
 use lockscope_documents::questions::{NONE_OF_THESE, PrintedQuestion, decided, shuffled};
+use lockscope_documents::scenes::Scenes;
+use lockscope_homework::strings::TEACHERS;
 use lockscope_lesson::{BASE, Lesson, Predict};
 use stop::{LARGE, SMALL, Stop};
 
@@ -23,6 +25,7 @@ const HOW_TO_READ: &str = "Time runs downward, and each arrow is a message.";
 const DRAW_NEXT: &str =
     "Draw how the run on the first page goes on. Mark what decides its outcome.";
 const TAKEAWAY: &str = "What does this lesson show? Say it in two sentences.";
+const SEE_VOTE: &str = "The reasons are under “Let them vote”.";
 const ANSWERS: &str = "Answers to the hand-out";
 
 /// The path of a lesson's hand-out in a site.
@@ -59,8 +62,10 @@ fn with_items<T>(
     let room = if items.len() == 2 { 0 } else { 2 };
     items.extend(open.take(room).map(|(question, answer)| Item::Explain(question, answer)));
     items.push(Item::Explain(lesson.ask.as_deref().unwrap_or(TAKEAWAY), &lesson.say));
-    items.splice(1..1, stops.first().map(Item::Draw));
-    render(stops.first(), &items)
+    let earlier = stops.first().and_then(|stop| stop.instead_of_empty(runs));
+    let front = earlier.as_ref().or(stops.first());
+    items.splice(1..1, front.map(Item::Draw));
+    render(front, &items)
 }
 
 impl Item<'_> {
@@ -100,7 +105,7 @@ impl Item<'_> {
             Item::Choose(stop, question) => {
                 let right = decided(question, stop.run).map(|index| &question.answers[index].text);
                 let right = right.map_or(NONE_OF_THESE, |text| text.trim_end_matches('.'));
-                said("p", "", format!("{right}. {}", question.why))
+                said("p", "", format!("{right}. {SEE_VOTE}"))
             }
             Item::Draw(stop) => stop.outcome(),
             Item::Explain(_, answer) => said("p", "", *answer),
@@ -111,7 +116,7 @@ impl Item<'_> {
 
 /// The hand-out of a lesson.
 pub fn worksheet_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
-    let sides = with_items(lesson, &[], |stop, items| {
+    let sides = with_items(lesson, &Scenes::of(lesson).runs, |stop, items| {
         let mut items = items.iter().zip(1..).map(|(item, number)| item.to_do(number));
         let name = tag("p", "because", [plain("Name"), tag("span", "rule", [])]);
         let title = tag("div", "side-head", [said("h1", "", &lesson.title), name]);
@@ -132,16 +137,18 @@ pub fn worksheet_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     let ways = [
         print.with("hidden", ""),
         link("Teacher’s sheet", "-teacher.html#hand-out"),
-        link("Read and print", ".html#read"),
+        said("a", "", TEACHERS).with("href", format!("{}#/teachers", shell.home)),
         said("span", "", NOTE),
     ];
     let main = tag("main", "two-pages", [tag("p", "ways screen", ways)]).holding(sides);
     page(shell, &format!("Hand-out: {}", lesson.title), &lesson.hook, main)
 }
 
-/// The answers, under the hand-out's numbers. `runs` is indexed by variant.
-pub(super) fn answers(lesson: &Lesson, runs: &[Option<Rc<Run>>]) -> Element {
-    let list =
-        with_items(lesson, runs, |_, items| tag("ol", "questions", items.iter().map(Item::answer)));
-    tag("section", "leaf", [said("h2", "", ANSWERS), list]).with("id", "hand-out")
+/// The answers under the hand-out's numbers, and its questions. `runs` is indexed by variant.
+pub(super) fn answers(lesson: &Lesson, runs: &[Option<Rc<Run>>]) -> (Element, Vec<String>) {
+    with_items(lesson, runs, |_, items| {
+        let list = tag("ol", "questions", items.iter().map(Item::answer));
+        let section = tag("section", "leaf", [said("h2", "", ANSWERS), list]);
+        (section.with("id", "hand-out"), items.iter().map(|item| item.question().into()).collect())
+    })
 }

@@ -1,9 +1,11 @@
 //! A run that stops at a question: the words and pictures that do not give the answer away.
 
+use std::rc::Rc;
+
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_diagram::{
-    Element, Picture, Primitive, Still, StoryLayout, header, layout_story, still,
+    Element, LaneStatus, Picture, Primitive, Still, StoryLayout, header, layout_story, still,
 };
 use lockscope_documents::prose::{Prose, said, tag};
 use lockscope_lesson::{Beat, Lesson, Predict, anchor};
@@ -16,6 +18,8 @@ pub const SMALL: (i32, i32) = (420, 360);
 const BLANK_HEIGHT: i32 = 1000;
 /// The room that the newest marks take below their moment.
 const BELOW: i32 = 40;
+/// Shorter lanes show next to nothing.
+const LEAST_HEIGHT: i32 = 100;
 
 /// A run that stops at an event.
 pub struct Stop<'l> {
@@ -38,26 +42,55 @@ impl<'l> Stop<'l> {
         Stop { lesson, run, question: None, variant, event }
     }
 
-    /// The last part that the story has told of this run. A deed would lead away from the run.
-    pub fn words(&self) -> Element {
-        let shown = self.shown();
-        let known = self.beats().filter(|(beat, at)| {
-            beat.deed.is_none() && *at <= self.event && shown.is_none_or(|shown| *at < shown)
-        });
-        tag("div", "prose", known.last().map(|(beat, _)| self.prose(beat)).unwrap_or_default())
+    /// If this run has hardly begun: the stop in the run that the story has shown before.
+    pub fn instead_of_empty(&self, runs: &'l [Option<Rc<Run>>]) -> Option<Self> {
+        let (lesson, picture) = (self.lesson, self.layout(LARGE));
+        let height = picture.y_of(self.time_of(self.event)) - picture.header_height;
+        let (beat, _) = self.deed().filter(|_| height < LEAST_HEIGHT)?;
+        let run = runs.get(lesson.variant_index(&beat.variant)?)?.as_deref()?;
+        let event = anchor(run, &beat.at.text).ok()?;
+        Some(Stop { lesson, run, question: None, variant: &beat.variant, event })
     }
 
-    /// Like `words`. If the story asks right after a deed, the deed's part gives the situation.
+    /// The last part that the story has told of this run.
+    pub fn words(&self) -> Element {
+        tag("div", "prose", self.told().last().map(|beat| self.prose(beat)).unwrap_or_default())
+    }
+
+    /// Like `words`, with what has led there. Earlier parts give only their titles, to fit the page.
     pub fn situation(&self) -> Element {
-        let own = self.words();
+        let (own, told) = (self.words().children, self.told());
+        let mut lead = Vec::new();
+        if told.len() > 1 {
+            let titles = Vec::from_iter(told.iter().map(|beat| beat.title.as_str()));
+            lead.push(said("p", "", format!("So far: {}", titles.join(" → "))));
+        } else if let Some((beat, button)) = self.deed() {
+            if own.is_empty() {
+                lead = self.prose(beat);
+            }
+            lead.push(said("p", "", format!("The picture shows the next step: “{button}”.")));
+        }
+        tag("div", "prose", lead).holding(own)
+    }
+
+    /// The parts up to the stop. One with a deed would lead away from the run, unless the stop is its own.
+    fn told(&self) -> Vec<&Beat> {
+        let shown = self.shown();
+        let known = self.beats().filter(|(beat, at)| {
+            let stays = beat.deed.is_none() || self.question.is_none() && *at == self.event;
+            stays && *at <= self.event && shown.is_none_or(|shown| *at < shown)
+        });
+        known.map(|(beat, _)| beat).collect()
+    }
+
+    /// The part whose deed begins this run, and the deed's button.
+    fn deed(&self) -> Option<(&'l Beat, &'l str)> {
         let mut earlier =
             self.lesson.story().iter().take_while(|beat| beat.variant != self.variant);
-        let before = earlier.find_map(|beat| {
-            Some((beat, beat.deed.as_ref().filter(|deed| deed.variant == self.variant)?))
-        });
-        let Some((beat, deed)) = before.filter(|_| own.children.is_empty()) else { return own };
-        let step = format!("The picture shows the next step: “{}”.", deed.button);
-        own.holding(self.prose(beat)).holding([said("p", "", step)])
+        earlier.find_map(|beat| {
+            let deed = beat.deed.as_ref().filter(|deed| deed.variant == self.variant)?;
+            Some((beat, deed.button.as_str()))
+        })
     }
 
     /// The run up to the stop.
@@ -118,16 +151,29 @@ impl<'l> Stop<'l> {
         let (mut picture, at) = (self.layout(size), self.time_of(self.event));
         let is_known = |from, event| from < at || event <= self.event;
         picture.marks.retain(|mark| is_known(mark.from, mark.event));
-        let lanes = picture.lanes.iter_mut().map(|lane| &mut lane.statuses);
-        for statuses in lanes.chain(picture.groups.iter_mut().map(|group| &mut group.statuses)) {
-            statuses.retain(|status| is_known(status.from, status.event));
-        }
+        keep_statuses(&mut picture, |status| is_known(status.from, status.event));
         picture
     }
 
-    /// A long run loses its beginning.
+    /// A long run loses its beginning. Paper is read from the top, so the heads show the state there.
     fn cropped(&self, picture: &Picture, at: Micros, height: i32) -> Element {
         let top = picture.header_height + (picture.y_of(at) + BELOW - height).max(0);
-        still(self.run, picture, &Still { at: Some(at), top: Some(top), ..Still::default() })
+        let crop = Still { at: Some(at), top: Some(top), ..Still::default() };
+        let mut drawn = picture.clone();
+        keep_statuses(&mut drawn, |status| {
+            status.from == Micros::default() || picture.y_of(status.from) <= top
+        });
+        // A screen reader gets no marks, so the picture's name keeps the last state.
+        Element {
+            children: still(self.run, &drawn, &crop).children,
+            ..still(self.run, picture, &crop)
+        }
+    }
+}
+
+fn keep_statuses(picture: &mut Picture, keeps: impl Fn(&LaneStatus) -> bool) {
+    let lanes = picture.lanes.iter_mut().map(|lane| &mut lane.statuses);
+    for statuses in lanes.chain(picture.groups.iter_mut().map(|group| &mut group.statuses)) {
+        statuses.retain(&keeps);
     }
 }

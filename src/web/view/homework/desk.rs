@@ -20,6 +20,7 @@ pub struct Desk {
     pub grader: RefCell<Option<Result<Rc<Grader>, String>>>,
     /// How many reads and downloads are under way.
     pub awaited: Cell<usize>,
+    pub shows_gradescope: Cell<bool>,
     pub redraw: Callback<()>,
 }
 

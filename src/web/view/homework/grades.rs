@@ -9,7 +9,7 @@ use crate::browser::grader::Grader;
 use crate::browser::{self, site};
 use crate::view::editor::with_code;
 
-pub fn table(grader: &Rc<Grader>) -> Html {
+pub fn table(grader: &Rc<Grader>, gradescope: bool) -> Html {
     let book = grader.book.borrow();
     html! {
         <section class="homework-grades" tabindex="0" aria-label={strings::GRADES}>
@@ -18,15 +18,20 @@ pub fn table(grader: &Rc<Grader>) -> Html {
                     <tr>
                         <th scope="col">{ strings::STUDENT }</th>
                         <th scope="col">{ strings::POINTS }</th>
-                        for task in &book.tasks {
-                            <th scope="col">{ with_code(&task.title()) }</th>
+                        for (index, task) in book.tasks.iter().enumerate() {
+                            <th scope="col">
+                                { with_code(&task.title()) }
+                                <small>{ strings::passed(book.passes(index)) }</small>
+                            </th>
                         }
-                        <th scope="col">{ strings::GRADESCOPE }</th>
+                        if gradescope {
+                            <th scope="col">{ strings::GRADESCOPE }</th>
+                        }
                     </tr>
                 </thead>
                 <tbody>
                     for one in &book.rows {
-                        { row(grader, one) }
+                        { row(grader, one, gradescope) }
                     }
                 </tbody>
             </table>
@@ -34,7 +39,7 @@ pub fn table(grader: &Rc<Grader>) -> Html {
     }
 }
 
-fn row(grader: &Rc<Grader>, row: &Row) -> Html {
+fn row(grader: &Rc<Grader>, row: &Row, gradescope: bool) -> Html {
     let book = grader.book.borrow();
     let points = book.score(row).map(|score| match row.counts {
         true => format!("{score}/{}", book.tasks.len()),
@@ -57,17 +62,19 @@ fn row(grader: &Rc<Grader>, row: &Row) -> Html {
                 }
             </th>
             if row.cells.is_empty() {
-                <td colspan={(book.tasks.len() + 2).to_string()}>{ &row.note }</td>
+                <td colspan={(book.tasks.len() + 1 + usize::from(gradescope)).to_string()}>{ &row.note }</td>
             } else {
                 <td>{ points.as_deref().unwrap_or_default() }</td>
                 for cell in &row.cells {
                     { result(&book, cell) }
                 }
-                <td>
-                    if row.counts && points.is_some() {
-                        <button type="button" class="link" {onclick}>{ strings::RESULTS_FILE }</button>
-                    }
-                </td>
+                if gradescope {
+                    <td>
+                        if row.counts && points.is_some() {
+                            <button type="button" class="link" {onclick}>{ strings::RESULTS_FILE }</button>
+                        }
+                    </td>
+                }
             }
         </tr>
     }
@@ -84,7 +91,7 @@ fn result(book: &Gradebook, cell: &Cell) -> Html {
         <td class="homework-result">
             <a {class} href={site::file_url(&address)} target="_blank">{ word }</a>
             if let Some(number) = cell.group {
-                <small><strong>{ strings::in_group(number) }</strong></small>
+                <small>{ strings::in_group(number) }</small>
             }
             <small>{ with_code(&outcome.why) }</small>
         </td>
@@ -95,16 +102,18 @@ pub fn identical(book: &Gradebook) -> Html {
     let groups = book.groups();
     html! {
         if !groups.is_empty() {
-            <h2>{ strings::IDENTICAL }</h2>
-            <p class="quiet">{ strings::IDENTICAL_NOTE }</p>
-            <dl class="homework-groups">
-                for (heading, students) in groups {
-                    <dt>{ heading }</dt>
-                    for student in students {
-                        <dd><bdi>{ student }</bdi></dd>
+            <details class="homework-groups">
+                <summary>{ strings::IDENTICAL }</summary>
+                <p class="quiet">{ strings::IDENTICAL_NOTE }</p>
+                <dl>
+                    for (heading, students) in groups {
+                        <dt>{ heading }</dt>
+                        for student in students {
+                            <dd><bdi>{ student }</bdi></dd>
+                        }
                     }
-                }
-            </dl>
+                </dl>
+            </details>
         }
     }
 }

@@ -133,6 +133,10 @@ fn results(desk: &Rc<Desk>, grader: &Rc<Grader>) -> Html {
         desk.grade();
         browser::focus("homework-title");
     });
+    let onchange = on(desk, |desk, _| {
+        desk.shows_gradescope.update(|shows| !shows);
+        desk.redraw.emit(());
+    });
     let (done, all) = book.progress();
     html! {
         <>
@@ -147,6 +151,10 @@ fn results(desk: &Rc<Desk>, grader: &Rc<Grader>) -> Html {
                     { try_again(desk) }
                 }
                 <button type="button" class="link" onclick={clear}>{ strings::CLEAR }</button>
+                <label class="choice">
+                    <input type="checkbox" checked={desk.shows_gradescope.get()} {onchange} />
+                    { strings::SHOW_GRADESCOPE }
+                </label>
             </div>
             <h2><bdi>{ &book.assignment.title }</bdi></h2>
             if !book.tasks.is_empty() {
@@ -157,8 +165,8 @@ fn results(desk: &Rc<Desk>, grader: &Rc<Grader>) -> Html {
                     { strings::OPENS_RUN }
                 </p>
             }
-            { table(grader) }
             { identical(&book) }
+            { table(grader, desk.shows_gradescope.get()) }
         </>
     }
 }

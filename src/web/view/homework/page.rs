@@ -22,7 +22,13 @@ pub async fn open() -> Result<Html, String> {
     let route = site::route();
     let view = route.split(['?', '&']).find_map(|pair| pair.strip_prefix("view="));
     let linked = route.contains("homework=").then(|| Assignment::read(&route)).transpose()?;
-    let (title, body) = match (view, linked.or_else(assignment::current)) {
+    let linked = linked.or_else(assignment::current);
+    let back = html! {
+        if view.is_some() || linked.is_none() {
+            <a class="homework-back" href={site::url_of("#/teachers")}>{ strings::TEACHERS }</a>
+        }
+    };
+    let (title, body) = match (view, linked) {
         (Some("grade"), linked) => (strings::GRADE.into(), html! { <Grading {linked} /> }),
         (None, Some(assignment)) => {
             let (title, grader) =
@@ -37,7 +43,7 @@ pub async fn open() -> Result<Html, String> {
     browser::set_title(&format!("{title} · {NAME}"));
     Ok(html! {
         <div class="page">
-            { header(html! {}) }
+            { header(back) }
             <main class="home homework">
                 <h1 id="homework-title" tabindex="-1"><bdi>{ title }</bdi></h1>
                 { body }

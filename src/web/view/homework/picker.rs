@@ -6,9 +6,9 @@ use lockscope_state::strings::LINK_COPIED;
 use yew::prelude::*;
 
 use super::field::typed;
-use crate::browser;
 use crate::browser::assignment::homework_url;
 use crate::browser::dispatch::Shared;
+use crate::browser::{self, site};
 use crate::view::dialogs::frame::select_on_focus;
 use crate::view::editor::with_code;
 
@@ -33,6 +33,11 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
         let rest = query.as_ref().map(|query| format!("&{query}")).unwrap_or_default();
         browser::replace_route_soon(format!("#/lesson/{PAGE}?view=set{rest}"));
     });
+    let warnings = catalogue.warnings(&ticked);
+    // Only the first render decides, so that the list stays open when its last tick goes.
+    let open = *use_state(|| {
+        problems.is_empty() || exercises.iter().any(|offer| ticked.contains(&offer.item))
+    });
     let (value, copied) = ((*title).clone(), use_state(|| None));
     html! {
         <>
@@ -45,13 +50,25 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
             <div class="homework-columns">
                 <section class="homework-box homework-link" aria-label={strings::YOUR_ASSIGNMENT}>
                     <p role="status">{ strings::ticked(count) }</p>
+                    if !warnings.is_empty() {
+                        <p class="note" role="alert">{ warnings.join(" ") }{ " " }{ strings::SET_APART }</p>
+                    }
                     if let Some(query) = &query {
                         { link(query, &copied) }
                     }
                 </section>
                 <div class="homework-offers">
-                    { offers(strings::PROBLEMS, problems, &ticked) }
-                    { offers(strings::EXERCISES, exercises, &ticked) }
+                    if !problems.is_empty() {
+                        { group(strings::PROBLEMS, strings::PROBLEMS_LEAD, offers(problems, &ticked)) }
+                    }
+                    if !exercises.is_empty() {
+                        { group(strings::EXERCISES, strings::EXERCISES_LEAD, html! {
+                            <details {open}>
+                                <summary>{ strings::show_all(exercises.len()) }</summary>
+                                { offers(exercises, &ticked) }
+                            </details>
+                        }) }
+                    }
                     if problems.is_empty() && exercises.is_empty() {
                         <p class="note">{ strings::NOTHING_TO_SET }</p>
                     }
@@ -61,7 +78,17 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
     }
 }
 
-fn offers(legend: &'static str, offers: &[Offer], ticked: &UseStateHandle<Vec<String>>) -> Html {
+fn group(legend: &'static str, lead: &str, offers: Html) -> Html {
+    html! {
+        <fieldset>
+            <legend><h2>{ legend }</h2></legend>
+            <p>{ with_code(lead) }</p>
+            { offers }
+        </fieldset>
+    }
+}
+
+fn offers(offers: &[Offer], ticked: &UseStateHandle<Vec<String>>) -> Html {
     let offer = |offer: &Offer| {
         let (item, ticked) = (offer.item.clone(), ticked.clone());
         let checked = ticked.contains(&item);
@@ -70,23 +97,17 @@ fn offers(legend: &'static str, offers: &[Offer], ticked: &UseStateHandle<Vec<St
             ticked.set(others.chain((!checked).then_some(&item)).cloned().collect());
         };
         html! {
-            <label>
-                <input type="checkbox" {checked} {onchange} />
-                <strong>{ with_code(&offer.title) }</strong>
-                <span class="quiet">{ with_code(&offer.about) }</span>
-            </label>
+            <div class="homework-offer">
+                <label>
+                    <input type="checkbox" {checked} {onchange} />
+                    <strong>{ with_code(&offer.title) }</strong>
+                    <span class="quiet">{ with_code(&offer.about) }</span>
+                </label>
+                <a href={site::file_url(&offer.address)} target="_blank" aria-label={strings::open_task(&offer.title)}>{ strings::OPEN }</a>
+            </div>
         }
     };
-    html! {
-        if !offers.is_empty() {
-            <fieldset>
-                <legend><h2>{ legend }</h2></legend>
-                for one in offers {
-                    { offer(one) }
-                }
-            </fieldset>
-        }
-    }
+    offers.iter().map(offer).collect()
 }
 
 /// `copied` has the last link that the teacher has tried to copy, and the success.

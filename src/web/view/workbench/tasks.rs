@@ -171,7 +171,15 @@ fn steps(state: &State, task: &LessonTask) -> Html {
 /// The hint, the solution and the way back.
 fn guidance(props: &StateProps, task: &LessonTask) -> Html {
     if is_homework() {
-        return html! { <>{ hint(task.hint.as_ref()) }<p class="pair">{ assignment_link(None) }</p></> };
+        return html! {
+            <>
+                { hint(task.hint.as_ref()) }
+                // The main button of a solved task leads back.
+                if !props.state.has_solved() {
+                    <p class="pair">{ assignment_link(None) }</p>
+                }
+            </>
+        };
     }
     let state = &props.state;
     // Both buttons disappear when pressed, so each passes the focus on.
