@@ -28,7 +28,7 @@ pub struct Offer {
     pub about: String,
     /// The address of its page, from the site's folder.
     pub address: String,
-    /// The problems that have its starter as a right solution.
+    /// The problems that have its starter as a right solution, apart from numbers.
     pub gives_away: Vec<String>,
 }
 
@@ -49,11 +49,10 @@ impl Catalogue {
     pub fn of(problems: &[ProblemFile], lessons: &[Lesson]) -> Catalogue {
         let problem = |file: &ProblemFile| {
             let one = &file.problem;
-            let starter = essence(&one.starters(), true);
+            let starter = shape(&one.starters());
             let solved = problems.iter().filter(|other| {
                 let mut right = other.examples.iter().filter(|example| example.is_right);
-                other.problem.id != one.id
-                    && right.any(|right| essence(&right.programs, true) == starter)
+                other.problem.id != one.id && right.any(|right| shape(&right.programs) == starter)
             });
             Offer {
                 gives_away: solved.map(|other| other.problem.id.clone()).collect(),
@@ -81,4 +80,9 @@ impl Catalogue {
         });
         warnings.collect()
     }
+}
+
+/// Numbers do not count, because a solution with another TTL still gives the idea away.
+fn shape(programs: &[String]) -> String {
+    essence(programs, true).join("\n").replace(|c: char| c.is_ascii_digit(), "")
 }

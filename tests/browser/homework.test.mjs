@@ -56,7 +56,7 @@ async function setHomework(open) {
 }
 
 test("a teacher opens a task first, and learns that one starter solves another problem", page(async ({ open }) => {
-  const tab = await openToday(open, "lessons/homework.html#view=set");
+  const tab = await openToday(open, "lessons/homework.html#view=set", { started: false });
   const [task] = await Promise.all([tab.context().waitForEvent("page"), link(tab, /^Open.*Take turns/).click()]);
   await task.locator("#program-0").waitFor(SLOW);
   await task.close();

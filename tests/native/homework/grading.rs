@@ -6,7 +6,7 @@ use expect_test::expect;
 use lockscope::lesson::{Level, SourceText};
 use lockscope_adversary::search_on_all_cores;
 use lockscope_homework::{
-    Assignment, Grade, Gradebook, Submission, Task, export, grade_exercise, unpack,
+    Assignment, Catalogue, Grade, Gradebook, Submission, Task, export, grade_exercise, unpack,
 };
 use lockscope_problem::ProblemFile;
 
@@ -96,4 +96,17 @@ fn each_exercise_passes_with_its_solution_and_fails_untouched() {
             );
         }
     }
+}
+
+#[test]
+fn a_starter_gives_a_solution_away_even_with_another_ttl() {
+    let problems = [
+        ("a.toml", include_str!("../../../lessons/problems/02-holder-crashes.toml")),
+        ("b.toml", include_str!("../../../lessons/problems/03-your-own-lock.toml")),
+    ];
+    let problems = problems.map(|(name, text)| ProblemFile::read(name, text.as_bytes()).unwrap());
+    assert_eq!(
+        Catalogue::of(&problems, &[]).warnings(&["a".into(), "b".into()]),
+        ["“Release only your own lock” starts with a solution of “The holder crashes”."]
+    );
 }
