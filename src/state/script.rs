@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use lockscope_core::run::{Run, event};
+use lockscope_core::run::Run;
 use lockscope_lesson::{Block, Deed, Lesson, anchor};
 use lockscope_narrate::{self as narrate, Tone};
 
