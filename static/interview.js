@@ -9,8 +9,9 @@ const WORDS = {
   start: "Ask me a question",
   again: (count) => `Repeat ${count} ${count === 1 ? "question" : "questions"}`,
   due: "Due today",
-  complete: (days) => `Complete, again ${when(days)}`,
-  weak: (said, all) => `${Number.isInteger(said) ? `${said} of ${all} points` : "Weak"}, again tomorrow or now`,
+  complete: (days) => `Complete. Due ${when(days)}.`,
+  weak: (said, all) => (Number.isInteger(said) ? `Weak: ${said} of ${all} points` : "Weak"),
+  solved: "Solved. Open it again",
   repeatWeak: (count) => `Repeat ${count} weak ${count === 1 ? "answer" : "answers"} now`,
   result: (said, all, days) => `You ticked ${said} of ${all} points. That question comes again ${said < all ? "until you tick them all" : when(days)}.`,
   notKept: "This browser saves nothing, so it will forget that.",
@@ -63,9 +64,9 @@ function saved() {
 const reviews = () => new Map([...saved(), ...unsaved]);
 
 /** Records an answer. Returns the days until the question comes again, and whether the browser has kept that. */
-function record(id, said, isComplete) {
+function record(id, before, said, isComplete) {
   const all = reviews();
-  const review = reviewed(all.get(id), said, isComplete, new Date());
+  const review = reviewed(before, said, isComplete, new Date());
   try {
     siteStorage().setItem(KEY, JSON.stringify(Object.fromEntries(all.set(id, review))));
     unsaved.clear();
@@ -87,6 +88,9 @@ let result = "";
 /** The question that the typed answer, the clock and the ticks belong to. */
 let begun;
 
+/** Its review before this answer. An answer that goes on after a visit to the lesson counts only once. */
+let reviewBefore;
+
 /** The steps of that question that the reader has seen. */
 const seen = new Set();
 
@@ -97,7 +101,7 @@ const pointsOf = (question) => question.querySelectorAll("input").length;
 function grade(question) {
   const [id, said, all] = [question.id, ticksOf(question), pointsOf(question)];
   const { due, weak } = waiting(progress());
-  const { days, isKept } = record(id, said, said === all);
+  const { days, isKept } = record(id, reviewBefore, said, said === all);
   const after = progress();
   const endsTonight = tonight.includes(id) && tonight.every((one) => after.reviews.get(one)?.streak > 0);
   const next = nextQuestion(after, id, weak.includes(id) && !due.includes(id));
@@ -118,30 +122,43 @@ function leave() {
   if (ticksOf(begun) > 0 || isFirstAnswer) grade(begun);
 }
 
-// ---- The way to a problem's page and back --------------------------------------------------------------------------
+// ---- The way to a problem or a lesson, and back --------------------------------------------------------------------
 
 /** Whether the reader has opened the problem of the question. */
 let hasOpenedProblem = false;
 
-/** The problem has a page of its own, so the tab keeps the typed answer meanwhile. */
-function leaveForProblem() {
-  hasOpenedProblem = true;
+/** The reader may never return, so the ticks count now. The tab also keeps the answer for the way back. */
+function leavePage() {
+  if (!begun) return;
+  const ticks = [...begun.querySelectorAll("input")].map((point) => point.checked);
   try {
-    siteStorage("session").setItem(KEY, JSON.stringify({ id: begun.id, typed: ownAnswer.value }));
+    siteStorage("session").setItem(KEY, JSON.stringify({ id: begun.id, typed: ownAnswer.value, ticks, reviewBefore, hasOpenedProblem }));
   } catch {
     // The reader then compares from memory.
   }
+  leave();
+  result = "";
 }
 
-function returnFromProblem() {
+function returnToPage() {
   try {
     const kept = JSON.parse(siteStorage("session").getItem(KEY));
     siteStorage("session").removeItem(KEY);
     if (!kept || kept.id !== begun?.id) return;
     ownAnswer.value = kept.typed;
-    hasOpenedProblem = true;
+    begun.querySelectorAll("input").forEach((point, index) => { point.checked = kept.ticks[index]; });
+    ({ reviewBefore, hasOpenedProblem } = kept);
   } catch {
     // Nothing was kept.
+  }
+}
+
+/** The problem's page leaves this mark under the name of its file. */
+function isSolved(link) {
+  try {
+    return siteStorage().getItem(`lockscope.done.${link.pathname.match(/([^/]+)\.html$/)[1]}`) === "1";
+  } catch {
+    return false;
   }
 }
 
@@ -152,6 +169,7 @@ function begin(question) {
   leave();
   room.querySelector("iframe")?.remove();
   begun = question;
+  reviewBefore = reviews().get(question?.id);
   seen.clear();
   hasOpenedProblem = false;
   ownAnswer.value = "";
@@ -195,8 +213,10 @@ function answering(question) {
 function solving(question) {
   const screen = room.querySelector(`.solving[data-question="${CSS.escape(question.id)}"]`);
   const [toProblem, toAnswer] = screen.querySelectorAll("a");
-  toProblem.classList.toggle("start-button", !hasOpenedProblem);
-  toAnswer.classList.toggle("start-button", hasOpenedProblem);
+  const solved = isSolved(toProblem);
+  if (solved) toProblem.textContent = WORDS.solved;
+  toProblem.classList.toggle("start-button", !hasOpenedProblem && !solved);
+  toAnswer.classList.toggle("start-button", hasOpenedProblem || solved);
   return screen;
 }
 
@@ -229,7 +249,7 @@ function show() {
   const [id, step] = location.hash.slice(1).split("/");
   const question = questions.find((one) => one.id === id);
   begin(question);
-  returnFromProblem();
+  returnToPage();
   runClock(false);
   const showStep = new Map([["run", showing], ["answer", comparing]]).get(step) ?? answering;
   seen.add(showStep);
@@ -243,9 +263,9 @@ function show() {
 
 byId("stop-clock").addEventListener("click", () => runClock(!ticking));
 for (const question of questions) question.querySelector("button").addEventListener("click", () => finish(question));
-for (const screen of room.querySelectorAll(".solving")) screen.querySelector("a").addEventListener("click", leaveForProblem);
+for (const screen of room.querySelectorAll(".solving")) screen.querySelector("a").addEventListener("click", () => { hasOpenedProblem = true; });
 addEventListener("hashchange", show);
-addEventListener("pagehide", leave);
+addEventListener("pagehide", leavePage);
 // The browser may keep this page for Back.
 addEventListener("pageshow", ({ persisted }) => persisted && show());
 

@@ -41,7 +41,7 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
   await tab.getByText(/blocks all other clients/).waitFor();
   await tab.getByRole("checkbox").first().check();
   await link(tab, "All questions").click();
-  await tab.getByText(/^1 of \d points, again tomorrow or now$/).waitFor();
+  await tab.getByText(/^Weak: 1 of \d points$/).waitFor();
   assert.equal(await tab.evaluate(() => Object.keys(localStorage).find((key) => key.endsWith("last-lesson")) ?? null), null);
 }));
 
@@ -54,9 +54,25 @@ test("the typed answer waits while the candidate solves a problem", page(async (
   await tab.waitForLoadState("networkidle");
   await link(tab, "Solve the problem").click();
   await tab.getByRole("button", { name: /^Attack/ }).waitFor();
+  await tab.evaluate(() => localStorage.setItem(location.pathname.replace(/lessons\/(.*)\.html/, "lockscope.done.$1"), "1"));
   await link(tab, "Back to the question").click();
+  await link(tab, /^Solved/).waitFor();
   await link(tab, "Model answer").and(tab.locator(".start-button")).click();
   await tab.getByRole("paragraph").getByText("One guarded update.").waitFor();
+}));
+
+test("the ticks wait while the candidate reads the lesson, and the answer counts once", page(async ({ open }) => {
+  const tab = await openRoom(open, "#fencing/answer");
+  const points = tab.getByRole("checkbox");
+  for (const index of [0, 2]) await points.nth(index).check();
+  await tab.waitForLoadState("networkidle");
+  await link(tab, /^Lesson: /).click();
+  await tab.locator("#main").waitFor();
+  await tab.goBack();
+  await tab.locator(".interview.running").waitFor();
+  await points.nth(1).check();
+  await tab.getByRole("button", { name: "Next question" }).click();
+  await tab.getByText("You ticked 3 of 3 points. That question comes again in 3 days.").waitFor();
 }));
 
 test("a question without an exercise opens its part of the lesson", page(async ({ open }) => {
@@ -101,7 +117,7 @@ test("an answer without a tick is marked, and weak answers take turns on the sam
   const released = { pause: { streak: 0, due: "2999-01-01" }, ttl: { streak: 2, due: "2999-01-01" } };
   await tab.evaluate((all) => localStorage.setItem("lockscope.interview", JSON.stringify(all)), released);
   await visit("redis/answer", "", "fencing", "fencing/answer", "", "ttl", "ttl/answer", "");
-  assert.deepEqual([await status("redis"), await status("fencing"), await status("pause")], ["", "0 of 3 points, again tomorrow or now", "Weak, again tomorrow or now"]);
+  assert.deepEqual([await status("redis"), await status("fencing"), await status("pause")], ["", "Weak: 0 of 3 points", "Weak"]);
   const { pause, ttl } = JSON.parse(await tab.evaluate(() => localStorage.getItem(`${new URL(".", location).pathname}lockscope.interview`)));
   assert.deepEqual({ pause, ttl }, released);
 
