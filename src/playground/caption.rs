@@ -1,9 +1,9 @@
 //! The words under the cluster. They change only when something matters, so a screen reader can follow.
 
-use lockscope_cluster::{Remark, fix, hand, short_name};
+use lockscope_cluster::{Remark, fix, short_name};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Event, Micros, ProcId, What};
+use lockscope_core::sim::{Micros, ProcId};
 use lockscope_narrate::{Tone, amount};
 
 use crate::guide::{Cue, Phase};
@@ -69,6 +69,10 @@ fn of_cue(play: &Play, cue: Cue) -> Caption {
         ),
         Cue::Replay => calm("The same run again.", "This time the storage accepts every write."),
         Cue::Counted => counted(run, at),
+        Cue::NewRound if !play.is_running() => calm(
+            "The last round ran out of time.",
+            "Everything works again. Press “Play” to begin a new round.",
+        ),
         Cue::NewRound => calm("A new round begins.", "The account has its first balance again."),
         Cue::Link => calm("The link opens at this moment.", "Press “Play” to see what follows."),
         Cue::BrokenLink => calm(
@@ -115,21 +119,11 @@ fn latest_remark(play: &Play) -> Option<&Remark> {
     remarks.iter().rfind(|remark| !remark.is_routine && (remark.event as usize) < past)
 }
 
-/// Whether a client is paused, a server is off or a link is cut.
-fn has_open_fault(run: &Run, at: Micros) -> bool {
-    let change = |event: &Event<Testimony>| match event.what {
-        What::Crash(_) | What::Cut(_) => 1,
-        What::Restart | What::Heal(_) => -1,
-        _ => 0,
-    };
-    until(run, at).iter().map(change).sum::<i32>() > 0 || !hand::open_pauses(run).is_empty()
-}
-
 fn running(play: &Play) -> Caption {
     let run = play.round.run();
     let is_recent = |remark: &&Remark| {
         let at = run.record.events[remark.event as usize].at;
-        let stays = play.at < at.plus(REMARK_STAYS) || has_open_fault(run, play.at);
+        let stays = play.at < at.plus(REMARK_STAYS) || play.round.has_open_fault(play.at);
         stays && play.told_until < at
     };
     match (play.phase, latest_remark(play).filter(is_recent), play.invited()) {

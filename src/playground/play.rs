@@ -265,8 +265,13 @@ impl Play {
         }
         match round.and_then(|round| Play::of(&self.lesson, self.tab, round, None, self.phase)) {
             Some(next) => {
+                let undoes_fault = self.round.has_open_fault(self.at);
                 *self = next;
                 self.wait(Cue::NewRound);
+                // The learner's fault is gone, so the reason stays until a press.
+                if undoes_fault {
+                    self.hold_millis = None;
+                }
             }
             None => (self.at, self.is_stopped_by_hand) = (self.round.run().end, true),
         }

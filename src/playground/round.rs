@@ -2,11 +2,14 @@
 
 use std::rc::Rc;
 
-use lockscope_cluster::{Cluster, fix};
+use lockscope_cluster::{Cluster, fix, hand};
+use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Run, Scenario, compile};
-use lockscope_core::sim::Micros;
+use lockscope_core::sim::{Event, Micros, What};
 use lockscope_core::systems::Registry;
 use lockscope_lesson::Lesson;
+
+use crate::sections::until;
 
 const CHECK: &str = "resource.check";
 const NO_CHECK: &str = "none";
@@ -71,6 +74,17 @@ impl Round {
     /// Whether the storage rejects stale writes at this time.
     pub fn is_checking(&self, at: Micros) -> bool {
         self.run().setting_at(CHECK, at) != NO_CHECK
+    }
+
+    /// Whether a client is paused, a server is off or a link is cut.
+    pub fn has_open_fault(&self, at: Micros) -> bool {
+        let run = self.run();
+        let change = |event: &Event<Testimony>| match event.what {
+            What::Crash(_) | What::Cut(_) => 1,
+            What::Restart | What::Heal(_) => -1,
+            _ => 0,
+        };
+        until(run, at).iter().map(change).sum::<i32>() > 0 || !hand::open_pauses(run).is_empty()
     }
 
     pub fn run(&self) -> &Run {

@@ -209,6 +209,18 @@ fn the_next_round_keeps_the_switch_and_begins_with_the_first_balance() {
 }
 
 #[test]
+fn the_next_round_waits_for_a_press_if_a_server_was_still_off() {
+    let mut play = at_first_harm(0);
+    mend(&mut play);
+    play.act(Act::SwitchOff(ProcId(2)));
+    assert_eq!(next_cue(&mut play), Cue::NewRound);
+    assert!(!play.is_running());
+    assert_eq!(caption(&play).title, "The last round ran out of time.");
+    play.press(Press::Time);
+    assert!(play.is_running());
+}
+
+#[test]
 fn why_shows_the_diagram_and_leads_back_to_the_same_moment() {
     for tab in TABS {
         let mut play = at_first_harm(tab);
