@@ -65,6 +65,7 @@ impl Strip<'_> {
         // Heartbeats may go on long after the last thing that the picture shows.
         let is_drawn = |note: &Testimony| matches!(note, Testimony::Told(..) | Testimony::Free(..));
         let last = run.record.events.iter().rfind(|event| event.note().is_some_and(is_drawn));
+        let last = last.or_else(|| run.record.events.iter().rfind(|event| event.note().is_some()));
         let end = crowded.or(last.map(|event| event.at)).unwrap_or(run.end);
         Strip { run, clients: clients.clamp(1, MOST_CLIENTS), end: end.max(Micros(1)) }
     }
@@ -112,7 +113,22 @@ impl Strip<'_> {
         }
         marks.extend(self.pauses());
         marks.extend(self.writes());
+        if marks.len() == self.clients + 1 {
+            marks.extend(self.statements());
+        }
         marks
+    }
+
+    /// A run of SQL statements alone has no other marks. So each client's step is a dot, as is each commit.
+    fn statements(&self) -> impl Iterator<Item = Element> {
+        let dots = self.run.record.events.iter().filter_map(|event| {
+            let span = [event.at, event.at];
+            match event.note()?.kind() {
+                "commit" => Some(self.line(self.clients, span, Role::Muted.word(), 7)),
+                _ => self.bar(event.node, span, Role::Muted, 7),
+            }
+        });
+        dots.take(4 * MOST_LOCKS)
     }
 
     /// A dotted line within the client's bar.

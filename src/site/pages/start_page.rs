@@ -66,6 +66,7 @@ pub(crate) fn navigation_with(lessons: &[Lesson], tools: &[Tool], problems: &[Pr
     let links = [
         (true, "Lessons", "#/"),
         (first.is_some(), "Problems", first.as_deref().unwrap_or_default()),
+        (tools.contains(&Tool::Interview), "Interview", Tool::Interview.page()),
         (lessons.iter().any(|lesson| lesson.report.is_some()), "Cases", "#/cases"),
         (tools.contains(&Tool::Sandbox), "Sandbox", Tool::Sandbox.page()),
         (true, "Teachers", "#/teachers"),
