@@ -32,6 +32,8 @@ function flaws() {
   const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 2
     && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 3;
   const [stage] = all(".cluster-scroll");
+  // On a phone, the summary takes the cluster's place.
+  if (!stage && innerWidth < 512 && document.querySelector(".story-end")) return [];
   if (!stage) return document.querySelector(".sweep") ? [] : ["there is no cluster"];
   const found = all(".node, .flight, .majority-rule, .node-faults, .node-clock, .harm, .deed").filter((part) => !within(box(part), box(stage)))
     .map((part) => `${name(part)} leaves the stage`);

@@ -75,7 +75,7 @@ test("Stop holds the story, Back and the list of parts lead through it, and it c
   await button(tab, "Summary").click();
   await words(tab).getByText("Go deeper").click();
   await button(tab, "If A crashes").click();
-  await button(tab, "Back to the summary").click();
+  await button(tab, "Go to the summary").click();
   await button(tab, "Start over").click();
   assert.deepEqual([await slide(tab), await hash(tab)], ["in-turn", healthy]);
 }));
@@ -147,4 +147,17 @@ test("the next lesson is the next one of the reader's path", page(async ({ open 
   await button(tab, "Summary").click();
   await button(tab, "Next lesson: Fencing tokens").click();
   await tab.waitForURL(/fencing-tokens.*present=1/);
+}));
+
+test("a phone and a projector show all that there is to remember", page(async ({ open }) => {
+  for (const [options, query] of [[SIZES.phone, ""], [SIZES.window, "&present=1"]]) {
+    const tab = await openToday(open, at("story.end") + query, options);
+    const [list, room] = [await words(tab).locator("details[open]").boundingBox(), await words(tab).boundingBox()];
+    assert.ok(list.y + list.height <= room.y + room.height, query);
+  }
+}));
+
+test("the summary names its run if the part before it showed another", page(async ({ open }) => {
+  const tab = await openToday(open, at("story.end", "#/lesson/why-a-mutex-does-not-stretch"));
+  await words(tab).getByText(/another run: .*A dies, and the lock expires/).waitFor();
 }));

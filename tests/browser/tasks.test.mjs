@@ -40,6 +40,7 @@ test("a challenge is done on the cluster, is decided by the run, and survives a 
   await tab.reload();
   await solved(tab).waitFor();
   await tab.waitForURL(/level=challenge/);
+  assert.equal(await tab.getByRole("button", { name: "Back to the story" }).count(), 1);
   await main(tab).getByText("Back to the story").click();
   await card(tab).waitFor({ state: "detached" });
 }));

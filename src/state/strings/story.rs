@@ -9,7 +9,7 @@ pub const GO_ON: &str = "Go on";
 pub const PART_BACK: &str = "Back";
 pub const MAIN_KEY: &str = "Space";
 pub const RESUME_STORY: &str = "Back to the story";
-pub const BACK_TO_SUMMARY: &str = "Back to the summary";
+pub const BACK_TO_SUMMARY: &str = "Go to the summary";
 pub const RESULT: &str = "Result";
 #[doc(hidden)]
 pub const OPEN_HELP: &str = "Help";
@@ -28,6 +28,8 @@ pub const CHANGE_THE_RUN: &str = "Add a fault";
 pub const SUMMARY: &str = "Summary";
 pub const IN_AN_INTERVIEW: &str = "In an interview";
 pub const SHOW_ANSWER: &str = "Say it aloud, then see an answer";
+#[doc(hidden)]
+pub const OTHER_RUN: &str = "The picture now shows another run: ";
 pub const REMEMBER: &str = "Remember";
 pub const GO_DEEPER: &str = "Go deeper";
 pub const RECALL: &str = "Test yourself";

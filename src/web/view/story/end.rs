@@ -39,6 +39,8 @@ pub fn story_end(props: &StateProps) -> Html {
             { evidence(&lesson.remember, state) }
         </div>
     };
+    let variant = state.slide().variant;
+    let changes_run = script.slides[..script.end].last().is_some_and(|s| s.variant != variant);
     html! {
         <div class="story-end">
             if let Some(ask) = &lesson.ask {
@@ -50,6 +52,12 @@ pub fn story_end(props: &StateProps) -> Html {
             } else {
                 <h1>{ strings::SUMMARY }</h1>
                 { say }
+            }
+            if changes_run {
+                <p class="quiet other-run">
+                    { strings::OTHER_RUN }
+                    <q>{ isolated(&lesson.variants[variant].title) }</q>
+                </p>
             }
             { task_links(props) }
             <p class="own-ways">

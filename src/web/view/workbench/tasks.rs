@@ -2,7 +2,8 @@
 
 use lockscope_lesson::LessonTask;
 use lockscope_narrate::isolated;
-use lockscope_state::action::{EditAction, TaskAction};
+use lockscope_state::action::{EditAction, StoryAction, TaskAction};
+use lockscope_state::main_button::MainEffect;
 use lockscope_state::model::DialogKind;
 use lockscope_state::tasks::StepStatus;
 use lockscope_state::{Action, State, strings};
@@ -186,6 +187,8 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
         browser::focus_soon("main");
     });
     let open = !state.at_goal();
+    let main_leaves =
+        state.main_button().effect == MainEffect::Do(Action::Story(StoryAction::Resume));
     html! {
         <>
             { hint(task.hint.as_ref()) }
@@ -195,9 +198,11 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
                         { strings::SHOW_SOLUTION }
                     </button>
                 }
-                <button type="button" class="link" onclick={leave}>
-                    { strings::LEAVE_TASK }
-                </button>
+                if !main_leaves {
+                    <button type="button" class="link" onclick={leave}>
+                        { strings::LEAVE_TASK }
+                    </button>
+                }
             </p>
         </>
     }
