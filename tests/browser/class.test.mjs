@@ -126,8 +126,9 @@ test("on a projector the picture has most of the width, and the words need no sc
       const [share, hidden] = await tab.locator("#words").evaluate((words) => [
         document.querySelector(".stage").offsetWidth / innerWidth, words.scrollHeight - words.clientHeight,
       ]);
-      // The summary and the points of a debate are long, and may scroll.
-      if (share <= 0.5 || (hidden > 8 && !/^(story\.end|point\.)/.test(part))) faults.push(`${id}, ${part}: ${share} of the width, ${hidden} px hidden`);
+      // The summary and the points of a debate are long, and may scroll. The summary also has more of the width.
+      const leastShare = part === "story.end" ? 0.35 : 0.5;
+      if (share <= leastShare || (hidden > 8 && !/^(story\.end|point\.)/.test(part))) faults.push(`${id}, ${part}: ${share} of the width, ${hidden} px hidden`);
     });
   }
   assert.deepEqual(faults, []);

@@ -84,10 +84,12 @@ for (const [size, options] of Object.entries({ window: {}, phone: PHONE })) {
   test(`${size}: each lesson fits its frame, and scrolls its words once it is used`, page(async (visit) => {
     const tab = await threeLessons(visit, options);
     for (const frame of tab.frames().filter((one) => /break-it|zookeeper/.test(one.url()))) {
-      const beyond = await frame.evaluate(() => ["#main", "#verdict", "#stage"].filter((part) => {
+      // On a phone, the summary takes the cluster's place.
+      const shown = size === "phone" && frame.url().includes("zookeeper") ? ["#words"] : ["#verdict", "#stage"];
+      const beyond = await frame.evaluate((parts) => ["#main", ...parts].filter((part) => {
         const { bottom, right, height } = document.querySelector(part).getBoundingClientRect();
         return bottom > innerHeight + 1 || right > innerWidth + 1 || height < 30;
-      }));
+      }), shown);
       assert.deepEqual(beyond, [], frame.url());
       const overflow = () => frame.locator("#words").evaluate((words) => getComputedStyle(words).overflowY);
       assert.equal(await overflow(), "hidden");
