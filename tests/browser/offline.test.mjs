@@ -97,7 +97,7 @@ describe("a phone that has seen the start page once", () => {
     await old.goto(`${server.url}lessons/redlock-teacher.html`);
     await old.getByRole("heading", { name: "On the board" }).waitFor();
     await old.getByRole("link", { name: "Lockscope" }).click();
-    await old.getByText("Ready offline").waitFor();
+    await old.getByRole("status").getByText("Ready offline").waitFor();
     await old.getByRole("link", { name: "Evidence", exact: true }).last().click();
     await old.getByRole("heading", { name: "This page needs a network" }).waitFor();
     await old.close();
@@ -116,7 +116,7 @@ describe("a phone that has seen the start page once", () => {
   test("takes the whole next release, while two tabs of the old one go on", async () => {
     const tabs = [await open("lessons/break-it.html"), await open("lessons/redlock.html")];
     Object.assign(host, { isDown: false, isNext: () => true });
-    await (await open("")).getByText("Ready offline").waitFor({ timeout: 120_000 });
+    await (await open("")).getByRole("status").getByText("Ready offline").waitFor({ timeout: 120_000 });
     host.isDown = true;
     await opensEvery(["break-it"], NEXT_ID);
     // Both tabs load their workbench only now, and the host no longer has it.

@@ -298,8 +298,7 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
 
 /// A grant's token, formatted for a label.
 fn token_words(run: &Run, grant: Grant) -> String {
-    run.token_of(grant)
-        .map_or_else(String::new, |t| narrate::figure(run.names(), t))
+    run.token_of(grant).map_or_else(String::new, |t| narrate::figure(run.names(), t))
 }
 
 /// Names the client's last session that timed out before the event.
