@@ -103,7 +103,7 @@ pub fn outcome(run: &Run, attack: &Attack) -> String {
         Some(NamedGoal::Final) => "The final condition is false.".into(),
         Some(NamedGoal::Harm | NamedGoal::Corruption) => match blind_write(run) {
             Some(slip) => format!(
-                "{}: {slip}. That is a flaw of its program, which no lock prevents.",
+                "{}: {slip}, a flaw that no lock prevents.",
                 result(run).word.trim_end_matches('.')
             ),
             None => result(run).word,

@@ -128,7 +128,7 @@ fn an_outcome_names_a_write_that_follows_a_failed_read() {
     search.attacks[0].edits = vec!["drop resource>client-b#1".into()];
     let attack = &search.attacks[0];
     let said = words::outcome(&search.run_of(attack).unwrap(), attack);
-    assert!(said.contains(": Client B writes although its read failed."), "{said}");
+    assert!(said.contains(": Client B writes although its read failed,"), "{said}");
 }
 
 #[test]
