@@ -237,7 +237,7 @@ pub static CATALOGUE: &[Word] = &[
     word(Group::Sql, "skip-locked", "skip locked", "select id as taken from jobs for update skip locked",
         "Reads and locks the first row that nobody else has locked."),
     word(Group::Sql, "insert", "insert", "insert into requests set id = me",
-        "Adds a row. The outcome is `rejected` if its `id` exists."),
+        "Adds a row. If its `id` exists: `rejected`, and its transaction cannot commit."),
     word(Group::Sql, "on-conflict", "on conflict", "insert into requests set id = me on conflict do nothing",
         "Adds a row. If its `id` exists: `refused`, and the transaction goes on."),
     word(Group::Sql, "update", "update", "update jobs set value = value + 10 where id == 1",

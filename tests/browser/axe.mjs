@@ -40,7 +40,7 @@ const UNDECIDED = [
     why: "An inline box in tight lines overlaps its neighbours.",
   },
   {
-    where: ".two-pages .side *",
+    where: ".two-pages .side *, #hand-out .asked *",
     keys: [...OVERLAP, "imgNode"],
     why: "It counts the parts of a picture that its frame cuts off.",
   },

@@ -154,10 +154,7 @@ fn time_limit(roles: &[Role], data_sets: &[DataSet]) -> String {
         [] => "The work is done".into(),
         names => format!("Every living {} ends its program", and(names)),
     };
-    format!(
-        "{who} within {}. After a fault or a late start, it gets that time again.",
-        and(&limits)
-    )
+    format!("{who} within {}. The time counts from the last fault or late start.", and(&limits))
 }
 
 fn offers(form: &Form, scenario: &Scenario) -> Result<Vec<Offer>, Flaw> {

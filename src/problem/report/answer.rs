@@ -99,7 +99,7 @@ fn pass(problem: &Problem, programs: &[String], calm: &Run, samples: Vec<ShownRu
     Pass {
         lines,
         against_par: format!(
-            "Your solution has {}. Par is {}, the shortest that we know.",
+            "Your solution has {}. Par is {}, the length of the author’s solution.",
             tally(lines as u32, "line"),
             problem.par
         ),

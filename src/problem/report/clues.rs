@@ -35,7 +35,8 @@ impl Scene<'_> {
         } else if unchecked.is_some() && self.run.compiled.scenario.tables.is_empty() {
             in_order([lost, unchecked])
         } else {
-            self.trail([lost, unchecked, self.tested_release()].into_iter().flatten().collect())
+            let trail = self.trail(Table::from_iter(lost.into_iter().chain(unchecked)));
+            self.tested_release().into_iter().chain(trail).collect()
         }
     }
 
@@ -44,9 +45,29 @@ impl Scene<'_> {
         if self.run.limit().is_some() {
             return Vec::new();
         }
-        self.unanswered()
-            .or_else(|| self.kept_lock())
-            .map_or_else(|| self.trail(Table::new()), |clue| vec![clue.1])
+        if let Some(clue) = self.unanswered().or_else(|| self.kept_lock()) {
+            return vec![clue.1];
+        }
+        self.hopeless_retry().into_iter().chain(self.trail(Table::new())).collect()
+    }
+
+    /// Why a client that does not end is rejected again and again.
+    fn hopeless_retry(&self) -> Option<String> {
+        let (client, mut tokens, mut conflicts) = (*self.run.cut_off.first()?, Set::new(), 0);
+        let name = capital(&self.name(client));
+        let program = &self.run.names().programs[usize::from(client.0)][0];
+        let has = |word| program.iter().any(|line| mentions(line, word));
+        self.events().find_map(|(_, event)| match event.note()? {
+            Testimony::Reject(op, write, _) if op.section.client == client && op.fenced => {
+                let token = op.token?.0;
+                (!tokens.insert((token, write.is_some()))).then(|| format!("{name} keeps trying with token {token}, but the storage has seen a higher one."))
+            }
+            Testimony::Own(own) if own.client == Some(client) && own.spec.kind == "conflict" => {
+                conflicts += 1;
+                (conflicts == 2 && has("begin") && !has("conflict")).then(|| format!("{name}’s `insert` is `rejected` in each retry, because its key exists. A rejected statement fails its whole transaction, so no `commit` after it is `ok`."))
+            }
+            _ => None,
+        })
     }
 
     /// The two clients of an overwrite.
@@ -118,7 +139,7 @@ impl Scene<'_> {
     }
 
     /// A test after a release is often meant for the write before it.
-    fn tested_release(&self) -> Clue {
+    fn tested_release(&self) -> Option<String> {
         let (id, event, outcome) = self.events().find_map(|(id, event)| match event.note()? {
             Testimony::Answer(_, Ask::Release, outcome) if *outcome != Outcome::Ok => {
                 Some((id, event, *outcome))
@@ -129,10 +150,10 @@ impl Scene<'_> {
         let lines = &self.run.compiled.plan.procs[usize::from(client.0)].tasks[0].lines;
         let (name, line) = (capital(&self.name(client)), world.source_line(client, 0)?.1 + 1);
         let told = format!(
-            "{name}’s release in line {line} ends in `{}`. The next test sees that, and not the outcome of an earlier call.",
+            "{name}’s release in line {line} ends in `{}`. The next `if` or `until` tests that, and not the outcome of an earlier call.",
             outcome.word()
         );
-        is_tested(lines, world.next_instruction(client, 0)?.1, outcome).then_some((id, told))
+        is_tested(lines, world.next_instruction(client, 0)?.1, outcome).then_some(told)
     }
 
     /// A client's last request, if its server is down.

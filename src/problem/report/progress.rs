@@ -75,12 +75,17 @@ impl Scene<'_> {
             if !self.problem.roles[self.role(client)?].endless {
                 let line = world.source_line(client, 0).map_or(0, |place| place.1);
                 let line = self.mark(client, line, MarkKind::Client, " is still here at the end");
+                let lines = &run.compiled.plan.procs[usize::from(client.0)].tasks[0].lines;
+                let current =
+                    world.next_instruction(client, 0).and_then(|next| next.1.checked_sub(1));
                 let does = if run.stuck && is_calling(&world, client, 0) {
-                    "still waits"
+                    "still waits at"
+                } else if current.and_then(|place| loop_around(lines, place)).is_some() {
+                    "has not left the loop around"
                 } else {
-                    "is still"
+                    "is still at"
                 };
-                all.push(format!("{} {does} at {line}", self.name(client)));
+                all.push(format!("{} {does} {line}", self.name(client)));
             }
         }
         Some(format!("After {}, {}.", span(run.end), and(&all)))

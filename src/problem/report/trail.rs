@@ -51,6 +51,7 @@ impl Scene<'_> {
         all.retain(|deed| {
             !told.contains_key(&deed.event) && (repeat.is_none() || deed.sort != Sort::End)
         });
+        all.dedup_by(|a, b| a.sort == Sort::Rollback && (a.client, a.sort) == (b.client, b.sort));
         let fault = self.run.edit_events.iter().flatten().min();
         let calm = all.partition_point(|deed| Some(&deed.event) < fault);
         let first = calm.saturating_sub(BEFORE_FAULT).min(all.len().saturating_sub(MOST_DEEDS));
@@ -69,7 +70,7 @@ impl Scene<'_> {
         if let Some(next) = all.get(first + MOST_DEEDS) {
             told.insert(next.event, "Later steps are left out here.".into());
         }
-        told.into_values().chain(repeat).collect()
+        repeat.into_iter().chain(told.into_values()).collect()
     }
 
     /// Says so if one line of a client changes the same cell or row twice.
@@ -87,7 +88,7 @@ impl Scene<'_> {
             .iter()
             .find(|one| kept.iter().filter(|other| key(other) == key(one)).count() > 1)?;
         Some(format!(
-            "So line {} takes effect more than once for {}.",
+            "Line {} takes effect more than once for {}.",
             line + 1,
             self.name(deed.client)
         ))

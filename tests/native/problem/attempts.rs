@@ -106,7 +106,7 @@ fn an_endless_loop_is_named_by_its_line() {
     fails(2, after_a_crash, "Line 6 repeats too often");
     fails(12, "stop|loop; end", "so the relay never");
     fails(1, "loop; sleep 1us; end", "Line 2 repeats too often");
-    fails(1, "loop; sleep 1s; end", "After 17 s, Teller A is still at line 2");
+    fails(1, "loop; sleep 1s; end", "After 17 s, Teller A has not left the loop around line 2");
 }
 
 #[test]
