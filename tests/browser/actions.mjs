@@ -442,7 +442,7 @@ const WITH_TOOLS = [
     await button(tab, "Search again").waitFor({ timeout: 60_000 });
     await device.press(button(dialog(tab), /^Watch: Client A is paused/));
     await dialog(tab).waitFor({ state: "detached" });
-    await tab.getByText("Your own run").first().waitFor();
+    await tab.locator(".own-title").waitFor({ state: "attached" });
   }],
 
   ["a defence is switched on and off, and both are compared", "lease-expiration?event=200", async (device) => {
