@@ -10,7 +10,7 @@ use super::model::Lesson;
 use super::race::Race;
 
 /// The longest script. Each fault is compiled once per design, while the page waits.
-const MOST_FAULTS: usize = 20;
+const MOST_RACE_FAULTS: usize = 20;
 
 /// The result of one script.
 #[derive(Debug)]
@@ -61,7 +61,7 @@ pub struct SkippedFault {
 impl Standings {
     /// Applies the faults to each design.
     pub fn of(lesson: &Lesson, race: &Race, faults: &[String]) -> Standings {
-        let (faults, extra) = faults.split_at(faults.len().min(MOST_FAULTS));
+        let (faults, extra) = faults.split_at(faults.len().min(MOST_RACE_FAULTS));
         let (mut entries, mut accepted) = (Vec::new(), Vec::new());
         for design in &race.designs {
             let (edits, skipped) = sort_faults(lesson, &design.text, faults);
@@ -74,7 +74,7 @@ impl Standings {
             entry.skipped.retain(|fault| accepted.contains(&fault.edit));
         }
         if let Some(edit) = extra.first() {
-            let why = format!("a race uses only the first {MOST_FAULTS} faults");
+            let why = format!("a race uses only the first {MOST_RACE_FAULTS} faults");
             invalid.push(SkippedFault { edit: edit.clone(), why });
         }
         Standings { entries, invalid }

@@ -11,7 +11,7 @@ use super::variants::default_base;
 use crate::beat::PictureKind;
 use crate::model::{Class, Lesson};
 
-pub const MOST_FAULTS: usize = 4;
+pub const MOST_MENU_FAULTS: usize = 4;
 pub const MOST_MINUTES: u32 = 60;
 
 /// Reads the TOML tree into a lesson without its text, and reports errors to `source`.
@@ -132,9 +132,12 @@ impl FrontMatterReader<'_, '_> {
             reader.unexpected(value, &one_of(&known));
             None
         })?;
-        if faults.len() > MOST_FAULTS {
+        if faults.len() > MOST_MENU_FAULTS {
             let message = format!("found {} kinds of fault", faults.len());
-            self.wrong(value.span().start, format!("{message}, expected at most {MOST_FAULTS}"));
+            self.wrong(
+                value.span().start,
+                format!("{message}, expected at most {MOST_MENU_FAULTS}"),
+            );
             return None;
         }
         Some(faults)

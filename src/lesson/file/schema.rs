@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use super::cards::MOST_CARDS;
 use super::debate::{MOST_PINNED, MOST_POINTS};
-use super::front_matter::{MOST_FAULTS, MOST_MINUTES};
+use super::front_matter::{MOST_MENU_FAULTS, MOST_MINUTES};
 use super::grammar::{ASSERTIONS, Form, WORDS, edits, fault_words};
 use super::keys::{KEYS, Key};
 use super::markdown::{DEEPEST, MOST_BEATS};
@@ -196,7 +196,7 @@ fn limits() -> Value {
         "points": MOST_POINTS,
         "defences_beside_a_label": MOST_PINNED,
         "beats": MOST_BEATS,
-        "faults": MOST_FAULTS,
+        "faults": MOST_MENU_FAULTS,
         "minutes": MOST_MINUTES,
         "copies": MOST_COPIES,
         "nodes": MOST_NODES,

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use super::lock::ZooKeeperClient;
 use super::options::{Adopting, TokenOf, Watching};
+use super::queue_order::before;
 use super::state::{
     LockAttempt, LockInstruction, OwnZnode, PendingRequest, RequestPurpose, RetainedPlace,
 };
-use super::znode_names::before;
 use crate::judge::{Ask, LockId, Mode, Testimony, Token};
 use crate::sim::Outcome;
 use crate::systems::zookeeper::observer::QueueObserver;

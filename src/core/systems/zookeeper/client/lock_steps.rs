@@ -2,8 +2,8 @@
 
 use super::lock::ZooKeeperClient;
 use super::options::{Naming, TokenOf, Watching};
+use super::queue_order::stem;
 use super::state::{LockAttempt, LockInstruction, PendingRequest, RequestPurpose, RetainedPlace};
-use super::znode_names::stem;
 use crate::judge::{Ask, LockId, Mode, Testimony};
 use crate::sim::{Cx, Outcome, Purpose};
 use crate::systems::zookeeper::path::Path;

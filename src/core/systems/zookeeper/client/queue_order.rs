@@ -1,4 +1,4 @@
-//! The names of lock znodes, and the queue order that a client derives from them.
+//! The queue order that a client derives from the names of lock znodes.
 
 use std::rc::Rc;
 
