@@ -42,6 +42,9 @@ pub struct Variant {
     /// Cells that replace all of the scenario's cells, unless this is empty.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub cells: Table<String, i64>,
+    /// A currency in place of the scenario's, or `none`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
     /// Overrides of the scenario's labels.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub labels: Table<String, String>,
@@ -88,6 +91,7 @@ impl Variant {
             settings: Table::new(),
             clients: Table::new(),
             cells: Table::new(),
+            currency: None,
             labels: Table::new(),
             invariant: None,
             final_condition: None,
@@ -104,7 +108,7 @@ impl Variant {
     pub fn same_scene(&self, other: &Variant) -> bool {
         (&self.settings, &self.clients, &self.cells, &self.invariant, self.gateway)
             == (&other.settings, &other.clients, &other.cells, &other.invariant, other.gateway)
-            && self.labels == other.labels
+            && (&self.labels, &self.currency) == (&other.labels, &other.currency)
             && (&self.rows, &self.final_condition) == (&other.rows, &other.final_condition)
             && (&self.system, &self.locks, &self.resources, &self.tables)
                 == (&other.system, &other.locks, &other.resources, &other.tables)
@@ -169,6 +173,9 @@ impl Variant {
         }
         if !self.cells.is_empty() {
             scenario.cells.clone_from(&self.cells);
+        }
+        if self.currency.is_some() {
+            scenario.currency = self.currency.clone().filter(|sign| sign != "none");
         }
         scenario.gateway |= self.gateway;
         if self.invariant.is_some() {

@@ -238,6 +238,12 @@ pub const KEYS: &[Key] = &[
         "Cells that replace all the scenario's cells.",
     ),
     key(
+        "variants.NAME.currency",
+        "text",
+        Some("the scenario's"),
+        "Another sign, or `none` if this variant's data is no money.",
+    ),
+    key(
         "variants.NAME.labels",
         "table of texts",
         Some("{}"),

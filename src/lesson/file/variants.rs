@@ -42,6 +42,7 @@ impl FrontMatterReader<'_, '_> {
         let clients = self.optional(&mut f, "clients", Self::clients).unwrap_or_default();
         let settings = self.optional(&mut f, "settings", Self::settings).unwrap_or_default();
         let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
+        let currency = self.optional(&mut f, "currency", Self::words);
         let labels = self.optional(&mut f, "labels", Self::labels).unwrap_or_default();
         let rows = self.optional(&mut f, "rows", Self::rows).unwrap_or_default();
         let final_condition = self.optional(&mut f, "final", Self::words);
@@ -65,6 +66,7 @@ impl FrontMatterReader<'_, '_> {
             settings,
             clients,
             cells,
+            currency,
             labels,
             invariant,
             final_condition,
