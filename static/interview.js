@@ -11,7 +11,6 @@ const WORDS = {
   due: "Due today",
   complete: (days) => `Complete. Due ${when(days)}.`,
   weak: (said, all) => (Number.isInteger(said) ? `Weak: ${said} of ${all} points` : "Weak"),
-  solved: "Solved. Open it again",
   repeatWeak: (count) => `Repeat ${count} weak ${count === 1 ? "answer" : "answers"} now`,
   result: (said, all, days) => `You ticked ${said} of ${all} points. That question comes again ${said < all ? "until you tick them all" : when(days)}.`,
   notKept: "This browser saves nothing, so it will forget that.",
@@ -124,15 +123,12 @@ function leave() {
 
 // ---- The way to a problem or a lesson, and back --------------------------------------------------------------------
 
-/** Whether the reader has opened the problem of the question. */
-let hasOpenedProblem = false;
-
 /** The reader may never return, so the ticks count now. The tab also keeps the answer for the way back. */
 function leavePage() {
   if (!begun) return;
   const ticks = [...begun.querySelectorAll("input")].map((point) => point.checked);
   try {
-    siteStorage("session").setItem(KEY, JSON.stringify({ id: begun.id, typed: ownAnswer.value, ticks, reviewBefore, hasOpenedProblem }));
+    siteStorage("session").setItem(KEY, JSON.stringify({ id: begun.id, typed: ownAnswer.value, ticks, reviewBefore, wasAsked: seen.has(answering) }));
   } catch {
     // The reader then compares from memory.
   }
@@ -147,18 +143,10 @@ function returnToPage() {
     if (!kept || kept.id !== begun?.id) return;
     ownAnswer.value = kept.typed;
     begun.querySelectorAll("input").forEach((point, index) => { point.checked = kept.ticks[index]; });
-    ({ reviewBefore, hasOpenedProblem } = kept);
+    ({ reviewBefore } = kept);
+    if (kept.wasAsked) seen.add(answering);
   } catch {
     // Nothing was kept.
-  }
-}
-
-/** The problem's page leaves this mark under the name of its file. */
-function isSolved(link) {
-  try {
-    return siteStorage().getItem(`lockscope.done.${link.pathname.match(/([^/]+)\.html$/)[1]}`) === "1";
-  } catch {
-    return false;
   }
 }
 
@@ -171,7 +159,6 @@ function begin(question) {
   begun = question;
   reviewBefore = reviews().get(question?.id);
   seen.clear();
-  hasOpenedProblem = false;
   ownAnswer.value = "";
   for (const point of question?.querySelectorAll("input") ?? []) point.checked = false;
   for (const followUp of question?.querySelectorAll("details") ?? []) followUp.open = false;
@@ -206,22 +193,17 @@ function overview() {
 function answering(question) {
   byId("answering").querySelector("h1").textContent = question.querySelector("h1").textContent;
   byId("to-run").href = `#${question.id}/run`;
+  byId("skip-run").href = `#${question.id}/answer`;
   runClock(true);
   return byId("answering");
 }
 
-function solving(question) {
-  const screen = room.querySelector(`.solving[data-question="${CSS.escape(question.id)}"]`);
-  const [toProblem, toAnswer] = screen.querySelectorAll("a");
-  const solved = isSolved(toProblem);
-  if (solved) toProblem.textContent = WORDS.solved;
-  toProblem.classList.toggle("start-button", !hasOpenedProblem && !solved);
-  toAnswer.classList.toggle("start-button", hasOpenedProblem || solved);
-  return screen;
-}
-
 function showing(question) {
-  if (!question.dataset.run) return solving(question);
+  if (question.dataset.problem) {
+    // A problem has a page of its own, which leads on to the model answer.
+    location.replace(question.dataset.problem);
+    return answering(question);
+  }
   byId("to-answer").href = `#${question.id}/answer`;
   byId("asked").textContent = question.querySelector("h1").textContent;
   Object.assign(byId("run-note"), { textContent: question.dataset.note, hidden: !question.dataset.note });
@@ -263,7 +245,6 @@ function show() {
 
 byId("stop-clock").addEventListener("click", () => runClock(!ticking));
 for (const question of questions) question.querySelector("button").addEventListener("click", () => finish(question));
-for (const screen of room.querySelectorAll(".solving")) screen.querySelector("a").addEventListener("click", () => { hasOpenedProblem = true; });
 addEventListener("hashchange", show);
 addEventListener("pagehide", leavePage);
 // The browser may keep this page for Back.

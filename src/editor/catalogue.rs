@@ -207,7 +207,7 @@ pub static CATALOGUE: &[Word] = &[
     word(Group::Keys, "del", "DEL", "DEL lock",
         "Deletes the key, whoever has set it."),
     word(Group::Keys, "delex", "DELEX", "DELEX lock IFEQ me",
-        "Deletes the key only if it has this value. Otherwise: `refused`."),
+        "Deletes the key only if it has this value (Redis 8.4). Otherwise: `refused`."),
     word(Group::Keys, "pexpire", "PEXPIRE", "PEXPIRE lock 10000",
         "Lets the key expire after that many milliseconds, whoever has set it."),
     word(Group::Keys, "random", "random()", "let mine = random()",

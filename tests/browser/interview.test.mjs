@@ -24,7 +24,7 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
   await link(tab, "Ask me a question").click();
   await tab.getByRole("timer").getByText(/0:0[1-9]/).waitFor();
   await tab.getByRole("textbox").fill("Slow looks like <dead>.");
-  await link(tab, "Now show it in a run").click();
+  await link(tab, "Now show it in the simulator").click();
 
   const run = tab.frameLocator("iframe");
   await run.getByRole("button", { name: "Add a fault" }).click();
@@ -48,21 +48,18 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
 test("the typed answer waits while the candidate solves a problem", page(async ({ open }) => {
   const tab = await openRoom(open, "#flash-sale");
   await tab.getByRole("textbox").fill("One guarded update.");
-  await link(tab, "Now show it in a run").click();
-  await tab.getByRole("heading", { name: "The last seat" }).waitFor();
   // Chromium logs an error if the room is left while it loads the program ahead.
   await tab.waitForLoadState("networkidle");
-  await link(tab, "Solve the problem").click();
+  await link(tab, "Now show it in the simulator").click();
   await tab.getByRole("button", { name: /^Attack/ }).waitFor();
-  await tab.evaluate(() => localStorage.setItem(location.pathname.replace(/lessons\/(.*)\.html/, "lockscope.done.$1"), "1"));
-  await link(tab, "Back to the question").click();
-  await link(tab, /^Solved/).waitFor();
-  await link(tab, "Model answer").and(tab.locator(".start-button")).click();
+  await tab.getByRole("heading", { name: "The last seat" }).waitFor();
+  await link(tab, "Next: Model answer").click();
   await tab.getByRole("paragraph").getByText("One guarded update.").waitFor();
 }));
 
 test("the ticks wait while the candidate reads the lesson, and the answer counts once", page(async ({ open }) => {
-  const tab = await openRoom(open, "#fencing/answer");
+  const tab = await openRoom(open, "#fencing");
+  await link(tab, "Skip to the model answer").click();
   const points = tab.getByRole("checkbox");
   for (const index of [0, 2]) await points.nth(index).check();
   await tab.waitForLoadState("networkidle");
@@ -129,7 +126,7 @@ test("an answer without a tick is marked, and weak answers take turns on the sam
 test("each screen is accessible, and the cheat sheet fits two pages", page(async ({ open }) => {
   for (const options of [{ colorScheme: "dark" }, PHONE]) {
     const tab = await openRoom(open, "", options);
-    for (const address of ["interview.html#", "interview.html#redis", "interview.html#redis/run", "interview.html#redis/answer", "cheat-sheet.html"]) {
+    for (const address of ["interview.html#", "interview.html#redis", "interview.html#redis/answer", "cheat-sheet.html"]) {
       await tab.goto(new URL(address, tab.url()).href);
       await accessible(tab);
       assert.ok((await sideways(tab)) <= 0, address);

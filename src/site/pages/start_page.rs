@@ -108,8 +108,8 @@ fn lessons_view(
     let rest_title = if rest.len() == lessons.len() { "Lessons" } else { "More lessons" };
     tag("div", "home-view", [hero])
         .holding((!paths.is_empty()).then(|| tag("ul", "doors", doors)))
-        // The first lessons are enough for the first problems.
-        .holding(groups.next())
+        // The first two groups teach what the first problems need.
+        .holding(groups.by_ref().take(2))
         .holding(problem_section(problems))
         .holding(groups)
         .holding(section(rest_title, "cards", rest.into_iter().map(lesson_card)))
@@ -263,7 +263,7 @@ fn tool_words(tool: Tool) -> [&'static str; 3] {
         ],
         Tool::Interview => [
             "Interview room",
-            "Answer aloud, show it in a run, and compare with a model answer",
+            "Answer aloud, show it in the simulator, and compare with a model answer",
             "With a cheat sheet",
         ],
         Tool::Sandbox => {

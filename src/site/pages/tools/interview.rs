@@ -25,9 +25,6 @@ pub(in crate::pages) struct Question {
     pub lesson: String,
     /// The id of the problem that the candidate solves.
     pub problem: Option<String>,
-    /// That problem's title and story.
-    #[serde(skip)]
-    pub problem_words: [String; 2],
     /// The part of the lesson that the candidate plays.
     pub part: Option<String>,
     /// How the lesson's run relates to the question.
@@ -81,18 +78,20 @@ impl Interview {
         Ok(interview)
     }
 
-    /// Looks up the problems that the questions name.
+    /// Checks the problems that the questions name.
     ///
     /// # Errors
     /// The first problem that does not exist.
     #[doc(hidden)]
-    pub fn with_problems(mut self, problems: &[Problem]) -> Result<Interview, String> {
-        for question in &mut self.questions {
-            let Some(id) = &question.problem else { continue };
-            let problem = problems.iter().find(|problem| problem.id == *id).ok_or_else(|| {
-                format!("in the question `{}`: there is no problem `{id}`", question.id)
-            })?;
-            question.problem_words = [problem.title.clone(), problem.story.clone()];
+    pub fn with_problems(self, problems: &[Problem]) -> Result<Interview, String> {
+        for question in &self.questions {
+            let is_missing = |id: &&String| problems.iter().all(|problem| problem.id != **id);
+            if let Some(id) = question.problem.as_ref().filter(is_missing) {
+                return Err(format!(
+                    "in the question `{}`: there is no problem `{id}`",
+                    question.id
+                ));
+            }
         }
         Ok(self)
     }

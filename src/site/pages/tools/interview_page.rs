@@ -14,11 +14,10 @@ use super::lesson_run::lesson_named;
 use crate::pages::static_page::{Shell, page};
 
 const TITLE: &str = "Interview room";
-const ABOUT: &str = "Answer a question aloud, show it in a run, and compare with a model answer. A weak answer comes back until it is complete.";
+const ABOUT: &str = "Answer a question aloud, show it in the simulator, and compare with a model answer. A weak answer comes back until it is complete.";
 const SHEET: &str = "Distributed locks on one sheet";
 const SHEET_ABOUT: &str = "Print this page (Ctrl+P or ⌘P) for the way to the interview.";
 const MORE: &str = "More questions";
-const ATTACK: &str = "You write the program. The adversary then attacks it, as an interviewer would with a follow-up question.";
 
 /// The room.
 ///
@@ -31,7 +30,6 @@ pub fn interview_page(
 ) -> Result<String, String> {
     let mut main = tag("main", "tool interview", [overview(interview), answering(), showing()]);
     for question in interview.groups().concat() {
-        main.children.extend(solving(question));
         main.children.push(model_answer(question, lesson_named(lessons, &question.lesson)?));
     }
     Ok(page(shell, TITLE, ABOUT, main))
@@ -79,7 +77,8 @@ fn answering() -> Element {
             "p",
             "onward",
             [
-                said("a", "start-button", "Now show it in a run").with("id", "to-run"),
+                said("a", "start-button", "Now show it in the simulator").with("id", "to-run"),
+                said("a", "", "Skip to the model answer").with("id", "skip-run"),
                 all_questions(),
             ],
         ),
@@ -98,29 +97,6 @@ fn showing() -> Element {
     tag("section", "", [tag("div", "run-bar", bar), note]).with("id", "showing").with("hidden", "")
 }
 
-/// The second step of a question with a problem. The problem's page links back to it.
-fn solving(question: &Question) -> Option<Element> {
-    let problem = problem_address(question.problem.as_ref()?, &question.id);
-    let [title, story] = &question.problem_words;
-    let ways = [
-        said("a", "start-button", "Solve the problem").with("href", problem),
-        said("a", "", "Model answer").with("href", format!("#{}/answer", question.id)),
-        all_questions(),
-    ];
-    let parts = [
-        said("p", "kicker", "Step 2 of 3: show it"),
-        heading(&question.text),
-        tag("div", "model", [said("h2", "", title), said("p", "", story)]),
-        said("p", "", ATTACK),
-        tag("p", "onward", ways),
-    ];
-    Some(tag("section", "solving", parts).with("data-question", &question.id).with("hidden", ""))
-}
-
-fn problem_address(problem: &str, question: &str) -> String {
-    format!("lessons/{}.html#question={question}", page_id(problem))
-}
-
 /// The third step.
 fn model_answer(question: &Question, lesson: &Lesson) -> Element {
     let points = question.points.iter().map(|point| {
@@ -133,8 +109,8 @@ fn model_answer(question: &Question, lesson: &Lesson) -> Element {
     let follow_ups = question.follow_ups.iter().map(|follow_up| {
         tag("details", "", [said("summary", "", &follow_up.text), said("p", "", &follow_up.answer)])
     });
-    let sources = (!question.sources.is_empty())
-        .then(|| said("p", "quiet", format!("Sources: {}.", question.sources.join("; "))));
+    let sources = [said("summary", "", "Sources"), said("p", "", question.sources.join("; "))];
+    let sources = (!question.sources.is_empty()).then(|| tag("details", "quiet", sources));
     let run = Link {
         lesson: lesson.id.clone(),
         level: question.part.is_none().then(|| Level::Help.word().into()),
@@ -158,13 +134,15 @@ fn model_answer(question: &Question, lesson: &Lesson) -> Element {
             [
                 said("button", "start-button needs-script", "Next question").with("type", "button"),
                 to_lesson,
+                said("a", "", "Cheat sheet").with("href", "cheat-sheet.html"),
                 all_questions(),
             ],
         ),
     ];
     let section = tag("section", "model-answer", parts).holding(sources).with("id", &question.id);
-    if question.problem.is_some() {
-        return section;
+    if let Some(problem) = &question.problem {
+        let address = format!("lessons/{}.html#question={}", page_id(problem), question.id);
+        return section.with("data-problem", address);
     }
     section
         .with("data-run", format!("lessons/{}", address(lesson, run)))

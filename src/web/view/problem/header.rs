@@ -50,8 +50,8 @@ pub fn problem_header(packed: &PackedProblem, link: &ProblemLink, programs: &[St
 pub fn question_link(link: &ProblemLink, class: Option<&'static str>) -> Html {
     html! {
         if let Some(id) = &link.question {
-            <a {class} href={site::file_url(&format!("interview.html#{}/run", encode(id)))}>
-                { strings::BACK_TO_QUESTION }
+            <a {class} href={site::file_url(&format!("interview.html#{}/answer", encode(id)))}>
+                { strings::TO_MODEL_ANSWER }
             </a>
         }
     }
