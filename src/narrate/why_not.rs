@@ -413,11 +413,10 @@ impl Narrator<'_> {
 
     /// The message that a waiting instruction sent last.
     pub fn request(&self, node: ProcId, waiting: &Waiting, last: EventId) -> Option<MsgId> {
-        let messages = self.run.record.messages.iter().enumerate();
-        let sent = messages.take_while(|(_, m)| m.sent <= last);
-        let own = sent.filter(|(_, m)| (m.from, m.to) == (node, waiting.on));
-        let all = own.clone();
-        let same = own.filter(|(_, m)| {
+        let messages = &self.run.record.messages;
+        let sent = messages[..messages.partition_point(|m| m.sent <= last)].iter().enumerate();
+        let mut own = sent.rev().filter(|(_, m)| (m.from, m.to) == (node, waiting.on));
+        let same = own.clone().find(|(_, m)| {
             let kind = event::kind(self.run.record.event(m.sent));
             // An instruction that needs several requests waits for the latest one.
             let parts: &[&str] = match waiting.verb {
@@ -430,7 +429,7 @@ impl Narrator<'_> {
         });
         // A client with a session may have to connect before it can send its request.
         let said = |index: usize| MsgId(index as u32);
-        same.last().or_else(|| all.last()).map(|(index, _)| said(index))
+        same.or_else(|| own.next()).map(|(index, _)| said(index))
     }
 
     /// Explains an undelivered message: lost, held at a cut, or in flight.

@@ -82,7 +82,7 @@ impl Moments {
 /// world, because playback advances only a few events at a time.
 fn made(run: &Run, head: Playhead, kept: &[Moment]) -> (World<Locks>, bool) {
     let Some(event) = head.event else { return (run.compiled.world(), false) };
-    let before = kept.iter().filter(|m| !m.between && m.head.event < head.event);
+    let before = kept.iter().filter(|m| !m.between && m.head.event <= head.event);
     let last = before.max_by_key(|m| m.head.event).map(|m| &*m.world);
     let mut world = run.world_from(last, EventId(event));
     let between = world.now() < head.at;

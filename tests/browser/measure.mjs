@@ -1,7 +1,7 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 // Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
-//     cargo xtask build && node tests/browser/measure.mjs [line | start | cluster | frames | long | crowd | sweep | adversary | grading]
+//     cargo xtask build && node tests/browser/measure.mjs [line | start | cluster | frames | long | crowd | sweep | adversary | problems | grading]
 
 import { classOf } from "./homework.mjs";
 import { DIST, TESTED, launch } from "./lib.mjs";
@@ -193,6 +193,10 @@ function toldPresses(where, times) {
 
 /** Opens an address in a tab that reports CPU time, which excludes other load on the machine. */
 async function opened(url) {
+  // A first visit makes the host compress the files.
+  const first = await browser.newPage({ serviceWorkers: "block" });
+  await first.goto(url, { waitUntil: "networkidle" });
+  await first.close();
   const context = await browser.newContext(wide);
   const tab = await context.newPage();
   const session = await context.newCDPSession(tab);

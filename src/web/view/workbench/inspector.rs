@@ -28,6 +28,7 @@ pub fn knowledge(props: &StateProps) -> Html {
         None => !crowd || state.program == *node || names.node(*node).kind != NodeKind::Client,
     };
     let nodes = (0..names.nodes.len()).map(|lane| ProcId(lane as u16)).filter(told);
+    let rows: Html = nodes.map(|node| node_rows(props, node, crowd)).collect();
     html! {
         <section class="panel shrinks" aria-labelledby="knows-title">
             <h2 id="knows-title">{ strings::KNOWS }</h2>
@@ -36,9 +37,7 @@ pub fn knowledge(props: &StateProps) -> Html {
                     if crowd {
                         { places(state) }
                     }
-                    for node in nodes {
-                        { node_rows(props, node, crowd) }
-                    }
+                    { rows }
                 </table>
             </section>
         </section>
@@ -123,8 +122,9 @@ fn places(state: &State) -> Html {
 pub fn known(state: &State, node: ProcId) -> [Rc<narrate::NodeReport>; 2] {
     let (show, head) = (&state.show, state.head);
     let Some(perspective) = &state.selection.perspective else {
-        let before = show.stepped(head, StepSize::Event, false);
-        return [head, before].map(|head| show.knows(head, node));
+        // The earlier world comes first, because the later one continues from it.
+        let before = show.knows(show.stepped(head, StepSize::Event, false), node);
+        return [show.knows(head, node), before];
     };
     let before = state.seen_so_far().unwrap_or_default();
     let before = before.iter().rev().map(|s| s.since.0).find(|s| Some(*s) < head.event);
