@@ -18,6 +18,8 @@ use lockscope::ui::state::saved_work::SavedWork;
 use lockscope::ui::state::settings::PageSettings;
 use lockscope::ui::state::{State, saved_format};
 use lockscope::ui::strings;
+use lockscope_problem::ProblemFile;
+use lockscope_state::problem::ProblemLink;
 use serde_json::Value;
 
 use crate::support::storage::Browser;
@@ -254,6 +256,23 @@ fn a_packed_lesson_opens_as_its_file_does() {
     assert_eq!((&packed.title, packed.beats.len()), (&file.title, file.beats.len()));
     let hash = |l: &Lesson| Run::of(l.compile("fixed", &[]).expect("it compiles")).hash();
     assert_eq!(hash(&packed), hash(&file));
+}
+
+#[test]
+fn a_link_to_a_problem_keeps_its_program() {
+    let route = text("problems/link.txt").trim().replace(".html#", "?");
+    let name = "problems/01-take-turns.toml";
+    let file = ProblemFile::read(name, text(name).as_bytes()).expect("it can be read");
+    let link = ProblemLink::read(&route, &file.problem);
+    assert_eq!((link.programs.concat() + "\n", link.note), (text("problems/solution.txt"), None));
+}
+
+#[test]
+fn a_students_file_keeps_its_grade() {
+    let mut grade = Command::new(env!("CARGO_BIN_EXE_lockscope"));
+    grade.args(words("grade homework/link.txt homework/answers.json --format gradescope"));
+    let output = grade.current_dir(RELEASED).output().expect("it starts");
+    assert_eq!(json(&String::from_utf8_lossy(&output.stdout))["tests"][0]["score"], 1);
 }
 
 /// Collects the path of every JSON key. For the schema, `names` adds the names and choices allowed
