@@ -3,7 +3,7 @@
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Edit, EditForm, Run, When};
 use lockscope_core::sim::Halt;
-use lockscope_lesson::{Defence, unmet};
+use lockscope_lesson::{Deed, Defence, unmet};
 
 use super::model::Fit;
 use super::script::{Content, Slide, first_harm, variant_index};
@@ -28,6 +28,12 @@ impl State {
                     && self.fit(variant_index(&self.lesson, &deed.variant)) != Fit::Other
             }
         })
+    }
+
+    /// The deed whose run plays now. The words on screen still describe the run before it.
+    #[doc(hidden)]
+    pub fn playing_deed(&self) -> Option<&Deed> {
+        self.deed().filter(|deed| self.is_travelling() && deed.goal.is_none())
     }
 
     /// What the learner's attempt at the slide's goal lacks.
@@ -129,10 +135,8 @@ impl State {
     }
 
     /// Whether the words offer the search for the shortest pause. They do in a lesson that opens by
-    /// adding a harmful pause, once the learner has changed the run or has answered a question.
+    /// adding a harmful pause, once the learner has changed the run.
     pub fn offers_shortest_pause(&self) -> bool {
-        let mut so_far = self.story.script.slides[..=self.story.slide].iter();
-        let answered = so_far.any(|slide| matches!(slide.content, Content::Feedback(_)));
         let has_room = !self.workbench
             && !self.presenter.present
             && self.tasks.level.is_none()
@@ -147,7 +151,7 @@ impl State {
                 .filter(|edit| matches!(edit.fault.form, EditForm::Stop(Halt::Pause)));
             first_harm(run).and(pauses.filter_map(|edit| edit.lasts).max())
         });
-        has_room && matches!(pauses, [None, Some(_)]) && (answered || self.story.fit != Fit::Exact)
+        has_room && matches!(pauses, [None, Some(_)]) && self.story.fit != Fit::Exact
     }
 
     /// The one switch of the story view, with its index. It appears once there is harm to prevent.

@@ -74,7 +74,7 @@ impl State {
     fn story_label(&self) -> String {
         let next = self.slide_at(self.slide_after(self.story.slide));
         if self.is_travelling() {
-            return strings::GO_ON.into();
+            return strings::SKIP_AHEAD.into();
         }
         if let Some(deed) = self.deed().filter(|_| !self.deed_is_done()) {
             return deed.button.clone();
@@ -83,6 +83,9 @@ impl State {
             (Content::Opening, Content::Intro) => strings::GO_ON.into(),
             (Content::Opening | Content::Intro, _) => strings::PLAY_STORY.into(),
             (Content::Question(_), _) => strings::LET_THE_RUN_DECIDE.into(),
+            (Content::Card(card), _) if self.answers.trays[card].is_none() => {
+                strings::SKIP_CARD.into()
+            }
             _ if self.story.slide > self.story.script.end => strings::BACK_TO_SUMMARY.into(),
             // The title of a later moment would tell its outcome before the picture does.
             (_, Content::Part(_))

@@ -97,7 +97,7 @@ const CHECKS = {
   async "a guess, a sorted card, a missed goal, a task and a run of one's own"(visit) {
     for (const [address, act, result] of [
       [at("question.1"), (tab) => tab.getByRole("button", { name: /is rejected/ }).click(), ".decided .guessed"],
-      ["#/lesson/efficiency-or-correctness?part=card.1", (tab) => button(tab, "Correctness: wrong").click(), ".feedback"],
+      ["#/lesson/efficiency-or-correctness?part=card.1", (tab) => button(tab, "Correctness: bad data").click(), ".feedback"],
       [at("beat-it", "lease-expiration"), (tab) => button(tab, "read").click(), ".feedback"],
       [at("story.end"), (tab) => tab.locator(".task-links button").first().click(), "#task-title"],
       [at("expired"), (tab) => tab.locator("#live-pause").fill("2").then(() => tab.keyboard.press("Enter")), ".own-numbers"],

@@ -590,8 +590,8 @@ const IN_THE_STORY = [
 
   ["a card is sorted", "efficiency-or-correctness?part=card.1", async (device) => {
     const { tab } = device;
-    await device.press(button(words(tab), "Correctness: wrong"));
-    await words(tab).getByText(/^You said “wrong”/).waitFor();
+    await device.press(button(words(tab), "Correctness: bad data"));
+    await words(tab).getByText(/^You said “bad data”/).waitFor();
     await device.press(main(tab));
     await words(tab).getByText("Card 2 of 6").waitFor();
   }],

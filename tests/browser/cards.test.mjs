@@ -43,12 +43,12 @@ test("twelve cards are sorted with the keyboard alone, each answered by a run", 
 
 test("cards are sorted by touch, and the page keeps within the screen", page(async ({ open }) => {
   const tab = await open(SORT, { ...PHONE, colorScheme: "dark" });
-  await button(tab, "Correctness: wrong").tap();
-  await words(tab).getByText(/^You said “wrong”, (and|but) the (run|data)/).waitFor();
+  await button(tab, "Correctness: bad data").tap();
+  await words(tab).getByText(/^You said “bad data”, (and|but) the (run|data)/).waitFor();
   await main(tab).tap();
   await words(tab).getByText("Card 2 of 12").waitFor();
-  await button(tab, "Correctness: wrong").tap();
-  await words(tab).getByText("twice corrupts the data", { exact: false }).waitFor();
+  await button(tab, "Correctness: bad data").tap();
+  await words(tab).getByText("and the run agrees", { exact: false }).waitFor();
   assert.ok(await sideways(tab) <= 0);
   await shot(tab, "cards-phone");
   await accessible(tab);
@@ -59,8 +59,8 @@ test("in class the cards follow the story, one after the other", page(async ({ o
   await tab.keyboard.press("PageUp");
   assert.doesNotMatch(await slide(tab), /^card/);
   assert.equal(await nextSlide(tab), "card.1");
-  await button(tab, "Correctness: wrong").click();
-  await words(tab).getByText(/^You said “wrong”/).waitFor();
+  await button(tab, "Correctness: bad data").click();
+  await words(tab).getByText(/^You said “bad data”/).waitFor();
   await accessible(tab);
   await shot(tab, "cards-class");
   assert.equal(await nextSlide(tab), "card.2");

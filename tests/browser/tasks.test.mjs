@@ -49,14 +49,14 @@ test("help ticks each step as the run does it, and a shown solution is not one's
   const tab = await openLesson(open, `${BREAK}?level=help`);
   const [steps, own] = [card(tab).locator(".steps > li"), await hash(tab)];
   const signs = () => steps.evaluateAll((all) => all.map((li) => li.querySelector(".sign").innerText.trim()));
-  assert.deepEqual(await signs(), ["Done for you:", "To do:", "To do:", "To do:"]);
+  assert.deepEqual(await signs(), ["Happens anyway:", "To do:", "To do:", "To do:"]);
   await steps.nth(1).getByText("A hint").click();
   await steps.nth(1).getByText("The lease lasts 5 s").waitFor();
 
   await button(tab, "Show a solution").click();
   await focusIs(tab, "task-title");
   await pressKeys(tab, "End");
-  assert.deepEqual(await signs(), ["Done for you:", "Done:", "Done:", "Done:"]);
+  assert.deepEqual(await signs(), ["Happens anyway:", "Done:", "Done:", "Done:"]);
   assert.match(await banner(tab).innerText(), /does not count as your own/);
   assert.equal(await solved(tab).count(), 0);
   await shot(tab, "lesson-help");

@@ -64,7 +64,7 @@ impl Painter<'_> {
         }
         let all = self.tiers.rows[0].len();
         let most = all / 2 + 1;
-        let why = format!("{most} + {most} > {all}, so majorities overlap.");
+        let why = format!("Any two sets of {most} overlap.");
         let parts = vec![words("", &format!("It takes {most} of {all}. ")), words("", &why)];
         tag("p", "majority-rule", parts)
     }

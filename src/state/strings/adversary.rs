@@ -2,8 +2,6 @@
 
 pub const TRY_TO_BREAK: &str = "Try to break this";
 pub const ADVERSARY_OFFER: &str = "Can any fault break it?";
-pub const ADVERSARY_ABOUT: &str =
-    "An adversary keeps the programs and settings of this run, and tries faults of its own.";
 pub const ADVERSARY_GOAL: &str = "Look for";
 pub const GOAL_HARM: &str = "Harm to the data";
 pub const GOAL_OVERLAP: &str = "Two holders at once";
@@ -20,4 +18,9 @@ pub const WATCH_ATTACK: &str = "Watch";
 
 pub fn allowed_faults(allowed: usize, all: usize) -> String {
     format!("Kinds of faults: {allowed} of {all}")
+}
+
+pub fn adversary_about(run_title: Option<&str>) -> String {
+    let run = run_title.map_or("your run".into(), |title| format!("the run “{title}”"));
+    format!("An adversary keeps the programs and settings of {run}, and tries faults of its own.")
 }

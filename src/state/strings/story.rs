@@ -6,6 +6,7 @@ pub const PLAY_THIS_RUN: &str = "Play this run";
 pub const PLAY_ON: &str = "Play on";
 pub const STOP_PLAYING: &str = "Stop";
 pub const GO_ON: &str = "Go on";
+pub(crate) const SKIP_AHEAD: &str = "Skip ahead";
 pub const PART_BACK: &str = "Back";
 pub const MAIN_KEY: &str = "Space";
 pub const RESUME_STORY: &str = "Back to the story";

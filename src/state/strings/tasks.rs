@@ -27,7 +27,7 @@ pub const GOAL_UNSEEN: &str = "Play the run to see whether it reaches the goal."
 pub const GOAL_REACHED: &str = "You have reached the goal.";
 pub const SEND_A_TOKEN: &str = "Send a token by hand";
 pub const SEND: &str = "Send";
-pub const STEP_GIVEN: &str = "Done for you:";
+pub const STEP_GIVEN: &str = "Happens anyway:";
 pub const STEP_DONE: &str = "Done:";
 pub const STEP_OPEN: &str = "To do:";
 

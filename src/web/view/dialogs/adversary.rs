@@ -66,10 +66,12 @@ pub fn AdversaryDialog(AdversaryProps { page, linked }: &AdversaryProps) -> Html
         dispatcher.dispatch(Action::Edit(EditAction::Watch(variant, edits)));
     });
     let again = Callback::from(move |()| attempt.set(*attempt + 1));
+    let target = linked.map_or_else(|| state.exact_variant(), |i| state.lesson.variants.get(i));
+    let title = target.filter(|_| !state.is_sandbox()).map(|variant| variant.title.as_str());
     let search = progress.search.borrow();
     html! {
         <Dialog title={strings::TRY_TO_BREAK} class="adversary" on_close={close(to)}>
-            <p class="quiet">{ strings::ADVERSARY_ABOUT }</p>
+            <p class="quiet">{ isolated(&strings::adversary_about(title)) }</p>
             { form(&run, &choices) }
             { status(&progress, &search, again) }
             { findings(&progress, &search, &on_watch) }

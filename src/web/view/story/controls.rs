@@ -15,7 +15,7 @@ use crate::view::widgets::icon;
 const BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
 const STOP: &str = "M7 5v10M13 5v10";
 const PLAY: &str = "M6.5 4.5v11l9-5.5z";
-const LEAVE: &str = "m5 5 10 10M15 5 5 15";
+const LEAVE: &str = "M9 4H4v12h5M9 10h8m-3-3 3 3-3 3";
 
 /// Does what the main button says.
 pub fn press_main(props: &StateProps) {

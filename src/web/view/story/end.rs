@@ -59,13 +59,13 @@ pub fn story_end(props: &StateProps) -> Html {
                     <q>{ isolated(&lesson.variants[variant].title) }</q>
                 </p>
             }
-            { task_links(props) }
-            <p class="own-ways">
+            <div class="acts practice">
+                { task_links(props) }
                 { break_button(props) }
                 if let Some(route) = built("data-problem").filter(|_| state.own_file.is_none()) {
                     <a href={site::url_of(&route)}>{ strings::problem::WRITE_IT }</a>
                 }
-            </p>
+            </div>
             if !lesson.remember.is_empty() {
                 <details open=true>
                     <summary>{ strings::REMEMBER }</summary>

@@ -1,6 +1,6 @@
 //! Renders a lesson's text: paragraphs, lists, links and evidence popovers.
 
-use lockscope_lesson::{Block, Inline, LinkTarget};
+use lockscope_lesson::{Block, Inline, LinkTarget, live};
 use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, PlaybackAction, StoryAction, TaskAction};
 use lockscope_state::model::DialogKind;
@@ -97,6 +97,7 @@ fn link(target: &LinkTarget, words: Html, props: &StateProps) -> Html {
         LinkTarget::Lesson(id) => {
             return html! { <a href={url_of(&format!("#/lesson/{id}"))}>{ words }</a> };
         }
+        LinkTarget::Live(name) if live::value(&state.show.run, name).is_none() => return words,
         LinkTarget::Live(name) => return live_number(name, props),
         LinkTarget::Beat(id) => {
             let beat = lesson.beats.iter().position(|beat| beat.id == *id).unwrap_or(0);

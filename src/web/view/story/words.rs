@@ -34,7 +34,8 @@ pub fn words(props: &StateProps) -> Html {
     } else {
         own_run(props)
     };
-    let class = classes!("slide", state.editing.tuning.then_some("tuning"));
+    let may_not_hold = state.editing.tuning || state.playing_deed().is_some();
+    let class = classes!("slide", may_not_hold.then_some("may-not-hold"));
     let needs_legend = state.shows_full_picture() && state.cluster().is_none();
     html! {
         <div class="words">
@@ -99,6 +100,7 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
     let linked = state.linked_run();
     let opens = state.story.slide == 0 && linked.is_none();
     let title = linked.map_or(if opens { &lesson.title } else { &beat.title }, |run| &run.title);
+    let title = state.playing_deed().map_or(title, |deed| &deed.button);
     // Beside a linked run only the rows of links stay. Each keeps its place, and so its focus.
     let text = beat.blocks.iter().map(|block| {
         let stays = linked.is_none() || block.is_row();
