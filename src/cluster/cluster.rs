@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lockscope_core::judge::{Finding, Testimony};
 use lockscope_core::run::{Edit, Run};
-use lockscope_core::sim::{Discard, EventId, ProcId, World};
+use lockscope_core::sim::{Discard, EventId, ProcId, What, World};
 use lockscope_core::systems::Locks;
 use lockscope_diagram::{Element, Ledger};
 
@@ -120,6 +120,10 @@ impl Cluster {
     fn settled(&self, moment: Moment) -> u32 {
         let (past, ahead) = self.run.record.events.split_at(moment.count());
         let Some(last) = past.last() else { return 0 };
+        // The world before a restart would show the node as off.
+        if matches!(last.what, What::Restart) {
+            return past.len() as u32;
+        }
         let step = (last.node, last.at);
         let mut rest = ahead.iter().take_while(|event| (event.node, event.at) == step);
         let decides = rest.any(|event| {

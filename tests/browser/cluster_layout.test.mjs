@@ -1,6 +1,6 @@
 // The cluster of every system fits its stage: nothing overlaps, and nothing is cut off.
 //
-// Each size takes the mission's lessons and a part of each other kind of system. ALL_CASES=1 takes every part of every lesson.
+// The phone takes every lesson. Other sizes take three, and a part of each other kind of system. ALL_CASES=1 takes every lesson at each size.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -58,8 +58,13 @@ for (const [size, [options, query]] of Object.entries(SIZES)) {
   test(`${size}: every system's cluster fits its stage`, page(async ({ open }) => {
     const tab = await openToday(open, "", { ...options, reducedMotion: "reduce" });
     const faults = [];
-    const look = async (place) => faults.push(...(await tab.evaluate(flaws)).map((flaw) => `${place}: ${flaw}`));
-    for (const id of STORIES) {
+    const look = async (place) => {
+      // Some parts open on the history.
+      const toCluster = tab.locator(".picture-button:visible", { hasText: "Cluster" });
+      if (await toCluster.count()) await toCluster.click();
+      faults.push(...(await tab.evaluate(flaws)).map((flaw) => `${place}: ${flaw}`));
+    };
+    for (const id of size === "phone" ? LESSON_IDS : STORIES) {
       await go(tab, `#/lesson/${id}?view=cluster${id === "race-the-designs" ? "&part=story.opening" : ""}${query}`);
       await eachSlide(tab, (slide) => look(`${id}, ${slide}`));
     }

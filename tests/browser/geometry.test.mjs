@@ -1,5 +1,5 @@
-// No result is off the screen: every slide of every lesson and of a fifth of the cases on a phone.
-// A window and a zoomed window each take a quarter of the lessons.
+// No result is off the screen: every slide of every lesson, in a window and on a phone.
+// The phone also takes a fifth of the cases, and a zoomed window a quarter of the lessons.
 //
 // ALL_CASES=1 takes every lesson at each size, and every case.
 
@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { go, page, sample } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, eachSlide, openToday, storyAddress } from "./story.mjs";
 
-const IDS = { window: sample(LESSON_IDS, 4, 0), zoomed: sample(LESSON_IDS, 4, 1), phone: [...LESSON_IDS, ...sample(CASE_IDS, 5, 0)] };
+const IDS = { window: LESSON_IDS, zoomed: sample(LESSON_IDS, 4, 1), phone: [...LESSON_IDS, ...sample(CASE_IDS, 5, 0)] };
 
 /** Runs in the page. Names what is not wholly in sight. */
 function outOfSight() {
@@ -54,7 +54,8 @@ for (const [size, options] of Object.entries(SIZES)) {
       await go(tab, storyAddress(id));
       const { controls, words, clusterWords } = await tab.evaluate(firstSight);
       if (controls > 12 || words > 90) faults.push(`${id} opens with ${controls} controls and ${words} words`);
-      if (clusterWords > 40) faults.push(`${id} opens with ${clusterWords} words in its cluster`);
+      // Five servers or SQL statements need more words than a newcomer should meet.
+      if (clusterWords > (LESSON_IDS.slice(0, 10).includes(id) ? 40 : 60)) faults.push(`${id} opens with ${clusterWords} words in its cluster`);
       await eachSlide(tab, async (slide) => {
         faults.push(...(await tab.evaluate(outOfSight)).map((what) => `${id}, ${slide}: ${what}`));
       });

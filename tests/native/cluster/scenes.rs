@@ -158,7 +158,12 @@ fn its_words_tell_who_holds_who_watches_and_why_majorities_meet() {
             "redlock",
             "partition",
             "0.8s",
-            &["Any two sets of 3 overlap", "Redis 3 refused B", "3 of 5 valid", "needs 3 . × ✓ ✓ 2 of 5"],
+            &[
+                "Any two sets of 3 overlap",
+                "Redis 3 refused B",
+                "3 of 5 valid",
+                "needs 3 . × ✓ ✓ 2 of 5",
+            ],
         ),
         ("etcd", "mutex", "1s", &["Lowest number holds", "watches"]),
     ] {
