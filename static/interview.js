@@ -9,7 +9,8 @@ const WORDS = {
   start: "Ask me a question",
   again: (count) => `Repeat ${count} ${count === 1 ? "question" : "questions"}`,
   due: "Due today",
-  complete: (days) => `Complete. Due ${when(days)}.`,
+  later: (how, days) => `${how}, again ${when(days)}`,
+  complete: "Complete",
   weak: (said, all) => (Number.isInteger(said) ? `Weak: ${said} of ${all} points` : "Weak"),
   repeatWeak: (count) => `Repeat ${count} weak ${count === 1 ? "answer" : "answers"} now`,
   result: (said, all, days) => `You ticked ${said} of ${all} points. That question comes again ${said < all ? "until you tick them all" : when(days)}.`,
@@ -169,7 +170,7 @@ function begin(question) {
 function statusOf(review, question) {
   const days = daysUntil(review, new Date());
   if (days <= 0) return WORDS.due;
-  return review.streak > 0 ? WORDS.complete(days) : WORDS.weak(review.said, pointsOf(question));
+  return WORDS.later(review.streak > 0 ? WORDS.complete : WORDS.weak(review.said, pointsOf(question)), days);
 }
 
 function overview() {

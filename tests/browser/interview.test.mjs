@@ -41,7 +41,7 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
   await tab.getByText(/blocks all other clients/).waitFor();
   await tab.getByRole("checkbox").first().check();
   await link(tab, "All questions").click();
-  await tab.getByText(/^Weak: 1 of \d points$/).waitFor();
+  await tab.getByText(/^Weak: 1 of \d points, again tomorrow$/).waitFor();
   assert.equal(await tab.evaluate(() => Object.keys(localStorage).find((key) => key.endsWith("last-lesson")) ?? null), null);
 }));
 
@@ -114,7 +114,8 @@ test("an answer without a tick is marked, and weak answers take turns on the sam
   const released = { pause: { streak: 0, due: "2999-01-01" }, ttl: { streak: 2, due: "2999-01-01" } };
   await tab.evaluate((all) => localStorage.setItem("lockscope.interview", JSON.stringify(all)), released);
   await visit("redis/answer", "", "fencing", "fencing/answer", "", "ttl", "ttl/answer", "");
-  assert.deepEqual([await status("redis"), await status("fencing"), await status("pause")], ["", "Weak: 0 of 3 points", "Weak"]);
+  assert.deepEqual([await status("redis"), await status("fencing")], ["", "Weak: 0 of 3 points, again tomorrow"]);
+  assert.match(await status("pause"), /^Weak, again in \d+ days$/);
   const { pause, ttl } = JSON.parse(await tab.evaluate(() => localStorage.getItem(`${new URL(".", location).pathname}lockscope.interview`)));
   assert.deepEqual({ pause, ttl }, released);
 
