@@ -25,7 +25,7 @@ const PACKAGES: [&str; 3] = ["lockscope-web", READER, SWEEPER];
 /// Makes the story, the workbench and each system a chunk.
 pub const CHUNKS: &str = "--features=chunks";
 
-/// The compiler's flags for the page of a release. BENCHMARKS.md has the effect of each.
+/// The compiler's flags for the page of a release. docs/internals.md has the effect of each.
 const SMALL: [&str; 3] = [
     // The splitter follows the relocations.
     "-Clink-arg=--emit-relocs",
