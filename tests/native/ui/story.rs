@@ -276,3 +276,20 @@ fn after_any_actions_questions_are_true_and_the_story_reaches_its_end() {
         assert_eq!(state.story.slide, end);
     }
 }
+
+#[test]
+fn a_deed_names_its_run_only_while_that_plays() {
+    let before = pressed_to(newest("efficiency-or-correctness"), "efficiency");
+    let playing = press(&before);
+    assert_eq!(playing.playing_deed().map(|deed| &*deed.button), Some("Guard money instead"));
+    assert_eq!(playing.main_button().label, "Skip ahead");
+    assert!(before.playing_deed().is_none() && played(playing).playing_deed().is_none());
+}
+
+#[test]
+fn an_invoice_number_is_no_money() {
+    let amount = |state: &State| lockscope_narrate::amount(&state.show.run, 7);
+    let deposit = newest("efficiency-or-correctness");
+    assert_eq!(amount(&deposit), "$7");
+    assert_eq!(amount(&pressed_to(deposit, "card.2")), "7");
+}
