@@ -53,18 +53,18 @@ impl Scene<'_> {
 
     /// Why a client that does not end is rejected again and again.
     fn hopeless_retry(&self) -> Option<String> {
-        let (client, mut tokens, mut conflicts) = (*self.run.cut_off.first()?, Set::new(), 0);
+        let (client, mut tokens, mut failures) = (*self.run.cut_off.first()?, Set::new(), 0);
         let name = capital(&self.name(client));
-        let program = &self.run.names().programs[usize::from(client.0)][0];
-        let has = |word| program.iter().any(|line| mentions(line, word));
+        let mut last = None;
         self.events().find_map(|(_, event)| match event.note()? {
             Testimony::Reject(op, write, _) if op.section.client == client && op.fenced => {
                 let token = op.token?.0;
                 (!tokens.insert((token, write.is_some()))).then(|| format!("{name} keeps trying with token {token}, but the storage has seen a higher one."))
             }
-            Testimony::Own(own) if own.client == Some(client) && own.spec.kind == "conflict" => {
-                conflicts += 1;
-                (conflicts == 2 && has("begin") && !has("conflict")).then(|| format!("{name}’s `insert` is `rejected` in each retry, because its key exists. A rejected statement fails its whole transaction, so no `commit` after it is `ok`."))
+            Testimony::Own(own) if own.client == Some(client) => {
+                let before = last.replace((own.spec.kind, event.at));
+                failures += u32::from(own.spec.kind == "rollback" && before == Some(("conflict", event.at)));
+                (failures == 2).then(|| format!("{name}’s `insert` is `rejected` in each retry, because its key exists. A rejected statement fails its whole transaction, so no `commit` after it is `ok`."))
             }
             _ => None,
         })
