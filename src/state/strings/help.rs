@@ -14,7 +14,7 @@ pub const PRESSES: &[(&str, &str)] = &[
 pub const KEYS: &[(&str, &str)] = &[
     ("Space", "press the main button"),
     ("Page down and Page up", "next and previous part"),
-    ("→ and ←", "next and previous event"),
+    ("→ and ←", "next and previous step"),
     ("Shift with → or ←", "next and previous decision"),
     ("Ctrl (⌥ on a Mac) with → or ←", "next and previous part of the story"),
     ("Home and End", "start and end of the run"),
@@ -47,7 +47,7 @@ pub const WORKBENCH_KEYS: &[(&str, &str)] = &[
 ];
 pub const PRESENT_KEYS_TITLE: &str = "On a projector";
 pub const PRESENT_KEYS: &[(&str, &str)] = &[
-    ("→ and ←", "next and previous part; with Shift, event"),
+    ("→ and ←", "next and previous part; with Shift, step"),
     (". or B", "blank the screen until you press any key"),
     ("Esc", "leave the class view"),
 ];
