@@ -121,7 +121,8 @@ test("the first search works without a network", page(async ({ open, t }) => {
 
 test("the cases can be filtered by system, and Back keeps the filter", page(async ({ open }) => {
   const tab = await openToday(open, "#/cases?system=unknown");
-  const cards = tab.locator(".card-link:visible");
+  // `:visible` needs a box, and the browser may skip the layout of cards far below the screen.
+  const cards = tab.locator(".card-link:not([hidden] *)");
   const causes = () => tab.getByRole("heading", { level: 2 }).count();
   const zooKeeper = tab.getByRole("group", { name: "System" }).getByRole("button", { name: /^ZooKeeper/ });
   const allCauses = await causes();
@@ -130,6 +131,7 @@ test("the cases can be filtered by system, and Back keeps the filter", page(asyn
   const count = await cards.count();
   assert.equal(await zooKeeper.innerText(), `ZooKeeper (${count})`);
   assert.equal(await cards.filter({ hasText: "ZooKeeper" }).count(), count);
+  assert.equal(await tab.locator("[hidden] .card-link:visible").count(), 0);
   assert.ok(await causes() < allCauses);
   await tab.getByRole("status").getByText(`${count} cases`).waitFor();
   await cards.last().click();

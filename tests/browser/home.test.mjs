@@ -15,7 +15,8 @@ const FIRST_VISIT = "Start the first lesson";
 
 const link = (tab, name) => tab.getByRole("link", { name });
 const navigate = (tab, name) => tab.getByRole("navigation").getByRole("link", { name }).click();
-const cards = (tab) => tab.locator(".cards .card-link[data-lesson]:visible");
+// The browser may skip the layout of cards far below the screen, so only their view must have a box.
+const cards = (tab) => tab.locator(".home-view:visible .cards .card-link[data-lesson]");
 const hrefs = (links) => links.evaluateAll((all) => all.map((a) => a.getAttribute("href")));
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
 const scrolled = (tab) => tab.evaluate(() => scrollY);
