@@ -51,8 +51,12 @@ pub(crate) struct Fork {
     pub strikes: Vec<Strike>,
 }
 
+/// The rest of a run, and the world at its end.
+pub(crate) type Traced = (Trace, World<Locks>);
+
 impl Arena {
-    pub fn new(brief: &Brief, target: &Target) -> Result<Arena, String> {
+    /// Also returns the traced run without a fault.
+    pub fn new(brief: &Brief, target: &Target) -> Result<(Arena, Traced), String> {
         let build = |edits: &[String]| compile(&target.scenario, edits, &Registry::standard());
         let mut compiled = build(&target.edits)
             .map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())?;
@@ -79,14 +83,14 @@ impl Arena {
             gives_overtime: false,
             compiled,
         };
-        arena.learn_limits(brief);
-        Ok(arena)
+        let traced = arena.trace(arena.start().world);
+        arena.learn_limits(brief, traced.0.longest_term);
+        Ok((arena, traced))
     }
 
-    fn learn_limits(&mut self, brief: &Brief) {
+    fn learn_limits(&mut self, brief: &Brief, granted: Micros) {
         let (settings, until) = (&self.compiled.settings, self.compiled.plan.until);
         let set_ttl = settings.ttl_key().map(|key| settings.span(key)).unwrap_or_default();
-        let granted = self.trace(self.start().world).0.longest_term;
         self.ttl = if granted == Micros::ZERO { set_ttl } else { granted };
         let past_ttl = self.ttl.min(LONGEST_TTL).plus(Micros(until.0 / 2));
         self.longest = brief.longest_us.map_or(whole_seconds(until.max(past_ttl)), Micros);
@@ -160,8 +164,7 @@ impl Arena {
         self.goals.hit(&self.compiled, (&world, referee), &strikes)
     }
 
-    /// The rest of a run, and the world at its end.
-    pub fn trace(&self, mut world: World<Locks>) -> (Trace, World<Locks>) {
+    pub fn trace(&self, mut world: World<Locks>) -> Traced {
         let mut trace = Trace::default();
         self.counted(&mut world, |world| trace.follow(world, Micros(u64::MAX)));
         (trace, world)

@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use lockscope_core::sim::{Micros, Set};
 
-use crate::arena::{Arena, Fork, Grain};
+use crate::arena::{Arena, Fork, Grain, Traced};
 use crate::brief::Brief;
 use crate::faults::Kind;
 use crate::job::{Job, Lead, Opening, Reply, Task};
-use crate::lengths::strikes_at;
+use crate::lengths::{long_pauses, strikes_at};
 use crate::places::places;
 use crate::shrink::{Found, attack};
 use crate::strike::Strike;
@@ -74,14 +74,14 @@ fn judged(arena: &Arena, fork: Fork) -> Option<Found> {
 }
 
 impl Surveyed {
-    fn new(arena: Arena, budget: u64) -> Surveyed {
-        let traced = arena.trace(arena.start().world);
+    fn new((arena, traced): (Arena, Traced), budget: u64) -> Surveyed {
         let [mut fine, coarse] =
             [Grain::Fine, Grain::Coarse].map(|g| places(&arena, &traced, &[], g));
         // A fault at a client is easier to follow than one among the servers, so it comes first.
         fine.sort_by_key(|place| {
             !arena.is_client(place.node.min(place.peer().unwrap_or(place.node)))
         });
+        let fine = [long_pauses(&arena, &fine), fine].concat();
         let mut shapes = Set::new();
         traced.0.steps.iter().for_each(|step| _ = shapes.insert(step.shape.sum()));
         Surveyed { fine, coarse, shapes, events: traced.1.cost(), budget, arena }

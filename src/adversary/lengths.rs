@@ -14,9 +14,24 @@ use crate::trace::{Bearing, Step, Trace};
 const LADDER: [u64; 14] =
     [100, 250, 500, 1000, 1500, 2000, 3000, 4000, 5000, 7000, 10_000, 15_000, 20_000, 30_000];
 
-/// The strikes at one place, the shortest first. `fork` has not reached the place.
+/// A pause that outlasts the lock, at each of these places that is an instruction.
+///
+/// Such a pause breaks most designs. It takes one run, while all lengths of a place take hundreds.
+pub(crate) fn long_pauses(arena: &Arena, places: &[Strike]) -> Vec<Strike> {
+    let length = arena.ttl.plus(arena.ttl).min(arena.longest);
+    let fits = |place: &&Strike| {
+        matches!((place.kind, place.aim), (Kind::Pause, Aim::Before(..)))
+            && length > arena.tick
+            // A client holds no lock at its start.
+            && place.at > arena.compiled.plan.procs[usize::from(place.node.0)].start
+    };
+    places.iter().filter(fits).map(|place| Strike { length, ..*place }).collect()
+}
+
+/// The strikes at one place, the shortest first. A place that has a length keeps it.
+/// `fork` has not reached the place.
 pub(crate) fn strikes_at(arena: &Arena, fork: &Fork, place: Strike, grain: Grain) -> Vec<Strike> {
-    if !place.kind.has_length() {
+    if !place.kind.has_length() || place.length > Micros::ZERO {
         return vec![place];
     }
     let probe = Probe::new(arena, fork, place);

@@ -1,10 +1,9 @@
 //! Where the next fault can begin. The places come from the run that has the earlier faults, so
 //! retries get places of their own.
 
-use lockscope_core::sim::{Micros, ProcId, Trigger, World};
-use lockscope_core::systems::Locks;
+use lockscope_core::sim::{Micros, ProcId, Trigger};
 
-use crate::arena::{Arena, Grain};
+use crate::arena::{Arena, Grain, Traced};
 use crate::faults::Kind;
 use crate::strike::{Aim, Strike};
 use crate::trace::{Bearing, Step, Trace};
@@ -17,7 +16,7 @@ const JUMPS: [Kind; 2] = [Kind::ClockForward, Kind::ClockBack];
 /// The places in a traced run, in the order of time. None precedes the last of the `earlier` strikes.
 pub(crate) fn places(
     arena: &Arena,
-    (trace, ended): &(Trace, World<Locks>),
+    (trace, ended): &Traced,
     earlier: &[Strike],
     grain: Grain,
 ) -> Vec<Strike> {

@@ -8,6 +8,7 @@ use crate::faults::Kind;
 use crate::goal::Hit;
 use crate::job::{Attack, AttackFault};
 use crate::strike::{Aim, Strike};
+use crate::trace::Trace;
 
 /// The units of round numbers in microseconds, the best first.
 const UNITS: [u64; 6] = [60_000_000, 1_000_000, 500_000, 100_000, 10_000, 1000];
@@ -122,13 +123,7 @@ fn replay(arena: &Arena, strikes: &[Strike]) -> Option<Fork> {
     let mut fork = arena.start();
     for mut strike in strikes.iter().copied() {
         if !strike.is_timed() {
-            let (trace, _) = arena.trace(fork.world.clone());
-            let mut own = trace.steps.iter().filter(|step| step.node == strike.node);
-            let step = own.find(|step| {
-                trace.sends_of(step).iter().any(|s| Aim::Message(s.to, s.number) == strike.aim)
-                    || trace.executions_of(step).iter().any(|e| Aim::Before(e.1, e.2) == strike.aim)
-            });
-            strike.at = step?.at;
+            strike.at = moment_of(arena, &fork, strike)?;
         }
         let could_preempt = |last: &Strike| {
             let is_later_message = matches!(strike.aim, Aim::Message(..));
@@ -144,6 +139,21 @@ fn replay(arena: &Arena, strikes: &[Strike]) -> Option<Fork> {
         fork = arena.with(&fork, strike);
     }
     Some(fork)
+}
+
+/// When the run reaches a strike's instruction or message.
+fn moment_of(arena: &Arena, fork: &Fork, strike: Strike) -> Option<Micros> {
+    let (mut world, mut trace) = (fork.world.clone(), Trace::default());
+    // The moment has mostly not moved, and then the rest of the run is needless.
+    [strike.at.plus(Micros(1)), Micros(u64::MAX)].into_iter().find_map(|end| {
+        arena.counted(&mut world, |world| trace.follow(world, end));
+        let mut own = trace.steps.iter().filter(|step| step.node == strike.node);
+        let step = own.find(|step| {
+            trace.sends_of(step).iter().any(|s| Aim::Message(s.to, s.number) == strike.aim)
+                || trace.executions_of(step).iter().any(|e| Aim::Before(e.1, e.2) == strike.aim)
+        });
+        Some(step?.at)
+    })
 }
 
 /// Writes strikes as edits. The run gets overtime only if it needs that to show its result.
