@@ -1,10 +1,12 @@
 //! Joins the files of `static/style/` into `style.css`, and fills in its colours.
 //! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench's chunk.
+//! Those of `static/style/tools/` become `tools.css`, which only the tools' pages load.
 //! `home.css` stays apart, because a lesson should not download the start page's rules.
 
 use lockscope_diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
 
 use crate::files::Files;
+use crate::tools;
 
 /// The rules that only the start page has. That page takes them out of the site's files.
 pub const HOME: &str = "home.css";
@@ -12,6 +14,7 @@ pub const HOME: &str = "home.css";
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
     join_folder("style/workbench/", "workbench.css", files)?;
+    join_folder("style/tools/", tools::STYLE, files)?;
     join_folder("style/home.css", HOME, files)?;
     join_folder("style/", "style.css", files)
 }
@@ -35,7 +38,7 @@ fn join_folder(folder: &str, joined: &str, files: &mut Files) -> Result<(), Stri
 fn rank(name: &str) -> u8 {
     match name {
         "style/tokens.css" => 0,
-        "style/base.css" => 1,
+        "style/base.css" | "style/tools/page.css" => 1,
         "style/controls.css" => 2,
         "style/documents.css" => 4,
         _ => 3,
@@ -79,8 +82,12 @@ mod tests {
         let mut files = Files::from(order.map(|name| (format!("style/{name}.css"), name.into())));
         files.insert("style/workbench/dialogs.css".into(), "later".into());
         files.insert("style/home.css".into(), "apart".into());
+        files.extend(
+            ["advisor", "page"].map(|name| (format!("style/tools/{name}.css"), name.into())),
+        );
         join(&mut files).unwrap();
-        assert_eq!((files.len(), &files["workbench.css"][..]), (3, &b"later\n"[..]));
+        assert_eq!(files["tools.css"], b"page\nadvisor\n");
+        assert_eq!((files.len(), &files["workbench.css"][..]), (4, &b"later\n"[..]));
         assert_eq!(files[HOME], b"apart\n");
         assert!(String::from_utf8_lossy(&files["style.css"]).lines().eq(order));
     }
