@@ -3,14 +3,15 @@
 use lockscope_adversary::{Allowance, Attack, AttackFault, Kind, NamedGoal, Scope, Search};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Edit, EditTarget, Names, NodeKind, Run};
-use lockscope_core::sim::{MessageInfo, Micros};
+use lockscope_core::sim::{MessageInfo, Micros, Set, What};
 use lockscope_core::systems::Body;
 
 use super::articles::with_article;
 use super::edit::{edit_sentence, edit_text};
 pub use super::format::{and, capital};
 use super::format::{count, span, tally};
-use super::result::result;
+use super::narrator::Narrator;
+use super::result::{Ending, result};
 
 /// A kind of fault in the plural: `lost messages`.
 pub fn kind_name(kind: Kind) -> &'static str {
@@ -101,13 +102,15 @@ pub fn outcome(run: &Run, attack: &Attack) -> String {
         Some(NamedGoal::Missed) => "Missed work.".into(),
         Some(NamedGoal::Unfinished) => "A program does not end.".into(),
         Some(NamedGoal::Final) => "The final condition is false.".into(),
-        Some(NamedGoal::Harm | NamedGoal::Corruption) => match blind_write(run) {
-            Some(slip) => format!(
-                "{}: {slip}, a flaw that no lock prevents.",
-                result(run).word.trim_end_matches('.')
-            ),
-            None => result(run).word,
-        },
+        Some(NamedGoal::Harm | NamedGoal::Corruption) => {
+            match blind_write(run).or_else(|| repeated_write(run)) {
+                Some(slip) => format!(
+                    "{}: {slip}, a flaw that no lock prevents.",
+                    result(run).word.trim_end_matches('.')
+                ),
+                None => result(run).word,
+            }
+        }
         None if attack.values.is_empty() => result(run).word,
         None => {
             let values = attack.values.iter().map(|(name, value)| format!("{name} is {value}"));
@@ -117,7 +120,7 @@ pub fn outcome(run: &Run, attack: &Attack) -> String {
 }
 
 /// Most short programs ignore a failed read. That flaw has nothing to do with their lock.
-fn blind_write(run: &Run) -> Option<String> {
+pub fn blind_write(run: &Run) -> Option<String> {
     let mut unanswered = Vec::new();
     for event in &run.record.events {
         match event.note() {
@@ -131,6 +134,24 @@ fn blind_write(run: &Run) -> Option<String> {
         }
     }
     None
+}
+
+/// A restarted program does not know that its write has already taken effect.
+fn repeated_write(run: &Run) -> Option<String> {
+    let (mut written, mut forgotten) = (Set::new(), Set::new());
+    let client = run.record.events.iter().find_map(|event| {
+        if matches!(event.what, What::Restart) {
+            let own = written.iter().filter(|(client, _)| *client == event.node);
+            own.for_each(|write| _ = forgotten.insert(*write));
+        }
+        let Testimony::Accept(op, ..) = event.note()? else { return None };
+        let write = (op.section.client, op.cell);
+        written.insert(write);
+        forgotten.contains(&write).then_some(op.section.client)
+    })?;
+    let client = with_article(&run.names().node(client).label);
+    (Narrator::of(run).ending() == Ending::WrongData)
+        .then(|| format!("{client} repeats its write after the restart"))
 }
 
 fn runs(search: &Search) -> String {

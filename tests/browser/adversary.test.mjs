@@ -24,7 +24,10 @@ test("the page finds the terminal's attacks, and plays one on the cluster", page
   await finished(tab);
   const { attacks } = await inTerminal();
   assert.ok(attacks.length > 3);
-  assert.deepEqual((await tab.locator(".attacks p").allInnerTexts()).map(plain), attacks.map(({ says }) => plain(says)));
+  const shown = async () => (await tab.locator(".attacks p:visible").allInnerTexts()).map(plain);
+  assert.equal((await shown()).filter((text) => text.includes("its read failed")).length, 1);
+  await tab.getByText("Other faults that make a read fail").click();
+  assert.deepEqual((await shown()).sort(), attacks.map(({ says }) => plain(says)).sort());
   await accessible(tab);
   await shot(tab, "adversary");
   await button(tab, /^Watch: Client A is paused/).click();
@@ -35,7 +38,8 @@ test("the page finds the terminal's attacks, and plays one on the cluster", page
 test("an attack from a lesson's end is told as it plays", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=story.end");
   await button(tab, "Try to break this").click();
-  await button(tab, /^Watch: /).first().click({ timeout: 60_000 });
+  await finished(tab);
+  await button(tab, /^Watch: /).first().click();
   await tab.locator("#words h1.word-harm").waitFor({ timeout: 60_000 });
 }));
 

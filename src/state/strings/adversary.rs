@@ -20,6 +20,10 @@ pub fn allowed_faults(allowed: usize, all: usize) -> String {
     format!("Kinds of faults: {allowed} of {all}")
 }
 
+pub fn more_failed_reads(count: usize) -> String {
+    format!("Other faults that make a read fail: {count}")
+}
+
 pub fn adversary_about(run_title: Option<&str>) -> String {
     let run = run_title.map_or("your run".into(), |title| format!("the run “{title}”"));
     format!("An adversary keeps the programs and settings of {run}, and tries faults of its own.")

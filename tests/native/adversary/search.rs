@@ -132,6 +132,17 @@ fn an_outcome_names_a_write_that_follows_a_failed_read() {
 }
 
 #[test]
+fn an_outcome_names_a_write_that_a_restart_repeats() {
+    let search = searched(&brief(&fenced().invariant("x <= 20"), "crash", 1, "harm"));
+    let attack = &search.attacks[0];
+    let said = words::outcome(&search.run_of(attack).unwrap(), attack);
+    assert!(
+        said.starts_with("Wrong data: Client A repeats its write after the restart,"),
+        "{said}"
+    );
+}
+
+#[test]
 fn computing_uses_up_the_budget_too() {
     let plain = searched(&brief(&tellers(DEPOSIT), "kill", 1, "harm"));
     let busy = brief(&tellers(&format!("repeat 4000; end; {DEPOSIT}")), "kill", 1, "harm");

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use lockscope_adversary::{Attack, Kind, MOST_FAULTS, Search};
+use lockscope_adversary::{Kind, MOST_FAULTS, Search};
 use lockscope_core::run::Run;
 use lockscope_narrate::{adversary as words, isolated};
 use lockscope_state::action::EditAction;
@@ -13,6 +13,7 @@ use lockscope_state::shown_run::simulated;
 use lockscope_state::{Action, own_edits, strings};
 use yew::prelude::*;
 
+use super::attack_list::AttackList;
 use super::frame::{Dialog, close, opener};
 use crate::browser::adversary_workers::SearchProgress;
 use crate::browser::dispatch::{Shared, StateProps};
@@ -181,55 +182,13 @@ fn findings(
     search: &Search,
     on_watch: &Callback<Vec<String>>,
 ) -> Html {
-    let list = |attacks: &[Attack]| {
-        html! {
-            <ul class="attacks">
-                for attack in attacks {
-                    <AttackRow key={attack.edits.join(";")} attack={attack.clone()} {progress} {on_watch} />
-                }
-            </ul>
-        }
-    };
     let samples = Vec::from_iter(search.samples().cloned());
     html! {
         if !search.attacks.is_empty() {
-            { list(&search.attacks) }
+            <AttackList attacks={search.attacks.clone()} {progress} {on_watch} />
         } else if search.has_passed() && !samples.is_empty() {
             <p>{ strings::ADVERSARY_WITHSTOOD }</p>
-            { list(&samples) }
+            <AttackList attacks={samples} {progress} {on_watch} />
         }
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct AttackProps {
-    attack: Attack,
-    progress: Shared<SearchProgress>,
-    on_watch: Callback<Vec<String>>,
-}
-
-#[component]
-fn AttackRow(AttackProps { attack, progress, on_watch }: &AttackProps) -> Html {
-    let told = use_memo(attack.clone(), |attack| {
-        let run = progress.search.borrow().run_of(attack)?;
-        Some((words::attack_sentence(&run, attack), words::outcome(&run, attack)))
-    });
-    let Some((sentence, outcome)) = &*told else { return html! {} };
-    let edits = attack.edits.clone();
-    html! {
-        <li>
-            <p>
-                { isolated(sentence) }{ " " }
-                <strong class={attack.goal.map(|_| "word-harm")}>{ isolated(outcome) }</strong>
-            </p>
-            <button
-                type="button"
-                class="plain"
-                aria-label={format!("{}: {sentence}", strings::WATCH_ATTACK)}
-                onclick={on_watch.reform(move |_| edits.clone())}
-            >
-                { strings::WATCH_ATTACK }
-            </button>
-        </li>
     }
 }

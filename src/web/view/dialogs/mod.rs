@@ -1,6 +1,7 @@
 //! The modal dialogs. `current` chooses the open one, and `frame` surrounds it.
 
 pub(super) mod adversary;
+mod attack_list;
 mod comparison;
 pub(super) mod current;
 mod export;
