@@ -138,7 +138,7 @@ async function attackWithPresses() {
     await new Promise((next) => { requestAnimationFrame(next); });
     presses.push(Math.round(performance.now() - due));
   }
-  return { ...times, press: Math.max(...presses) };
+  return { ...times, press: Math.max(...presses), presses };
 }
 
 /** Runs in the page before its scripts. Notes the script time of each frame in `frameTimes`. */
@@ -410,6 +410,8 @@ const parts = {
       }
       const median = (key) => percentile(rounds.map((round) => round[key] ?? Infinity), 0.5);
       console.log(`${lesson}: first attack ${median("first")} ms, all kinds ${median("all")} ms, slowest press ${median("press")} ms`);
+      const presses = rounds.flatMap((round) => round.presses);
+      console.log(`  ${presses.filter((time) => time <= 50).length} of ${presses.length} presses within 50 ms`);
     }
     site.close();
   },
