@@ -584,7 +584,7 @@ const IN_THE_STORY = [
   ["the summary leads deeper, and back to the start", "break-it?edition=2&part=story.end", async (device) => {
     const { tab } = device;
     await unfold(device, "Go deeper");
-    for (const name of ["If A crashes", "Go to the summary", "Start over"]) await device.press(button(tab, name));
+    for (const name of ["If A crashes", "Go to the summary", "Start again"]) await device.press(button(tab, name));
     await reaches(tab, "in-turn");
   }],
 

@@ -76,7 +76,7 @@ test("Stop holds the story, Back and the list of parts lead through it, and it c
   await words(tab).getByText("Go deeper").click();
   await button(tab, "If A crashes").click();
   await button(tab, "Go to the summary").click();
-  await button(tab, "Start over").click();
+  await button(tab, "Start again").click();
   assert.deepEqual([await slide(tab), await hash(tab)], ["in-turn", healthy]);
 }));
 

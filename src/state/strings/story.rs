@@ -34,7 +34,7 @@ pub const OTHER_RUN: &str = "The picture now shows another run: ";
 pub const REMEMBER: &str = "Remember";
 pub const GO_DEEPER: &str = "Go deeper";
 pub const RECALL: &str = "Test yourself";
-pub const START_OVER: &str = "Start over";
+pub const START_OVER: &str = "Start again";
 
 pub fn pause_client(client: &str) -> String {
     format!("Pause {client}")

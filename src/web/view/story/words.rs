@@ -34,8 +34,8 @@ pub fn words(props: &StateProps) -> Html {
     } else {
         own_run(props)
     };
-    let may_not_hold = state.editing.tuning || state.playing_deed().is_some();
-    let class = classes!("slide", may_not_hold.then_some("may-not-hold"));
+    let deed_plays = state.playing_deed().map(|_| "deed-plays");
+    let class = classes!("slide", state.editing.tuning.then_some("tuning"), deed_plays);
     let needs_legend = state.shows_full_picture() && state.cluster().is_none();
     html! {
         <div class="words">
