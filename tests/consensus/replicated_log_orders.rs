@@ -314,7 +314,7 @@ fn a_leader_is_deposed_that_does_not_know_it() {
 
 /// The same search with larger bounds, too slow for the normal suite.
 #[test]
-#[ignore = "takes forty minutes"]
+#[ignore = "visits 164 million states, which takes forty minutes with --release"]
 fn larger_bounds() {
     let begun = [Step::Alarm(0), Step::Alarm(1)];
     let crash = Left { commands: 2, crashes: 1, starts: 1, waits: 2, ..NOTHING };
