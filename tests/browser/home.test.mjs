@@ -19,8 +19,17 @@ const navigate = (tab, name) => tab.getByRole("navigation").getByRole("link", { 
 const cards = (tab) => tab.locator(".home-view:visible .cards .card-link[data-lesson]");
 const hrefs = (links) => links.evaluateAll((all) => all.map((a) => a.getAttribute("href")));
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
-const scrolled = (tab) => tab.evaluate(() => scrollY);
 const finish = (tab, id) => tab.evaluate((lesson) => localStorage.setItem(`lockscope.done.${lesson}`, "1"), id);
+
+/** The position at rest. Groups of cards get their true height as they come near, which moves it for some frames. */
+const scrolled = (tab) => tab.evaluate(async () => {
+  for (let still = 0; still < 5;) {
+    const before = scrollY;
+    await new Promise(requestAnimationFrame);
+    still = scrollY === before ? still + 1 : 0;
+  }
+  return scrollY;
+});
 
 async function viewIs(tab, name) {
   await tab.getByRole("heading", { level: 1, name }).waitFor();
