@@ -42,8 +42,9 @@ pub(super) fn header(shell: &Shell<'_>) -> Element {
 
 /// The header of a page that no program takes over.
 pub(super) fn header_with_search(shell: &Shell<'_>) -> Element {
-    let search = said("a", "to-search", "Search").with("href", format!("{}#/search", shell.home));
-    header(shell).holding([search])
+    let link =
+        |words, route| said("a", "to-home", words).with("href", [shell.home, route].concat());
+    header(shell).holding([link("Lessons", "#/"), link("Search", "#/search")])
 }
 
 /// A page with this body. `title` and `about` also make the preview of a link to it.
