@@ -5,7 +5,6 @@ use lockscope_core::run::{Compiled, Run};
 
 use super::State;
 use super::model::{Fit, View};
-use super::script::{Content, Slide};
 use crate::strings;
 
 /// What the learner lets the adversary do.
@@ -72,16 +71,6 @@ impl State {
     /// Plays a run on the cluster, from just before its first fault.
     pub(super) fn watch(&mut self, variant: usize, edits: Vec<String>) {
         self.edit(variant, edits, None, String::new());
-        // The summary stays beside any run, but a part gives way to the words that tell this one.
-        let is_part = |slide: &Slide| {
-            matches!(slide.content, Content::Part(_)) && slide.content.deed(&self.lesson).is_none()
-        };
-        if self.slide().content == Content::End
-            && let Some(last) =
-                self.story.script.slides[..self.story.slide].iter().rposition(is_part)
-        {
-            self.story.slide = last;
-        }
         (self.story.run_id, self.story.fit) = (self.run_key().id(), Fit::Other);
         (self.dialog, self.workbench, self.selection.perspective) = (None, false, None);
         self.choose_picture(View::Cluster);

@@ -93,6 +93,7 @@ fn leads_class_on(state: &State) -> bool {
     state.presenter.present
         && state.lesson.next.is_some()
         && state.story.slide == state.story.script.end
+        && state.shows_slide()
 }
 
 /// The single-character shortcuts for the tools.

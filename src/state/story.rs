@@ -100,7 +100,7 @@ impl State {
 
     /// Whether the story is on screen with one of its own runs.
     pub fn shows_story(&self) -> bool {
-        // Some slides, such as the summary, stay beside a run of the learner's own.
+        // Some slides, such as one with a goal, stay beside a run of the learner's own.
         self.shows_slide() && (self.story.fit != Fit::Other || self.exact_variant().is_some())
     }
 

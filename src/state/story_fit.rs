@@ -24,8 +24,11 @@ impl State {
             let name = &self.lesson.variants[self.variant].name;
             return self.lesson.debate[point].runs.iter().any(|run| run.variant.text == *name);
         }
-        self.slide().content == Content::End
-            || self.deed().is_some_and(|deed| deed.goal.is_some())
+        if self.slide().content == Content::End {
+            // Outside the workbench, only the words can tell what happens in the learner's own run.
+            return self.workbench || self.exact_variant().is_some();
+        }
+        self.deed().is_some_and(|deed| deed.goal.is_some())
             || self.deed_is_done()
             || self.linked_run().is_some()
     }

@@ -35,12 +35,14 @@ test("the page finds the terminal's attacks, and plays one on the cluster", page
   await tab.locator("#verdict .tone-harm").waitFor({ timeout: 60_000 });
 }));
 
-test("an attack from a lesson's end is told as it plays", page(async ({ open }) => {
+test("an attack from a lesson's end is told as it plays, and leads back to the summary", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=story.end");
   await button(tab, "Try to break this").click();
   await finished(tab);
   await button(tab, /^Watch: /).first().click();
   await tab.locator("#words h1.word-harm").waitFor({ timeout: 60_000 });
+  await button(tab, "Back to the story").click();
+  await tab.getByRole("heading", { name: "What is a fencing token?" }).waitFor();
 }));
 
 test("each link that the terminal prints opens its harm", page(async ({ open }) => {
@@ -53,7 +55,7 @@ test("each link that the terminal prints opens its harm", page(async ({ open }) 
 test("a link in the story tries one pause, and a pass names what it left out", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=every-pause");
   await button(tab, "try other pauses").click();
-  await answer(tab, /^No attack found in [\d,]+ runs with one fault\.$/);
+  await answer(tab, /^No attack found in [\d,]+ runs with one fault\. The search tried only pauses\.$/);
   await tab.getByText(/^Left out: .*lost messages/).waitFor();
   await tab.getByText("Kinds of faults: 1 of 12").click();
   await tab.getByLabel("lost messages").check();
