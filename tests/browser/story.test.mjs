@@ -36,6 +36,19 @@ test("the main button corrupts the data, and one switch stops it", { concurrency
   }))));
 });
 
+test("while a deed plays, the words of the run before it are hidden", page(async ({ open }) => {
+  const tab = await openToday(open, FIRST);
+  const shown = words(tab).locator(".prose:visible");
+  await shown.first().waitFor();
+  // Without frames the deed plays for as long as the test needs.
+  await tab.evaluate(() => { globalThis.requestAnimationFrame = () => 0; });
+  await main(tab).press("Enter");
+  await words(tab).getByRole("heading", { name: "Pause A for 12 s" }).waitFor();
+  assert.equal(await shown.count(), 0);
+  await main(tab).press("Enter");
+  await shown.getByText(/Any program/).waitFor();
+}));
+
 test("keyboard and announcements alone lead through the whole lesson", page(async ({ open }) => {
   const tab = await openToday(open, FIRST, { reducedMotion: "reduce" });
   for (const [key, id, said] of [
