@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, dialog, pressKeys } from "./lesson_page.mjs";
-import { page, passes } from "./lib.mjs";
+import { page, painted, passes } from "./lib.mjs";
 import { changeSettings, openTools, tool } from "./workbench.mjs";
 
 /** Records each text of the live region with its time. A MutationObserver would report too late. */
@@ -14,7 +14,7 @@ async function listen(tab) {
     Object.defineProperty(document.querySelector("#said"), "textContent", {
       get,
       set(words) {
-        globalThis.heard.push([performance.now(), words]);
+        globalThis.heard.push([Date.now(), words]);
         set.call(this, words);
       },
     });
@@ -23,6 +23,25 @@ async function listen(tab) {
 
 /** Returns the record and empties it. */
 const takeHeard = (tab) => tab.evaluate(() => globalThis.heard.splice(0));
+
+/** The playhead rests this long before its position is announced. */
+const STILL_MS = 500;
+
+/** Stops the clock that paces announcements. A busy machine would otherwise add rests between two moves. */
+async function holdClock(tab) {
+  await tab.evaluate(() => {
+    globalThis.heldTime = Date.now();
+    Date.now = () => globalThis.heldTime;
+  });
+  return {
+    async advance(milliseconds) {
+      await painted(tab);
+      await tab.evaluate((more) => { globalThis.heldTime += more; }, milliseconds);
+      // The page reads the clock when its real timer fires.
+      await passes(tab, STILL_MS + 10);
+    },
+  };
+}
 
 test("a step is said once, moving is silent until it is still, an injection is short", page(async ({ open }) => {
   const tab = await openTools(open, RACE, "Inspect");
@@ -38,27 +57,19 @@ test("a step is said once, moving is silent until it is still, an injection is s
   assert.equal(words.at(-1), await current.innerText());
 
   const slider = tab.getByRole("slider", { name: "Position in the run" });
+  const { x, y, width } = await slider.boundingBox();
+  const clock = await holdClock(tab);
   await slider.hover({ position: { x: 20, y: 10 } });
   await tab.mouse.down();
-  // The page moves the pointer by its own timer, so that a busy machine adds no rests.
-  const last = await slider.evaluate(async (line) => {
-    const { left, width } = line.getBoundingClientRect();
-    const move = (share) => line.dispatchEvent(new PointerEvent("pointermove", { pointerId: 1, clientX: left + width * share, bubbles: true }));
-    globalThis.heard.length = 0;
-    for (const share of [0.1, 0.2, 0.3]) {
-      const next = new Promise((resolve) => { setTimeout(resolve, 100); });
-      move(share);
-      await next;
-    }
-    const now = performance.now();
-    move(0.5);
-    return now;
-  });
+  for (const share of [0.1, 0.3, 0.5]) {
+    await tab.mouse.move(x + width * share, y + 10);
+    await clock.advance(STILL_MS - 1);
+  }
   await tab.mouse.up();
-  await passes(tab, 900);
+  assert.deepEqual(await takeHeard(tab), []);
+  await clock.advance(STILL_MS);
   const moved = await takeHeard(tab);
   assert.equal(moved.length, 1, JSON.stringify(moved));
-  assert.ok(moved[0][0] - last > 300, "it was still for a while");
   assert.match(moved[0][1], /thinks it holds/);
   assert.equal(moved[0][1], await tab.locator(".stands").innerText());
 

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { edits, hash, openLesson } from "./lesson_page.mjs";
-import { LESSONS, ROOT, below, focusIs, page, passes, shot } from "./lib.mjs";
+import { LESSONS, ROOT, below, focusIs, page, painted, passes, shot } from "./lib.mjs";
 
 const FILE = `${LESSONS}/05-lease-expiration.md`;
 const PAUSE = "pause client-a before write#1 for 12s";
@@ -316,9 +316,10 @@ test("nothing moves by itself once the hand is gone", page(async ({ open }) => {
   await tab.mouse.move(x, y - 40);
   await tab.waitForFunction(() => globalThis.asked > 0);
   await tab.mouse.up();
-  await tab.waitForTimeout(200);
+  await passes(tab, 200);
+  await painted(tab);
   const [asked, drawn] = [await tab.evaluate(() => globalThis.asked), await tab.locator(".picture").innerHTML()];
-  await tab.waitForTimeout(800);
+  await passes(tab, 800);
   assert.equal(await tab.evaluate(() => globalThis.asked), asked);
   assert.equal(await tab.locator(".picture").innerHTML(), drawn);
 }));

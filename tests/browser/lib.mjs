@@ -199,6 +199,9 @@ export async function drawn(tab) {
  */
 export const passes = (tab, milliseconds) => tab.evaluate((all) => new Promise((next) => { setTimeout(next, all); }), milliseconds);
 
+/** Waits for two frames, so that the page has drawn what it left to its next frame. */
+export const painted = (tab) => tab.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
+
 const waits = (act, tab) => async function (...args) {
   const result = await act.apply(this, args);
   if (waitingTabs.has(tab ?? this.page())) await drawn(tab ?? this.page());
@@ -335,7 +338,7 @@ export async function running(tab) {
   });
   assert.equal(await state.jsonValue(), "running");
   // The diagram adapts its width after the first layout.
-  await tab.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
+  await painted(tab);
   await drawn(tab);
 }
 
@@ -346,7 +349,7 @@ export async function focusIs(tab, id) {
   await tab.waitForFunction(([text, whole]) => {
     const now = document.activeElement?.id || document.activeElement?.tagName || "";
     return whole ? now === text : new RegExp(text).test(now);
-  }, [source, exact], { timeout: 3000 }).catch(async () => assert.fail(`the focus is on ${await found()}, and not on ${source}`));
+  }, [source, exact]).catch(async () => assert.fail(`the focus is on ${await found()}, and not on ${source}`));
 }
 
 /** With LOCKSCOPE_SHOTS=1, saves a screenshot of the page or an element in `shots/`. No test reads it. */

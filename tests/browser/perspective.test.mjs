@@ -19,7 +19,6 @@ test("by keys alone: why a write was rejected, each step of the answer, and back
   // Back to the rejection, then why.
   for (let step = 0; step < 12 && !(await heard(tab)).includes("rejects"); step++) {
     await tab.keyboard.press("Shift+ArrowLeft");
-    await tab.waitForTimeout(60);
   }
   await tab.keyboard.press("w");
   const steps = tab.locator("#why ol button");

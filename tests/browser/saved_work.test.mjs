@@ -46,7 +46,7 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   await tab.locator("#lesson:not([data-slide^=question])").waitFor();
   while (!(await slide(tab)).startsWith("answer.")) await nextSlide(tab);
   const feedback = await tab.locator(".feedback").innerText();
-  await passes(tab, 300);
+  await tab.waitForURL(/part=answer/);
   const answered = tab.url();
   await add(tab, "at 5s crash client-b");
   await showTools(tab);
@@ -124,9 +124,9 @@ test("two tabs on one storage lose nothing, and rest", page(async ({ open }) => 
   }
   assert.deepEqual((await rows(one)).sort(), (await rows(two)).sort());
   await keeps(one, "crash client-b", "crash client-a");
-  await one.waitForTimeout(500);
+  for (const tab of [one, two]) await passes(tab, 500);
   const text = await kept(one);
-  await one.waitForTimeout(700);
+  await passes(one, 700);
   assert.equal(await kept(one), text, "nobody writes any more");
   // Each tab undoes its own edit.
   for (const [tab, edit] of [[one, "at 5s crash client-b"], [two, "at 6s crash client-a"]]) {
@@ -323,7 +323,10 @@ test("a tab that was hidden for a minute while playing goes on where it stopped"
     const real = globalThis.requestAnimationFrame.bind(globalThis);
     const state = { hidden: false, ahead: 0, waiting: [] };
     globalThis.shownMicros = () => 1e6 * parseFloat(document.querySelector(".timeline-head").textContent);
-    globalThis.hide = () => { state.hidden = true; };
+    globalThis.hide = () => new Promise((lastFrame) => {
+      state.hidden = true;
+      real(lastFrame);
+    });
     globalThis.comeBack = () => {
       state.hidden = false;
       state.ahead += 60_000;
@@ -339,22 +342,17 @@ test("a tab that was hidden for a minute while playing goes on where it stopped"
   await tool(tab, "Play the run").click();
   await tab.waitForFunction(() => globalThis.shownMicros() > 100_000);
   await tab.evaluate(() => globalThis.hide());
-  await tab.waitForTimeout(200);
+  await passes(tab, 200);
   const before = [await at(), await step(tab)];
-  await tab.waitForTimeout(300);
+  await passes(tab, 300);
   assert.deepEqual([await at(), await step(tab)], before, "nothing moves while it is hidden");
-  const moments = await tab.evaluate(() => new Promise((resolve) => {
-    const seen = [];
+  const next = await tab.evaluate(async (hiddenAt) => {
     globalThis.comeBack();
-    const look = () => {
-      seen.push(globalThis.shownMicros());
-      if (seen.length < 4) setTimeout(look, 40);
-      else resolve(seen);
-    };
-    setTimeout(look, 20);
-  }));
-  assert.ok(moments.at(-1) > before[0], `it goes on: ${moments}`);
-  assert.ok(moments.at(-1) - before[0] < 3_000_000, `it does not jump: ${before[0]} to ${moments}`);
+    for (let frame = 0; frame < 100 && globalThis.shownMicros() === hiddenAt; frame += 1) await new Promise(requestAnimationFrame);
+    return globalThis.shownMicros();
+  }, before[0]);
+  assert.ok(next > before[0], "it goes on");
+  assert.ok(next - before[0] < 3_000_000, `it does not jump: ${before[0]} to ${next}`);
   assert.equal(await hash(tab), run);
   await tab.keyboard.press("Space");
 }));
