@@ -25,8 +25,8 @@ impl State {
             return self.lesson.debate[point].runs.iter().any(|run| run.variant.text == *name);
         }
         if self.slide().content == Content::End {
-            // Outside the workbench, only the words can tell what happens in the learner's own run.
-            return self.workbench || self.exact_variant().is_some();
+            // Outside the workbench, the summary would hide another run on a phone.
+            return self.workbench;
         }
         self.deed().is_some_and(|deed| deed.goal.is_some())
             || self.deed_is_done()

@@ -293,3 +293,16 @@ fn an_invoice_number_is_no_money() {
     assert_eq!(amount(&deposit), "$7");
     assert_eq!(amount(&pressed_to(deposit, "card.2")), "7");
 }
+
+#[test]
+fn the_summary_gives_way_to_an_attack_that_equals_one_of_the_lessons_runs() {
+    let summary = pressed_to(newest("fencing-tokens"), "story.end");
+    for variant in 0..summary.lesson.variants.len() {
+        let edits = lockscope_state::own_edits(&summary.lesson, variant);
+        let watching = summary.after(Action::Edit(EditAction::Watch(variant, edits)));
+        assert!(watching.playback.playing && !watching.shows_slide(), "variant {variant}");
+        let back = watching.after(Action::Story(StoryAction::Resume));
+        assert!(back.shows_slide(), "variant {variant}");
+        assert_eq!(slide(&back), "story.end");
+    }
+}
