@@ -181,6 +181,16 @@ pub fn answer(search: &Search) -> String {
     }
 }
 
+/// The answer for a reader who may skip the bounds. A pass says whether kinds were left out.
+pub fn answer_with_kinds(search: &Search) -> String {
+    let (answer, allowed) = (answer(search), &search.brief.faults[..]);
+    match allowed {
+        _ if !search.has_passed() || allowed.len() >= Kind::all().count() => answer,
+        [one] => format!("{answer} The search tried only {}.", kind_name(one.kind)),
+        _ => format!("{answer} The search tried only the chosen kinds of faults."),
+    }
+}
+
 fn coverage(search: &Search) -> String {
     let part =
         format!("about {}% of the runs with {}", search.percent(), fault_count(search.faults));

@@ -20,13 +20,6 @@ pub fn allowed_faults(allowed: usize, all: usize) -> String {
     format!("Kinds of faults: {allowed} of {all}")
 }
 
-pub fn with_few_kinds(pass: &str, kinds: &[&str]) -> String {
-    match kinds {
-        [kind] => format!("{pass} The search tried only {kind}."),
-        _ => format!("{pass} The search tried only the chosen kinds of faults."),
-    }
-}
-
 pub fn more_failed_reads(count: usize) -> String {
     format!("Other faults that make a read fail: {count}")
 }

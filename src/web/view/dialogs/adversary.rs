@@ -157,14 +157,10 @@ fn form(run: &Run, choices: &UseStateHandle<Choices>) -> Html {
 /// The answer so far. A screen reader hears only its changes, and not the count of runs.
 fn status(progress: &Shared<SearchProgress>, search: &Search, again: Callback<()>) -> Html {
     let (is_running, pressed) = (progress.is_running(), progress.clone());
-    let kinds = Vec::from_iter(search.brief.faults.iter().map(|one| words::kind_name(one.kind)));
     let answer = match search.attacks.is_empty() {
         true if progress.has_failed.get() => strings::ADVERSARY_FAILED.into(),
         true if is_running => strings::ADVERSARY_SEARCHES.into(),
-        true if search.has_passed() && kinds.len() < Kind::all().count() => {
-            strings::with_few_kinds(&words::answer(search), &kinds)
-        }
-        _ => words::answer(search),
+        _ => words::answer_with_kinds(search),
     };
     let onclick = move |_| if is_running { pressed.stop() } else { again.emit(()) };
     html! {
