@@ -1,9 +1,9 @@
 //! Tests of the story: where playing stops, deeds, questions, and words that stay true.
 
-use lockscope::lesson::Lesson;
+use lockscope::lesson::{Lesson, Level};
 use lockscope::sim::Micros;
 use lockscope::ui::state::action::{
-    AnswerAction, EditAction, PageAction, PlaybackAction, PresentAction, StoryAction,
+    AnswerAction, EditAction, PageAction, PlaybackAction, PresentAction, StoryAction, TaskAction,
 };
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::main_button::MainEffect;
@@ -305,4 +305,13 @@ fn the_summary_gives_way_to_an_attack_that_equals_one_of_the_lessons_runs() {
         assert!(back.shows_slide(), "variant {variant}");
         assert_eq!(slide(&back), "story.end");
     }
+}
+
+#[test]
+fn a_task_leads_back_to_the_summary_and_its_run() {
+    let summary = pressed_to(newest("lease-expiration"), "story.end");
+    let task = summary.after(Action::Task(TaskAction::Level(Some(Level::Help))));
+    let back = task.after(Action::Task(TaskAction::Level(None)));
+    assert!(!task.shows_slide() && back.shows_slide());
+    assert_eq!((slide(&back), back.show.hash()), (slide(&summary), summary.show.hash()));
 }
