@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { PHONE, dialog, sideways, verdict } from "./lesson_page.mjs";
-import { below, page, running } from "./lib.mjs";
+import { below, page, painted, passes, running } from "./lib.mjs";
 import { openToday } from "./story.mjs";
 
 const button = (within, name) => within.getByRole("button", { name, exact: true });
@@ -87,4 +87,27 @@ test("clients share rows or a queue, and one gets a program of its own", page(as
   assert.match(await verdict(tab).innerText(), /^Safe/);
   assert.match(await program(tab, "A, C").inputValue(), /poll/);
   await tab.waitForURL(/produce\+7/);
+}));
+
+test("the last answer counts although the page has not drawn it yet", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/sandbox.html");
+  await button(tab, "My incident").click();
+  // On a slow device, one tap leaves the field and submits the form with no render in between.
+  await dialog(tab).getByLabel(/^3\./).evaluate((field) => {
+    field.value = "20";
+    field.dispatchEvent(new Event("change", { bubbles: true }));
+    field.form.requestSubmit();
+  });
+  await tab.getByText("Client A is paused for 30 s before its write.").first().waitFor();
+}));
+
+test("a typed answer stays when a phone's keyboard shrinks the page", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/sandbox.html", PHONE);
+  await button(tab, "My incident").tap();
+  const ttl = dialog(tab).getByLabel(/^3\./);
+  await ttl.fill("20");
+  await tab.setViewportSize({ width: 390, height: 500 });
+  await painted(tab);
+  await passes(tab, 500);
+  assert.equal(await ttl.inputValue(), "20");
 }));

@@ -9,14 +9,15 @@ use web_sys::KeyboardEvent;
 
 use super::dom::window;
 
-/// Flushes pending renders and effects before each key or pointer press.
+/// Flushes pending renders and effects before each key press, pointer press or submit.
 ///
 /// After a slow render, Yew yields to the browser before effects run. The URL is then stale, a
 /// rendered dialog is still closed, and key listeners hold the old state. Fast input must not
 /// observe this.
 pub fn flush_before_input() {
     let Some(window) = window() else { return };
-    for name in ["keydown", "pointerdown"] {
+    // One press can first change a field by leaving it, and then submit its form.
+    for name in ["keydown", "pointerdown", "submit"] {
         let hand = Closure::<dyn FnMut(web_sys::Event)>::new(|event: web_sys::Event| {
             // Skip the flush for auto-repeat, so that many repeats can share one render.
             if !event.dyn_ref::<KeyboardEvent>().is_some_and(KeyboardEvent::repeat) {

@@ -1,8 +1,8 @@
-//! Shared widgets: icons, buttons and a dropdown.
+//! Shared widgets: icons, buttons, fields and a dropdown.
 
 use lockscope_narrate::{Tone, isolated};
 use lockscope_state::strings;
-use web_sys::HtmlSelectElement;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// An icon of a button, 20 by 20.
@@ -110,6 +110,21 @@ pub fn Choice(props: &ChoiceProps) -> Html {
             </select>
         </label>
     }
+}
+
+/// The reference for a field that only a new `text` overwrites.
+///
+/// Yew restores `value` on every render, which erases what the learner is still typing. A field that
+/// needs only a first text uses `~defaultValue` instead.
+#[hook]
+pub fn use_field_text(text: String) -> NodeRef {
+    let field = use_node_ref();
+    use_effect_with((field.clone(), text), |(field, text)| {
+        if let Some(field) = field.cast::<HtmlInputElement>() {
+            field.set_value(text);
+        }
+    });
+    field
 }
 
 /// A switch with its label.

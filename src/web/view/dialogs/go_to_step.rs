@@ -34,7 +34,7 @@ pub fn go(state: &Shared<State>, to: &Dispatcher, on_close: Callback<()>) -> Htm
                         min="0"
                         max={all.to_string()}
                         step="1"
-                        value={step.to_string()}
+                        ~defaultValue={step.to_string()}
                         inputmode="numeric"
                     />
                 </label>

@@ -5,7 +5,7 @@ use lockscope_state::strings;
 use yew::prelude::*;
 
 use super::draft::Draft;
-use super::seconds_field::seconds_field;
+use super::seconds_field::SecondsField;
 use super::texts::Texts;
 use crate::view::editor::with_code;
 use crate::view::widgets::toggle;
@@ -49,7 +49,7 @@ fn client(draft: &Draft, texts: &Texts, index: usize) -> Html {
                 <h2>{ &name }</h2>
                 <label>
                     { strings::STARTS_AT }
-                    { seconds_field("0", client.start, start) }
+                    <SecondsField least="0" value={client.start} on_change={start} />
                     { "s" }
                 </label>
                 if index > 0 {

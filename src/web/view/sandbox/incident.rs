@@ -9,7 +9,7 @@ use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
 use super::panel::system_choice;
-use super::seconds_field::seconds_field;
+use super::seconds_field::SecondsField;
 use crate::browser::dispatch::StateProps;
 use crate::view::dialogs::frame::{Dialog, close};
 use crate::view::widgets::{Choice, toggle};
@@ -54,12 +54,12 @@ pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
                 { choice(strings::WHICH_JOB, &Job::ALL, strings::protected, job, on_job) }
                 <label class="stack">
                     { strings::WHICH_TTL }
-                    { seconds_field("1", ttl, on_ttl) }
+                    <SecondsField least="1" value={ttl} on_change={on_ttl} />
                 </label>
                 { toggle(strings::WAS_RENEWED, renews, on_renews) }
                 <label class="stack">
                     { strings::WHICH_WORK }
-                    { seconds_field("0.2", work, on_work) }
+                    <SecondsField least="0.2" value={work} on_change={on_work} />
                 </label>
                 { choice(strings::WHICH_TROUBLE, &Trouble::ALL, strings::trouble, trouble, on_trouble) }
                 <div role="alert">

@@ -7,9 +7,20 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::view::dialogs::frame::select_on_focus;
+use crate::view::widgets::use_field_text;
+
+#[derive(Properties, PartialEq)]
+pub struct SecondsProps {
+    pub least: &'static str,
+    pub value: Micros,
+    pub on_change: Callback<Micros>,
+}
 
 /// The field. The browser explains a value out of range. A label must surround the field.
-pub fn seconds_field(least: &'static str, value: Micros, on_change: Callback<Micros>) -> Html {
+#[component]
+pub fn SecondsField(props: &SecondsProps) -> Html {
+    let field = use_field_text(in_seconds(props.value));
+    let on_change = props.on_change.clone();
     let onchange = Callback::from(move |event: Event| {
         let field =
             event.target_dyn_into::<HtmlInputElement>().filter(HtmlInputElement::report_validity);
@@ -21,11 +32,11 @@ pub fn seconds_field(least: &'static str, value: Micros, on_change: Callback<Mic
         <input
             type="number"
             required=true
-            min={least}
+            min={props.least}
             max={in_seconds(LONGEST_STEP)}
             step="0.001"
             inputmode="decimal"
-            value={in_seconds(value)}
+            ref={field}
             onfocus={select_on_focus()}
             {onchange}
         />

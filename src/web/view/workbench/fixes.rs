@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::dialogs::frame::select_on_focus;
-use crate::view::widgets::toggle;
+use crate::view::widgets::{toggle, use_field_text};
 
 pub fn fixes(StateProps { state, to }: &StateProps) -> Html {
     let defences = state.defences();
@@ -72,14 +72,8 @@ pub fn switches(StateProps { state, to }: &StateProps) -> Html {
 
 #[component]
 fn Ttl(props: &StateProps) -> Html {
-    let (ttl, input) = (props.state.ttl(), use_node_ref());
-    // Only a new TTL overwrites the field, so that the learner can type while the run plays.
-    let field = input.clone();
-    use_effect_with(ttl, move |ttl| {
-        if let (Some(field), Some((_, ttl))) = (field.cast::<HtmlInputElement>(), ttl) {
-            field.set_value(&in_seconds(*ttl));
-        }
-    });
+    let ttl = props.state.ttl();
+    let input = use_field_text(ttl.map(|(_, ttl)| in_seconds(ttl)).unwrap_or_default());
     let Some((key, _)) = ttl else { return html! {} };
     let (to, field) = (props.to.clone(), input.clone());
     let onchange = Callback::from(move |_: Event| {

@@ -239,7 +239,7 @@ pub fn by_hand(props: &StateProps) -> Html {
                 max="999999"
                 step="1"
                 required=true
-                value="42"
+                ~defaultValue="42"
             />
             <button type="submit" class="plain">{ strings::SEND }</button>
         </form>
