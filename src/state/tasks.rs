@@ -8,7 +8,6 @@ use lockscope_lesson::{Assertion, Lesson, LessonTask, Level, NextLesson, SourceT
 
 use super::action::TaskAction;
 use super::playhead::Playhead;
-use super::script::Content;
 use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::strings;
@@ -67,12 +66,7 @@ fn start(lesson: &Lesson, task: &LessonTask) -> usize {
 /// Tasks.
 impl State {
     pub(super) fn reduce_task(&mut self, action: TaskAction) {
-        let came_from_summary = self.tasks.level.is_some() && self.slide().content == Content::End;
         match action {
-            // The lesson's first run would replace the summary, which offers the other tasks.
-            TaskAction::Level(None) if came_from_summary && !self.workbench => {
-                self.open_slide(self.story.slide);
-            }
             TaskAction::Level(level) => self.turn_to(level),
             TaskAction::Solve => self.solve(),
             TaskAction::Restart => self.start_task(self.tasks.level),

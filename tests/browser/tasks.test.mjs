@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, hash, openLesson, pressKeys } from "./lesson_page.mjs";
 import { focusIs, page, passes, shot } from "./lib.mjs";
-import { main, words } from "./story.mjs";
+import { main, openToday, words } from "./story.mjs";
 import { addEdits, inSight, openTools, showTools, tool, workbench } from "./workbench.mjs";
 
 const BREAK = "#/lesson/break-it";
@@ -43,6 +43,17 @@ test("a challenge is done on the cluster, is decided by the run, and survives a 
   assert.equal(await tab.getByRole("button", { name: "Back to the story" }).count(), 1);
   await main(tab).getByText("Back to the story").click();
   await card(tab).waitFor({ state: "detached" });
+}));
+
+test("an unsolved task leads back to the part that the learner left", page(async ({ open }) => {
+  const tab = await openToday(open, `${RACE}?edition=2&part=gap`);
+  const contents = tab.locator("button.progress");
+  const left = [await contents.innerText(), await hash(tab)];
+  await contents.click();
+  await button(tab.locator("#contents"), "Exercise").click();
+  await button(words(tab), "Back to the story").click();
+  await card(tab).waitFor({ state: "detached" });
+  assert.deepEqual([await contents.innerText(), await hash(tab)], left);
 }));
 
 test("help ticks each step as the run does it, and a shown solution is not one's own", page(async ({ open }) => {

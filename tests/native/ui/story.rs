@@ -311,7 +311,7 @@ fn the_summary_gives_way_to_an_attack_that_equals_one_of_the_lessons_runs() {
 fn a_task_leads_back_to_the_summary_and_its_run() {
     let summary = pressed_to(newest("lease-expiration"), "story.end");
     let task = summary.after(Action::Task(TaskAction::Level(Some(Level::Help))));
-    let back = task.after(Action::Task(TaskAction::Level(None)));
+    let back = task.after(Action::Story(StoryAction::Resume));
     assert!(!task.shows_slide() && back.shows_slide());
     assert_eq!((slide(&back), back.show.hash()), (slide(&summary), summary.show.hash()));
 }

@@ -191,7 +191,7 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
     });
     let to = props.to.clone();
     let leave = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Task(TaskAction::Level(None)));
+        to.dispatch(Action::Story(StoryAction::Resume));
         browser::focus_soon("main");
     });
     let open = !state.at_goal();
