@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, hash, openLesson, stage, step, verdict } from "./lesson_page.mjs";
-import { focusIs, page } from "./lib.mjs";
+import { focusIs, page, painted, passes } from "./lib.mjs";
 import { TODAY } from "./story.mjs";
 import { addEdits, editsOf, inSight, openTools, showTools, tool, workbench } from "./workbench.mjs";
 
@@ -150,6 +150,20 @@ test("the log follows a jump to a step", page(async ({ open }) => {
   await tab.keyboard.type("25\n");
   assert.match(await tab.locator(".event-number").innerText(), /^Step 25 of \d+$/);
   assert.ok(await inSight(tool(tab, /^Go to step 25/)));
+}));
+
+test("a typed token and a typed step stay through a redraw", page(async ({ open }) => {
+  const tab = await openTools(open, "#/lesson/fencing-tokens?event=40");
+  const staysTyped = async (field, height) => {
+    await field.fill("7");
+    await tab.setViewportSize({ width: 1280, height });
+    await painted(tab);
+    await passes(tab, 500);
+    assert.equal(await field.inputValue(), "7");
+  };
+  await staysTyped(tab.getByLabel("Send a token by hand"), 650);
+  await tool(tab, /Go to step…/).click();
+  await staysTyped(dialog(tab).getByRole("spinbutton"), 720);
 }));
 
 test("Share starts at the link, and saves the full picture in the page's colours", page(async ({ open }) => {
