@@ -171,8 +171,9 @@ fn to_draw(picture: &Picture) -> Element {
     )
 }
 
+/// The sandbox and scenario files state no duration.
 fn kicker(minutes: u32) -> String {
-    format!("Lockscope · {minutes} min")
+    if minutes == 0 { "Lockscope".into() } else { format!("Lockscope · {minutes} min") }
 }
 
 fn more_in_log(count: usize) -> String {
