@@ -62,6 +62,10 @@ async function startWebDriver(display, profile) {
     XDG_DATA_HOME: profile,
     // Xvfb has no graphics card, and OpenGL in software is slow.
     WEBKIT_DISABLE_COMPOSITING_MODE: "1",
+    // In WebKitGTK 2.50.6 on x86-64, a signal can corrupt the values of either WebAssembly interpreter.
+    // The page then crashes by chance. Without them, WebKit compiles each module at once.
+    JSC_useWasmIPInt: "false",
+    JSC_useWasmLLInt: "false",
   };
   const port = await freePort();
   const { stop } = await startProgram(findProgram(WEBDRIVER), ["--host=127.0.0.1", `--port=${port}`], { env, stdio: "ignore" });
