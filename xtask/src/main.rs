@@ -8,6 +8,7 @@ mod browsers;
 mod build;
 mod bundle;
 mod cargo_build;
+mod code_watch;
 mod failure;
 mod files;
 mod package;

@@ -10,8 +10,9 @@ use std::process::{Child, Stdio};
 use std::time::{Duration, Instant, SystemTime};
 use std::{fs, thread};
 
+use crate::code_watch::CodeWatch;
 use crate::failure::Failure;
-use crate::files::{self, about, modified};
+use crate::files::{about, modified};
 use crate::profile::Profile;
 use crate::workspace::{program, root, seconds};
 use crate::{bundle, cargo_build};
@@ -26,7 +27,7 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     let start = Instant::now();
     let Options { port, profile } = Options::parse(arguments)?;
     let port = free_port(port)?;
-    let mut code = code_stamps();
+    let mut code = CodeWatch::new(root());
     // The server comes first, because a lesson can be read without the simulation.
     let mut server = Server::start(&compile_server()?, port)?;
     let time = seconds(start.elapsed());
@@ -39,8 +40,7 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     loop {
         thread::sleep(LOOK_EVERY);
         server.check()?;
-        let now = code_stamps();
-        if std::mem::replace(&mut code, now) == code {
+        if !code.changed() {
             continue;
         }
         let start = Instant::now();
@@ -78,16 +78,6 @@ fn free_port(port: u16) -> Result<u16, String> {
     listener.and_then(|listener| listener.local_addr()).map(|address| address.port()).map_err(
         |error| format!("port {port} cannot be used: {error}. Choose another with `--port`."),
     )
-}
-
-/// Each file that the compiler reads, with the time of its last change.
-fn code_stamps() -> Vec<(PathBuf, Option<SystemTime>)> {
-    let is_code = |path: &PathBuf| {
-        path.extension().is_some_and(|end| ["rs", "toml", "js", "md"].iter().any(|e| end == *e))
-    };
-    let sources = files::list(&root().join("src")).unwrap_or_default().into_values();
-    let all = sources.filter(is_code).chain([root().join("Cargo.toml")]);
-    all.map(|path| (path.clone(), modified(&path))).collect()
 }
 
 fn compile_server() -> Result<PathBuf, String> {
