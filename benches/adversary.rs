@@ -1,67 +1,52 @@
-//! The adversary beside the plain grid, on one core. The scenario withstands both, so both search to
-//! the end.
+//! The time to the first attack on one core, beside plain random search, on planted attacks.
 
-#[path = "../tests/native/adversary/grid.rs"]
-mod grid;
+#[path = "../tests/native/adversary/planting/mod.rs"]
+mod planting;
+#[path = "../tests/native/support/random.rs"]
+mod support;
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
-use grid::Grid;
-use lockscope::run::Scenario;
-use lockscope_adversary::{Allowance, Attacker, Brief, Search, Target};
-use serde_json::json;
+use planting::{Dice, Plot, first_attack, plant};
+use support::seeds;
 
-const LONGEST_MS: u64 = 20_000;
+const THROWS: u32 = 2000;
+/// Random search needs luck, so its time is a mean over so many attacks.
+const HITS: u32 = 5;
 
-fn fenced_tellers() -> Scenario {
-    let program = [
-        "again:",
-        "acquire",
-        "read x",
-        "if not ok goto again",
-        "work 3s",
-        "write x = x + 10",
-        "if not ok goto again",
-        "release",
-    ];
-    let scenario = json!({
-        "system": "lease",
-        "until": "80s",
-        "cells": { "x": 0 },
-        "settings": { "lease.ttl": "10s", "resource.check": "token", "resource.reads": "token" },
-        "clients": {
-            "client-a": { "program": program },
-            "client-b": { "program": program, "start": "500ms" },
-        },
-    });
-    serde_json::from_value(scenario).expect("the scenario is right")
+fn timed(work: impl FnOnce()) -> Duration {
+    let begun = Instant::now();
+    work();
+    begun.elapsed()
 }
 
-fn compare(kinds: &[&str], step: u64) {
-    let target =
-        Target { scenario: fenced_tellers(), edits: Vec::new(), goals: vec!["harm".into()] };
-    let faults = Allowance::parse_list(&kinds.join(",")).expect("the kinds exist");
-    let brief = Brief {
-        longest_us: Some(LONGEST_MS * 1000),
-        ..Brief::new(vec![target], faults, kinds.len())
-    };
-    let begun = Instant::now();
-    let (attacker, mut search) =
-        (Attacker::new(&brief).expect("the brief is right"), Search::new(brief));
-    while let Some(job) = search.next_job() {
-        search.take(attacker.work(&job));
-    }
-    assert!(search.has_passed());
-    println!("{kinds:?}: the adversary takes {} runs and {:.3?}", search.runs(), begun.elapsed());
-    let (begun, mut runs) = (Instant::now(), 0);
-    assert_eq!(
-        Grid { step, longest: LONGEST_MS }.harm(&fenced_tellers(), &[], kinds, &mut runs),
-        None
-    );
-    println!("  a grid of {step} ms takes {runs} runs and {:.3?}", begun.elapsed());
+fn random_time(plot: &Plot, seed: u64) -> Duration {
+    let mut dice = Dice::new(plot, seed);
+    timed(|| (0..HITS).for_each(|_| drop(dice.first_hit(10 * THROWS)))) / HITS
+}
+
+fn print(title: &str, times: &[[Duration; 2]]) {
+    let [random, ordered] = [0, 1].map(|which| {
+        let mut own = Vec::from_iter(times.iter().map(|both| both[which]));
+        own.sort();
+        let mean = own.iter().sum::<Duration>() / own.len() as u32;
+        format!("median {:.1?}, mean {mean:.1?}", own[own.len() / 2])
+    });
+    println!("{title} ({}): the adversary {ordered}; random search {random}", times.len());
 }
 
 fn main() {
-    compare(&["pause"], 50);
-    compare(&["pause", "pause"], 1000);
+    let mut times = Vec::new();
+    for seed in seeds(900) {
+        let Some((plot, _)) = plant(seed, THROWS) else { continue };
+        let ordered = timed(|| {
+            if first_attack(&plot.brief()).attacks.is_empty() {
+                println!("The ordered search misses the attack of seed {seed}.");
+            }
+        });
+        times.push([random_time(&plot, seed), ordered]);
+    }
+    times.sort();
+    print("all planted attacks", &times);
+    print("the tenth that takes random search longest", &times[times.len() * 9 / 10..]);
 }

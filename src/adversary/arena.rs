@@ -7,7 +7,7 @@ use lockscope_core::sim::{Micros, ProcId, World};
 use lockscope_core::systems::{Locks, Registry};
 
 use crate::brief::{Brief, Target};
-use crate::faults::Permits;
+use crate::faults::{Kind, Permits};
 use crate::goal::{Goals, Hit, Referee};
 use crate::job::Work;
 use crate::strike::Strike;
@@ -15,15 +15,6 @@ use crate::trace::Trace;
 
 /// No fault outlasts a longer TTL by default, because the others would poll for too long.
 const LONGEST_TTL: Micros = Micros::from_secs(600);
-
-/// How closely places and lengths follow each other.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Grain {
-    /// For the only fault of a run.
-    Fine,
-    /// For each of several faults, whose numbers multiply.
-    Coarse,
-}
 
 pub(crate) struct Arena {
     pub compiled: Compiled,
@@ -37,8 +28,12 @@ pub(crate) struct Arena {
     pub ttl: Micros,
     /// Everything that was simulated since this was last taken.
     pub work: Cell<Work>,
+    pub permits: Permits,
+    /// The brief without its targets.
+    pub limits: Brief,
+    /// The conditions from this index on are only watched.
+    pub first_watched: usize,
     goals: Goals,
-    permits: [Permits; 2],
     /// False if a longer run meets a goal without any fault, such as a count of rounds.
     gives_overtime: bool,
 }
@@ -47,20 +42,16 @@ pub(crate) struct Arena {
 #[derive(Clone)]
 pub(crate) struct Fork {
     pub world: World<Locks>,
-    referee: Referee,
+    pub referee: Referee,
     pub strikes: Vec<Strike>,
 }
 
-/// The rest of a run, and the world at its end.
-pub(crate) type Traced = (Trace, World<Locks>);
-
 impl Arena {
-    /// Also returns the traced run without a fault.
-    pub fn new(brief: &Brief, target: &Target) -> Result<(Arena, Traced), String> {
+    pub fn new(brief: &Brief, target: &Target) -> Result<Arena, String> {
         let build = |edits: &[String]| compile(&target.scenario, edits, &Registry::standard());
         let mut compiled = build(&target.edits)
             .map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())?;
-        let goals = Goals::new(&target.goals, &mut compiled)?;
+        let goals = Goals::new(&[&target.goals[..], &target.watched].concat(), &mut compiled)?;
         let names = compiled.names.clone();
         let servers = Vec::from_iter(names.of_kind(NodeKind::Service));
         let id = |index: usize| &names.node(servers[index]).id;
@@ -75,28 +66,27 @@ impl Arena {
             longest: Micros::ZERO,
             ttl: Micros::ZERO,
             work: Cell::default(),
+            permits: Permits::new(&Vec::from_iter(brief.allowances().cloned()), &names)?,
+            limits: Brief { targets: Vec::new(), ..brief.clone() },
+            first_watched: target.goals.len(),
             goals,
-            permits: [
-                Permits::new(&[&brief.faults[..], &brief.alone].concat(), &names)?,
-                Permits::new(&brief.faults, &names)?,
-            ],
             gives_overtime: false,
             compiled,
         };
-        let traced = arena.trace(arena.start().world);
-        arena.learn_limits(brief, traced.0.longest_term);
-        Ok((arena, traced))
+        arena.learn_limits(arena.trace(arena.start().world).longest_term);
+        Ok(arena)
     }
 
-    fn learn_limits(&mut self, brief: &Brief, granted: Micros) {
+    fn learn_limits(&mut self, granted: Micros) {
         let (settings, until) = (&self.compiled.settings, self.compiled.plan.until);
         let set_ttl = settings.ttl_key().map(|key| settings.span(key)).unwrap_or_default();
         self.ttl = if granted == Micros::ZERO { set_ttl } else { granted };
         let past_ttl = self.ttl.min(LONGEST_TTL).plus(Micros(until.0 / 2));
-        self.longest = brief.longest_us.map_or(whole_seconds(until.max(past_ttl)), Micros);
+        self.longest = self.limits.longest_us.map_or(whole_seconds(until.max(past_ttl)), Micros);
         let mut longer = self.start();
         limit(&mut longer.world, until.plus(until).plus(self.longest));
-        self.gives_overtime = self.finish(longer).is_none() && self.work.get().cut_short == 0;
+        let is_safe = self.finish(longer).is_none_or(|hit| hit.goal >= self.first_watched);
+        self.gives_overtime = is_safe && self.work.get().cut_short == 0;
     }
 
     pub fn names(&self) -> &Names {
@@ -107,8 +97,26 @@ impl Arena {
         usize::from(node.0) < self.clients
     }
 
-    pub fn permits(&self, grain: Grain) -> &Permits {
-        &self.permits[grain as usize]
+    /// The greatest length of a fault of this kind, unless it must outlast a loop.
+    pub fn longest_of(&self, kind: Kind) -> Micros {
+        match self.limits.extra(kind).and_then(|extra| extra.longest_us) {
+            _ if !kind.has_length() => Micros::ZERO,
+            own => own.map_or(self.longest, Micros),
+        }
+    }
+
+    /// The strike at a place with its greatest length.
+    pub fn longest_at(&self, place: Strike) -> Strike {
+        Strike { length: self.longest_of(place.kind), ..place }
+    }
+
+    /// Whether a run with these strikes has room for one more of this kind.
+    pub fn has_room(&self, strikes: &[Strike], kind: Kind) -> bool {
+        let is_fault = |kind| self.limits.extra(kind).is_none();
+        match is_fault(kind) {
+            true => strikes.iter().filter(|s| is_fault(s.kind)).count() < self.limits.most_faults,
+            false => strikes.iter().all(|strike| strike.kind != kind),
+        }
     }
 
     pub fn start(&self) -> Fork {
@@ -136,26 +144,26 @@ impl Arena {
         whole_seconds(ends.max().filter(|_| self.gives_overtime).unwrap_or_default())
     }
 
-    /// A copy of a world that has not reached the last of these strikes, with that one planned too.
-    pub fn struck(&self, world: &World<Locks>, strikes: &[Strike]) -> World<Locks> {
-        let (mut world, mut plan) = (world.clone(), world.plan().clone());
-        self.compiled.extend(&mut plan, &self.edits(strikes));
-        plan.until = self.compiled.plan.until.plus(self.overtime(strikes)).min(LONGEST);
+    /// A copy of a run that has not reached these strikes, with them planned too.
+    pub fn with(&self, fork: &Fork, more: &[Strike]) -> Fork {
+        let strikes = [&fork.strikes[..], more].concat();
+        let (mut world, mut plan) = (fork.world.clone(), fork.world.plan().clone());
+        self.compiled.extend(&mut plan, &self.edits(&strikes));
+        plan.until = self.compiled.plan.until.plus(self.overtime(&strikes)).min(LONGEST);
         world.replan(plan);
-        world
-    }
-
-    pub fn with(&self, fork: &Fork, strike: Strike) -> Fork {
-        let strikes = [&fork.strikes[..], &[strike]].concat();
-        Fork { world: self.struck(&fork.world, &strikes), referee: fork.referee.clone(), strikes }
+        Fork { world, referee: fork.referee.clone(), strikes }
     }
 
     /// Runs to the end, and tests the goals.
     pub fn finish(&self, fork: Fork) -> Option<Hit> {
         let Fork { mut world, mut referee, strikes } = fork;
         self.counted(&mut world, |world| world.run(&mut referee));
+        // A program is not to blame for the polls that it makes during hours of waiting.
+        if referee.has_met_limit && strikes.iter().any(|strike| strike.length > self.longest) {
+            return None;
+        }
         let cut_short = referee.is_cut_short.into();
-        self.work.update(|work| work + Work { runs: 1, events: 0, cut_short });
+        self.work.update(|work| work + Work { runs: 1, cut_short, ..Work::default() });
         // A crash whose restart does not apply would be another kind of fault.
         let is_whole = world.used_edits()[self.compiled.edits.len()..].iter().all(Option::is_some);
         if !is_whole || referee.is_cut_short && !strikes.is_empty() {
@@ -164,10 +172,11 @@ impl Arena {
         self.goals.hit(&self.compiled, (&world, referee), &strikes)
     }
 
-    pub fn trace(&self, mut world: World<Locks>) -> Traced {
+    /// The steps in the rest of a run.
+    pub fn trace(&self, mut world: World<Locks>) -> Trace {
         let mut trace = Trace::default();
-        self.counted(&mut world, |world| trace.follow(world, Micros(u64::MAX)));
-        (trace, world)
+        self.counted(&mut world, |world| trace.follow(world, Micros(u64::MAX), None));
+        trace
     }
 
     /// Charges the budget for the events and the computing that `run` simulates.

@@ -3,12 +3,14 @@
 use lockscope_core::run::{Edit, EditForm, Scenario};
 use serde::{Deserialize, Serialize};
 
-use crate::faults::Allowance;
+use crate::faults::{Allowance, Kind};
 
 /// The most faults in one run.
 pub const MOST_FAULTS: usize = 3;
 /// The usual number of events after which a search gives a partial answer.
 pub const BUDGET: u64 = 2_000_000_000;
+/// The usual limit for the events of unreduced and random attacks. They take about a second.
+const MOST_SAMPLED: u64 = 4_000_000;
 
 /// Everything that decides the result of a search.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -17,16 +19,29 @@ pub struct Brief {
     pub targets: Vec<Target>,
     /// The faults that the adversary may combine.
     pub faults: Vec<Allowance>,
-    /// Further faults that it tries only as the single fault of a run.
-    pub alone: Vec<Allowance>,
+    /// Mishaps that can each happen once in a run, on top of its faults.
+    pub extras: Vec<Extra>,
     /// The most faults in one run.
     pub most_faults: usize,
     /// The longest pause, delay, cut or late start. By default it exceeds every TTL.
     pub longest_us: Option<u64>,
+    /// A single fault can also last longer than that, until a loop that counts its tries gives up.
+    pub outlasts_loops: bool,
     /// The most events to simulate. A program's computing counts as further events.
     pub budget: u64,
-    /// One attack is enough, so the search does not try the other kinds of single faults.
+    /// The most events for unreduced and random attacks. 0 leaves only the ordered search.
+    pub most_sampled: u64,
+    /// Any attack ends the search, whatever its kind and its [cause](crate::Cause).
     pub wants_one: bool,
+}
+
+/// An everyday mishap that does not count as a fault, such as a late start.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Extra {
+    /// Its kind and its nodes. No fault of the brief has that kind.
+    pub allowance: Allowance,
+    /// Its greatest length, if that is not the one of the faults.
+    pub longest_us: Option<u64>,
 }
 
 /// A scenario, and what counts as breaking it.
@@ -38,6 +53,15 @@ pub struct Target {
     pub edits: Vec<String>,
     /// Conditions on the end of a run. An attack makes one true, preferably the first.
     pub goals: Vec<String>,
+    /// Further conditions. The search reports a run that meets one, but that run is no attack.
+    pub watched: Vec<String>,
+}
+
+impl Target {
+    /// A target that watches nothing else.
+    pub fn new(scenario: Scenario, edits: Vec<String>, goals: Vec<String>) -> Target {
+        Target { scenario, edits, goals, watched: Vec::new() }
+    }
 }
 
 impl Brief {
@@ -46,12 +70,36 @@ impl Brief {
         Brief {
             targets,
             faults,
-            alone: Vec::new(),
+            extras: Vec::new(),
             most_faults,
             longest_us: None,
+            outlasts_loops: false,
             budget: BUDGET,
+            most_sampled: MOST_SAMPLED,
             wants_one: false,
         }
+    }
+
+    /// The faults, and then the extras.
+    pub fn allowances(&self) -> impl Iterator<Item = &Allowance> {
+        self.faults.iter().chain(self.extras.iter().map(|extra| &extra.allowance))
+    }
+
+    /// The extra of this kind.
+    pub fn extra(&self, kind: Kind) -> Option<&Extra> {
+        self.extras.iter().find(|extra| extra.allowance.kind == kind)
+    }
+
+    /// The most strikes that the ordered search combines. An extra meets each single fault there,
+    /// and several faults only in random attacks.
+    pub(crate) fn depth(&self) -> usize {
+        (self.most_faults + self.extras.len()).min(self.most_faults.max(2))
+    }
+
+    /// The events for unreduced and random attacks. Single faults are few, so they need fewer.
+    pub(crate) fn sampled_events(&self) -> u64 {
+        let events = self.most_sampled.min(self.budget / 10);
+        if self.depth() > 1 { events } else { events / 4 }
     }
 }
 

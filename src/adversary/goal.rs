@@ -5,13 +5,12 @@ use std::rc::Rc;
 use lockscope_core::judge::{Judge, Judgement, Testimony, Verdict};
 use lockscope_core::run::{Compiled, Names, event};
 use lockscope_core::sim::{
-    Event, EventId, Expr, Limit, LineError, MessageInfo, ProcId, Scanner, Sink, What, World,
-    instead,
+    Event, EventId, Expr, Limit, LineError, MessageInfo, Micros, ProcId, Scanner, Sink, Table,
+    What, World, instead,
 };
 use lockscope_core::systems::{Body, Locks};
 
 use crate::faults::Kind;
-use crate::job::Attack;
 use crate::strike::Strike;
 
 /// A goal that has a word of its own.
@@ -37,12 +36,33 @@ const GOALS: [(&str, NamedGoal); 7] = [
     ("unfinished", NamedGoal::Unfinished),
 ];
 
-impl Attack {
-    /// The goal that the run meets, if its only variable has a word of its own.
-    pub fn named_goal(&self) -> Option<NamedGoal> {
-        let [(name, _)] = &self.values[..] else { return None };
-        GOALS.iter().find(|goal| goal.0 == name).map(|goal| goal.1)
+impl NamedGoal {
+    /// The goal with this word.
+    pub fn of(word: &str) -> Option<NamedGoal> {
+        GOALS.iter().find(|goal| goal.0 == word).map(|goal| goal.1)
     }
+
+    /// The goal of a condition whose only variable has a word of its own.
+    pub(crate) fn among(values: &[(String, i64)]) -> Option<NamedGoal> {
+        let [(name, _)] = values else { return None };
+        NamedGoal::of(name)
+    }
+}
+
+/// The goal that stands for harm, an outage and missed work.
+pub const ANY_GOAL: &str = "any";
+
+/// The conditions of a goal as a user names it, the worst first.
+pub fn conditions_of(goal: &str, compiled: &Compiled) -> Vec<String> {
+    // A cell that is called `any` keeps its meaning.
+    if goal != ANY_GOAL || compiled.names.cells.iter().any(|cell| cell == goal) {
+        return vec![goal.into()];
+    }
+    let setup = &compiled.setup;
+    let has_data = setup.jobs || !setup.cells.is_empty();
+    // Without data, two holders are the only harm that a run can show.
+    let all = [("harm", has_data), ("overlap", !has_data), ("stall", true), ("missed", setup.jobs)];
+    all.iter().filter(|goal| goal.1).map(|goal| goal.0.into()).collect()
 }
 
 /// A number that a condition can name.
@@ -55,6 +75,8 @@ enum Variable {
     Data(usize),
     /// The living clients whose program has not ended, or only this one.
     Unfinished(Option<ProcId>),
+    /// The milliseconds from the end of the last fault until this client's program ends.
+    Took(ProcId),
     /// An index into the counters of events.
     Events(usize),
     Faults,
@@ -77,6 +99,8 @@ pub(crate) struct Goals {
 pub(crate) struct Hit {
     pub goal: usize,
     pub values: Vec<(String, i64)>,
+    /// The only harm is a critical section that made some of its writes.
+    pub is_only_torn: bool,
 }
 
 impl Goals {
@@ -113,7 +137,9 @@ impl Goals {
             judge: Judge::new(compiled.setup.clone()),
             counts: vec![0; self.counters.len()],
             counters: self.counters.clone(),
+            ends: Table::new(),
             heard: 0,
+            has_met_limit: false,
             is_cut_short: false,
         }
     }
@@ -125,7 +151,7 @@ impl Goals {
         (world, referee): (&World<Locks>, Referee),
         strikes: &[Strike],
     ) -> Option<Hit> {
-        let Referee { judge, counts, .. } = referee;
+        let Referee { judge, counts, ends, .. } = referee;
         let needs_verdict = |what| matches!(what, Variable::Verdict(_) | Variable::Figure(_));
         let judgement = if self.variables.iter().any(|variable| needs_verdict(variable.2)) {
             compiled.finish(judge, world)
@@ -141,6 +167,11 @@ impl Goals {
                 Variable::Data(index) => judgement.values[index],
                 Variable::Unfinished(None) => world.unfinished().len() as i64,
                 Variable::Unfinished(Some(client)) => world.unfinished().contains(&client).into(),
+                Variable::Took(client) => {
+                    let over = strikes.iter().map(|strike| strike.end(&compiled.names)).max();
+                    let end = ends.get(&client).copied().unwrap_or(world.now());
+                    signed(end.since(over.unwrap_or_default()).0 / 1000)
+                }
                 Variable::Events(index) => counts[index],
                 Variable::Faults => strikes.len() as i64,
                 Variable::LateStarts => {
@@ -153,11 +184,12 @@ impl Goals {
         Some(Hit {
             goal,
             values: own.map(|(place, text, _)| (text.clone(), values[*place])).collect(),
+            is_only_torn: judgement.verdict.torn_sections > 0 && judgement.verdict.corruption == 0,
         })
     }
 }
 
-fn uses(condition: &Expr, place: usize) -> bool {
+pub(crate) fn uses(condition: &Expr, place: usize) -> bool {
     let mut is_used = false;
     condition.places(&mut |other| is_used |= other == place);
     is_used
@@ -186,14 +218,15 @@ fn named_variables(names: &Names) -> Vec<(String, Variable)> {
     all
 }
 
-/// Parses `crashed(NODE)`, `unfinished(CLIENT)`, `events(KIND NODE)` or a measure of rows.
+/// Parses `crashed(NODE)`, `unfinished(CLIENT)`, `took_ms(CLIENT)`, `events(KIND NODE)` or a
+/// measure of rows.
 fn call(
     s: &mut Scanner<'_>,
     compiled: &mut Compiled,
     counters: &mut Vec<Counter>,
 ) -> Result<Variable, LineError> {
-    let Some(function) = ["crashed", "unfinished", "events"].into_iter().find(|f| s.accept(f))
-    else {
+    let functions = ["crashed", "unfinished", "took_ms", "events"];
+    let Some(function) = functions.into_iter().find(|f| s.accept(f)) else {
         return compiled.add_measure(s).map(Variable::Data);
     };
     let (names, mut kind) = (&compiled.names, "crash");
@@ -205,8 +238,10 @@ fn call(
     let ids = Vec::from_iter(names.nodes.iter().map(|node| node.id.as_str()));
     let node = ProcId(one_of(s, &ids, "node")? as u16);
     s.demand(")")?;
-    if function == "unfinished" {
-        return Ok(Variable::Unfinished(Some(node)));
+    match function {
+        "unfinished" => return Ok(Variable::Unfinished(Some(node))),
+        "took_ms" => return Ok(Variable::Took(node)),
+        _ => {}
     }
     Ok(Variable::Events(counters.iter().position(|c| *c == (kind, node)).unwrap_or_else(|| {
         counters.push((kind, node));
@@ -226,7 +261,7 @@ fn complaint(text: &str, error: &LineError) -> String {
     if text.chars().all(char::is_alphabetic) {
         return format!(
             "There is no goal `{text}`{}",
-            instead(text, "goals", GOALS.map(|goal| goal.0))
+            instead(text, "goals", [ANY_GOAL].into_iter().chain(GOALS.map(|goal| goal.0)))
         );
     }
     format!("The goal `{text}`, character {}: {}", error.at + 1, error.message)
@@ -238,24 +273,38 @@ pub(crate) struct Referee {
     judge: Judge,
     counters: Rc<[Counter]>,
     counts: Vec<i64>,
+    /// When each program has ended.
+    ends: Table<ProcId, Micros>,
     heard: u32,
     /// The run has reached the simulator's limit of events or of instructions.
+    pub has_met_limit: bool,
+    /// That limit leaves the run without a result. For a goal that asks about limits, a program
+    /// that uses up its instructions is a result.
     pub is_cut_short: bool,
+}
+
+impl Referee {
+    pub fn hear(&mut self, event: &Event<Testimony>) {
+        match event.what {
+            What::Limit(limit @ (Limit::Events | Limit::Budget)) => {
+                let is_asked = self.counters.iter().any(|counter| counter.0 == "limit");
+                self.has_met_limit = true;
+                self.is_cut_short = limit == Limit::Events || !is_asked;
+            }
+            What::End(0) => _ = self.ends.insert(event.node, event.at),
+            _ => {}
+        }
+        for ((kind, node), count) in self.counters.iter().zip(&mut self.counts) {
+            *count += i64::from(*node == event.node && *kind == event::kind(event));
+        }
+        self.judge.hear(EventId(self.heard), event);
+        self.heard += 1;
+    }
 }
 
 impl Sink<Locks> for Referee {
     fn event(&mut self, event: Event<Testimony>) {
-        self.is_cut_short |= match event.what {
-            What::Limit(Limit::Events) => true,
-            // For a goal that asks about limits, such a program is a finding.
-            What::Limit(Limit::Budget) => self.counters.iter().all(|counter| counter.0 != "limit"),
-            _ => false,
-        };
-        for ((kind, node), count) in self.counters.iter().zip(&mut self.counts) {
-            *count += i64::from(*node == event.node && *kind == event::kind(&event));
-        }
-        self.judge.hear(EventId(self.heard), &event);
-        self.heard += 1;
+        self.hear(&event);
     }
 
     fn message(&mut self, _: MessageInfo<Body>) {}

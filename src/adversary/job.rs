@@ -4,7 +4,11 @@ use std::ops::{Add, Range};
 
 use serde::{Deserialize, Serialize};
 
+use crate::cause::Cause;
+use crate::counted_loop::CountedLoop;
 use crate::faults::Kind;
+use crate::goal::NamedGoal;
+use crate::strike::{Grain, Strike};
 
 /// A small part of a search.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -16,38 +20,77 @@ pub struct Job {
     pub(crate) places: Range<usize>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) enum Task {
     /// Tries the run without a fault, and counts its places.
     Survey,
-    /// Tries one fault of this kind.
+    /// Tries one run at each place: the fault has its greatest length, or outlasts the lock.
+    Glance,
+    /// Tries one fault of this kind, with all lengths.
     Single(Kind),
-    /// Lists the openings.
-    Open,
-    /// Adds so many faults to an opening.
-    Combine(Opening, usize),
-    /// Repeats an opening's fault at two more nodes in the same instant, which outvotes five servers.
-    Repeat(Opening),
-}
-
-/// A first fault: the index of its coarse place, and its length.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) struct Opening {
-    pub place: usize,
-    pub length_us: u64,
+    /// Tries one fault that lasts until nothing new happens.
+    Outlast,
+    /// Lists the openings at the places of this grain.
+    Open(Grain),
+    /// Stands for the first pairs, which are known only after the jobs before it. It is never a job.
+    FirstPairs,
+    /// Repeats an opening's fault so many times, at its peers or at the next messages.
+    Repeat(Strike, usize),
+    /// Adds one fault to an opening. Both have their greatest length.
+    Pair(Strike),
+    /// Adds so many faults to an opening, the next one at a place of this grain.
+    Combine(Strike, usize, Grain),
+    /// Tries the places that the ordered search folds or merges. Each place of the job is a seed.
+    Unreduced,
+    /// Tries random faults. Each place of the job is a seed.
+    Random,
+    /// Makes an attack of these strikes.
+    Shrink(Vec<Strike>),
 }
 
 /// Further work that a job has found.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Lead {
     pub task: Task,
     pub places: usize,
-    /// The length of the run that has these places.
-    pub events: u32,
+    /// A guess at the events that one place takes.
+    pub cost: u64,
+}
+
+/// A first fault, and what its run offers to further ones.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct Opening {
+    pub strike: Strike,
+    /// The fault has no length, or its greatest.
+    pub is_longest: bool,
+    /// It or one of the faults after it has a length.
+    pub has_lengths: bool,
+    /// It is at a later repeat of a step.
+    pub is_repeat: bool,
+    /// The number of [coarse](Grain::Coarse) places after it, and of [repeats](Grain::Repeats).
+    pub places: [usize; 2],
+    /// The events of its run from the fault on.
+    pub events: u64,
+    /// A guess at the runs for one coarse place.
+    pub runs: u64,
     /// Openings with the same fingerprint give the same run.
     pub fingerprint: u64,
-    /// How many shapes of steps the run without a fault does not have.
-    pub novelty: usize,
+    /// How close its run comes to harm. The search begins with the highest.
+    pub promise: usize,
+}
+
+impl Lead {
+    pub fn new(task: Task, places: usize, cost: u64) -> Lead {
+        Lead { task, places, cost }
+    }
+}
+
+/// What makes one attack worth more than another.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct Rank {
+    pub cause: Cause,
+    /// An index into the target's goals, followed by its watched conditions.
+    pub goal: usize,
 }
 
 /// The result of a [`Job`].
@@ -55,11 +98,18 @@ pub(crate) struct Lead {
 pub struct Reply {
     pub(crate) number: u64,
     pub(crate) work: Work,
+    /// Strikes that meet a goal. Shrinking them is dear, so the search chooses among them first.
+    pub(crate) findings: Vec<(Rank, Vec<Strike>)>,
+    /// The result of [`Task::Shrink`].
     pub(crate) attack: Option<Attack>,
     pub(crate) leads: Vec<Lead>,
+    pub(crate) openings: Vec<Opening>,
     /// The opening of each place that changes the run most, with its novelty.
     pub(crate) samples: Vec<(usize, Attack)>,
     pub(crate) longest_us: u64,
+    /// The shortest time after which a fault of [`Task::Outlast`] met the simulator's limit.
+    pub(crate) outlasted_us: Option<u64>,
+    pub(crate) counted_loop: Option<CountedLoop>,
 }
 
 #[derive(Clone, Copy, Default, Debug, Serialize, Deserialize)]
@@ -95,6 +145,8 @@ pub struct Attack {
     pub goal: Option<usize>,
     /// The variables of that goal, with their values at the end.
     pub values: Vec<(String, i64)>,
+    /// Whose flaw the attack shows.
+    pub cause: Cause,
 }
 
 /// One fault of an attack. A crash with its restart has two edits, and so has a failover.
@@ -110,5 +162,10 @@ impl Attack {
     /// The kind of the first fault.
     pub fn kind(&self) -> Option<Kind> {
         self.faults.first().map(|fault| fault.kind)
+    }
+
+    /// The goal that the run meets, if its only variable has a word of its own.
+    pub fn named_goal(&self) -> Option<NamedGoal> {
+        NamedGoal::among(&self.values)
     }
 }

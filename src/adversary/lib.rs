@@ -5,26 +5,38 @@
 //! collects the replies. Each thread or worker has an [`Attacker`], which simulates the jobs.
 //!
 //! A *place* is where a fault can begin. A *strike* is a place with a length. An *opening* is a
-//! strike to which the search adds further ones.
+//! strike to which the search adds further ones. `explorer` has the ordered search, and `sampler`
+//! the unreduced and random attacks that check it before a pass.
 
+mod agenda;
 mod arena;
 mod attacker;
 mod brief;
+mod cause;
+mod counted_loop;
+mod explorer;
 mod faults;
+mod finding;
 mod goal;
 mod job;
 mod lengths;
 mod places;
+mod queue;
+mod sampler;
+mod schedule;
 mod search;
 mod shrink;
 mod strike;
+mod survey;
 mod threads;
 mod trace;
 
 pub use attacker::Attacker;
-pub use brief::{BUDGET, Brief, MOST_FAULTS, Target, without_faults};
+pub use brief::{BUDGET, Brief, Extra, MOST_FAULTS, Target, without_faults};
+pub use cause::{Cause, blind_writer, repeating_writer};
+pub use counted_loop::CountedLoop;
 pub use faults::{Allowance, Kind, Scope};
-pub use goal::NamedGoal;
+pub use goal::{ANY_GOAL, NamedGoal, conditions_of};
 pub use job::{Attack, AttackFault, Job, Reply};
 pub use search::Search;
 pub use threads::search_on_all_cores;

@@ -3,35 +3,40 @@
 
 use lockscope_core::sim::{Micros, ProcId, Trigger};
 
-use crate::arena::{Arena, Grain, Traced};
+use crate::arena::Arena;
 use crate::faults::Kind;
-use crate::strike::{Aim, Strike};
-use crate::trace::{Bearing, Step, Trace};
+use crate::schedule::Probe;
+use crate::strike::{Aim, Grain, Strike};
+use crate::trace::{Bearing, Sent, Step, Trace};
 
 /// By then, a server's reply has had its effects, and its replicas have the change.
 const SETTLED: Micros = Micros::from_millis(250);
 const DEATHS: [Kind; 4] = [Kind::Crash, Kind::Kill, Kind::Restart, Kind::PowerOff];
 const JUMPS: [Kind; 2] = [Kind::ClockForward, Kind::ClockBack];
 
-/// The places in a traced run, in the order of time. None precedes the last of the `earlier` strikes.
-pub(crate) fn places(
-    arena: &Arena,
-    (trace, ended): &Traced,
-    earlier: &[Strike],
-    grain: Grain,
-) -> Vec<Strike> {
+/// The places that are still to come in a probe, in the order of time.
+///
+/// A probe begins at its last strike, but an earlier step can have places after that. When three
+/// servers grant a lock in one instant, a clock jump at the first must not hide the other two. So
+/// `known` has the places from which the last strike was chosen.
+pub(crate) fn places(arena: &Arena, probe: &Probe, known: &[Strike], grain: Grain) -> Vec<Strike> {
+    let Probe { trace, ended, since, .. } = probe;
+    let earlier = &ended.strikes;
     let last = earlier.split_last().filter(|(last, _)| !last.is_timed());
-    let struck = last.and_then(|(_, others)| ended.used_edits()[arena.edits(others).len()]);
+    let struck = last.and_then(|(_, others)| ended.world.used_edits()[arena.edits(others).len()]);
     let fail_over = earlier.iter().rfind(|strike| strike.kind == Kind::FailOver);
     let primary = fail_over.and_then(Strike::peer).or(arena.servers.first().copied());
     let mut finder = Finder { arena, trace, grain, primary, found: Vec::new() };
-    let is_fine = grain == Grain::Fine;
-    for index in trace.folded(if is_fine { 3 } else { 1 }, is_fine, arena.clients) {
+    let reach = SETTLED.plus(arena.compiled.plan.jitter);
+    let coming = trace.during(*since..Micros(u64::MAX));
+    let is_first_look = grain != Grain::Repeats;
+    let recent = trace.during(since.since(reach)..*since).filter(|_| is_first_look);
+    for index in recent.chain(trace.folded(coming, grain, arena.clients)) {
         let step = &trace.steps[index];
         // A fault earlier in the same instant would move the instruction or message of the last one.
         let is_later = |event: u32| struck.is_none_or(|struck| event > struck.0);
         for sent in trace.sends_of(step).iter().filter(|sent| is_later(sent.event)) {
-            finder.at_message(step, sent.to, sent.number);
+            finder.at_message(step, sent);
         }
         if arena.is_client(step.node) {
             finder.at_client(index, is_later(step.event));
@@ -39,21 +44,30 @@ pub(crate) fn places(
             finder.at_server(step);
         }
     }
-    // A cut can hold a late message for longer still.
-    if let Some(&Strike { kind: Kind::Delay, at, node, aim: Aim::Message(to, _), length }) =
-        earlier.last()
-    {
-        finder.add(&[Kind::Cut], node.min(to), Aim::Peer(node.max(to)), at.plus(length));
+    if let Some(last) = earlier.last().filter(|_| is_first_look) {
+        let lies_ahead = |place: &&Strike| {
+            let is_possible = place.kind != Kind::FailOver || Some(place.node) == primary;
+            place.is_timed() && place.at <= last.at.plus(reach) && is_possible
+        };
+        finder.found.extend(known.iter().filter(lies_ahead));
+        // A cut can hold a late message for longer still.
+        if let Strike { kind: Kind::Delay, at, node, aim: Aim::Message(to, ..), length } = *last {
+            finder.add(&[Kind::Cut], node.min(to), Aim::Peer(node.max(to)), at.plus(length));
+        }
     }
     let mut found = finder.found;
     let is_after = |place: &Strike| {
         earlier.last().is_none_or(|last| match (last.is_timed(), place.is_timed()) {
-            (true, true) => *place > *last,
+            (true, true) => *place > Strike { length: Micros::ZERO, ..*last },
             (false, true) => place.at > last.at,
             (_, false) => true,
         })
     };
-    found.retain(|place| place.at <= ended.now() && is_after(place));
+    found.retain(|place| {
+        (*since..=ended.world.now()).contains(&place.at)
+            && is_after(place)
+            && arena.has_room(earlier, place.kind)
+    });
     found.sort_unstable();
     found.dedup();
     found
@@ -68,13 +82,25 @@ struct Finder<'a> {
 }
 
 impl Finder<'_> {
+    fn is_fine(&self) -> bool {
+        matches!(self.grain, Grain::Fine | Grain::Unreduced)
+    }
+
     fn add(&mut self, kinds: &[Kind], node: ProcId, aim: Aim, at: Micros) {
-        let permits = self.arena.permits(self.grain);
-        for &kind in kinds {
+        let permits = &self.arena.permits;
+        // A client that dies in a later round of a loop leaves the same behind. A fault that can
+        // last for the whole run reaches every round from the first.
+        let is_client = self.arena.is_client(node);
+        let is_endless = self.arena.longest >= self.arena.compiled.plan.until;
+        let differs = |kind: &&Kind| match kind.has_length() {
+            true => !is_endless,
+            false => !(is_client && DEATHS.contains(kind)),
+        };
+        for &kind in kinds.iter().filter(|kind| self.grain != Grain::Repeats || differs(kind)) {
             let is_allowed = match aim {
                 Aim::Task(_) => permits.tasks,
                 _ if permits.has(kind, node) => true,
-                Aim::Message(peer, _) | Aim::Peer(peer) => {
+                Aim::Message(peer, ..) | Aim::Peer(peer) => {
                     kind != Kind::FailOver && permits.has(kind, peer)
                 }
                 Aim::Servers => self.arena.servers.iter().all(|server| permits.has(kind, *server)),
@@ -90,11 +116,20 @@ impl Finder<'_> {
         }
     }
 
-    fn at_message(&mut self, step: &Step, to: ProcId, number: u32) {
+    fn at_message(&mut self, step: &Step, &Sent { to, number, conn, .. }: &Sent) {
         let (arena, from) = (self.arena, step.node);
-        self.add(&[Kind::Drop, Kind::Delay], from, Aim::Message(to, number), step.at);
+        self.add(&[Kind::Drop, Kind::Delay], from, Aim::Message(to, number, conn), step.at);
         let in_flight = step.at.plus(arena.tick.min(arena.latency));
         self.add(&[Kind::Cut], from.min(to), Aim::Peer(from.max(to)), in_flight);
+        // A link that has gone quiet can still be cut, and a session then ends unnoticed.
+        if self.is_fine() && arena.is_client(to) && arena.servers.contains(&from) {
+            let arrived = in_flight.plus(arena.latency).plus(arena.compiled.plan.jitter);
+            let soon = self.trace.during(step.at..arrived.plus(SETTLED));
+            let mut own = self.trace.steps[soon].iter().filter(|next| next.node == to);
+            if !own.any(|next| self.trace.sends_of(next).iter().any(|sent| sent.to == from)) {
+                self.add(&[Kind::Cut], to, Aim::Peer(from), arrived);
+            }
+        }
         for (node, other) in [(from, to), (to, from)] {
             let others = arena.servers.iter().filter(|server| **server != node).count();
             if others > 1 && arena.servers.contains(&other) {
@@ -104,17 +139,18 @@ impl Finder<'_> {
     }
 
     fn at_client(&mut self, index: usize, with_instructions: bool) {
-        let (trace, is_fine) = (self.trace, self.grain == Grain::Fine);
+        let (trace, is_fine) = (self.trace, self.is_fine());
         let step @ &Step { at, node, .. } = &trace.steps[index];
         let (plan, after) =
             (&self.arena.compiled.plan.procs[usize::from(node.0)], at.plus(self.arena.tick));
         let next = trace.steps[index + 1..].iter().find(|next| next.node == node);
         let only_waits = step.sends.is_empty() && next.is_some_and(|n| !n.executions.is_empty());
-        for &(_, word, number) in trace.executions_of(step).iter().filter(|_| with_instructions) {
-            self.add(&DEATHS, node, Aim::Before(word, number), at);
+        for execution in trace.executions_of(step).iter().filter(|_| with_instructions) {
+            let aim = Aim::before(self.arena.names(), execution);
+            self.add(&DEATHS, node, aim, at);
             // A pause before a quiet wait is like a pause before the next instruction.
             if is_fine || !only_waits {
-                self.add(&[Kind::Pause], node, Aim::Before(word, number), at);
+                self.add(&[Kind::Pause], node, aim, at);
             }
         }
         if at == plan.start {
@@ -141,7 +177,7 @@ impl Finder<'_> {
 
     fn at_server(&mut self, step: &Step) {
         let (arena, &Step { at, node, .. }) = (self.arena, step);
-        let is_fine = self.grain == Grain::Fine;
+        let is_fine = self.is_fine();
         if !is_fine && step.bearing < Bearing::Direct {
             return;
         }

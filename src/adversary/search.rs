@@ -1,84 +1,89 @@
-//! Divides a search into jobs, and collects their replies.
-//!
-//! The search takes replies in the order of their jobs. So its result does not depend on the number
-//! or the speed of the attackers.
+//! A search: which work comes next, what it has found, and when it ends.
 
 use std::cmp::Reverse;
-use std::collections::VecDeque;
 
 use lockscope_core::run::{Run, compile};
-use lockscope_core::sim::{Micros, Set, sort_by_key};
+use lockscope_core::sim::{Micros, sort_by_key};
 use lockscope_core::systems::Registry;
 
+use crate::agenda::Agenda;
 use crate::brief::Brief;
+use crate::cause::Cause;
+use crate::counted_loop::CountedLoop;
 use crate::faults::Kind;
-use crate::job::{Attack, Job, Lead, Reply, Task, Work};
+use crate::job::{Attack, Job, Lead, Rank, Reply, Task, Work};
+use crate::queue::Queue;
 
-/// A job's places times the events of one run. Such a job takes some milliseconds.
-const JOB_SIZE: usize = 10_000;
-/// A fine place has about so many times the lengths of a coarse one.
-const FINE_COST: usize = 10;
-/// The most jobs whose replies the search has not taken.
-const MOST_OPEN: usize = 256;
 const MOST_SAMPLES: usize = 3;
+/// Once an attack is known, several faults get so many events to show a flaw of the program's own.
+const FURTHER_EVENTS: u64 = 10_000_000;
 
 /// A search before, during or after its work. It tries no fault, then one, then more, and ends with
-/// the first number that meets a goal.
+/// the first number that shows a flaw of the program's [own](Cause::Own).
 pub struct Search {
     /// What was asked.
     pub brief: Brief,
-    /// The attacks so far, the best first. With a single fault, there is one for each kind that works.
+    /// The attacks so far, the best first. With a single fault, there is one for each kind and cause.
     pub attacks: Vec<Attack>,
+    /// The first run that meets one of the target's [watched](crate::Target::watched) conditions.
+    pub noticed: Option<Attack>,
     /// The number of faults that the search is trying, or tried last.
     pub faults: usize,
     /// The kinds that have a place in a run without faults.
     pub applicable: Vec<Kind>,
-    /// The longest fault.
+    /// The longest fault, unless it must outlast a loop.
     pub longest: Micros,
+    /// How long a fault can outlast a loop before some run meets the simulator's limit.
+    pub outlasted: Option<Micros>,
+    /// A loop that no fault has outlasted.
+    pub counted_loop: Option<CountedLoop>,
+    /// The search for a flaw of the program's own ended after this percentage of its present work.
+    pub gave_up_at: Option<u64>,
     work: Work,
+    sampled_runs: u64,
     samples: Vec<(usize, Attack)>,
-    /// The work for this number of faults, each with its target.
-    waiting: VecDeque<(usize, Lead)>,
-    /// The first place of the front lead that no job has.
-    next_place: usize,
-    /// The jobs that are handed out, each with its weight.
-    open: VecDeque<(Job, u64, Option<Reply>)>,
-    next_number: u64,
-    /// The work for the next number of faults.
-    leads: Vec<(usize, Lead)>,
-    fingerprints: Set<(usize, u64)>,
-    /// The weight of the finished jobs, and of all jobs, for this number of faults.
-    progress: (u64, u64),
+    agenda: Agenda,
+    queue: Queue,
     /// The events that fewer faults took.
     events_before: u64,
+    /// The events that several faults have taken since the first attack.
+    further_events: u64,
 }
 
 impl Search {
     /// A search that has tried nothing.
     pub fn new(brief: Brief) -> Search {
-        let survey = Lead { task: Task::Survey, places: 1, events: 1, fingerprint: 0, novelty: 0 };
+        let mut queue = Queue::default();
+        let survey = |target| (target, Lead::new(Task::Survey, 1, 1));
+        queue.fill((0..brief.targets.len()).map(survey).collect());
         Search {
+            brief,
             attacks: Vec::new(),
+            noticed: None,
             faults: 0,
             applicable: Vec::new(),
             longest: Micros::ZERO,
+            outlasted: None,
+            counted_loop: None,
+            gave_up_at: None,
             work: Work::default(),
+            sampled_runs: 0,
             samples: Vec::new(),
-            waiting: (0..brief.targets.len()).map(|target| (target, survey)).collect(),
-            next_place: 0,
-            open: VecDeque::new(),
-            next_number: 0,
-            leads: Vec::new(),
-            fingerprints: Set::new(),
-            progress: (0, brief.targets.len() as u64),
+            agenda: Agenda::default(),
+            queue,
             events_before: 0,
-            brief,
+            further_events: 0,
         }
     }
 
     /// The runs that were judged.
     pub fn runs(&self) -> u64 {
         self.work.runs
+    }
+
+    /// How many of those runs were unreduced or random.
+    pub fn sampled_runs(&self) -> u64 {
+        self.sampled_runs
     }
 
     /// The events that were simulated.
@@ -98,32 +103,39 @@ impl Search {
 
     /// Whether nothing is left to try.
     pub fn is_complete(&self) -> bool {
-        self.waiting.is_empty() && self.open.is_empty()
+        self.queue.is_empty()
     }
 
     /// Whether the search is complete, or has used its budget.
     pub fn is_over(&self) -> bool {
-        self.is_complete() || self.work.events > self.brief.budget
+        self.is_complete() || self.work.events > self.brief.budget && !self.queue.is_shrinking()
     }
 
     /// Whether the scenario has withstood everything that the brief allows.
     pub fn has_passed(&self) -> bool {
-        self.is_complete() && self.attacks.is_empty() && self.work.cut_short == 0
+        let has_seen_all = self.work.cut_short == 0 && self.counted_loop.is_none();
+        self.is_complete() && self.attacks.is_empty() && has_seen_all
+    }
+
+    /// Whether an attack shows a flaw that a correct lock does not have.
+    pub fn has_own_flaw(&self) -> bool {
+        self.attacks.first().is_some_and(|best| best.cause == Cause::Own)
     }
 
     /// An estimate of the finished part of this number of faults.
     pub fn percent(&self) -> u64 {
-        (self.progress.0 * 100).checked_div(self.progress.1).unwrap_or(100)
+        let (done, all) = self.queue.progress();
+        let ordered = share(100, done, all);
+        if all == 0 { 100 } else { ordered.max(share(100, self.further_events, FURTHER_EVENTS)) }
     }
 
     /// An estimate of the time left for this number of faults, in the unit of the time so far.
     pub fn time_left(&self, spent: u64) -> u64 {
-        let share = |whole: u64, part: u64, of: u64| {
-            let exact = u128::from(whole) * u128::from(part) / u128::from(of.max(1));
-            u64::try_from(exact).unwrap_or(u64::MAX)
-        };
-        let ((done, all), events) = (self.progress, self.work.events);
-        let left = share((events - self.events_before).max(1), all - done, done);
+        let ((done, all), events) = (self.queue.progress(), self.work.events);
+        let mut left = share((events - self.events_before).max(1), all - done, done);
+        if self.further_events > 0 {
+            left = left.min(FURTHER_EVENTS.saturating_sub(self.further_events));
+        }
         share(spent, left.min(self.brief.budget.saturating_sub(events)), events)
     }
 
@@ -135,139 +147,128 @@ impl Search {
 
     /// `None` until further replies have come, and when the search is over.
     pub fn next_job(&mut self) -> Option<Job> {
-        if self.is_over() || self.open.len() >= MOST_OPEN {
-            return None;
-        }
-        let (target, lead) = *self.waiting.front()?;
-        let size = match lead.task {
-            Task::Combine(_, 1) => JOB_SIZE / (lead.events as usize).max(1),
-            Task::Single(_) | Task::Open => JOB_SIZE / FINE_COST / (lead.events as usize).max(1),
-            _ => 1,
-        };
-        let places = self.next_place..lead.places.min(self.next_place + size.max(1));
-        self.next_place = places.end % lead.places;
-        if self.next_place == 0 {
-            self.waiting.pop_front();
-        }
-        let weight = places.len() as u64 * weight_of_place(&lead);
-        let job = Job { number: self.next_number, target, task: lead.task, places };
-        self.next_number += 1;
-        self.open.push_back((job.clone(), weight, None));
-        Some(job)
+        if self.is_over() { None } else { self.queue.next_job() }
     }
 
     /// Takes the reply to any job, also to one that has become needless.
     pub fn take(&mut self, reply: Reply) {
-        if let Some(open) = self.open.iter_mut().find(|open| open.0.number == reply.number) {
-            open.2 = Some(reply);
-        }
+        self.queue.store(reply);
         while !self.is_over()
-            && let Some(reply) = self.open.front_mut().and_then(|open| open.2.take())
+            && let Some((job, reply)) = self.queue.next_reply()
         {
             self.work = self.work + reply.work;
-            // The job may have ended early, so it stays open.
-            if self.is_over() && reply.attack.is_none() {
+            // The end of the budget may have ended the job early, so it stays open.
+            if !self.is_over() {
+                self.queue.finish();
+            }
+            self.count(&job, reply);
+            if self.further_events > FURTHER_EVENTS && !self.queue.is_shrinking() {
+                let (done, all) = self.queue.progress();
+                self.gave_up_at = (done < all).then(|| share(100, done, all));
+                self.queue.retain(|_, _| false);
                 return;
             }
-            let Some((job, weight, _)) = self.open.pop_front() else { return };
-            self.progress.0 += weight;
-            self.count(&job, reply);
-            while self.is_complete()
-                && self.attacks.is_empty()
-                && self.faults < self.brief.most_faults
-            {
-                self.add_a_fault();
+            self.plan();
+        }
+    }
+
+    /// Gives the queue the work that has become due.
+    fn plan(&mut self) {
+        loop {
+            let wants_pairs = self.brief.depth() > 1 && self.attacks.is_empty();
+            let agenda = &mut self.agenda;
+            self.queue.add_first_pairs(|| if wants_pairs { agenda.first_pairs() } else { vec![] });
+            if !self.is_complete() || self.has_own_flaw() || self.faults == self.brief.depth() {
+                return;
             }
+            self.faults += 1;
+            self.events_before = self.work.events;
+            self.queue.fill(self.agenda.work(&self.brief, self.faults));
         }
     }
 
     fn count(&mut self, job: &Job, reply: Reply) {
         self.longest = self.longest.max(Micros(reply.longest_us));
+        self.outlasted = self.outlasted.into_iter().chain(reply.outlasted_us.map(Micros)).min();
+        self.counted_loop = self.counted_loop.or(reply.counted_loop);
+        if matches!(job.task, Task::Unreduced | Task::Random) {
+            self.sampled_runs += reply.work.runs;
+        }
+        if self.faults > 1 && !self.attacks.is_empty() {
+            self.further_events += reply.work.events;
+        }
         for lead in reply.leads.into_iter().filter(|lead| lead.places > 0) {
             if let Task::Single(kind) = lead.task {
                 self.applicable.push(kind);
             }
-            if job.task == Task::Survey || self.fingerprints.insert((job.target, lead.fingerprint))
-            {
-                self.leads.push((job.target, lead));
-            }
+            self.agenda.singles.push((job.target, lead));
         }
+        reply.openings.into_iter().for_each(|one| self.agenda.add_opening(job.target, one));
         self.samples.extend(reply.samples);
         sort_by_key(&mut self.samples, |(novelty, attack)| (attack.target, Reverse(*novelty)));
         // Samples with the same novelty are mostly the same story.
         self.samples.dedup_by_key(|sample| sample.0);
         self.samples.truncate(MOST_SAMPLES);
-        if let Some(attack) = reply.attack {
-            self.add_attack(job, attack);
-        }
-    }
-
-    fn add_attack(&mut self, found_by: &Job, attack: Attack) {
-        let goal = attack.goal;
-        let wants_one = self.brief.wants_one;
-        let is_needed = |target, task| {
-            let may_improve = task == found_by.task && goal > Some(0);
-            matches!(task, Task::Single(_))
-                && match wants_one {
-                    true => may_improve && target == found_by.target,
-                    false => may_improve || task != found_by.task,
-                }
-        };
-        if self.waiting.front().is_some_and(|front| !is_needed(front.0, front.1.task)) {
-            self.next_place = 0;
-        }
-        self.waiting.retain(|waiting| is_needed(waiting.0, waiting.1.task));
-        self.open.retain(|open| is_needed(open.0.target, open.0.task));
-        self.weigh();
-        self.attacks.retain(|other| other.kind() != attack.kind() || other.goal <= goal);
-        if self.attacks.iter().all(|other| other.kind() != attack.kind()) {
-            self.attacks.push(attack);
-        }
-        sort_by_key(&mut self.attacks, |attack| (attack.goal, attack.kind()));
-    }
-
-    fn add_a_fault(&mut self) {
-        self.faults += 1;
-        // What disturbs most comes first, so that a stopped search has tried it.
-        sort_by_key(&mut self.leads, |(target, lead)| {
-            (
-                lead.task == Task::Open,
-                lead.task == Task::Single(Kind::LateStart),
-                *target,
-                Reverse(lead.novelty),
-            )
-        });
-        let mut repeats = Vec::new();
-        for &(target, mut lead) in &self.leads {
-            if let (Task::Combine(opening, _), 3) = (lead.task, self.faults) {
-                repeats.push((target, Lead { task: Task::Repeat(opening), places: 1, ..lead }));
-                lead.task = Task::Combine(opening, 2);
+        for (rank, strikes) in reply.findings.into_iter().rev() {
+            if self.is_news(job.target, rank, &Vec::from_iter(strikes.iter().map(|s| s.kind))) {
+                self.queue.push_front(job.target, Task::Shrink(strikes));
             }
-            self.waiting.push_back((target, lead));
         }
-        repeats.into_iter().rev().for_each(|repeat| self.waiting.push_front(repeat));
-        self.leads.retain(|(_, lead)| matches!(lead.task, Task::Combine(..)));
-        (self.progress.0, self.events_before) = (0, self.work.events);
-        self.weigh();
+        reply.attack.into_iter().for_each(|attack| self.add_attack(attack));
     }
 
-    fn weigh(&mut self) {
-        let waiting =
-            self.waiting.iter().map(|(_, lead)| lead.places as u64 * weight_of_place(lead));
-        let open = self.open.iter().map(|open| open.1);
-        let front = self.waiting.front().map_or(0, |front| weight_of_place(&front.1));
-        self.progress.1 =
-            self.progress.0 + waiting.chain(open).sum::<u64>() - self.next_place as u64 * front;
+    /// Whether an attack with faults of these kinds says something that no known one does.
+    fn is_news(&self, target: usize, rank: Rank, kinds: &[Kind]) -> bool {
+        if rank.goal >= self.brief.targets[target].goals.len() {
+            return self.noticed.is_none() && rank.cause == Cause::Own;
+        }
+        let covers = |known: &Attack| match kinds {
+            _ if kinds.len() < known.faults.len() && rank.cause <= known.cause => false,
+            _ if self.brief.wants_one => known.goal <= Some(rank.goal) || kinds.len() > 1,
+            [] | [_] => {
+                (known.kind(), known.cause) == (kinds.first().copied(), rank.cause)
+                    && known.goal <= Some(rank.goal)
+            }
+            _ => known.cause <= rank.cause,
+        };
+        !self.attacks.iter().any(covers)
+    }
+
+    fn add_attack(&mut self, attack: Attack) {
+        let (cause, goal) = (attack.cause, attack.goal.unwrap_or_default());
+        let kinds = Vec::from_iter(attack.faults.iter().map(|fault| fault.kind));
+        if !self.is_news(attack.target, Rank { cause, goal }, &kinds) {
+            return;
+        }
+        if goal >= self.brief.targets[attack.target].goals.len() {
+            self.noticed = Some(attack);
+            return;
+        }
+        let wants_one = self.brief.wants_one;
+        if cause == Cause::Own {
+            self.queue.retain(|target, task| match *task {
+                Task::Shrink(_) => true,
+                // A pair from before the last single faults is the fewest only if they all fail.
+                Task::Single(_) | Task::Outlast if kinds.len() > 1 => true,
+                // Another place may meet an earlier goal.
+                Task::Single(kind) if kinds == [kind] => goal > 0 && target == attack.target,
+                Task::Single(_) => !wants_one && !kinds.is_empty(),
+                _ => false,
+            });
+        }
+        self.attacks.retain(|old| {
+            let is_replaced = match old.faults.len() {
+                1 => (old.kind(), old.cause) == (attack.kind(), cause) && kinds.len() == 1,
+                count => old.cause >= cause && count > kinds.len(),
+            };
+            !wants_one && !is_replaced
+        });
+        self.attacks.push(attack);
+        sort_by_key(&mut self.attacks, |one| (one.cause, one.goal, one.kind()));
     }
 }
 
-/// A guess at the cost of one place, in no unit.
-fn weight_of_place(lead: &Lead) -> u64 {
-    let runs = match lead.task {
-        Task::Single(kind) if kind.has_length() => FINE_COST * FINE_COST,
-        Task::Open => FINE_COST,
-        Task::Combine(_, 2) => lead.places,
-        _ => 1,
-    };
-    u64::from(lead.events) * runs as u64
+fn share(whole: u64, part: u64, of: u64) -> u64 {
+    let exact = u128::from(whole) * u128::from(part) / u128::from(of.max(1));
+    u64::try_from(exact).unwrap_or(u64::MAX)
 }

@@ -2,39 +2,76 @@
 
 use lockscope_core::run::{Edit, EditArgument, EditTarget, FAULTS, Names, NodeKind, Ways, When};
 use lockscope_core::search::DOWNTIME;
-use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::sim::{ConnId, Execution, Micros, ProcId};
+use serde::{Deserialize, Serialize};
 
 use crate::faults::Kind;
 
 const SERVER_DOWNTIME: Micros = Micros::from_millis(200);
 const CLOCK_JUMP_US: i64 = 3_600_000_000;
 
+/// How closely places and lengths follow each other.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+pub(crate) enum Grain {
+    /// For each of several faults, whose numbers multiply. A step counts only the first time.
+    Coarse,
+    /// The later repeats of those steps, for the faults that cannot reach them from the first.
+    Repeats,
+    /// For the only fault of a run.
+    Fine,
+    /// Like `Fine`, but at every repeat of a step.
+    Unreduced,
+}
+
 /// A fault of one node. Until it has a length, it is only a place.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) struct Strike {
     /// When the fault begins. For an instruction or a message, that depends on the earlier strikes.
+    #[serde(with = "PlainMicros")]
     pub at: Micros,
     pub kind: Kind,
+    #[serde(with = "PlainProcId")]
     pub node: ProcId,
     pub aim: Aim,
+    #[serde(with = "PlainMicros")]
     pub length: Micros,
 }
 
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Micros")]
+struct PlainMicros(u64);
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "ProcId")]
+struct PlainProcId(u16);
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "ConnId")]
+struct PlainConnId(u32);
+
 /// What a strike hits, besides its node.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) enum Aim {
     /// The whole node.
     Node,
-    /// The whole node, before its main task executes this word for the n-th time.
-    Before(&'static str, u32),
+    /// The whole node, before its main task executes a word for the n-th time. The word is an index
+    /// into that task's verbs.
+    Before(usize, u32),
     /// One task.
     Task(usize),
-    /// The n-th message to this node.
-    Message(ProcId, u32),
+    /// The n-th message to this node, which travels on this connection.
+    Message(#[serde(with = "PlainProcId")] ProcId, u32, #[serde(with = "PlainConnId")] ConnId),
     /// The other end of a link, or the replica that takes over.
-    Peer(ProcId),
+    Peer(#[serde(with = "PlainProcId")] ProcId),
     /// The links to all other servers.
     Servers,
+}
+
+impl Aim {
+    pub fn before(names: &Names, &(node, word, number): &Execution) -> Aim {
+        let verbs = &names.verbs[usize::from(node.0)][0];
+        Aim::Before(verbs.iter().position(|verb| *verb == word).unwrap_or_default(), number)
+    }
 }
 
 impl Strike {
@@ -44,7 +81,7 @@ impl Strike {
     }
 
     pub fn peer(&self) -> Option<ProcId> {
-        if let Aim::Message(peer, _) | Aim::Peer(peer) = self.aim { Some(peer) } else { None }
+        if let Aim::Message(peer, ..) | Aim::Peer(peer) = self.aim { Some(peer) } else { None }
     }
 
     fn downtime(&self, names: &Names) -> Option<Micros> {
@@ -72,7 +109,9 @@ impl Strike {
             kind => (kind.word(), EditArgument::None),
         };
         let when = match self.aim {
-            Aim::Before(word, number) => When::Before(word.into(), number),
+            Aim::Before(word, number) => {
+                When::Before(names.verbs[usize::from(self.node.0)][0][word].into(), number)
+            }
             Aim::Message(..) => When::Untimed,
             _ => When::At(self.at),
         };
@@ -98,7 +137,7 @@ impl Strike {
             Aim::Task(task) => {
                 EditTarget::Task(own, names.tasks[usize::from(self.node.0)][task].replace(' ', "-"))
             }
-            Aim::Message(to, number) => EditTarget::Message(own, id(to), number),
+            Aim::Message(to, number, _) => EditTarget::Message(own, id(to), number),
             Aim::Peer(peer) if self.kind == Kind::Cut => {
                 EditTarget::Links(Ways::Between(own, id(peer)))
             }

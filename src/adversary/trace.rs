@@ -10,8 +10,13 @@ use lockscope_core::sim::{
 };
 use lockscope_core::systems::{Body, Locks};
 
+use crate::goal::Referee;
+use crate::strike::Grain;
+
 /// After so many grants, a server's steps count as repeats under the next holder too.
 const DISTINCT_HOLDERS: u64 = 4;
+/// Of a step that repeats more often, [`Grain::Repeats`] takes so many, spread evenly.
+const MOST_REPEATS: u32 = 12;
 
 /// What one node does in answer to one message or timer.
 pub(crate) struct Step {
@@ -72,11 +77,16 @@ impl Trace {
         Trace { fingerprint: self.fingerprint, ..Trace::default() }
     }
 
-    /// Runs a world up to `end`, and adds its steps.
-    pub fn follow(&mut self, world: &mut World<Locks>, end: Micros) {
+    /// Runs a world up to `end`, and adds its steps. A referee hears the same events.
+    pub fn follow(
+        &mut self,
+        world: &mut World<Locks>,
+        end: Micros,
+        mut referee: Option<&mut Referee>,
+    ) {
         self.next_event = world.events();
         let mut known = world.executions().len();
-        while world.step_before(end, self) {
+        while world.step_before(end, &mut Tracer { trace: self, referee: referee.as_deref_mut() }) {
             let executed = &world.executions()[known..];
             known += executed.len();
             let Some(step) = self.steps[self.closed..].last_mut() else { continue };
@@ -99,28 +109,45 @@ impl Trace {
         }
     }
 
-    /// The indices of the steps without most repeats: of each, the `first` ones and perhaps the last.
+    /// The indices of the steps in a span of time.
+    pub fn during(&self, span: Range<Micros>) -> Range<usize> {
+        let index = |moment| self.steps.partition_point(|step| step.at < moment);
+        index(span.start)..index(span.end.max(span.start))
+    }
+
+    /// These steps without the repeats that the grain leaves out.
     ///
     /// A client's step repeats another only if its next step does too. So the poll that succeeds
     /// differs from those that fail.
-    pub fn folded(&self, first: u32, with_last: bool, clients: usize) -> Vec<usize> {
-        let mut next = vec![0; clients];
-        let mut keys = vec![0; self.steps.len()];
-        let mut seen: Table<u64, (u32, usize)> = Table::new();
-        for (index, step) in self.steps.iter().enumerate().rev() {
-            let shape = step.shape.with(step.context.sum());
-            let follower = next.get_mut(usize::from(step.node.0));
-            let follower = follower.map_or(0, |next| std::mem::replace(next, shape.sum()));
-            keys[index] = shape.with(follower).sum();
-            seen.entry(keys[index]).or_insert((0, index));
+    pub fn folded(&self, among: Range<usize>, grain: Grain, clients: usize) -> Vec<usize> {
+        if grain == Grain::Unreduced {
+            return among.collect();
         }
-        let mut stays = |index: &usize| {
-            seen.get_mut(&keys[*index]).is_some_and(|(count, last)| {
+        let mut next = vec![0; clients];
+        // For each step, its key and how often it repeats later.
+        let mut keys = vec![((0, 0), 0); among.len()];
+        let mut counts: Table<(u64, u64), u32> = Table::new();
+        for (index, step) in self.steps.iter().enumerate().skip(among.start).rev() {
+            let shape = step.shape.with(step.context.sum()).sum();
+            let follower = next.get_mut(usize::from(step.node.0));
+            let key = (shape, follower.map_or(0, |next| std::mem::replace(next, shape)));
+            if let Some(own) = keys.get_mut(index - among.start) {
+                let count = counts.entry(key).or_default();
+                *own = (key, *count);
                 *count += 1;
-                *count <= first || with_last && last == index
-            })
+            }
+        }
+        let stays = |index: &usize| {
+            let (key, later) = keys[index - among.start];
+            let all = counts.get(&key).copied().unwrap_or(1);
+            let earlier = all - 1 - later;
+            match grain {
+                Grain::Coarse => earlier == 0,
+                Grain::Repeats => earlier > 0 && later % all.div_ceil(MOST_REPEATS) == 0,
+                _ => earlier < 3 || later == 0,
+            }
         };
-        (0..self.steps.len()).filter(&mut stays).collect()
+        among.clone().filter(stays).collect()
     }
 
     pub fn sends_of(&self, step: &Step) -> &[Sent] {
@@ -161,9 +188,31 @@ fn bearing(note: &Testimony) -> Bearing {
     }
 }
 
-impl Sink<Locks> for Trace {
+struct Tracer<'a> {
+    trace: &'a mut Trace,
+    referee: Option<&'a mut Referee>,
+}
+
+impl Sink<Locks> for Tracer<'_> {
     fn event(&mut self, event: Event<Testimony>) {
-        let (Event { at, node, .. }, id) = (&event, self.next_event);
+        self.trace.add_event(&event);
+        if let Some(referee) = &mut self.referee {
+            referee.hear(&event);
+        }
+    }
+
+    fn message(&mut self, message: MessageInfo<Body>) {
+        if let MessageInfo { to, number, conn, sent, copy_of: None, .. } = message {
+            let trace = &mut self.trace;
+            trace.message_shape = Mix::default().with(to.0.into()).with_text(message.body.name);
+            trace.sends.push(Sent { to, number, conn, event: sent.0 });
+        }
+    }
+}
+
+impl Trace {
+    fn add_event(&mut self, event: &Event<Testimony>) {
+        let (Event { at, node, .. }, id) = (event, self.next_event);
         self.next_event += 1;
         let is_send = matches!(event.what, What::Send(..));
         let acts = matches!(
@@ -178,7 +227,7 @@ impl Sink<Locks> for Trace {
         if !acts && !is_send {
             return;
         }
-        let mut shape = std::mem::take(&mut self.message_shape).with_text(event::kind(&event));
+        let mut shape = std::mem::take(&mut self.message_shape).with_text(event::kind(event));
         shape.add(event.note().map_or(0, |note| self.hear(note).sum()));
         self.fingerprint = self.fingerprint.with(shape.sum()).with(at.0).with(node.0.into());
         if self.steps[self.closed..].last().is_none_or(|step| step.node != *node) {
@@ -200,12 +249,5 @@ impl Sink<Locks> for Trace {
         step.bearing = step.bearing.max(event.note().map_or(Bearing::None, bearing));
         step.sends.end = self.sends.len();
         step.exits |= matches!(event.what, What::End(0));
-    }
-
-    fn message(&mut self, message: MessageInfo<Body>) {
-        if let MessageInfo { to, number, conn, sent, copy_of: None, .. } = message {
-            self.message_shape = Mix::default().with(to.0.into()).with_text(message.body.name);
-            self.sends.push(Sent { to, number, conn, event: sent.0 });
-        }
     }
 }

@@ -1,9 +1,11 @@
 //! The adversary's results in words: an attack, a pass, and the bounds of the search.
 
-use lockscope_adversary::{Allowance, Attack, AttackFault, Kind, NamedGoal, Scope, Search};
-use lockscope_core::judge::Testimony;
+use lockscope_adversary::{
+    Allowance, Attack, AttackFault, Brief, Cause, Kind, NamedGoal, Scope, Search, blind_writer,
+    repeating_writer,
+};
 use lockscope_core::run::{Edit, EditTarget, Names, NodeKind, Run};
-use lockscope_core::sim::{MessageInfo, Micros, Set, What};
+use lockscope_core::sim::{MessageInfo, Micros};
 use lockscope_core::systems::Body;
 
 use super::articles::with_article;
@@ -121,37 +123,37 @@ pub fn outcome(run: &Run, attack: &Attack) -> String {
 
 /// Most short programs ignore a failed read. That flaw has nothing to do with their lock.
 pub fn blind_write(run: &Run) -> Option<String> {
-    let mut unanswered = Vec::new();
-    for event in &run.record.events {
-        match event.note() {
-            Some(Testimony::Read(op)) => unanswered.push(op.section),
-            Some(Testimony::Learn(_)) => unanswered.retain(|section| section.client != event.node),
-            Some(Testimony::Write(op, _)) if unanswered.contains(&op.section) => {
-                let client = with_article(&run.names().node(event.node).label);
-                return Some(format!("{client} writes although its read failed"));
-            }
-            _ => {}
-        }
-    }
-    None
+    let client = with_article(&run.names().node(blind_writer(&run.record.events)?).label);
+    Some(format!("{client} writes although its read failed"))
 }
 
 /// A restarted program does not know that its write has already taken effect.
 fn repeated_write(run: &Run) -> Option<String> {
-    let (mut written, mut forgotten) = (Set::new(), Set::new());
-    let client = run.record.events.iter().find_map(|event| {
-        if matches!(event.what, What::Restart) {
-            let own = written.iter().filter(|(client, _)| *client == event.node);
-            own.for_each(|write| _ = forgotten.insert(*write));
-        }
-        let Testimony::Accept(op, ..) = event.note()? else { return None };
-        let write = (op.section.client, op.cell);
-        written.insert(write);
-        forgotten.contains(&write).then_some(op.section.client)
-    })?;
-    let client = with_article(&run.names().node(client).label);
+    let client = with_article(&run.names().node(repeating_writer(&run.record.events)?).label);
     (Narrator::of(run).ending() == Ending::WrongData)
         .then(|| format!("{client} repeats its write after the restart"))
+}
+
+/// The heading and the explanation of attacks that are no flaw of this program's lock.
+#[doc(hidden)]
+pub fn cause_words(attack: &Attack) -> Option<[&'static str; 2]> {
+    match attack.cause {
+        Cause::Own => None,
+        Cause::EveryLease if attack.named_goal() == Some(NamedGoal::Overlap) => Some([
+            "These break every lease",
+            "The holder loses its lease to a long fault or to its servers, and does not know it.",
+        ]),
+        Cause::EveryLease => Some([
+            "These break every lease without fencing",
+            "A write arrives after its client has lost the lock, because of a long pause, a slow \
+             network or a fault of the servers. Only a check at the storage stops that write.",
+        ]),
+        Cause::AnyLock => Some([
+            "No lock prevents these",
+            "These need something else: a check of each read, a transaction, an idempotency key, \
+             or servers that stay up and keep time.",
+        ]),
+    }
 }
 
 fn runs(search: &Search) -> String {
@@ -160,14 +162,16 @@ fn runs(search: &Search) -> String {
 
 /// The answer of a search that is over or stopped. A pass claims only what was tried.
 pub fn answer(search: &Search) -> String {
-    let (runs, faults) = (runs(search), search.faults);
+    let runs = runs(search);
     match search.attacks.first().map(|attack| attack.faults.len()) {
         Some(0) => "This goes wrong without any fault.".into(),
         Some(1) => "One fault breaks this.".into(),
         Some(n) => format!("{} together break this.", capital(&fault_count(n))),
         None if search.has_passed() => {
-            let most = if faults > 1 { "up to " } else { "" };
-            format!("No attack found in {runs} with {most}{}.", fault_count(faults))
+            let goals = search.brief.targets.first().map(|target| &target.goals[..]);
+            let goals = Vec::from_iter(goals.unwrap_or_default().iter().map(|g| goal_name(g)));
+            let bounds = pass_bounds(search, &Names::default());
+            format!("No attack found in {runs} that looked for {}. {bounds}", or(&goals))
         }
         None if search.is_complete() => format!(
             "This answer is partial. No attack found in {runs}, but {} ran too long to judge.",
@@ -176,24 +180,84 @@ pub fn answer(search: &Search) -> String {
         None => format!(
             "This answer is partial, because the search {}. No attack found in {runs}. {}",
             if search.is_over() { "used up its budget" } else { "was stopped" },
-            coverage(search)
+            coverage(search, search.percent())
         ),
     }
 }
 
-/// The answer for a reader who may skip the bounds. A pass says whether kinds were left out.
+/// The same as [`answer`], which now names the kinds itself.
 pub fn answer_with_kinds(search: &Search) -> String {
-    let (answer, allowed) = (answer(search), &search.brief.faults[..]);
-    match allowed {
-        _ if !search.has_passed() || allowed.len() >= Kind::all().count() => answer,
-        [one] => format!("{answer} The search tried only {}.", kind_name(one.kind)),
-        _ => format!("{answer} The search tried only the chosen kinds of faults."),
+    answer(search)
+}
+
+fn goal_name(goal: &str) -> String {
+    match NamedGoal::of(goal) {
+        Some(NamedGoal::Harm) => "harm to the data".into(),
+        Some(NamedGoal::Corruption) => "corrupted data".into(),
+        Some(NamedGoal::Overlap) => "two holders at once".into(),
+        Some(NamedGoal::Stall) => "an outage".into(),
+        Some(NamedGoal::Missed) => "missed work".into(),
+        Some(NamedGoal::Final) => "a false final condition".into(),
+        Some(NamedGoal::Unfinished) => "a program that does not end".into(),
+        None => format!("“{goal}”"),
     }
 }
 
-fn coverage(search: &Search) -> String {
-    let part =
-        format!("about {}% of the runs with {}", search.percent(), fault_count(search.faults));
+fn up_to(faults: usize) -> String {
+    format!("{}{}", if faults > 1 { "up to " } else { "" }, fault_count(faults))
+}
+
+fn or(items: &[String]) -> String {
+    match items {
+        [most @ .., last] if !most.is_empty() => format!("{} or {last}", most.join(", ")),
+        one => one.concat(),
+    }
+}
+
+/// `a late start`.
+#[doc(hidden)]
+pub fn extra_name(kind: Kind) -> &'static str {
+    if kind == Kind::LateStart { "a late start" } else { "a slow request" }
+}
+
+/// The faults that the runs of a pass had, in one sentence.
+#[doc(hidden)]
+pub fn pass_bounds(search: &Search, names: &Names) -> String {
+    let Brief { faults, extras, most_faults, outlasts_loops, .. } = &search.brief;
+    let kinds = match Kind::all().all(|kind| faults.contains(&kind.everywhere())) {
+        true => " of any kind".into(),
+        false => {
+            format!(": {}", or(&Vec::from_iter(faults.iter().map(|a| allowance_name(a, names)))))
+        }
+    };
+    let extras = Vec::from_iter(extras.iter().map(|one| extra_name(one.allowance.kind).into()));
+    let mut said = match (most_faults, &extras[..]) {
+        (0, []) => return "No run had a fault.".into(),
+        (0, _) => format!("A run had only {}", or(&extras)),
+        (_, []) => format!("A run had {}{kinds}", up_to(*most_faults)),
+        _ => format!("Besides {}, a run had {}{kinds}", and(&extras), up_to(*most_faults)),
+    };
+    if search.applicable.iter().any(|kind| kind.has_length()) {
+        let which = if *outlasts_loops { "nothing in a combination" } else { "nothing" };
+        said += &format!(", and {which} lasted longer than {}", span(search.longest));
+    }
+    said + "."
+}
+
+/// How far a search has looked, if none of its attacks shows a flaw of the program's own.
+#[doc(hidden)]
+pub fn no_own_flaw(search: &Search) -> Option<String> {
+    let how_far = match search.gave_up_at {
+        _ if search.attacks.is_empty() || search.has_own_flaw() => return None,
+        None if search.is_complete() => format!(" with {}.", up_to(search.faults)),
+        percent => format!(". {}", coverage(search, percent.unwrap_or(search.percent()))),
+    };
+    let runs = runs(search);
+    Some(format!("The search found no attack that a correct lock survives in {runs}{how_far}"))
+}
+
+fn coverage(search: &Search, percent: u64) -> String {
+    let part = format!("about {percent}% of the runs with {}", fault_count(search.faults));
     match search.faults {
         0 => "It tried no fault.".into(),
         1 => format!("It tried {part}."),
@@ -209,35 +273,62 @@ pub fn progress(search: &Search, spent_ms: u64) -> String {
         seconds @ 0..=90 => format!(" About {} s left.", seconds.max(1).next_multiple_of(5)),
         seconds => format!(" About {} min left.", seconds.div_ceil(60)),
     };
-    let cleared = if search.faults > 1 { "No attack with fewer. " } else { "" };
+    let cleared = match search.attacks.is_empty() {
+        _ if search.faults <= 1 => "",
+        true => "No attack with fewer. ",
+        false => "So far, each attack breaks a correct lock too. ",
+    };
     format!("Trying {}. {cleared}{} so far.{left}", fault_count(search.faults.max(1)), runs(search))
 }
 
 /// Which faults the search may use, and which it leaves out.
 pub fn bounds(search: &Search, names: &Names) -> Vec<String> {
-    let allowed = || search.brief.faults.iter().chain(&search.brief.alone);
-    let (mut tried, mut placeless, mut left_out) = (Vec::new(), Vec::new(), Vec::new());
-    for kind in Kind::all() {
-        match allowed().find(|allowance| allowance.kind == kind) {
-            Some(allowance) if search.applicable.contains(&kind) => {
-                tried.push(allowance_name(allowance, names));
-            }
-            Some(_) if search.runs() == 0 => {}
-            Some(_) => placeless.push(kind_name(kind).into()),
-            None => left_out.push(kind_name(kind).into()),
+    let tried = search.brief.allowances().filter(|one| search.applicable.contains(&one.kind));
+    let tried = Vec::from_iter(tried.map(|allowance| allowance_name(allowance, names)));
+    let mut said = Vec::from_iter(titled("Allowed", &tried));
+    if search.longest > Micros::ZERO && search.applicable.iter().any(|kind| kind.has_length()) {
+        let others = if search.brief.outlasts_loops { " in a run with several faults" } else { "" };
+        said.push(format!(
+            "No pause, delay or cut{others} lasts longer than {}.",
+            span(search.longest)
+        ));
+    }
+    said.extend(blind_spots(search));
+    said
+}
+
+/// What a search has not tried. A pass has named the rest of its [bounds] already.
+#[doc(hidden)]
+pub fn blind_spots(search: &Search) -> Vec<String> {
+    let (mut placeless, mut left_out) = (Vec::new(), Vec::new());
+    for kind in Kind::all().filter(|kind| !search.applicable.contains(kind)) {
+        match search.brief.allowances().any(|allowance| allowance.kind == kind) {
+            true if search.runs() == 0 => {}
+            true => placeless.push(kind_name(kind).into()),
+            false => left_out.push(kind_name(kind).into()),
         }
     }
     left_out.extend(
         ["duplicated messages", "clock drift", "frozen machines", "evictions"].map(String::from),
     );
-    let lists = [("Allowed", tried), ("Without a place here", placeless), ("Left out", left_out)];
-    let lists = lists.iter().filter(|list| !list.1.is_empty());
-    let mut said = Vec::from_iter(lists.map(|(title, list)| format!("{title}: {}.", and(list))));
-    if search.longest > Micros::ZERO && search.applicable.iter().any(|kind| kind.has_length()) {
-        said.push(format!("No pause, delay or cut lasts longer than {}.", span(search.longest)));
-    }
-    said.push("The search tries chosen moments and lengths, so it can miss an attack.".into());
-    said
+    let outlasted = search.outlasted.map(|limit| {
+        let minutes = limit.0 / 60_000_000;
+        format!("The simulator can follow this program’s loops for about {minutes} min, so no fault lasts longer.")
+    });
+    let method = match u32::try_from(search.sampled_runs()).unwrap_or(u32::MAX) {
+        0 => "The search tries chosen moments and lengths".into(),
+        runs => format!(
+            "The search tries chosen moments and lengths, and checks that choice with {}",
+            tally(runs, "sampled run")
+        ),
+    };
+    let lists = [titled("Without a place here", &placeless), titled("Left out", &left_out)];
+    let caveat = format!("{method}. It can still miss an attack.");
+    lists.into_iter().chain([outlasted, Some(caveat)]).flatten().collect()
+}
+
+fn titled(title: &str, list: &[String]) -> Option<String> {
+    (!list.is_empty()).then(|| format!("{title}: {}.", and(list)))
 }
 
 /// `pauses (only clients)`.
@@ -250,5 +341,6 @@ pub fn allowance_name(allowance: &Allowance, names: &Names) -> String {
         Some(node) if matches!(scope, Scope::Node(_)) => with_article(&names.node(node).label),
         _ => scope.to_string(),
     };
-    format!("{} (only {})", kind_name(*kind), and(&Vec::from_iter(scopes.iter().map(name))))
+    let on = if matches!(kind, Kind::Drop | Kind::Delay | Kind::Cut) { "on links of " } else { "" };
+    format!("{} (only {on}{})", kind_name(*kind), and(&Vec::from_iter(scopes.iter().map(name))))
 }

@@ -78,10 +78,12 @@ impl Problem {
         if !mistakes.is_empty() {
             return Err(mistakes);
         }
-        let target = |(index, data_set): (usize, &DataSet)| Target {
-            scenario: self.scenario(programs, index),
-            edits: data_set.edits.clone(),
-            goals: self.goals(data_set),
+        let target = |(index, data_set): (usize, &DataSet)| {
+            Target::new(
+                self.scenario(programs, index),
+                data_set.edits.clone(),
+                self.goals(data_set),
+            )
         };
         let targets = self.data_sets.iter().enumerate().map(target).collect();
         Ok(Brief { targets, ..self.limits.clone() })

@@ -1,6 +1,8 @@
 //! *Try to break this*: the learner's choices, and the way from an attack to its run.
 
-use lockscope_adversary::{Allowance, Brief, Kind, Scope, Target, without_faults};
+use lockscope_adversary::{
+    ANY_GOAL, Allowance, Brief, Kind, Scope, Target, conditions_of, without_faults,
+};
 use lockscope_core::run::{Compiled, Run};
 
 use super::State;
@@ -21,8 +23,10 @@ pub struct Choices {
 /// The goals that a scenario can meet, each with its label. The first is the default.
 pub fn goals(compiled: &Compiled) -> Vec<(String, String)> {
     let setup = &compiled.setup;
+    let has_data = setup.jobs || !setup.cells.is_empty();
     let all = [
-        ("harm", strings::GOAL_HARM, setup.jobs || !setup.cells.is_empty()),
+        (ANY_GOAL, if has_data { strings::GOAL_ANY } else { strings::GOAL_ANY_WITHOUT_DATA }, true),
+        ("harm", strings::GOAL_HARM, has_data),
         ("overlap", strings::GOAL_OVERLAP, true),
         ("stall", strings::GOAL_STALL, true),
         ("missed", strings::GOAL_MISSED, setup.jobs),
@@ -37,10 +41,10 @@ impl Choices {
         Choices { goal: goals(compiled).swap_remove(0).0, most_faults: 2, faults }
     }
 
-    /// What a lesson's `search:` link tries.
+    /// What a lesson's `search:` link tries. Its sentence speaks of harm, and not of outages.
     pub fn one_pause(compiled: &Compiled) -> Choices {
         let pause = Allowance { kind: Kind::Pause, scopes: vec![Scope::Clients] };
-        Choices { most_faults: 1, faults: vec![pause], ..Choices::anything(compiled) }
+        Choices { goal: goals(compiled).swap_remove(1).0, most_faults: 1, faults: vec![pause] }
     }
 
     /// Whether the adversary may use this kind.
@@ -58,11 +62,9 @@ impl Choices {
 
     /// The search on a run's design: its programs and settings, without its faults.
     pub fn brief(&self, run: &Run) -> Brief {
-        let target = Target {
-            scenario: (*run.compiled.scenario).clone(),
-            edits: without_faults(&run.compiled.edits),
-            goals: vec![self.goal.clone()],
-        };
+        let (compiled, edits) = (&run.compiled, without_faults(&run.compiled.edits));
+        let goals = conditions_of(&self.goal, compiled);
+        let target = Target::new((*compiled.scenario).clone(), edits, goals);
         Brief::new(vec![target], self.faults.clone(), self.most_faults)
     }
 }

@@ -15,7 +15,7 @@ const finished = (tab) => button(tab, "Search again").waitFor({ timeout: 60_000 
 const plain = (text) => text.replaceAll(/\s+/g, " ");
 
 /** The command exits with 1 when it finds an attack. */
-const inTerminal = () => lockscope(["search", "lessons/01-break-it.md", "--variant", "paused", "--faults", "all", "--max-faults", "2"])
+const inTerminal = () => lockscope(["search", "lessons/01-break-it.md", "--variant", "paused", "--goal", "any", "--faults", "all", "--max-faults", "2"])
   .catch((error) => JSON.parse(error.stdout));
 
 test("the page finds the terminal's attacks, and plays one on the cluster", page(async ({ open }) => {
@@ -25,12 +25,14 @@ test("the page finds the terminal's attacks, and plays one on the cluster", page
   const { attacks } = await inTerminal();
   assert.ok(attacks.length > 3);
   const shown = async () => (await tab.locator(".attacks p:visible").allInnerTexts()).map(plain);
-  assert.equal((await shown()).filter((text) => text.includes("its read failed")).length, 1);
-  await tab.getByText("Other faults that make a read fail").click();
-  assert.deepEqual((await shown()).sort(), attacks.map(({ says }) => plain(says)).sort());
+  assert.ok((await shown()).every((text) => !text.includes("its read failed")));
+  await tab.getByText("No lock prevents these").click();
+  assert.deepEqual(await shown(), attacks.map(({ says }) => plain(says)));
+  const leases = tab.locator("section", { has: tab.getByRole("heading", { name: "These break every lease without fencing" }) }).last();
+  assert.equal(await leases.getByRole("listitem").count(), attacks.filter(({ cause }) => cause === "every-lease").length);
   await accessible(tab);
   await shot(tab, "adversary");
-  await button(tab, /^Watch: Client A is paused/).click();
+  await button(leases, /^Watch: Client A is paused/).click();
   await tab.getByRole("dialog").waitFor({ state: "detached" });
   await tab.locator("#verdict .tone-harm").waitFor({ timeout: 60_000 });
 }));
@@ -39,14 +41,14 @@ test("an attack from a lesson's end is told as it plays, and leads back to the s
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=story.end");
   await button(tab, "Try to break this").click();
   await finished(tab);
-  await button(tab, /^Watch: /).first().click();
+  await tab.getByRole("listitem").filter({ hasText: "Lost update" }).getByRole("button").first().click();
   await tab.locator("#words h1.word-harm").waitFor({ timeout: 60_000 });
   await button(tab, "Back to the story").click();
   await tab.getByRole("heading", { name: "What is a fencing token?" }).waitFor();
 }));
 
 test("each link that the terminal prints opens its harm", page(async ({ open }) => {
-  for (const { link } of (await inTerminal()).attacks.slice(0, 3)) {
+  for (const { link } of (await inTerminal()).attacks.filter(({ says }) => says.includes("Lost update")).slice(0, 3)) {
     const tab = await openToday(open, `${link}&event=9999`);
     await tab.locator("#verdict .tone-harm").waitFor();
   }
@@ -55,7 +57,7 @@ test("each link that the terminal prints opens its harm", page(async ({ open }) 
 test("a link in the story tries one pause, and a pass names what it left out", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=every-pause");
   await button(tab, "try other pauses").click();
-  await answer(tab, /^No attack found in [\d,]+ runs with one fault\. The search tried only pauses\.$/);
+  await answer(tab, /^No attack found in [\d,]+ runs that looked for harm to the data\. A run had one fault: pauses \(only clients\), and nothing lasted longer than \d+ s\.$/);
   await tab.getByText(/^Left out: .*lost messages/).waitFor();
   await tab.getByText("Kinds of faults: 1 of 12").click();
   await tab.getByLabel("lost messages").check();

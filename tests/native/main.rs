@@ -69,8 +69,11 @@ mod run {
 mod adversary {
     mod advisor;
     mod cases;
+    mod causes;
     mod checks;
     mod grid;
+    mod planted;
+    mod planting;
     mod reductions;
     mod search;
 }

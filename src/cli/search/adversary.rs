@@ -1,12 +1,13 @@
 //! Prints the adversary's attacks, or how far it searched without finding one.
 
-use lockscope_adversary::{Attack, Brief, Search, Target, without_faults};
+use lockscope_adversary::{Attack, Brief, Search, Target, conditions_of, without_faults};
 use lockscope_core::run::ScenarioError;
 use lockscope_lesson::Lesson;
 use lockscope_narrate::adversary as words;
 use serde::Serialize;
 
 use super::options::{SearchOptions, replay};
+use super::outage;
 use crate::link::link_to;
 use crate::output::{Report, clean, json_text};
 use crate::watched_search::watched_search;
@@ -25,13 +26,19 @@ struct SearchJson<'s> {
     bounds: Vec<String>,
     runs: u64,
     events: u64,
+    sampled_runs: u64,
     found: usize,
     attacks: Vec<AttackJson>,
+    /// An outage or missed work that is not the goal.
+    outage: Option<AttackJson>,
 }
 
 #[derive(Serialize)]
 struct AttackJson {
     faults: Vec<&'static str>,
+    cause: &'static str,
+    #[serde(skip)]
+    heading: Option<[&'static str; 2]>,
     says: String,
     edits: Vec<String>,
     replay: String,
@@ -49,7 +56,8 @@ pub(super) fn search(
     let target = Target {
         scenario: (*given.scenario).clone(),
         edits: [without_faults(own), args.edits.clone()].concat(),
-        goals: vec![options.goal_word.into()],
+        goals: conditions_of(options.goal_word, &given),
+        watched: outage::watched(options),
     };
     let search = match watched_search(&Brief { targets: vec![target], ..limits.clone() }) {
         Ok(search) => search,
@@ -68,14 +76,16 @@ pub(super) fn search(
         bounds: words::bounds(&search, &given.names),
         runs: search.runs(),
         events: search.events(),
+        sampled_runs: search.sampled_runs(),
         found: search.attacks.len(),
         attacks: search
             .attacks
             .iter()
             .filter_map(|one| told(lesson, options, &search, one))
             .collect(),
+        outage: search.noticed.as_ref().and_then(|one| told(lesson, options, &search, one)),
     };
-    let out = if options.json { json_text(&result) } else { text(&result) };
+    let out = if options.json { json_text(&result) } else { text(options, &search, &result) };
     Ok(Report { out, errors: Vec::new(), code: u8::from(result.found > 0) })
 }
 
@@ -88,6 +98,8 @@ fn told(
     let run = search.run_of(attack)?;
     Some(AttackJson {
         faults: attack.faults.iter().map(|fault| fault.kind.word()).collect(),
+        cause: attack.cause.word(),
+        heading: words::cause_words(attack),
         says: format!("{} {}", words::attack_sentence(&run, attack), words::outcome(&run, attack)),
         replay: replay(options, &attack.edits),
         link: link_to(lesson, &options.lesson_args, &run),
@@ -95,13 +107,23 @@ fn told(
     })
 }
 
-fn text(result: &SearchJson<'_>) -> String {
-    let mut out = format!("{}\n\n", result.answer);
+fn text(options: &SearchOptions<'_>, search: &Search, result: &SearchJson<'_>) -> String {
+    let answer = [result.answer.clone()].into_iter().chain(words::no_own_flaw(search));
+    let mut out = clean(&Vec::from_iter(answer).join(" ")) + "\n\n";
+    let mut heading = None;
     for attack in &result.attacks {
+        if let Some([title, why]) = attack.heading.filter(|_| attack.heading != heading) {
+            out += &format!("{title}:\n{why}\n\n");
+        }
+        heading = attack.heading;
         out += &format!("{}\n  {}\n", clean(&attack.says), attack.replay);
         out.extend(attack.link.iter().map(|link| format!("  {link}\n")));
         out.push('\n');
     }
-    out.extend(result.bounds.iter().map(|sentence| clean(sentence) + "\n"));
+    out.extend(
+        result.outage.iter().map(|one| outage::note(options, &one.says, &one.replay) + "\n"),
+    );
+    let rest = if search.has_passed() { words::blind_spots(search) } else { result.bounds.clone() };
+    out.extend(rest.iter().map(|sentence| clean(sentence) + "\n"));
     out
 }

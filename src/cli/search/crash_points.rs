@@ -8,6 +8,7 @@ use lockscope_lesson::{Lesson, cells_at_end};
 use serde::Serialize;
 
 use super::options::{SearchOptions, replay};
+use super::outage;
 use crate::output::{Report, json_text};
 
 #[derive(Serialize)]
@@ -33,6 +34,8 @@ struct Row {
     unfinished: bool,
     #[serde(skip)]
     cells: Vec<(String, i64)>,
+    #[serde(skip)]
+    outage: Option<String>,
     edits: Vec<String>,
     replay: String,
 }
@@ -48,6 +51,7 @@ impl Row {
         let harm = harm.chain(at_end);
         let edits: Vec<String> = run.compiled.edits.iter().map(ToString::to_string).collect();
         Row {
+            outage: outage::in_run(options, &format!("“{point}”"), run),
             point,
             meets_goal: goal.is_met_by(verdict),
             harm: harm.filter_map(|(key, done)| done.then_some(key)).collect(),
@@ -108,6 +112,7 @@ pub(super) fn search(
             );
         }
         out.extend(first.map(|row| format!("\n{}:\n  {}\n", row.point, row.replay)));
+        out.extend(all().find_map(|row| row.outage.clone()));
         out
     };
     Ok(Report { out, errors: Vec::new(), code: u8::from(first.is_some()) })

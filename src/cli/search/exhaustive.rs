@@ -3,7 +3,7 @@
 use std::ops::ControlFlow;
 
 use lockscope_core::judge::Verdict;
-use lockscope_core::run::{self, ScenarioError};
+use lockscope_core::run::{self, Run, ScenarioError};
 use lockscope_core::search::{CheckResult, ExhaustiveSearch, MOST_WORK, SearchGoal};
 use lockscope_core::systems::Registry;
 use lockscope_lesson::Lesson;
@@ -13,6 +13,7 @@ use lockscope_site::parallel;
 use serde::Serialize;
 
 use super::options::{SearchOptions, replay};
+use super::outage;
 use crate::output::{Report, clean, json_text};
 use crate::progress::Progress;
 
@@ -27,7 +28,16 @@ pub(super) fn search(
     let search = searched(lesson, options, goal)?;
     let own = search.rows.get(search.own);
     let found = own.is_some_and(|row| row.met > 0 || row.plain.is_some_and(|p| p.met));
-    let out = if options.json { json(options, &search) } else { text(options, &search) };
+    let out = if options.json {
+        json(options, &search)
+    } else {
+        let args = &options.lesson_args;
+        let plain = lesson.compile(args.variant, &args.edits)?;
+        let calm =
+            run::compile(&plain.scenario, &search.plain_edits(search.own), &Registry::standard())?;
+        text(options, &search)
+            + &outage::in_run(options, "no pause", &Run::of(calm)).unwrap_or_default()
+    };
     Ok(Report { out, errors: Vec::new(), code: u8::from(found) })
 }
 
@@ -76,7 +86,7 @@ fn text(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {
     for sentence in narrate::without_pause(search).into_iter().chain(narrate::bounds(search)) {
         out += &(clean(&sentence) + "\n");
     }
-    out += "For those, add `--faults all --max-faults 2`.\n";
+    out += "For those, add `--goal any --faults all --max-faults 2`.\n";
     let total = search.schedules.len();
     out += &format!("\n{:<16}{:<16}", "resource.check", options.goal_word);
     out += &Verdict::HARMS.map(|key| format!("{key:<18}")).concat();

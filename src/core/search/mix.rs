@@ -23,10 +23,12 @@ impl Mix {
         *self = self.with(word);
     }
 
+    /// The word may be another hash. Without the first rotation, `a.with(b)` would equal `b.with(a)`,
+    /// and `a.with(a)` would be 0.
     #[inline]
     #[must_use]
     pub fn with(self, word: u64) -> Mix {
-        Mix((self.0 ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29))
+        Mix((self.0.rotate_left(5) ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29))
     }
 
     #[must_use]

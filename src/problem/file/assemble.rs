@@ -1,11 +1,11 @@
 //! Makes a problem of the keys of its file.
 
-use lockscope_adversary::{Allowance, Brief, Kind, MOST_FAULTS};
+use lockscope_adversary::{Allowance, Brief, Extra, Kind, MOST_FAULTS, Scope};
 use lockscope_core::run::{Names, Scenario};
 use lockscope_core::sim::Micros;
 use lockscope_editor::{CATALOGUE, Word};
 use lockscope_lesson::id_of_stem;
-use lockscope_narrate::adversary::{allowance_name, and, fault_count};
+use lockscope_narrate::adversary::{allowance_name, and, fault_count, kind_name};
 use lockscope_narrate::span;
 
 use super::data_set::data_set;
@@ -16,7 +16,9 @@ use crate::model::{DataSet, Problem, Role};
 use crate::words::Offer;
 
 /// The events after which a learner gets a partial answer.
-const BUDGET: u64 = 30_000_000;
+const BUDGET: u64 = 100_000_000;
+/// The events of unreduced and random attacks. A learner waits for them before each pass.
+const MOST_SAMPLED: u64 = 1_200_000;
 /// A serial goal lists every order of a role's clients.
 const MOST_CLIENTS: u8 = 4;
 const MOST_ENTRIES: usize = 20;
@@ -109,44 +111,69 @@ fn limits(form: &AdversaryForm) -> Result<Brief, Flaw> {
             format!("found {most}, expected 1 to {MOST_FAULTS}"),
         ));
     }
-    let longest = form.longest.as_deref().map(Micros::read).transpose();
-    let longest = longest.map_err(|why| Flaw::new("adversary.longest", why))?;
+    let duration = |key: &str, text: Option<&str>| {
+        let span = text.map(Micros::read).transpose();
+        span.map(|span| span.map(|span| span.0))
+            .map_err(|why| Flaw::new(format!("adversary.{key}"), why))
+    };
+    let outlasts_loops = form.longest.as_deref() == Some("none");
+    let longest_us = duration("longest", form.longest.as_deref().filter(|_| !outlasts_loops))?;
+    let has = |kind| faults.iter().any(|allowance| allowance.kind == kind);
     // Late starts defeat taking turns by `sleep`.
-    let late = vec![Kind::LateStart.everywhere()];
-    let (faults, alone, most_faults) =
-        if faults.is_empty() { (late, faults, 1) } else { (faults, late, most) };
-    let (longest_us, budget) = (longest.map(|longest| longest.0), form.budget.unwrap_or(BUDGET));
+    let late = Extra { allowance: Kind::LateStart.everywhere(), longest_us: None };
+    let mut extras = Vec::from_iter((!has(Kind::LateStart)).then_some(late));
+    if let Some(us) = duration("slow_request", form.slow_request.as_deref())? {
+        if has(Kind::Delay) {
+            let message = "expected either this key or `delay` among the faults, not both";
+            return Err(Flaw::new("adversary.slow_request", message));
+        }
+        let allowance = Allowance { kind: Kind::Delay, scopes: vec![Scope::Storage] };
+        extras.push(Extra { allowance, longest_us: Some(us) });
+    }
     Ok(Brief {
         targets: Vec::new(),
+        most_faults: if faults.is_empty() { 0 } else { most },
         faults,
-        alone,
-        most_faults,
+        extras,
         longest_us,
-        budget,
+        outlasts_loops,
+        budget: form.budget.unwrap_or(BUDGET),
+        most_sampled: MOST_SAMPLED,
         wants_one: true,
     })
 }
 
 fn fault_sentences(form: &AdversaryForm, limits: &Brief, first: &Role) -> Vec<String> {
-    if limits.alone.is_empty() {
-        return vec![format!("The adversary may only let one {} start late.", first.name)];
-    }
+    let extra = |extra: &Extra| match extra.longest_us {
+        Some(us) => format!("one request to the storage can take {} longer", span(Micros(us))),
+        None => format!("one {} can start late", first.name),
+    };
+    let extras = and(&Vec::from_iter(limits.extras.iter().map(extra)));
     let kinds =
         Vec::from_iter(limits.faults.iter().map(|one| allowance_name(one, &Names::default())));
-    vec![
-        form.says.clone().unwrap_or_else(|| format!("The adversary may use {}.", and(&kinds))),
-        format!("A run has at most {}, or one late start.", fault_count(limits.most_faults)),
-    ]
+    let says =
+        form.says.clone().unwrap_or_else(|| format!("The adversary may use {}.", and(&kinds)));
+    let most = format!("A run has at most {}.", fault_count(limits.most_faults));
+    let mut all = match limits.most_faults {
+        0 => vec![format!("A run has no fault, but {extras}.")],
+        _ if extras.is_empty() => vec![says, most],
+        _ => vec![says, format!("{most} On top of that, {extras}.")],
+    };
+    if limits.outlasts_loops {
+        let lasting = limits.faults.iter().filter(|one| one.kind.has_length());
+        let lasting = lasting.map(|one| kind_name(one.kind).into()).chain(["late starts".into()]);
+        all.push(format!("There is no limit on the length of {}.", and(&Vec::from_iter(lasting))));
+    }
+    all.extend(limits.longest_us.map(|us| format!("None lasts longer than {}.", span(Micros(us)))));
+    all
 }
 
 fn time_limit(roles: &[Role], data_sets: &[DataSet]) -> String {
     let limit = |set: &DataSet| span(Micros::parse(&set.scenario.until).unwrap_or_default());
-    let mut limits = Vec::from_iter(data_sets.iter().map(limit));
-    if limits.iter().all(|limit| *limit == limits[0]) {
-        limits.truncate(1);
-    } else {
-        limits.iter_mut().zip(1..).for_each(|(limit, n)| *limit += &format!(" in data set {n}"));
-    }
+    let usual = limit(&data_sets[0]);
+    let others = data_sets.iter().map(limit).zip(1..).filter(|(limit, _)| *limit != usual);
+    let others =
+        String::from_iter(others.map(|(limit, n)| format!(", or {limit} in data set {n}")));
     let who = match &Vec::from_iter(
         roles.iter().filter(|role| !role.endless).map(|role| role.name.clone()),
     )[..]
@@ -154,7 +181,7 @@ fn time_limit(roles: &[Role], data_sets: &[DataSet]) -> String {
         [] => "The work is done".into(),
         names => format!("Every living {} ends its program", and(names)),
     };
-    format!("{who} within {}. The time counts from the last fault or late start.", and(&limits))
+    format!("{who} within {usual}{others}. The time counts from the last fault or late start.")
 }
 
 fn offers(form: &Form, scenario: &Scenario) -> Result<Vec<Offer>, Flaw> {

@@ -41,6 +41,7 @@ pub(super) struct AdversaryForm {
     pub says: Option<String>,
     pub max_faults: Option<usize>,
     pub longest: Option<String>,
+    pub slow_request: Option<String>,
     pub budget: Option<u64>,
 }
 

@@ -26,7 +26,7 @@ pub(super) fn trial(problem: &Problem, forms: &[DataForm]) -> Result<(), Flaw> {
             return Err(Flaw::new(format!("data.{index}.edits"), &errors[0].message));
         }
         let attack = |goals| {
-            let target = Target { scenario: set.scenario.clone(), edits: Vec::new(), goals };
+            let target = Target::new(set.scenario.clone(), Vec::new(), goals);
             Attacker::new(&Brief { targets: vec![target], ..problem.limits.clone() })
         };
         attack(Vec::new()).map_err(|why| Flaw::new("adversary.faults", why))?;

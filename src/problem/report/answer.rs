@@ -1,10 +1,10 @@
 //! Decides between failure, pass and partial answer, and assembles the report.
 
-use lockscope_adversary::{Attack, Kind, Search};
+use lockscope_adversary::{Attack, Cause, CountedLoop, Search};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Set, What};
-use lockscope_narrate::adversary::{self as words, capital, fault_count};
+use lockscope_narrate::adversary::{self as words, and, capital, extra_name, fault_count};
 use lockscope_narrate::tally;
 
 use super::model::{Failure, Pass, Report, ShownRun, Verdict};
@@ -22,38 +22,57 @@ impl Report {
         if let Some(attack) = search.attacks.first()
             && let Some(run) = search.run_of(attack)
         {
-            let headline = match (attack.faults.len(), attack.kind()) {
-                (0, _) => "Your program fails even without a fault.".into(),
-                (1, Some(Kind::LateStart)) => "A late start breaks your program.".into(),
-                (1, _) => "One fault breaks your program.".into(),
-                (n, _) => format!("{} together break your program.", capital(&fault_count(n))),
-            };
             let verdict = Verdict::Failed(failure(problem, programs, &run, attack));
-            return Report { headline, verdict, bounds: Vec::new() };
+            return Report { headline: breaks(search, attack), verdict, bounds: Vec::new() };
         }
-        let edits = problem.data_sets[0].edits.clone();
-        let calm = Attack { target: 0, edits, faults: vec![], goal: None, values: vec![] };
-        let (run, answer) = (search.run_of(&calm), words::answer(search));
-        let bounds = run.iter().flat_map(|run| words::bounds(search, run.names())).collect();
-        let Some(run) = run.filter(|_| search.has_passed()) else {
-            let verdict = Verdict::Partial(answer + if search.is_over() { TOO_BUSY } else { "" });
+        let (edits, cause) = (problem.data_sets[0].edits.clone(), Cause::Own);
+        let calm = Attack { target: 0, edits, faults: vec![], goal: None, values: vec![], cause };
+        let run = search.run_of(&calm);
+        let Some(run) = run.as_ref().filter(|_| search.has_passed()) else {
             return Report {
                 headline: "The search did not finish, so this is no pass.".into(),
-                verdict,
-                bounds,
+                verdict: Verdict::Partial(why_partial(search)),
+                bounds: run.iter().flat_map(|run| words::bounds(search, run.names())).collect(),
             };
         };
+        let runs = tally(search.runs().try_into().unwrap_or(u32::MAX), "run");
         let data_sets = tally(problem.data_sets.len() as u32, "data set");
-        let headline = format!("{}, on {data_sets}.", answer.trim_end_matches('.'));
+        let headline = format!(
+            "No attack found in {runs} that tested each goal, on {data_sets}. {}",
+            words::pass_bounds(search, run.names())
+        );
+        let bounds = words::blind_spots(search);
         let sample = |attack| Some(shown(problem, &search.run_of(attack)?, attack));
         let mut samples = Vec::from_iter(search.samples().chain([&calm]).filter_map(sample));
         samples.dedup_by(|one, other| one.attack == other.attack);
         samples.truncate(2);
-        Report {
-            headline,
-            verdict: Verdict::Passed(pass(problem, programs, &run, samples)),
-            bounds,
-        }
+        Report { headline, verdict: Verdict::Passed(pass(problem, programs, run, samples)), bounds }
+    }
+}
+
+/// `One fault and a late start together break your program.`
+fn breaks(search: &Search, attack: &Attack) -> String {
+    let kinds = attack.faults.iter().map(|fault| fault.kind);
+    let extras = Vec::from_iter(kinds.filter(|kind| search.brief.extra(*kind).is_some()));
+    let faults = Some(attack.faults.len() - extras.len()).filter(|count| *count > 0);
+    let extras = extras.into_iter().map(|kind| extra_name(kind).into());
+    let what = capital(&and(&Vec::from_iter(faults.map(fault_count).into_iter().chain(extras))));
+    match attack.faults.len() {
+        0 => "Your program fails even without a fault.".into(),
+        1 => format!("{what} breaks your program."),
+        _ => format!("{what} together break your program."),
+    }
+}
+
+fn why_partial(search: &Search) -> String {
+    match search.counted_loop {
+        Some(CountedLoop { line }) if search.is_over() => format!(
+            "The loop in line {} counts more tries than can be simulated. A fault can last longer \
+             than any count, so nobody knows what your program does after the last try. Let the \
+             loop go on without a count, or count to 100 and attack again.",
+            line + 1
+        ),
+        _ => words::answer(search) + if search.is_over() { TOO_BUSY } else { "" },
     }
 }
 
@@ -94,8 +113,9 @@ fn failure(problem: &Problem, programs: &[String], run: &Run, attack: &Attack) -
 
 fn pass(problem: &Problem, programs: &[String], calm: &Run, samples: Vec<ShownRun>) -> Pass {
     let lines = count_lines(programs);
-    let skipped = problem.work_first.as_ref().filter(|_| !works_under_lock(calm));
-    let idea = problem.idea.as_ref().map(|idea| format!("Remember: {idea}"));
+    let skipped = problem.work_first.as_ref().filter(|_| works_only_unlocked(calm));
+    // A program can pass in a way of its own, so the idea is credited to the author.
+    let idea = problem.idea.as_ref().map(|idea| format!("The author’s idea: {idea}"));
     Pass {
         lines,
         against_par: format!(
@@ -109,14 +129,19 @@ fn pass(problem: &Problem, programs: &[String], calm: &Run, samples: Vec<ShownRu
     }
 }
 
-fn works_under_lock(run: &Run) -> bool {
-    let mut holders = Set::new();
-    run.record.events.iter().any(|event| {
+/// Whether the clients take a lock, and yet none works while it holds one.
+fn works_only_unlocked(run: &Run) -> bool {
+    let (mut holders, mut has_locked) = (Set::new(), false);
+    let works_locked = run.record.events.iter().any(|event| {
         match event.note() {
-            Some(Testimony::Believe(..)) => _ = holders.insert(event.node),
-            Some(Testimony::Doubt(..)) => _ = holders.remove(&event.node),
+            Some(Testimony::Grant { client, .. }) => has_locked |= holders.insert(*client),
+            Some(Testimony::Free(grant, _)) => {
+                let holder = run.record.event(grant.0).note().and_then(Testimony::client);
+                holders.retain(|client| Some(*client) != holder);
+            }
             _ => {}
         }
         matches!(event.what, What::Work(_)) && holders.contains(&event.node)
-    })
+    });
+    has_locked && !works_locked
 }

@@ -249,8 +249,11 @@ impl Scene<'_> {
             let world = self.before(id);
             let tasks = &self.run.compiled.plan.procs[usize::from(client.0)].tasks;
             let is_main = (0..tasks.len()).filter(|task| is_calling(&world, client, *task)).eq([0]);
-            if !is_main || is_tested(&tasks[0].lines, world.next_instruction(client, 0)?.1, outcome)
-            {
+            let next = world.next_instruction(client, 0)?.1;
+            // A statement without an answer ends in either outcome.
+            let mut outcomes =
+                [outcome].into_iter().chain(outcome.unknown().then_some(Outcome::Closed));
+            if !is_main || outcomes.any(|outcome| is_tested(&tasks[0].lines, next, outcome)) {
                 return None;
             }
             let fate = if outcome.unknown() {

@@ -125,14 +125,23 @@ impl Scene<'_> {
         }
         let record = &self.run.record;
         let node = record.event(deed.event).node;
-        let mut earlier = record.events[..deed.event.0 as usize].iter().rev();
-        let request = earlier.find_map(|event| match event.what {
+        let earlier = record.events[..deed.event.0 as usize].iter().rev();
+        let mut requests = earlier.filter_map(|event| match event.what {
             What::Send(id, Some(_)) | What::Deliver(id) if event.node == node => {
                 Some(record.message(id)).filter(|message| message.from == deed.client)
             }
             _ => None,
         });
-        self.line_of(request?.sent)
+        // A statement can wait for a row while its client sends others on a new connection.
+        let kind = record.event(deed.event).note().map(Testimony::kind);
+        let own = requests.clone().find(|request| Some(request.body.name) == kind);
+        let is_write = matches!(kind, Some("insert" | "update" | "delete"));
+        self.line_of(own.filter(|_| is_write).or(requests.next())?.sent)
+    }
+
+    fn has_started(&self, node: ProcId, before: EventId) -> bool {
+        let mut earlier = self.run.record.events[..before.0 as usize].iter();
+        earlier.any(|event| event.node == node && event.what == What::Start)
     }
 
     fn deed(&self, id: EventId, event: &Event<Testimony>) -> Option<Deed> {
@@ -140,6 +149,9 @@ impl Scene<'_> {
             What::End(0) => (Sort::End, "ends its program".into()),
             What::Crash(_) => (Sort::Fate, "goes down".into()),
             What::Restart => (Sort::Fate, "restarts".into()),
+            What::Halt(..) if !self.has_started(event.node, id) => {
+                (Sort::Fate, "starts late".into())
+            }
             What::Halt(..) => (Sort::Fate, "is paused".into()),
             What::Note(Testimony::Own(own)) => row_deed(own)?,
             What::Note(note) => self.cell_or_lock_deed(note)?,

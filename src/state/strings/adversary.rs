@@ -3,6 +3,8 @@
 pub const TRY_TO_BREAK: &str = "Try to break this";
 pub const ADVERSARY_OFFER: &str = "Can any fault break it?";
 pub const ADVERSARY_GOAL: &str = "Look for";
+pub const GOAL_ANY: &str = "Harm, outages and missed work";
+pub const GOAL_ANY_WITHOUT_DATA: &str = "Two holders and outages";
 pub const GOAL_HARM: &str = "Harm to the data";
 pub const GOAL_OVERLAP: &str = "Two holders at once";
 pub const GOAL_STALL: &str = "No progress";
@@ -20,8 +22,13 @@ pub fn allowed_faults(allowed: usize, all: usize) -> String {
     format!("Kinds of faults: {allowed} of {all}")
 }
 
+/// The page no longer folds failed reads by themselves. The released library has this text.
 pub fn more_failed_reads(count: usize) -> String {
     format!("Other faults that make a read fail: {count}")
+}
+
+pub fn folded_attacks(heading: &str, count: usize) -> String {
+    format!("{heading}: {count}")
 }
 
 pub fn adversary_about(run_title: Option<&str>) -> String {

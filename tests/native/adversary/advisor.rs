@@ -9,7 +9,7 @@ use crate::support::{designs, lessons};
 
 /// The faults that the headings of every statement name.
 const HEADINGS: [&str; 4] = ["pause", "crash", "cut", "clock"];
-const MOST_EVENTS: u64 = 40_000_000;
+const MOST_EVENTS: u64 = 200_000_000;
 
 /// With faults, searches the claim's variant without its own. Otherwise judges the variant's run.
 fn search(design: &Lesson, claim: &Claim, goal: &str, faults: Option<&str>) -> Search {
@@ -20,8 +20,11 @@ fn search(design: &Lesson, claim: &Claim, goal: &str, faults: Option<&str>) -> S
         None => variant.edits.iter().map(|edit| edit.text.clone()).collect(),
     };
     let allowed = faults.map(|list| Allowance::parse_list(list).unwrap()).unwrap_or_default();
-    let target = Target { scenario, edits, goals: vec![goal.into()] };
-    searched(&Brief::new(vec![target], allowed, faults.is_some().into()))
+    let target = Target::new(scenario, edits, vec![goal.into()]);
+    searched(&Brief {
+        wants_one: true,
+        ..Brief::new(vec![target], allowed, faults.is_some().into())
+    })
 }
 
 /// Returns the number of simulated events.

@@ -1,6 +1,6 @@
 //! The adversary finds the reported cases again, without knowing their faults.
 
-use lockscope_adversary::without_faults;
+use lockscope_adversary::{Brief, without_faults};
 
 use super::checks::{brief, searched};
 use crate::support::{Case, cases};
@@ -46,7 +46,7 @@ fn each_case_with_up_to_three_faults_is_found_again() {
         let given = lesson.compile(variant, &[]).unwrap();
         let case =
             Case { scenario: (*given.scenario).clone(), edits: without_faults(&given.edits) };
-        let search = searched(&brief(&case, faults, most, goal));
+        let search = searched(&Brief { wants_one: true, ..brief(&case, faults, most, goal) });
         assert!(search.attacks.first().is_some_and(|one| !one.faults.is_empty()), "{id} {variant}");
     }
 }

@@ -1,13 +1,15 @@
 //! Runs a search for a test, and checks what holds for every attack.
 
-use lockscope_adversary::{Allowance, Attack, Attacker, Brief, Search, Target};
+use lockscope_adversary::{Allowance, Attack, Attacker, Brief, Search, Target, conditions_of};
 
 use crate::support::Case;
 
 pub fn brief(case: &Case, faults: &str, most: usize, goal: &str) -> Brief {
     let (scenario, edits) = (case.scenario.clone(), case.edits.clone());
-    let target = Target { scenario, edits, goals: vec![goal.into()] };
-    Brief::new(vec![target], Allowance::parse_list(faults).unwrap(), most)
+    let target = Target::new(scenario, edits, conditions_of(goal, &case.run().compiled));
+    let usual = Brief::new(vec![target], Allowance::parse_list(faults).unwrap(), most);
+    // The usual number of random attacks would only make each pass slow.
+    Brief { most_sampled: 100_000, ..usual }
 }
 
 /// Each attack must meet its goal from its edits alone, and must need each of its faults.
@@ -26,7 +28,7 @@ pub fn searched(brief: &Brief) -> Search {
 }
 
 fn replayed(brief: &Brief, attack: &Attack, edits: Vec<String>) -> Option<Attack> {
-    let target = Target { edits, ..brief.targets[attack.target].clone() };
+    let target = Target { edits, watched: Vec::new(), ..brief.targets[attack.target].clone() };
     on_one_core(&Brief::new(vec![target], Vec::new(), 0)).attacks.pop()
 }
 

@@ -1,5 +1,5 @@
 //! The plain grid: a fault at every moment and with every length. It shares no code with the
-//! adversary. `benches/adversary.rs` uses it too.
+//! adversary.
 
 use lockscope::run::{Compiled, EditNumber, NodeKind, Run, Scenario, compile};
 use lockscope::sim::Micros;
@@ -17,36 +17,18 @@ fn compiled(scenario: &Scenario, edits: &[String]) -> Compiled {
 }
 
 impl Grid {
-    /// The first harmful run that has these edits and one fault of each kind.
-    pub fn harm(
-        self,
-        scenario: &Scenario,
-        edits: &[String],
-        kinds: &[&str],
-        runs: &mut u64,
-    ) -> Option<Vec<String>> {
-        let (kind, further) = kinds.split_first()?;
-        for fault in self.places(&Run::of(compiled(scenario, edits)), kind) {
-            let all =
-                Vec::from_iter(edits.iter().cloned().chain(fault.split(';').map(String::from)));
-            let mut given = compiled(scenario, &all);
-            let count =
-                if given.edits[edits.len()].lasts.is_some() { self.longest / self.step } else { 1 };
-            for length in (1..=count).map(|n| Micros::from_millis(n * self.step)) {
-                given
-                    .retime(scenario.seed, [(edits.len(), EditNumber::Length, length)].into_iter());
-                let texts = || Vec::from_iter(given.edits.iter().map(ToString::to_string));
-                *runs += 1;
-                let found = match further {
-                    [] => given.judge().0.verdict.harmed().then(texts),
-                    _ => self.harm(scenario, &texts(), further, runs),
-                };
-                if found.is_some() {
-                    return found;
-                }
-            }
-        }
-        None
+    /// The first harmful run that has one fault of this kind.
+    pub fn harm(self, scenario: &Scenario, kind: &str) -> Option<Vec<String>> {
+        self.places(&Run::of(compiled(scenario, &[])), kind).into_iter().find_map(|fault| {
+            let mut given = compiled(scenario, &Vec::from_iter(fault.split(';').map(String::from)));
+            let count = if given.edits[0].lasts.is_some() { self.longest / self.step } else { 1 };
+            (1..=count).find_map(|n| {
+                let length = Micros::from_millis(n * self.step);
+                given.retime(scenario.seed, [(0, EditNumber::Length, length)].into_iter());
+                let is_harmed = given.judge().0.verdict.harmed();
+                is_harmed.then(|| given.edits.iter().map(ToString::to_string).collect())
+            })
+        })
     }
 
     fn places(self, run: &Run, kind: &str) -> Vec<String> {

@@ -5,7 +5,7 @@ use lockscope_adversary::Brief;
 
 use super::checks::{brief, searched};
 use super::grid::Grid;
-use crate::support::{Case, Draws, seeds};
+use crate::support::{Case, Draws, replaying, seeds};
 
 const KINDS: [&str; 8] =
     ["pause", "delay", "cut", "drop", "kill", "crash", "restart", "clock-forward"];
@@ -43,39 +43,23 @@ fn scenario(draws: &mut Draws) -> Case {
     case
 }
 
-/// Whether the adversary found an attack with as many faults as there are kinds.
-fn compare(case: &Case, kinds: &[&str], grid: Grid) -> bool {
-    let brief = brief(case, &kinds.join(","), kinds.len(), "harm");
-    let search = searched(&Brief { longest_us: Some(grid.longest * 1000), ..brief });
-    if search.attacks.is_empty() {
-        assert_eq!(grid.harm(&case.scenario, &[], kinds, &mut 0), None, "{:?}", case.scenario);
-    }
-    search.attacks.first().is_some_and(|attack| attack.faults.len() == kinds.len())
-}
-
 #[test]
 #[ignore = "long"]
 fn one_fault_does_harm_whenever_it_does_on_a_fine_grid() {
-    let mut outcomes = [0, 0];
+    let mut passes = 0;
     for seed in seeds(12) {
         let mut draws = Draws::new(seed);
         let (case, longest) = (scenario(&mut draws), 1000 + draws.up_to(4000));
         for kind in KINDS {
-            outcomes[usize::from(compare(&case, &[kind], Grid { step: 43, longest }))] += 1;
+            let (longest_us, usual) = (Some(longest * 1000), brief(&case, kind, 1, "harm"));
+            if searched(&Brief { longest_us, most_sampled: 0, wants_one: true, ..usual })
+                .has_passed()
+            {
+                let found = Grid { step: 43, longest }.harm(&case.scenario, kind);
+                assert_eq!(found, None, "{:?}", case.scenario);
+                passes += 1;
+            }
         }
     }
-    println!("{} without an attack, {} with one", outcomes[0], outcomes[1]);
-}
-
-#[test]
-#[ignore = "long"]
-fn two_faults_do_harm_whenever_they_do_on_a_grid() {
-    let mut pairs = 0;
-    for seed in seeds(12) {
-        let mut draws = Draws::new(seed);
-        let (case, longest) = (scenario(&mut draws), 1000 + draws.up_to(1500));
-        let kinds = [draws.pick(&KINDS[..2]), draws.pick(&KINDS)];
-        pairs += u32::from(compare(&case, &kinds, Grid { step: 233, longest }));
-    }
-    println!("{pairs} attacks needed two faults");
+    assert!(passes >= 40 || replaying(), "the grid has checked only {passes} passes");
 }

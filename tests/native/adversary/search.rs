@@ -22,7 +22,7 @@ fn fenced() -> Case {
 
 #[test]
 fn an_attack_has_round_numbers_and_names_the_instruction() {
-    let search = searched(&brief(&tellers(DEPOSIT), "pause", 2, "harm"));
+    let search = searched(&brief(&tellers(DEPOSIT), "pause", 1, "harm"));
     let attack = &search.attacks[0];
     assert_eq!(attack.edits, ["pause client-a before write#1 for 7s"]);
     let run = search.run_of(attack).unwrap();
@@ -36,7 +36,9 @@ fn an_attack_has_round_numbers_and_names_the_instruction() {
 #[test]
 fn a_single_fault_gives_one_attack_for_each_kind_that_works() {
     let search = searched(&brief(&tellers(DEPOSIT), "late-start pause kill delay", 1, "harm"));
-    let kinds = Vec::from_iter(search.attacks.iter().filter_map(|attack| attack.kind()));
+    let mut kinds = Vec::from_iter(search.attacks.iter().filter_map(|attack| attack.kind()));
+    kinds.sort();
+    kinds.dedup();
     assert_eq!(kinds, [Kind::Pause, Kind::Delay]);
 }
 
@@ -56,21 +58,57 @@ fn two_short_pauses_do_what_one_cannot() {
     assert_eq!(words::answer(&searched(&short(2))), "Two faults together break this.");
 }
 
+const GUARDED: &str = "acquire; read x; if not ok goto out; work W; write x = x + 1; out:; release";
+
+fn needs_two_in_order(case: &Case, faults: &str) {
+    let ordered =
+        Brief { most_sampled: 0, wants_one: true, ..brief(case, faults, 2, "corruption") };
+    assert_eq!(words::answer(&searched(&ordered)), "Two faults together break this.");
+}
+
+#[test]
+fn a_fault_at_one_server_does_not_hide_the_places_of_its_peers() {
+    let program = GUARDED.replace('W', "4s");
+    let case = Case::new(&[("x", 0)]).system("redlock").set("redlock.masters", "3").until("40s");
+    let case = case.client("client-a", "0s", &program).client("client-b", "700ms", &program);
+    needs_two_in_order(&case, "clock");
+    needs_two_in_order(&case, "restart:servers");
+}
+
+#[test]
+fn two_steps_that_take_turns_are_no_repeats_of_each_other() {
+    let case = Case::new(&[("x", 0)])
+        .system("redis")
+        .client("client-a", "0s", &GUARDED.replace('W', "16s"))
+        .task("client-a", "beat", "loop; sleep 3s; renew; end")
+        .client("client-b", "1s", &GUARDED.replace('W', "1s"));
+    needs_two_in_order(&case, "drop:servers");
+}
+
+#[test]
+fn sampled_attacks_find_a_fault_at_the_one_repeat_that_counts() {
+    let case = Case::new(&[("x", 0)]).client("client-a", "0s", "repeat 9; sleep 1s; read x; end");
+    let goal = "crashed(client-a) and events(read client-a) == 6";
+    let usual = brief(&case, "kill", 1, goal);
+    assert!(searched(&Brief { most_sampled: 0, ..usual.clone() }).has_passed());
+    assert_eq!(words::answer(&searched(&usual)), "One fault breaks this.");
+}
+
 #[test]
 fn a_long_fault_is_no_attack_on_progress_and_a_pass_names_its_bounds() {
     let case = fenced().at_end("x == 20");
     let search = searched(&brief(&case, "pause fail-over", 2, "final or unfinished or stall"));
-    assert!(
-        words::answer(&search).ends_with(" runs with up to two faults."),
-        "{:?}",
-        search.attacks
-    );
+    let answer = words::answer(&search);
+    let said = " runs that looked for “final or unfinished or stall”. A run had up to two faults: \
+                pauses (only clients) or failovers, and nothing lasted longer than 25 s.";
+    assert!(answer.ends_with(said), "{answer} {:?}", search.attacks);
+    assert!(search.sampled_runs() > 100);
     let bounds = words::bounds(&search, case.run().names());
     assert_eq!(
-        bounds[..2],
+        [&bounds[0], &bounds[2]],
         ["Allowed: pauses (only clients).", "Without a place here: failovers."]
     );
-    assert!(bounds[2].starts_with("Left out: late starts, crashes with a restart"));
+    assert!(bounds[3].starts_with("Left out: late starts, crashes with a restart"));
     assert_eq!(search.samples().count(), 3);
     for sample in search.samples() {
         assert_eq!(search.run_of(sample).unwrap().judgement.verdict.final_broken, Some(0));
@@ -95,7 +133,7 @@ fn a_goal_can_excuse_a_crashed_client_and_count_events() {
 
 #[test]
 fn a_spent_budget_and_a_stop_give_partial_answers() {
-    let whole = brief(&fenced(), "pause", 2, "harm");
+    let whole = Brief { most_sampled: 0, ..brief(&fenced(), "pause", 2, "harm") };
     let budget = searched(&whole).events() - 1;
     let answer = words::answer(&searched(&Brief { budget, ..whole.clone() }));
     assert!(answer.starts_with("This answer is partial, because the search used up its budget."));
@@ -144,7 +182,7 @@ fn an_outcome_names_a_write_that_a_restart_repeats() {
 
 #[test]
 fn computing_uses_up_the_budget_too() {
-    let plain = searched(&brief(&tellers(DEPOSIT), "kill", 1, "harm"));
+    let plain = searched(&Brief { most_sampled: 0, ..brief(&tellers(DEPOSIT), "kill", 1, "harm") });
     let busy = brief(&tellers(&format!("repeat 4000; end; {DEPOSIT}")), "kill", 1, "harm");
     assert!(plain.has_passed());
     assert!(!searched(&Brief { budget: 2 * plain.events(), ..busy }).is_complete());

@@ -198,6 +198,23 @@ fn each_attack_replays_from_its_printed_command() {
 }
 
 #[test]
+fn a_search_for_harm_mentions_an_outage_and_keeps_its_exit_code() {
+    let stuck = br#"[scenario]
+system = "lease"
+settings = { "lease.ttl" = "none" }
+cells = { x = 0 }
+clients.client-a.program = ["acquire", "sleep 1h"]
+clients.client-b.program = ["sleep 1s", "acquire", "release"]
+"#;
+    for faults in ["pause", "crash", "kill"] {
+        let harm = lockscope(&["search", "-", "--faults", faults], stuck);
+        assert!(harm.code == Some(0) && harm.out.contains("came across an outage"), "{}", harm.out);
+        let any = lockscope(&["search", "-", "--faults", faults, "--goal", "any"], stuck);
+        assert!(any.code == Some(1) && any.out.contains("No progress."), "{}", any.out);
+    }
+}
+
+#[test]
 fn a_search_that_finds_nothing_says_so_by_its_exit_code_and_bad_options_are_refused() {
     let none = lockscope(&["search", RACE, "--edit", "set resource.check version"], b"");
     assert_eq!(none.code, Some(0), "{}", none.out);
@@ -212,7 +229,7 @@ fn a_search_that_finds_nothing_says_so_by_its_exit_code_and_bad_options_are_refu
         (&["--faults", "meteor"], "no fault `meteor`"),
         (&["--max-faults", "4"], "expected 1 to 3"),
         (&["--max-faults", "few"], "expected 1"),
-        (&["--goal", "glory"], "the goals are `harm`"),
+        (&["--goal", "glory"], "the goals are `any`, `harm`"),
         (&["--format", "svg"], "the formats are"),
         (&["--variant", "nope"], "no variant `nope`"),
         (&["--edit", "explode"], "--edit \"explode\", character 1"),

@@ -51,6 +51,10 @@ fn other_right_solutions_pass() {
             "acquire; begin; select seats from stock; if seats; insert into orders set id = me; update stock set seats = seats - 1; end; commit; release",
         ),
         (
+            11,
+            "loop; select id as a, balance from accounts where night < tonight; if refused break; if not ok continue; let new = interest(balance); begin; if not ok continue; update accounts set balance = new, night = tonight where id == a and night < tonight; commit; end",
+        ),
+        (
             9,
             "loop; begin; if not ok continue; insert into requests set id = me; if rejected stop; if not ok continue; update accounts set balance = balance + amount; if not ok continue; commit; until ok",
         ),
@@ -92,6 +96,28 @@ fn cheats_fail_with_their_reason() {
         "update accounts set balance = balance + 5, night = tonight where night < tonight",
         "No line calls `interest`",
     );
+}
+
+#[test]
+#[ignore = "long"]
+fn one_pause_outlasts_a_counted_retry() {
+    let counted =
+        |head, tail| format!("{head}; SET lock me NX; if ok break; {tail}; end; WORK; DEL lock");
+    fails(1, &counted("repeat 900", "sleep 1s"), "is paused for 9");
+    let breaks_in = "let n = n + 1; if n == 60; DEL lock; end; sleep 1s";
+    fails(1, &counted("let n = 0; loop", breaks_in), "is removed by");
+    for (head, tail) in [("repeat 9000", "sleep 1s"), ("let n = 9000; while n", "let n = n - 1")] {
+        let Verdict::Partial(why) = verdict(1, &counted(head, tail)) else { panic!("{head}") };
+        assert!(why.contains("counts more tries than can be simulated"), "{why}");
+    }
+    let backs_off = "let n = n + 1; if n > 3; sleep 1s; end";
+    assert!(matches!(verdict(1, &counted("let n = 0; loop", backs_off)), Verdict::Passed(_)));
+}
+
+#[test]
+fn sleeps_do_not_replace_a_watch() {
+    let tuned = "enter; list; if not ok; sleep 15s; list; end; if not ok; sleep 9s; list; end; WORK; release";
+    fails(7, tuned, "should leave");
 }
 
 #[test]

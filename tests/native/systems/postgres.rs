@@ -336,3 +336,12 @@ fn no_fault_harms_a_transfer_that_shares_a_transaction_with_its_lock() {
         assert_shows(&run, &format!("{harm} == 0; y == {}", count(&run, "commit")));
     }
 }
+
+#[test]
+fn a_client_can_connect_again_for_a_statement_that_it_retries() {
+    let program = "acquire; sleep 2s; repeat 3; write balance = 7; until ok; release";
+    let case = database().client("client-a", "0s", program);
+    let case = case.edits("at 1s kill postgres; at 1200ms restart postgres");
+    case.expect("balance == 100");
+    case.set("postgres.reconnect", "retry").expect("balance == 7");
+}

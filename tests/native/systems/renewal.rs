@@ -373,3 +373,12 @@ fn a_keepalive_that_finds_its_lease_gone_is_a_failed_renewal() {
     let case = case.set("etcd.servers", "1").set("lease.ttl", "5s");
     case.edits("at 2s freeze pod for 10s").expect("lease-gone pod; renewal_failures == 1");
 }
+
+#[test]
+fn a_waiter_gets_a_lease_whose_expiry_a_late_request_has_noticed() {
+    let case = Case::new(&[("x", 0)])
+        .client("client-a", "0s", "acquire; work 1s; release")
+        .client("client-b", "500ms", "acquire; release")
+        .edits("at 900ms pause lock-service for 12s");
+    assert_eq!((case.verdict().grants, case.verdict().stalled), (2, 0));
+}

@@ -323,6 +323,7 @@ impl Server {
         let name = if holds { "yes" } else { "no" };
         let body = Body::new(name, request, Inquiry::Answer(holds)).with_token(Some(token));
         cx.send(conn, body, None);
+        self.admit(cx, lock);
     }
 
     /// Ends every expired lease. Every request calls this first, because a resumed service handles
@@ -407,6 +408,10 @@ impl Actor<Locks> for Server {
                 self.late_token(cx, conn, number, (lock, grant, rule));
             }
             None => {}
+        }
+        // An expiry that a request has noticed cancels the timer that would admit the waiters.
+        if let Some(request) = request {
+            self.admit(cx, request.lock());
         }
     }
 

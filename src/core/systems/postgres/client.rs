@@ -29,6 +29,17 @@ struct Call {
     kind: CallKind,
 }
 
+impl Call {
+    /// What tells the program's statements apart.
+    fn statement(&self) -> (&'static str, Option<Rc<str>>) {
+        let text = match &self.note {
+            Some(Testimony::Own(own)) => own.text.clone(),
+            _ => None,
+        };
+        (self.verb, text)
+    }
+}
+
 #[derive(Clone, Copy)]
 enum CallKind {
     Once,
@@ -51,6 +62,8 @@ pub(super) struct PostgresClient {
     /// The session was lost with a transaction or a lock. The rest of that work must not run on a
     /// new session, where nothing would protect it.
     interrupted: bool,
+    /// The statements that have failed since then.
+    failed: Vec<(&'static str, Option<Rc<str>>)>,
 }
 
 impl PostgresClient {
@@ -73,6 +86,7 @@ impl PostgresClient {
             holds: Vec::new(),
             in_transaction: false,
             interrupted: false,
+            failed: Vec::new(),
         }
     }
 
@@ -103,6 +117,12 @@ impl PostgresClient {
             _ => false,
         };
         self.interrupted &= !starts_over;
+        if self.interrupted && self.reconnects_for(&call) {
+            self.interrupted = false;
+            if std::mem::take(&mut self.in_transaction) {
+                cx.end_transaction(call.task, SectionEnd::Aborted);
+            }
+        }
         let fails = reset || self.interrupted;
         if fails {
             report_failure(cx, &NOT_SENT);
@@ -112,6 +132,9 @@ impl PostgresClient {
         }
         self.track(cx, &call, fails);
         if fails {
+            if !self.failed.contains(&call.statement()) {
+                self.failed.push(call.statement());
+            }
             return Flow::Done(Outcome::Closed);
         }
         let until = match call.kind {
@@ -121,6 +144,12 @@ impl PostgresClient {
         let verb = call.verb;
         self.send(cx, call);
         Flow::Wait(Waiting { verb, on: self.link.host(), until })
+    }
+
+    /// A program that repeats a failed statement has seen the failure.
+    fn reconnects_for(&self, call: &Call) -> bool {
+        self.settings.word("postgres.reconnect") == "retry"
+            && self.failed.contains(&call.statement())
     }
 
     /// Begins or ends the transaction, section and beliefs that a call begins or ends.
@@ -256,6 +285,7 @@ impl PostgresClient {
         self.interrupted = self.has_work_in_session();
         let mut calls = std::mem::take(&mut self.unsent);
         calls.append(&mut self.sent.take_where(cx, |_| true));
+        self.failed = calls.iter().map(Call::statement).collect();
         if !calls.is_empty() {
             let was_open = matches!(self.link.state, LinkState::Open(_));
             report_failure(cx, if was_open { &NO_ANSWER } else { &NOT_SENT });

@@ -31,6 +31,15 @@ pub(super) const SETTINGS: &[Setting] = &[
                 task has its own.",
     },
     Setting {
+        key: "postgres.reconnect",
+        kind: SettingKind::Choice(&["start-over", "retry"]),
+        default: "start-over",
+        fixed: true,
+        about: "When a client connects again after it has lost a transaction or a lock with its \
+                session: when its program starts that work over; also when its program tries a \
+                failed statement again.",
+    },
+    Setting {
         key: "postgres.isolation",
         kind: SettingKind::Choice(&["read-committed", "repeatable-read"]),
         default: "read-committed",

@@ -78,12 +78,21 @@ pub fn AdversaryDialog(AdversaryProps { page, linked }: &AdversaryProps) -> Html
             { findings(&progress, &search, &on_watch) }
             if !progress.is_running() && search.attacks.is_empty() {
                 <ul class="bounds quiet">
-                    for sentence in words::bounds(&search, run.names()) {
+                    for sentence in bounds(&search, &run) {
                         <li>{ isolated(&sentence) }</li>
                     }
                 </ul>
             }
         </Dialog>
+    }
+}
+
+/// The answer of a pass names its faults itself.
+fn bounds(search: &Search, run: &Run) -> Vec<String> {
+    if search.has_passed() {
+        words::blind_spots(search)
+    } else {
+        words::bounds(search, run.names())
     }
 }
 
@@ -160,7 +169,7 @@ fn status(progress: &Shared<SearchProgress>, search: &Search, again: Callback<()
     let answer = match search.attacks.is_empty() {
         true if progress.has_failed.get() => strings::ADVERSARY_FAILED.into(),
         true if is_running => strings::ADVERSARY_SEARCHES.into(),
-        _ => words::answer_with_kinds(search),
+        _ => words::answer(search),
     };
     let onclick = move |_| if is_running { pressed.stop() } else { again.emit(()) };
     html! {
@@ -172,6 +181,8 @@ fn status(progress: &Shared<SearchProgress>, search: &Search, again: Callback<()
             if is_running {
                 <progress aria-label={strings::ADVERSARY_SEARCHES} value={search.percent().to_string()} max="100" />
                 <p class="so-far quiet">{ words::progress(search, progress.spent_ms()) }</p>
+            } else if let Some(sentence) = words::no_own_flaw(search) {
+                <p class="so-far quiet">{ sentence }</p>
             }
         </div>
     }

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use lockscope_adversary::{Attack, NamedGoal, Search};
+use lockscope_adversary::{Attack, Cause, Search};
 use lockscope_narrate::{adversary as words, isolated};
 use lockscope_state::strings;
 use yew::prelude::*;
@@ -28,41 +28,42 @@ pub fn AttackList(AttackListProps { attacks, progress, on_watch }: &AttackListPr
         }
     }
     let all = attacks.iter().filter_map(|attack| known.iter().find(|told| told.attack == *attack));
-    // Many kinds of faults make a read fail. They would hide the attacks on the lock.
-    let (blind, others): (Vec<_>, Vec<_>) = all.partition(|told| told.has_blind_write);
-    let (first, more) = blind.split_at(blind.len().min(1));
-    let list = |rows: &[&Told]| {
-        html! { <ul class="attacks">{ for rows.iter().map(|told| told.row(on_watch)) }</ul> }
-    };
+    let all = Vec::from_iter(all);
+    let groups = all.chunk_by(|one, next| one.attack.cause == next.attack.cause);
     html! {
-        <>
-            { list(&[&others, first].concat()) }
-            if !more.is_empty() {
-                <details>
-                    <summary>{ strings::more_failed_reads(more.len()) }</summary>
-                    { list(more) }
-                </details>
-            }
-        </>
+        for (index, rows) in groups.enumerate() {
+            <section key={rows[0].attack.cause.word()}>{ group(rows, index == 0, on_watch) }</section>
+        }
     }
+}
+
+/// The attacks of one cause, under its name.
+fn group(rows: &[&Told], is_first: bool, on_watch: &Callback<Vec<String>>) -> Html {
+    let list =
+        html! { <ul class="attacks">{ for rows.iter().map(|told| told.row(on_watch)) }</ul> };
+    let Some([heading, why]) = words::cause_words(&rows[0].attack) else { return list };
+    let why = html! { <p class="quiet">{ why }</p> };
+    // Many kinds of faults make a read fail. They would bury the attacks on the lock.
+    if rows[0].attack.cause == Cause::AnyLock && !is_first {
+        let summary = strings::folded_attacks(heading, rows.len());
+        return html! { <details><summary>{ summary }</summary>{ why }{ list }</details> };
+    }
+    html! { <><h3>{ heading }</h3>{ why }{ list }</> }
 }
 
 struct Told {
     attack: Attack,
     sentence: String,
     outcome: String,
-    has_blind_write: bool,
 }
 
 impl Told {
     fn new(search: &Search, attack: &Attack) -> Option<Told> {
         let run = search.run_of(attack)?;
-        let is_harm = attack.named_goal() == Some(NamedGoal::Harm);
         Some(Told {
             attack: attack.clone(),
             sentence: words::attack_sentence(&run, attack),
             outcome: words::outcome(&run, attack),
-            has_blind_write: is_harm && words::blind_write(&run).is_some(),
         })
     }
 

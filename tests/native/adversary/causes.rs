@@ -1,0 +1,88 @@
+//! A program's own flaw comes before the limits of every lease, and an outage is no secret.
+
+use lockscope::narrate::adversary as words;
+use lockscope_adversary::{Cause, Kind, NamedGoal, Search};
+
+use super::checks::{brief, searched};
+use crate::support::Case;
+
+const WORK: &str = "read x; if not ok stop; work 1s; write x = x + 1";
+const LOOKS_THEN_SETS: &str =
+    "loop; GET lock as v; if refused break; sleep 1s; end; SET lock me PX 20000";
+const SETS: &str = "loop; SET lock me NX PX 20000; if ok break; sleep 1s; end";
+
+fn on_redis(clients: usize, acquire: &str, release: &str) -> Case {
+    let mut case = Case::new(&[("x", 0)]).system("redis").set("redis.version", "redis-8.4");
+    for (index, id) in ["client-a", "client-b", "client-c"][..clients].iter().enumerate() {
+        let program = format!("let me = {}; {acquire}; {WORK}; {release}", index + 1);
+        case = case.client(id, &format!("{index}s"), &program);
+    }
+    case
+}
+
+fn told(search: &Search) -> Vec<(Cause, String)> {
+    let sentence = |attack| words::attack_sentence(&search.run_of(attack).unwrap(), attack);
+    search.attacks.iter().map(|attack| (attack.cause, sentence(attack))).collect()
+}
+
+#[test]
+fn a_flaw_and_its_mend_get_different_answers() {
+    let lease = (Cause::EveryLease, "Client A is paused for 20 s before its write.".into());
+    let own = (Cause::Own, "Client A is paused for 1 s before its SET.".into());
+    let flawed = searched(&brief(&on_redis(2, LOOKS_THEN_SETS, "DEL lock"), "pause", 1, "harm"));
+    assert_eq!((told(&flawed), words::no_own_flaw(&flawed)), (vec![own, lease.clone()], None));
+    let mended = searched(&brief(&on_redis(2, SETS, "DEL lock"), "pause", 1, "harm"));
+    assert_eq!(told(&mended), [lease]);
+    assert!(words::no_own_flaw(&mended).is_some());
+}
+
+#[test]
+fn no_single_fault_of_any_kind_blames_a_correct_lock() {
+    let search = searched(&brief(&on_redis(3, SETS, "DELEX lock IFEQ me"), "all", 1, "any"));
+    assert!(!search.has_own_flaw(), "{:#?}", told(&search));
+    for kind in [Kind::Pause, Kind::Delay, Kind::Cut, Kind::ClockForward, Kind::Restart] {
+        let mut all = search.attacks.iter();
+        assert!(
+            all.any(|one| (one.cause, one.kind()) == (Cause::EveryLease, Some(kind))),
+            "{kind:?}"
+        );
+    }
+    let last = search.attacks.last().unwrap();
+    assert_eq!((last.cause, last.named_goal()), (Cause::AnyLock, Some(NamedGoal::Stall)));
+}
+
+#[test]
+fn an_expiry_without_a_late_write_is_no_excuse() {
+    let case = on_redis(3, SETS, "DEL lock");
+    let search = searched(&brief(&case, "pause", 1, "harm"));
+    let (cause, sentence) = &told(&search)[0];
+    assert!(*cause == Cause::Own && sentence.ends_with("before its DEL."), "{sentence}");
+}
+
+#[test]
+fn the_search_goes_on_to_two_faults_if_one_shows_only_the_limits() {
+    let case = Case::new(&[("x", 0)])
+        .system("redis")
+        .client(
+            "client-a",
+            "0s",
+            "acquire; read x; if not ok stop; work 16s; write x = x + 1; release",
+        )
+        .task("client-a", "beat", "loop; sleep 3s; renew; end")
+        .client("client-b", "1s", &format!("acquire; {WORK}; release"));
+    let search = searched(&brief(&case, "drop:servers clock-forward", 2, "harm"));
+    let found = Vec::from_iter(search.attacks.iter().map(|one| (one.cause, one.faults.len())));
+    assert_eq!(found, [(Cause::Own, 2), (Cause::EveryLease, 1)]);
+}
+
+#[test]
+fn an_outage_is_an_attack_for_any_and_a_note_for_harm() {
+    let case = on_redis(2, &SETS.replace(" PX 20000", ""), "DEL lock");
+    let any = searched(&brief(&case, "kill", 1, "any"));
+    assert!(any.has_own_flaw() && any.attacks[0].named_goal() == Some(NamedGoal::Stall));
+    let mut harm = brief(&case, "kill", 1, "harm");
+    harm.targets[0].watched = vec!["stall".into()];
+    let harm = searched(&harm);
+    assert!(harm.has_passed());
+    assert_eq!(harm.noticed.map(|outage| outage.edits), Some(any.attacks[0].edits.clone()));
+}
