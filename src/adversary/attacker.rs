@@ -67,6 +67,9 @@ impl Attacker {
         }
         reply.findings = found.into_list();
         reply.work = arena.work.take();
+        // A finding that does not happen again is a bug, and it must not end in a pass.
+        let is_lost = matches!(job.task, Task::Shrink(_)) && reply.attack.is_none();
+        reply.work.cut_short += u64::from(is_lost);
         reply
     }
 }

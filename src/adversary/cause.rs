@@ -34,10 +34,11 @@ impl Cause {
 }
 
 pub(crate) fn cause(arena: &Arena, strikes: &[Strike], hit: &Hit) -> Cause {
-    if arena.limits.wants_one || strikes.is_empty() {
+    let goal = NamedGoal::among(&hit.values);
+    // Nobody knows what a correct lock does about a condition of the user's own.
+    if arena.limits.wants_one || strikes.is_empty() || goal.is_none() {
         return Cause::Own;
     }
-    let goal = NamedGoal::among(&hit.values);
     if matches!(goal, Some(NamedGoal::Stall | NamedGoal::Missed | NamedGoal::Unfinished)) {
         let delays_expiry = |s: &Strike| s.kind == Kind::ClockBack && !arena.is_client(s.node);
         let is_at_servers = service_is_gone(arena, strikes) || strikes.iter().any(delays_expiry);

@@ -21,7 +21,7 @@ const THROWS: usize = 6;
 /// A fault with a length gets its greatest one in a pair, and all others alone.
 pub(crate) fn unreduced(survey: &Survey, (job, jobs): (usize, usize), findings: &mut Findings<'_>) {
     let (arena, mut dice) = (&survey.arena, Dice::new(job));
-    let mut own = Vec::from_iter(survey.unreduced.iter().skip(job).step_by(jobs));
+    let mut own = Vec::from_iter(survey.unreduced().iter().skip(job).step_by(jobs));
     while !own.is_empty() && !findings.is_done() {
         let strike = arena.longest_at(*own.swap_remove(dice.below(own.len())));
         let has_pairs = arena.limits.depth() > 1;
@@ -40,9 +40,9 @@ pub(crate) fn unreduced(survey: &Survey, (job, jobs): (usize, usize), findings: 
 pub(crate) fn random(survey: &Survey, job: usize, findings: &mut Findings<'_>) {
     let (arena, mut dice) = (&survey.arena, Dice::new(job));
     let limits = &arena.limits;
-    while !survey.unreduced.is_empty() && !findings.is_done() {
+    while !survey.unreduced().is_empty() && !findings.is_done() {
         let extras = dice.below(limits.extras.len() + 1);
-        let (mut schedule, mut coming) = (Schedule::default(), survey.unreduced.clone());
+        let (mut schedule, mut coming) = (Schedule::default(), survey.unreduced().to_vec());
         for _ in 1..limits.most_faults + extras {
             let Some(strike) = dice.strike(arena, &coming, &schedule) else { break };
             let mut fork = schedule.fork(arena);

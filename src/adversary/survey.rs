@@ -1,5 +1,6 @@
 //! What the run without a fault shows, and the search's work that starts from it alone.
 
+use std::cell::OnceCell;
 use std::ops::Range;
 
 use lockscope_core::sim::{Micros, Set};
@@ -29,7 +30,9 @@ const ENDLESS_COST: u64 = 30_000;
 pub(crate) struct Survey {
     pub arena: Arena,
     pub coarse: Vec<Strike>,
-    pub unreduced: Vec<Strike>,
+    /// These are many, and most searches end before they need them.
+    unreduced: OnceCell<Vec<Strike>>,
+    calm: Probe,
     fine: Vec<Strike>,
     repeats: Vec<Strike>,
     /// The strikes of [`Task::Glance`].
@@ -41,9 +44,8 @@ pub(crate) struct Survey {
 impl Survey {
     pub fn new(arena: Arena) -> Survey {
         let calm = Schedule::default().probe(&arena, Trace::default());
-        let [coarse, repeats, mut fine, unreduced] =
-            [Grain::Coarse, Grain::Repeats, Grain::Fine, Grain::Unreduced]
-                .map(|grain| places(&arena, &calm, &[], grain));
+        let [coarse, repeats, mut fine] = [Grain::Coarse, Grain::Repeats, Grain::Fine]
+            .map(|grain| places(&arena, &calm, &[], grain));
         // A fault at a client is easier to follow than one among the servers, so it comes first.
         let order = |place: &Strike| {
             let is_at_client = arena.is_client(place.node.min(place.peer().unwrap_or(place.node)));
@@ -56,7 +58,12 @@ impl Survey {
         let mut shapes = Set::new();
         calm.trace.steps.iter().for_each(|step| _ = shapes.insert(step.shape.sum()));
         let events = calm.ended.world.cost().into();
-        Survey { arena, coarse, unreduced, fine, repeats, glances, shapes, events }
+        let unreduced = OnceCell::new();
+        Survey { arena, coarse, unreduced, calm, fine, repeats, glances, shapes, events }
+    }
+
+    pub fn unreduced(&self) -> &[Strike] {
+        self.unreduced.get_or_init(|| places(&self.arena, &self.calm, &[], Grain::Unreduced))
     }
 
     pub fn first_leads(&self) -> Vec<Lead> {
@@ -86,7 +93,7 @@ impl Survey {
     pub fn after(&self, opening: Strike, grain: Grain) -> (Schedule, Vec<Strike>) {
         let schedule = Schedule::opened(&self.arena, opening);
         let probe = schedule.probe(&self.arena, Trace::default());
-        let known = if grain == Grain::Unreduced { &self.unreduced } else { &self.coarse };
+        let known = if grain == Grain::Unreduced { self.unreduced() } else { &self.coarse };
         let next = places(&self.arena, &probe, known, grain);
         (schedule, next)
     }

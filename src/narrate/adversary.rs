@@ -168,10 +168,7 @@ pub fn answer(search: &Search) -> String {
         Some(1) => "One fault breaks this.".into(),
         Some(n) => format!("{} together break this.", capital(&fault_count(n))),
         None if search.has_passed() => {
-            let goals = search.brief.targets.first().map(|target| &target.goals[..]);
-            let goals = Vec::from_iter(goals.unwrap_or_default().iter().map(|g| goal_name(g)));
-            let bounds = pass_bounds(search, &Names::default());
-            format!("No attack found in {runs} that looked for {}. {bounds}", or(&goals))
+            format!("{} {}", pass_goal(search), pass_bounds(search, &Names::default()))
         }
         None if search.is_complete() => format!(
             "This answer is partial. No attack found in {runs}, but {} ran too long to judge.",
@@ -203,10 +200,6 @@ fn goal_name(goal: &str) -> String {
     }
 }
 
-fn up_to(faults: usize) -> String {
-    format!("{}{}", if faults > 1 { "up to " } else { "" }, fault_count(faults))
-}
-
 fn or(items: &[String]) -> String {
     match items {
         [most @ .., last] if !most.is_empty() => format!("{} or {last}", most.join(", ")),
@@ -220,28 +213,37 @@ pub fn extra_name(kind: Kind) -> &'static str {
     if kind == Kind::LateStart { "a late start" } else { "a slow request" }
 }
 
-/// The faults that the runs of a pass had, in one sentence.
+/// The first sentence of a pass: what its runs looked for.
+#[doc(hidden)]
+pub fn pass_goal(search: &Search) -> String {
+    let goals = search.brief.targets.iter().take(1).flat_map(|target| &target.goals);
+    let goals = Vec::from_iter(goals.map(|goal| goal_name(goal)));
+    format!("No attack found in {} that looked for {}.", runs(search), or(&goals))
+}
+
+/// The second sentence of a pass: the faults of its runs.
 #[doc(hidden)]
 pub fn pass_bounds(search: &Search, names: &Names) -> String {
     let Brief { faults, extras, most_faults, outlasts_loops, .. } = &search.brief;
-    let kinds = match Kind::all().all(|kind| faults.contains(&kind.everywhere())) {
-        true => " of any kind".into(),
-        false => {
-            format!(": {}", or(&Vec::from_iter(faults.iter().map(|a| allowance_name(a, names)))))
-        }
-    };
     let extras = Vec::from_iter(extras.iter().map(|one| extra_name(one.allowance.kind).into()));
-    let mut said = match (most_faults, &extras[..]) {
-        (0, []) => return "No run had a fault.".into(),
-        (0, _) => format!("A run had only {}", or(&extras)),
-        (_, []) => format!("A run had {}{kinds}", up_to(*most_faults)),
-        _ => format!("Besides {}, a run had {}{kinds}", and(&extras), up_to(*most_faults)),
+    let kinds = match Kind::all().all(|kind| faults.contains(&kind.everywhere())) {
+        true => "every kind of fault".into(),
+        false => and(&Vec::from_iter(faults.iter().map(|one| allowance_name(one, names)))),
     };
-    if search.applicable.iter().any(|kind| kind.has_length()) {
-        let which = if *outlasts_loops { "nothing in a combination" } else { "nothing" };
-        said += &format!(", and {which} lasted longer than {}", span(search.longest));
+    let mut parts = match most_faults {
+        0 => vec!["no fault".into()],
+        1 => vec![kinds, "one in a run".into()],
+        most => vec![kinds, format!("up to {} in a run", count(*most))],
+    };
+    if !outlasts_loops && has_lengths(search) {
+        parts.push(format!("for at most {} each", span(search.longest)));
     }
-    said + "."
+    parts.extend((!extras.is_empty()).then(|| format!("and also {}", and(&extras))));
+    format!("The search tried {}.", parts.join(", "))
+}
+
+fn has_lengths(search: &Search) -> bool {
+    search.longest > Micros::ZERO && search.applicable.iter().any(|kind| kind.has_length())
 }
 
 /// How far a search has looked, if none of its attacks shows a flaw of the program's own.
@@ -249,7 +251,10 @@ pub fn pass_bounds(search: &Search, names: &Names) -> String {
 pub fn no_own_flaw(search: &Search) -> Option<String> {
     let how_far = match search.gave_up_at {
         _ if search.attacks.is_empty() || search.has_own_flaw() => return None,
-        None if search.is_complete() => format!(" with {}.", up_to(search.faults)),
+        None if search.is_complete() => {
+            let most = if search.faults > 1 { "up to " } else { "" };
+            format!(" with {most}{}.", fault_count(search.faults))
+        }
         percent => format!(". {}", coverage(search, percent.unwrap_or(search.percent()))),
     };
     let runs = runs(search);
@@ -286,12 +291,8 @@ pub fn bounds(search: &Search, names: &Names) -> Vec<String> {
     let tried = search.brief.allowances().filter(|one| search.applicable.contains(&one.kind));
     let tried = Vec::from_iter(tried.map(|allowance| allowance_name(allowance, names)));
     let mut said = Vec::from_iter(titled("Allowed", &tried));
-    if search.longest > Micros::ZERO && search.applicable.iter().any(|kind| kind.has_length()) {
-        let others = if search.brief.outlasts_loops { " in a run with several faults" } else { "" };
-        said.push(format!(
-            "No pause, delay or cut{others} lasts longer than {}.",
-            span(search.longest)
-        ));
+    if !search.brief.outlasts_loops && has_lengths(search) {
+        said.push(format!("No pause, delay or cut lasts longer than {}.", span(search.longest)));
     }
     said.extend(blind_spots(search));
     said
@@ -311,9 +312,17 @@ pub fn blind_spots(search: &Search) -> Vec<String> {
     left_out.extend(
         ["duplicated messages", "clock drift", "frozen machines", "evictions"].map(String::from),
     );
-    let outlasted = search.outlasted.map(|limit| {
-        let minutes = limit.0 / 60_000_000;
-        format!("The simulator can follow this program’s loops for about {minutes} min, so no fault lasts longer.")
+    let lengths = (search.brief.outlasts_loops && has_lengths(search)).then(|| {
+        let alone = match search.outlasted {
+            Some(limit) => {
+                format!("up to about {} min, the simulator’s limit", limit.0 / 60_000_000)
+            }
+            None => "until nothing new happens".into(),
+        };
+        let together = span(search.longest);
+        format!(
+            "A single fault or late start lasts {alone}. With others, it lasts at most {together}."
+        )
     });
     let method = match u32::try_from(search.sampled_runs()).unwrap_or(u32::MAX) {
         0 => "The search tries chosen moments and lengths".into(),
@@ -324,7 +333,7 @@ pub fn blind_spots(search: &Search) -> Vec<String> {
     };
     let lists = [titled("Without a place here", &placeless), titled("Left out", &left_out)];
     let caveat = format!("{method}. It can still miss an attack.");
-    lists.into_iter().chain([outlasted, Some(caveat)]).flatten().collect()
+    lists.into_iter().chain([lengths, Some(caveat)]).flatten().collect()
 }
 
 fn titled(title: &str, list: &[String]) -> Option<String> {

@@ -23,10 +23,9 @@ pub struct Choices {
 /// The goals that a scenario can meet, each with its label. The first is the default.
 pub fn goals(compiled: &Compiled) -> Vec<(String, String)> {
     let setup = &compiled.setup;
-    let has_data = setup.jobs || !setup.cells.is_empty();
     let all = [
-        (ANY_GOAL, if has_data { strings::GOAL_ANY } else { strings::GOAL_ANY_WITHOUT_DATA }, true),
-        ("harm", strings::GOAL_HARM, has_data),
+        (ANY_GOAL, strings::GOAL_ANY, true),
+        ("harm", strings::GOAL_HARM, setup.jobs || !setup.cells.is_empty()),
         ("overlap", strings::GOAL_OVERLAP, true),
         ("stall", strings::GOAL_STALL, true),
         ("missed", strings::GOAL_MISSED, setup.jobs),

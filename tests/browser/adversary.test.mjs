@@ -57,7 +57,8 @@ test("each link that the terminal prints opens its harm", page(async ({ open }) 
 test("a link in the story tries one pause, and a pass names what it left out", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=every-pause");
   await button(tab, "try other pauses").click();
-  await answer(tab, /^No attack found in [\d,]+ runs that looked for harm to the data\. A run had one fault: pauses \(only clients\), and nothing lasted longer than \d+ s\.$/);
+  await answer(tab, /^No attack found in [\d,]+ runs that looked for harm to the data\.$/);
+  await tab.getByText(/^The search tried pauses \(only clients\), one in a run, for at most \d+ s each\.$/).waitFor();
   await tab.getByText(/^Left out: .*lost messages/).waitFor();
   await tab.getByText("Kinds of faults: 1 of 12").click();
   await tab.getByLabel("lost messages").check();

@@ -5,7 +5,7 @@ use lockscope_core::run::{Names, Scenario};
 use lockscope_core::sim::Micros;
 use lockscope_editor::{CATALOGUE, Word};
 use lockscope_lesson::id_of_stem;
-use lockscope_narrate::adversary::{allowance_name, and, fault_count, kind_name};
+use lockscope_narrate::adversary::{allowance_name, and, capital, fault_count, kind_name};
 use lockscope_narrate::span;
 
 use super::data_set::data_set;
@@ -144,28 +144,29 @@ fn limits(form: &AdversaryForm) -> Result<Brief, Flaw> {
 }
 
 fn fault_sentences(form: &AdversaryForm, limits: &Brief, first: &Role) -> Vec<String> {
+    let late = if limits.outlasts_loops { "any time later" } else { "late" };
     let extra = |extra: &Extra| match extra.longest_us {
         Some(us) => format!("one request to the storage can take {} longer", span(Micros(us))),
-        None => format!("one {} can start late", first.name),
+        None => format!("one {} can start {late}", first.name),
     };
     let extras = and(&Vec::from_iter(limits.extras.iter().map(extra)));
+    if limits.most_faults == 0 {
+        return vec![format!("A run has no fault, but {extras}.")];
+    }
     let kinds =
         Vec::from_iter(limits.faults.iter().map(|one| allowance_name(one, &Names::default())));
-    let says =
-        form.says.clone().unwrap_or_else(|| format!("The adversary may use {}.", and(&kinds)));
-    let most = format!("A run has at most {}.", fault_count(limits.most_faults));
-    let mut all = match limits.most_faults {
-        0 => vec![format!("A run has no fault, but {extras}.")],
-        _ if extras.is_empty() => vec![says, most],
-        _ => vec![says, format!("{most} On top of that, {extras}.")],
-    };
-    if limits.outlasts_loops {
-        let lasting = limits.faults.iter().filter(|one| one.kind.has_length());
-        let lasting = lasting.map(|one| kind_name(one.kind).into()).chain(["late starts".into()]);
-        all.push(format!("There is no limit on the length of {}.", and(&Vec::from_iter(lasting))));
+    let mut says = form.says.clone().unwrap_or(format!("The adversary may use {}.", and(&kinds)));
+    let lasting = limits.faults.iter().filter(|one| one.kind.has_length());
+    let lasting = capital(&and(&Vec::from_iter(lasting.map(|one| kind_name(one.kind).into()))));
+    match limits.longest_us {
+        _ if lasting.is_empty() => {}
+        Some(us) => says += &format!(" {lasting} have a limit of {}.", span(Micros(us))),
+        None if limits.outlasts_loops => says += &format!(" {lasting} have no time limit."),
+        None => {}
     }
-    all.extend(limits.longest_us.map(|us| format!("None lasts longer than {}.", span(Micros(us)))));
-    all
+    let mut most = format!("A run has at most {}.", fault_count(limits.most_faults));
+    most.extend((!extras.is_empty()).then(|| format!(" On top of that, {extras}.")));
+    vec![says, most]
 }
 
 fn time_limit(roles: &[Role], data_sets: &[DataSet]) -> String {

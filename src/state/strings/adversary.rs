@@ -3,8 +3,7 @@
 pub const TRY_TO_BREAK: &str = "Try to break this";
 pub const ADVERSARY_OFFER: &str = "Can any fault break it?";
 pub const ADVERSARY_GOAL: &str = "Look for";
-pub const GOAL_ANY: &str = "Harm, outages and missed work";
-pub const GOAL_ANY_WITHOUT_DATA: &str = "Two holders and outages";
+pub const GOAL_ANY: &str = "Any failure";
 pub const GOAL_HARM: &str = "Harm to the data";
 pub const GOAL_OVERLAP: &str = "Two holders at once";
 pub const GOAL_STALL: &str = "No progress";

@@ -99,8 +99,8 @@ fn a_long_fault_is_no_attack_on_progress_and_a_pass_names_its_bounds() {
     let case = fenced().at_end("x == 20");
     let search = searched(&brief(&case, "pause fail-over", 2, "final or unfinished or stall"));
     let answer = words::answer(&search);
-    let said = " runs that looked for “final or unfinished or stall”. A run had up to two faults: \
-                pauses (only clients) or failovers, and nothing lasted longer than 25 s.";
+    let said = " runs that looked for “final or unfinished or stall”. The search tried \
+                pauses (only clients) and failovers, up to two in a run, for at most 25 s each.";
     assert!(answer.ends_with(said), "{answer} {:?}", search.attacks);
     assert!(search.sampled_runs() > 100);
     let bounds = words::bounds(&search, case.run().names());

@@ -74,7 +74,7 @@ pub fn AdversaryDialog(AdversaryProps { page, linked }: &AdversaryProps) -> Html
         <Dialog title={strings::TRY_TO_BREAK} class="adversary" on_close={close(to)}>
             <p class="quiet">{ isolated(&strings::adversary_about(title)) }</p>
             { form(&run, &choices) }
-            { status(&progress, &search, again) }
+            { status(&progress, &search, &run, again) }
             { findings(&progress, &search, &on_watch) }
             if !progress.is_running() && search.attacks.is_empty() {
                 <ul class="bounds quiet">
@@ -164,12 +164,22 @@ fn form(run: &Run, choices: &UseStateHandle<Choices>) -> Html {
 }
 
 /// The answer so far. A screen reader hears only its changes, and not the count of runs.
-fn status(progress: &Shared<SearchProgress>, search: &Search, again: Callback<()>) -> Html {
+fn status(
+    progress: &Shared<SearchProgress>,
+    search: &Search,
+    run: &Run,
+    again: Callback<()>,
+) -> Html {
     let (is_running, pressed) = (progress.is_running(), progress.clone());
     let answer = match search.attacks.is_empty() {
         true if progress.has_failed.get() => strings::ADVERSARY_FAILED.into(),
         true if is_running => strings::ADVERSARY_SEARCHES.into(),
+        true if search.has_passed() => words::pass_goal(search),
         _ => words::answer(search),
+    };
+    let detail = match search.has_passed() {
+        true => Some(words::pass_bounds(search, run.names())),
+        false => words::no_own_flaw(search),
     };
     let onclick = move |_| if is_running { pressed.stop() } else { again.emit(()) };
     html! {
@@ -181,8 +191,8 @@ fn status(progress: &Shared<SearchProgress>, search: &Search, again: Callback<()
             if is_running {
                 <progress aria-label={strings::ADVERSARY_SEARCHES} value={search.percent().to_string()} max="100" />
                 <p class="so-far quiet">{ words::progress(search, progress.spent_ms()) }</p>
-            } else if let Some(sentence) = words::no_own_flaw(search) {
-                <p class="so-far quiet">{ sentence }</p>
+            } else if let Some(sentence) = detail {
+                <p class="so-far">{ isolated(&sentence) }</p>
             }
         </div>
     }
