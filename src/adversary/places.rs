@@ -50,9 +50,8 @@ pub(crate) fn places(arena: &Arena, probe: &Probe, known: &[Strike], grain: Grai
             place.is_timed() && place.at <= last.at.plus(reach) && is_possible
         };
         finder.found.extend(known.iter().filter(lies_ahead));
-        // A cut can hold a late message for longer still.
-        if let Strike { kind: Kind::Delay, at, node, aim: Aim::Message(to, ..), length } = *last {
-            finder.add(&[Kind::Cut], node.min(to), Aim::Peer(node.max(to)), at.plus(length));
+        if last.kind.has_length() && *last == arena.longest_at(*last) {
+            finder.at_end_of(last);
         }
     }
     let mut found = finder.found;
@@ -113,6 +112,19 @@ impl Finder<'_> {
                 aim,
                 length: Micros::ZERO,
             }));
+        }
+    }
+
+    /// Where a second fault can prolong one that has its greatest length.
+    fn at_end_of(&mut self, &Strike { at, kind, node, aim, length }: &Strike) {
+        let (end, tick) = (at.plus(length), self.arena.tick);
+        match aim {
+            Aim::Message(to, ..) => {
+                self.add(&[Kind::Cut], node.min(to), Aim::Peer(node.max(to)), end)
+            }
+            _ if length >= self.arena.compiled.plan.until || kind == Kind::LateStart => {}
+            Aim::Before(..) => self.add(&[kind], node, Aim::Node, end.since(tick)),
+            _ => self.add(&[kind], node, aim, end.since(tick)),
         }
     }
 
@@ -181,11 +193,12 @@ impl Finder<'_> {
         if !is_fine && step.bearing < Bearing::Direct {
             return;
         }
-        self.add(&[Kind::Pause], node, Aim::Node, at);
+        // A server that is down for a moment misses the request of this step.
+        self.add(&[Kind::Pause, Kind::Restart, Kind::PowerOff], node, Aim::Node, at);
         let after = at.plus(arena.tick);
         // With jitter, a reset can overtake the reply of a server that dies at once.
-        let moments = [after, at.plus(SETTLED), at, after.plus(arena.compiled.plan.jitter)];
-        for &at in &moments[..if is_fine { 4 } else { 2 }] {
+        let moments = [after, after.plus(arena.compiled.plan.jitter), at.plus(SETTLED), at];
+        for &at in &moments[..if is_fine { 4 } else { 3 }] {
             self.add(&DEATHS, node, Aim::Node, at);
             self.add(&JUMPS, node, Aim::Node, at);
             if arena.can_fail_over && self.primary == Some(node) {

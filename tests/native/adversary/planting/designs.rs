@@ -65,6 +65,13 @@ pub fn draw(draws: &mut Draws) -> Design {
     let (count, rounds) = (draws.pick(&[2, 2, 2, 3, 4]), draws.pick(&[1, 1, 2]));
     let (guard, heartbeat) = (draws.pick(&GUARDS), draws.pick(&HEARTBEATS));
     let renews = beats || !matches!(system, "lease" | "redis" | "redlock");
+    // These are the kinds of which a design most often survives one and not two.
+    let likely: &[&str] = match system {
+        "redlock" => &["clock", "restart"],
+        _ if renews => &["drop", "pause"],
+        _ => &["pause"],
+    };
+    kinds.extend(likely.repeat(5));
     let mut clients = json!({});
     for (index, id) in ["client-a", "client-b", "client-c", "client-d"][..count].iter().enumerate()
     {

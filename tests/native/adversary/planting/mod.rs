@@ -21,7 +21,7 @@ pub fn plant(seed: u64, throws: u32) -> Option<(Plot, Vec<String>)> {
     let shorter = |plot: &Plot| Some(Plot { longest_ms: plot.longest_ms * 3 / 4, ..plot.clone() });
     let plots = std::iter::successors(Some(drawn.clone()), shorter);
     let mut plots = plots.take_while(|plot| plot.longest_ms > 500);
-    let single = |plot: &Plot| Brief { most_faults: 1, budget: 500_000, ..plot.brief() };
+    let single = |plot: &Plot| Brief { most_faults: 1, budget: 200_000, ..plot.brief() };
     let hard = plots.find(|plot| first_attack(&single(plot)).attacks.is_empty());
     let tries = hard.map(|plot| (plot, throws)).into_iter().chain([(drawn, throws / 10)]);
     tries.into_iter().find_map(|(plot, throws)| {
@@ -57,7 +57,7 @@ impl Plot {
         let mut draws = Draws::new(seed);
         let design = designs::draw(&mut draws);
         let first = draws.pick(&design.kinds);
-        let second = if draws.up_to(2) == 0 { first } else { draws.pick(&design.kinds) };
+        let second = if draws.up_to(1) == 0 { first } else { draws.pick(&design.kinds) };
         let longest_ms = design.ttl_ms * draws.pick(&[1, 1, 3]);
         Plot { scenario: design.scenario, kinds: [first, second], longest_ms }
     }
