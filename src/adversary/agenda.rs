@@ -80,9 +80,9 @@ impl Agenda {
         work
     }
 
-    /// The most promising come first, so that a stopped search has tried them.
+    /// What disturbs a run most comes first, so that a stopped search has tried them.
     fn sorted(&mut self) -> &[(usize, Opening)] {
-        sort_by_key(&mut self.openings, |(_, one)| (one.is_repeat, Reverse(one.promise)));
+        sort_by_key(&mut self.openings, |(_, one)| (one.is_repeat, Reverse(one.novelty)));
         &self.openings
     }
 

@@ -6,6 +6,8 @@ use crate::brief::Brief;
 use crate::explorer::{Explorer, add_longest};
 use crate::finding::{Finding, Findings};
 use crate::job::{Attack, Job, Reply, Task};
+use crate::openings::open;
+use crate::outlast::outlast;
 use crate::sampler::{random, unreduced};
 use crate::schedule::Schedule;
 use crate::shrink::attack;
@@ -46,8 +48,8 @@ impl Attacker {
             }
             Task::Glance => survey.glance(range, findings),
             Task::Single(kind) => survey.single(kind, range, findings),
-            Task::Outlast => survey.outlast(range, findings, &mut reply),
-            Task::Open(grain) => survey.open(job, grain, findings, &mut reply),
+            Task::Outlast => outlast(coarse, range, findings, &mut reply),
+            Task::Open(grain) => open(survey, job, grain, findings, &mut reply),
             Task::FirstPairs => {}
             Task::Repeat(opening, more) => {
                 let schedule = Schedule::opened(arena, opening);

@@ -75,8 +75,8 @@ pub(crate) struct Opening {
     pub runs: u64,
     /// Openings with the same fingerprint give the same run.
     pub fingerprint: u64,
-    /// How close its run comes to harm. The search begins with the highest.
-    pub promise: usize,
+    /// How many shapes of steps the run without a fault does not have.
+    pub novelty: usize,
 }
 
 impl Lead {

@@ -20,6 +20,8 @@ mod finding;
 mod goal;
 mod job;
 mod lengths;
+mod openings;
+mod outlast;
 mod places;
 mod queue;
 mod sampler;
