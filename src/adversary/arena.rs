@@ -9,9 +9,9 @@ use lockscope_core::systems::{Locks, Registry};
 use crate::brief::{Brief, Target};
 use crate::faults::{Kind, Permits};
 use crate::goal::{Goals, Hit, Referee};
-use crate::job::Work;
 use crate::strike::Strike;
 use crate::trace::Trace;
+use crate::work::Work;
 
 /// No fault outlasts a longer TTL by default, because the others would poll for too long.
 const LONGEST_TTL: Micros = Micros::from_secs(600);

@@ -1,6 +1,6 @@
 //! What passes between a search and its attackers.
 
-use std::ops::{Add, Range};
+use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
@@ -9,6 +9,7 @@ use crate::counted_loop::CountedLoop;
 use crate::faults::Kind;
 use crate::goal::NamedGoal;
 use crate::strike::{Grain, Strike};
+use crate::work::Work;
 
 /// A small part of a search.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -110,26 +111,6 @@ pub struct Reply {
     /// The shortest time after which a fault of [`Task::Outlast`] met the simulator's limit.
     pub(crate) outlasted_us: Option<u64>,
     pub(crate) counted_loop: Option<CountedLoop>,
-}
-
-#[derive(Clone, Copy, Default, Debug, Serialize, Deserialize)]
-pub(crate) struct Work {
-    pub runs: u64,
-    pub events: u64,
-    /// The runs that reached the simulator's limit of events.
-    pub cut_short: u64,
-}
-
-impl Add for Work {
-    type Output = Work;
-
-    fn add(self, other: Work) -> Work {
-        Work {
-            runs: self.runs + other.runs,
-            events: self.events + other.events,
-            cut_short: self.cut_short + other.cut_short,
-        }
-    }
 }
 
 /// A run with the adversary's faults.

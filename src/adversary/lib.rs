@@ -32,6 +32,7 @@ mod strike;
 mod survey;
 mod threads;
 mod trace;
+mod work;
 
 pub use attacker::Attacker;
 pub use brief::{BUDGET, Brief, Extra, MOST_FAULTS, Target, without_faults};

@@ -11,8 +11,9 @@ use crate::brief::Brief;
 use crate::cause::Cause;
 use crate::counted_loop::CountedLoop;
 use crate::faults::Kind;
-use crate::job::{Attack, Job, Lead, Rank, Reply, Task, Work};
+use crate::job::{Attack, Job, Lead, Rank, Reply, Task};
 use crate::queue::Queue;
+use crate::work::Work;
 
 const MOST_SAMPLES: usize = 3;
 /// Once an attack is known, several faults get so many events to show a flaw of the program's own.
