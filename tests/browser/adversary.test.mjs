@@ -41,7 +41,8 @@ test("an attack from a lesson's end is told as it plays, and leads back to the s
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=story.end");
   await button(tab, "Try to break this").click();
   await finished(tab);
-  await tab.getByRole("listitem").filter({ hasText: "Lost update" }).getByRole("button").first().click();
+  await tab.getByText("No lock prevents these").click();
+  await tab.getByRole("listitem").filter({ hasText: "Wrong data" }).getByRole("button").first().click();
   await tab.locator("#words h1.word-harm").waitFor({ timeout: 60_000 });
   await button(tab, "Back to the story").click();
   await tab.getByRole("heading", { name: "What is a fencing token?" }).waitFor();
