@@ -30,7 +30,7 @@ impl CountedLoop {
 }
 
 /// The instructions of the innermost loop around a place.
-fn loop_around(lines: &[Line<Op>], place: usize) -> Option<&[Line<Op>]> {
+pub fn loop_around(lines: &[Line<Op>], place: usize) -> Option<&[Line<Op>]> {
     let jumps_back = |line: &Line<Op>| match line.instr {
         Instr::Goto(to) | Instr::Again(to) | Instr::If(_, to) | Instr::OnOutcome(_, _, to) => {
             Some(to).filter(|to| *to <= place)

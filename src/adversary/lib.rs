@@ -37,7 +37,7 @@ mod work;
 pub use attacker::Attacker;
 pub use brief::{BUDGET, Brief, Extra, MOST_FAULTS, Target, without_faults};
 pub use cause::{Cause, blind_writer, repeating_writer};
-pub use counted_loop::CountedLoop;
+pub use counted_loop::{CountedLoop, loop_around};
 pub use faults::{Allowance, Kind, Scope};
 pub use goal::{ANY_GOAL, NamedGoal, conditions_of};
 pub use job::{Attack, AttackFault, Job, Reply};

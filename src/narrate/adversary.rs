@@ -182,7 +182,7 @@ pub fn answer(search: &Search) -> String {
     }
 }
 
-/// The same as [`answer`], which now names the kinds itself.
+/// The same as [`answer`]. The released library has this name.
 pub fn answer_with_kinds(search: &Search) -> String {
     answer(search)
 }
@@ -200,7 +200,9 @@ fn goal_name(goal: &str) -> String {
     }
 }
 
-fn or(items: &[String]) -> String {
+/// `A`, `A or B`, `A, B or C`.
+#[doc(hidden)]
+pub fn or(items: &[String]) -> String {
     match items {
         [most @ .., last] if !most.is_empty() => format!("{} or {last}", most.join(", ")),
         one => one.concat(),
@@ -226,12 +228,14 @@ pub fn pass_goal(search: &Search) -> String {
 pub fn pass_bounds(search: &Search, names: &Names) -> String {
     let Brief { faults, extras, most_faults, outlasts_loops, .. } = &search.brief;
     let extras = Vec::from_iter(extras.iter().map(|one| extra_name(one.allowance.kind).into()));
+    // An allowed kind without a place, such as a failover on one server, was never tried.
+    let tried = faults.iter().filter(|one| search.applicable.contains(&one.kind));
     let kinds = match Kind::all().all(|kind| faults.contains(&kind.everywhere())) {
-        true => "every kind of fault".into(),
-        false => and(&Vec::from_iter(faults.iter().map(|one| allowance_name(one, names)))),
+        true => "every kind of fault that has a place here".into(),
+        false => and(&Vec::from_iter(tried.map(|one| allowance_name(one, names)))),
     };
     let mut parts = match most_faults {
-        0 => vec!["no fault".into()],
+        _ if kinds.is_empty() => vec!["no fault".into()],
         1 => vec![kinds, "one in a run".into()],
         most => vec![kinds, format!("up to {} in a run", count(*most))],
     };

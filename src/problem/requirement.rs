@@ -3,6 +3,7 @@
 use lockscope_core::run::Run;
 use lockscope_core::sim::sort;
 use lockscope_editor::mentions;
+use lockscope_narrate::adversary::or;
 use lockscope_narrate::amount;
 use serde::{Deserialize, Serialize};
 
@@ -52,10 +53,7 @@ impl Requirement {
         let mut expected = Vec::from_iter(possible.map(|result| result.value));
         sort(&mut expected);
         expected.dedup();
-        let expected = match &Vec::from_iter(expected.iter().map(|n| amount(run, *n)))[..] {
-            [most @ .., last] if !most.is_empty() => format!("{} or {last}", most.join(", ")),
-            one => one.concat(),
-        };
+        let expected = or(&Vec::from_iter(expected.iter().map(|n| amount(run, *n))));
         let text = filled(&self.fails, EXPECTED, &expected);
         values.iter().fold(text, |text, (name, value)| filled(&text, name, &value.to_string()))
     }

@@ -1,7 +1,7 @@
 //! Says where a program is that does not end.
 
-use lockscope_core::sim::{Instr, Limit, Line, ProcId, Trigger, What};
-use lockscope_core::systems::Op;
+use lockscope_adversary::loop_around;
+use lockscope_core::sim::{Instr, Limit, ProcId, Trigger, What};
 use lockscope_editor::MarkKind;
 use lockscope_narrate::adversary::{and, capital};
 use lockscope_narrate::span;
@@ -51,7 +51,7 @@ impl Scene<'_> {
             let may_wait =
                 matches!(last, None | Some(Instr::Call(_) | Instr::Sleep(_) | Instr::Work(_)));
             let first = if let Trigger::Spawn { line, .. } = task.trigger { line } else { 0 };
-            Some((may_wait, first + loop_around(&task.lines, next)?))
+            Some((may_wait, first + loop_around(&task.lines, next)?[0].source))
         });
         Some(loops.min()?.1)
     }
@@ -90,16 +90,4 @@ impl Scene<'_> {
         }
         Some(format!("After {}, {}.", span(run.end), and(&all)))
     }
-}
-
-/// The first written line of the innermost loop around an instruction.
-fn loop_around(lines: &[Line<Op>], place: usize) -> Option<usize> {
-    lines.get(place..)?.iter().find_map(|line| match line.instr {
-        Instr::Goto(to) | Instr::Again(to) | Instr::If(_, to) | Instr::OnOutcome(_, _, to)
-            if to <= place =>
-        {
-            Some(lines[to].source)
-        }
-        _ => None,
-    })
 }

@@ -21,7 +21,7 @@ pub fn allowed_faults(allowed: usize, all: usize) -> String {
     format!("Kinds of faults: {allowed} of {all}")
 }
 
-/// The page no longer folds failed reads by themselves. The released library has this text.
+/// Only the released library needs this text.
 pub fn more_failed_reads(count: usize) -> String {
     format!("Other faults that make a read fail: {count}")
 }

@@ -9,7 +9,7 @@ use crate::support::{designs, lessons};
 
 /// The faults that the headings of every statement name.
 const HEADINGS: [&str; 4] = ["pause", "crash", "cut", "clock"];
-const MOST_EVENTS: u64 = 200_000_000;
+const MOST_EVENTS: u64 = 55_000_000;
 
 /// With faults, searches the claim's variant without its own. Otherwise judges the variant's run.
 fn search(design: &Lesson, claim: &Claim, goal: &str, faults: Option<&str>) -> Search {

@@ -100,7 +100,7 @@ fn a_long_fault_is_no_attack_on_progress_and_a_pass_names_its_bounds() {
     let search = searched(&brief(&case, "pause fail-over", 2, "final or unfinished or stall"));
     let answer = words::answer(&search);
     let said = " runs that looked for “final or unfinished or stall”. The search tried \
-                pauses (only clients) and failovers, up to two in a run, for at most 25 s each.";
+                pauses (only clients), up to two in a run, for at most 25 s each.";
     assert!(answer.ends_with(said), "{answer} {:?}", search.attacks);
     assert!(search.sampled_runs() > 100);
     let bounds = words::bounds(&search, case.run().names());
@@ -112,6 +112,14 @@ fn a_long_fault_is_no_attack_on_progress_and_a_pass_names_its_bounds() {
     assert_eq!(search.samples().count(), 3);
     for sample in search.samples() {
         assert_eq!(search.run_of(sample).unwrap().judgement.verdict.final_broken, Some(0));
+    }
+}
+
+#[test]
+fn a_pass_claims_no_fault_that_it_has_not_tried() {
+    for faults in ["", "fail-over"] {
+        let answer = words::answer(&searched(&brief(&fenced(), faults, 2, "harm")));
+        assert!(answer.ends_with(" The search tried no fault."), "{answer}");
     }
 }
 
