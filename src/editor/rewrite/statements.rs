@@ -1,5 +1,7 @@
 //! Cuts a text into statements: at semicolons, braces, colons and comments.
 
+use lockscope_core::sim::narrow_form;
+
 use crate::indent::depth;
 use crate::tokens::{is_name, split_comment, split_first, tokens};
 
@@ -14,6 +16,7 @@ const OWN_LINE: &str = "Each step has a line of its own, without a semicolon.";
 const COMMENT: &str = "A comment starts with `#`, between spaces.";
 const QUOTES: &str = "A name needs no quotes, and all values are numbers.";
 const SIGNS: &str = "This sign only looks like `-`, `*` or a comparison.";
+const FULL_WIDTH: &str = "This line has a full-width sign, such as `（` for `(`.";
 
 const HEADS: [&str; 8] = ["if", "elif", "else", "while", "for", "loop", "repeat", "spawn"];
 
@@ -71,8 +74,12 @@ pub(super) fn split(text: &str, reasons: &mut Reasons) -> Vec<Statement> {
 }
 
 fn plain_signs(code: &str, say: &mut impl FnMut(&'static str)) -> String {
-    let mut plain = code.replace(['"', '\'', '`', '“', '”', '„', '‘', '’'], "");
-    if plain != code {
+    let narrow = String::from_iter(code.chars().map(|sign| narrow_form(sign).unwrap_or(sign)));
+    if narrow != code {
+        say(FULL_WIDTH);
+    }
+    let mut plain = narrow.replace(['"', '\'', '`', '“', '”', '„', '‘', '’'], "");
+    if plain != narrow {
         say(QUOTES);
     }
     // A phone turns two hyphens into a long dash.

@@ -30,6 +30,7 @@ const FORMS: &[(&str, &str)] = &[
         "do {\n} while (!(await r.set(lock, me, { NX: true })));",
         "loop\n    SET lock me NX\nuntil ok",
     ),
+    ("let x ＝ max（1， 2）", "let x = max(1, 2)"),
     ("if SET NX lock me break", "SET lock me NX\nif ok break"),
     ("got = r.setnx(lock, me)", "SET lock me NX\nlet got = 0\nif ok\n    let got = 1\nend"),
     (

@@ -137,6 +137,12 @@ fn an_endless_loop_is_named_by_its_line() {
 }
 
 #[test]
+fn a_full_width_bracket_is_named() {
+    let mistakes = problem(1).mistakes(&programs("read balance\nlet new = deposit（balance）"));
+    assert_eq!(mistakes[0].mistake.message, "found the full-width `（`, expected `(`");
+}
+
+#[test]
 fn words_outside_the_problem_are_refused_at_their_line() {
     for (number, line, words) in [
         (1, "acquire", "without `acquire`"),

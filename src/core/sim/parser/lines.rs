@@ -73,6 +73,21 @@ fn is_too_long(line: &str) -> bool {
     line.len() > LONGEST_LINE && line.chars().nth(LONGEST_LINE).is_some()
 }
 
+/// Chinese and Japanese keyboards type `（` for `(`. The two look alike, so any other message misleads.
+fn full_width_sign(line: &str) -> Option<LineError> {
+    line.chars().enumerate().find_map(|(at, wide)| {
+        let message = format!("found the full-width `{wide}`, expected `{}`", narrow_form(wide)?);
+        Some(LineError { at, message })
+    })
+}
+
+/// The ASCII character of a full-width one, such as `(` for `（`.
+#[doc(hidden)]
+pub fn narrow_form(wide: char) -> Option<char> {
+    let offset = u32::from('！') - u32::from('!');
+    ('！'..='～').contains(&wide).then(|| char::from_u32(u32::from(wide) - offset))?
+}
+
 impl<Op> Parser<'_, Op> {
     /// Parses the lines of a task or a given step.
     pub(super) fn lines(&mut self, lines: &[String]) {
@@ -88,7 +103,8 @@ impl<Op> Parser<'_, Op> {
             let text = text.split_once(" # ").map_or(text.as_str(), |(code, _)| code);
             let mut s = Scanner::new(text);
             if let Err(error) = self.one_line(&mut s) {
-                self.report(line, self.misplaced_step(&s).unwrap_or(error));
+                let cause = full_width_sign(text).or_else(|| self.misplaced_step(&s));
+                self.report(line, cause.unwrap_or(error));
                 self.declare_locals(text);
             }
             if self.blocks.len() > MOST_NESTED {

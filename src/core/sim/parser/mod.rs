@@ -9,6 +9,6 @@ mod state;
 mod steps;
 
 pub use blocks::MOST_NESTED;
-pub use lines::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, parse};
+pub use lines::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, narrow_form, parse};
 pub(crate) use lines::{parse_task, spawned_name};
 pub(crate) use state::{Given, GivenStep, Mistake};
