@@ -78,8 +78,8 @@ impl CheckTotals {
                 return self.refuse(vec![format!("{path}: this folder cannot be read: {why}")]);
             }
         };
-        let listed = folder.problem_files().unwrap_or_default();
-        let is_one = |name: &mut String| listed.contains(name) || is_problem(&folder.shown(name));
+        let is_one =
+            |name: &mut String| name.to_lowercase().contains(".toml") && folder.is_problem(name);
         let problems = Vec::from_iter(found.others.extract_if(.., is_one));
         if found.lessons.is_empty() && problems.is_empty() {
             self.refuse(vec![format!("{path}: there is no lesson in this folder")]);

@@ -82,17 +82,32 @@ impl Folder {
         draft.map_err(|why| format!("{}: {why}", self.shown(name)))
     }
 
-    /// The TOML files in `problems/`, in the order of their names.
+    /// The problem files in `problems/`, in the order of their names.
     ///
     /// # Errors
     /// The folder cannot be read.
     #[doc(hidden)]
     pub fn problem_files(&self) -> Result<Vec<String>, String> {
-        let is_problem = |name: &String| {
+        Ok(self.files_among_problems()?.into_iter().filter(|name| self.is_problem(name)).collect())
+    }
+
+    /// All TOML files in `problems/`.
+    pub(crate) fn files_among_problems(&self) -> Result<Vec<String>, String> {
+        let is_toml = |name: &String| {
             let name = name.to_lowercase();
             name.starts_with("problems/") && name.trim_end_matches(".txt").ends_with(".toml")
         };
-        Ok(self.list()?.others.into_iter().filter(is_problem).collect())
+        Ok(self.list()?.others.into_iter().filter(is_toml).collect())
+    }
+
+    /// Whether a file is meant as a problem, even if it has mistakes. A folder may be older than
+    /// problems, and have TOML files for another purpose.
+    #[doc(hidden)]
+    pub fn is_problem(&self, name: &str) -> bool {
+        let text = self.text(name).ok().flatten().unwrap_or_default();
+        let has_line = |start| text.lines().any(|line| line.trim_start().starts_with(start));
+        has_line("[[role") && (has_line("starter") || has_line("[scenario"))
+            || self.problem(name).is_ok()
     }
 
     /// Parses a problem file.

@@ -11,21 +11,23 @@ use crate::pages::first_slide::first_slide;
 use crate::unwritten::Unwritten;
 
 /// Puts each edition of each lesson into `files`, as the JSON that the page fetches.
-/// A lesson of an earlier folder hides those with its id in later ones.
-pub fn pack_lessons(folders: &[&Folder], files: &mut Files) -> Result<Vec<Lesson>, String> {
-    let mut lessons: Vec<Lesson> = Vec::new();
+/// A lesson of an earlier folder hides those with its id in later ones. The flag says whether one does.
+pub fn pack_lessons(folders: &[&Folder], files: &mut Files) -> Result<(Vec<Lesson>, bool), String> {
+    let (mut lessons, mut hides) = (Vec::<Lesson>::new(), false);
     for folder in folders {
         let mut more = read(folder)?;
-        more.retain(|lesson| lessons.iter().all(|earlier| earlier.id != lesson.id));
+        hides |= more
+            .extract_if(.., |lesson| lessons.iter().any(|earlier| earlier.id == lesson.id))
+            .count()
+            > 0;
         lessons.append(&mut more);
     }
-    refuse_taken_pages(&lessons)?;
     mark_outdated(&mut lessons);
     link_course(&mut lessons);
     for lesson in &lessons {
         files.insert(format!("lessons/{}.json", lesson.stem()), lesson::pack(lesson).into());
     }
-    Ok(lessons)
+    Ok((lessons, hides))
 }
 
 /// Each edition of each lesson of a folder.
@@ -42,17 +44,6 @@ pub fn read(folder: &Folder) -> Result<Vec<Lesson>, String> {
         lessons.push(lesson);
     }
     Ok(lessons)
-}
-
-/// The page of a lesson `x-teacher` would replace the teacher's sheet of `x`.
-fn refuse_taken_pages(lessons: &[Lesson]) -> Result<(), String> {
-    let has_sheet = |id: &&str| lessons.iter().any(|l| l.id == *id && l.report.is_none());
-    match lessons.iter().filter_map(|lesson| lesson.id.strip_suffix("-teacher")).find(has_sheet) {
-        Some(id) => Err(format!(
-            "The id `{id}-teacher` is the address of the teacher's sheet for `{id}`. Choose another id."
-        )),
-        None => Ok(()),
-    }
 }
 
 /// Tells each outdated edition which one is the newest.
@@ -93,8 +84,9 @@ pub fn version(files: &Files) -> String {
 }
 
 /// Adds each lesson's static page `lessons/ID.html`, its teacher's sheet `lessons/ID-teacher.html`,
-/// its hand-out and the picture on its card.
-pub fn add_pages(lessons: Vec<Lesson>, unwritten: &mut Unwritten) {
+/// its hand-out and the picture on its card. A lesson `ID-teacher` keeps that address.
+pub fn add_pages(lessons: Vec<Lesson>, unwritten: &mut Unwritten, warnings: &mut Vec<String>) {
+    let stems = Vec::from_iter(lessons.iter().map(Lesson::stem));
     for lesson in lessons.into_iter().map(Arc::new) {
         let stem = lesson.stem();
         if lesson.report.is_none() && lesson.newest_edition.is_none() {
@@ -105,10 +97,16 @@ pub fn add_pages(lessons: Vec<Lesson>, unwritten: &mut Unwritten) {
         if lesson.report.is_none() {
             let (path, own) = (pages::worksheet_file(&lesson), lesson.clone());
             unwritten.add(path, move |shell| Ok(pages::worksheet_page(&own, shell)));
-            let lesson = lesson.clone();
-            unwritten.add(format!("lessons/{stem}-teacher.html"), move |shell| {
-                Ok(pages::teacher_page(&lesson, shell))
-            });
+            let (sheet, lesson) = (format!("{stem}-teacher"), lesson.clone());
+            if stems.contains(&sheet) {
+                warnings.push(format!(
+                    "A lesson has the id `{sheet}`, so the site leaves out the teacher's sheet of `{stem}`."
+                ));
+            } else {
+                unwritten.add(format!("lessons/{sheet}.html"), move |shell| {
+                    Ok(pages::teacher_page(&lesson, shell))
+                });
+            }
         }
         unwritten.add(format!("lessons/{stem}.html"), move |shell| {
             let first = lesson.newest_edition.is_none().then(|| first_slide(&lesson)).flatten();

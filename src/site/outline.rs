@@ -46,22 +46,31 @@ impl Outline {
         let Base { mut files, mut unwritten } = base;
         let mut course = index_page::course(folder)?;
         let folders = if course.built_in_lessons { vec![folder, built_in] } else { vec![folder] };
-        let editions = lessons::pack_lessons(&folders, &mut files)?;
+        let (editions, hides) = lessons::pack_lessons(&folders, &mut files)?;
         let newest = editions.iter().filter(|lesson| lesson.newest_edition.is_none());
         let lessons: Arc<[Lesson]> = newest.cloned().collect();
-        lessons::add_pages(editions, &mut unwritten);
+        let mut warnings = Vec::new();
+        lessons::add_pages(editions, &mut unwritten, &mut warnings);
         if course.built_in_lessons {
             course.borrow_groups(index_page::course(built_in)?, &lessons);
         }
-        let problem_files = problems::add(&folders, &lessons, &mut files, &mut unwritten)?;
+        let problem_files =
+            problems::add(&folders, &lessons, &mut files, &mut unwritten, &mut warnings)?;
         let problems = Vec::from_iter(problem_files.iter().map(|file| file.problem.clone()));
-        let tools = tools::add(&folders, &lessons, &problems, &mut files, &mut unwritten)?;
-        let playground = playground::add(&folders, &mut files)?;
+        let tools = tools::add(
+            &folders,
+            &lessons,
+            hides,
+            &problems,
+            &mut files,
+            &mut unwritten,
+            &mut warnings,
+        )?;
+        let playground = playground::add(&folders, &mut files, &mut warnings)?;
         let place = folder.shown(index_page::COURSE);
         let unknown =
             |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.");
-        let mut warnings =
-            Vec::from_iter(course.unknown_lessons(&lessons).into_iter().map(unknown));
+        warnings.extend(course.unknown_lessons(&lessons).into_iter().map(unknown));
         warnings.extend(homework::add(&problem_files, &lessons, &mut files, &mut unwritten));
         scripts::list_lessons(&lessons::stems(&files), &mut files);
         let imports = scripts::version_imports(&mut files);

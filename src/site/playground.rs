@@ -26,7 +26,7 @@ pub struct Playground {
 /// # Errors
 /// The mistakes of the file, one to a line.
 pub fn read(folder: &Folder) -> Result<Option<Rc<Lesson>>, String> {
-    if folder.text(PLAYGROUND)?.is_none() {
+    if folder.text(PLAYGROUND)?.is_none() || is_unrelated(folder) {
         return Ok(None);
     }
     let place = folder.shown(PLAYGROUND);
@@ -36,8 +36,21 @@ pub fn read(folder: &Folder) -> Result<Option<Rc<Lesson>>, String> {
     Ok(Some(lesson))
 }
 
+/// A folder may be older than playgrounds, and have a file of that name for another purpose.
+fn is_unrelated(folder: &Folder) -> bool {
+    folder.text(PLAYGROUND).is_ok_and(|text| text.is_some_and(|text| !text.contains("scenario")))
+}
+
 /// Packs the playground of the first folder that has one.
-pub fn add(folders: &[&Folder], files: &mut Files) -> Result<Option<Playground>, String> {
+pub fn add(
+    folders: &[&Folder],
+    files: &mut Files,
+    warnings: &mut Vec<String>,
+) -> Result<Option<Playground>, String> {
+    warnings.extend(folders.iter().filter(|folder| is_unrelated(folder)).map(|folder| {
+        let file = folder.shown(PLAYGROUND);
+        format!("{file}: this has no `[scenario]`, so it is no playground. The site leaves it out.")
+    }));
     let found = folders.iter().find_map(|folder| read(folder).transpose()).transpose()?;
     Ok(found.and_then(|lesson| {
         let still = still(&Play::open(&lesson, 0)?);

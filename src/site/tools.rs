@@ -10,8 +10,8 @@ use lockscope_problem::Problem;
 use super::files::Files;
 use super::folder::Folder;
 use super::lessons::complaint;
-use crate::pages::Tool;
 use crate::pages::tools::{self, Advisor, Interview};
+use crate::pages::{Shell, Tool};
 use crate::unwritten::Unwritten;
 
 /// The style sheet that only these pages load.
@@ -33,16 +33,22 @@ pub struct Tools {
     pub designs: Vec<Lesson>,
 }
 
-/// Adds the pages.
+/// Adds the pages. `hides` says whether an author's lesson hides a built-in one.
 pub fn add(
     folders: &[&Folder],
     lessons: &Arc<[Lesson]>,
+    mut hides: bool,
     problems: &[Problem],
     files: &mut Files,
     unwritten: &mut Unwritten,
+    warnings: &mut Vec<String>,
 ) -> Result<Tools, String> {
     let mut all = Vec::new();
-    let designs = designs(folders)?;
+    let mut designs = designs(folders)?;
+    hides |= designs
+        .extract_if(.., |design| lessons.iter().any(|lesson| lesson.id == design.id))
+        .count()
+        > 0;
     for design in designs.iter().cloned() {
         let id = &design.id;
         if files.insert(format!("lessons/{id}.json"), lesson::pack(&design).into()).is_some() {
@@ -53,15 +59,23 @@ pub fn add(
         });
     }
     let lessons: &Arc<[Lesson]> = &lessons.iter().chain(&designs).cloned().collect();
-    let advisor = ToolFile::read(folders, ADVISOR, lessons, Advisor::parse)?;
+    // Only writing a page shows whether its runs exist. That takes seconds, so it usually waits.
+    let trial = Shell { style: "", icon: "", home: "" };
+    let advisor = ToolFile::read(folders, ADVISOR, lessons, warnings, |text, lessons| {
+        let advisor = Advisor::parse(text, lessons)?;
+        hides.then(|| tools::advisor_page(&advisor, lessons, &trial)).transpose()?;
+        Ok(advisor)
+    })?;
     if let Some(file) = advisor.clone() {
         all.push(Tool::Advisor);
         unwritten.add(Tool::Advisor.page(), move |shell| {
             file.blamed(tools::advisor_page(&file.content, &file.lessons, shell))
         });
     }
-    let room = ToolFile::read(folders, "interview.toml", lessons, |text, lessons| {
-        Interview::parse(text, lessons)?.with_problems(problems)
+    let room = ToolFile::read(folders, "interview.toml", lessons, warnings, |text, lessons| {
+        let room = Interview::parse(text, lessons)?.with_problems(problems)?;
+        hides.then(|| tools::interview_page(&room, lessons, &trial)).transpose()?;
+        Ok(room)
     })?;
     let interview = room.as_ref().map(|file| file.content.clone());
     if let Some(file) = room {
@@ -102,17 +116,29 @@ struct ToolFile<T> {
 }
 
 impl<T> ToolFile<T> {
-    /// `None` if no folder has the file.
+    /// `None` if no folder has the file. A built-in tool may need a lesson or problem that one of
+    /// the author's hides. The author cannot mend that tool, so the site does without it.
     fn read(
         folders: &[&Folder],
         name: &str,
         lessons: &Arc<[Lesson]>,
+        warnings: &mut Vec<String>,
         parse: impl Fn(&str, &[Lesson]) -> Result<T, String>,
     ) -> Result<Option<Arc<ToolFile<T>>>, String> {
         let Some((folder, text)) = find(folders, name)? else { return Ok(None) };
         let place = folder.shown(name);
-        let content = parse(&text, lessons).map_err(|why| format!("{place}: {why}"))?;
-        Ok(Some(Arc::new(ToolFile { place, content, lessons: lessons.clone() })))
+        match parse(&text, lessons) {
+            Ok(content) => {
+                Ok(Some(Arc::new(ToolFile { place, content, lessons: lessons.clone() })))
+            }
+            Err(why) if std::ptr::eq(folder, folders[0]) => Err(format!("{place}: {why}")),
+            Err(why) => {
+                warnings.push(format!(
+                    "The site leaves out {place}, because one of your ids hides what it needs: {why}"
+                ));
+                Ok(None)
+            }
+        }
     }
 
     /// Puts the file's name before an error.

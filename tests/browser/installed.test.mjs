@@ -1,12 +1,15 @@
 // The installed program, alone in an empty folder: it serves the page, and makes a site of one's own lessons.
 
 import assert from "node:assert/strict";
-import { readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { execFile } from "node:child_process";
+import { mkdir, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
 import { installed } from "./installed.mjs";
 import { verdict } from "./lesson_page.mjs";
-import { page, running, serveDist, shot } from "./lib.mjs";
+import { ROOT, page, running, serveDist, shot } from "./lib.mjs";
 import { main, reaches, words } from "./story.mjs";
 
 const LESSON = "my-lessons/01-slow-deposit.md";
@@ -109,6 +112,34 @@ test("a build takes the folder that it runs in, and replaces nothing without a w
 
   await rm(inSite(".lockscope-files"));
   await assert.rejects(build(), { code: 2, stderr: /lacks the hidden file .lockscope-files/ });
-  await lockscope("new", "my-lessons/02-slow-deposit-teacher.md");
-  await assert.rejects(build(), { code: 1, stderr: /`slow-deposit-teacher` is the address of the teacher's sheet/ });
+});
+
+test("a folder of 0.2.0 builds, whatever its ids and other files are", async (t) => {
+  const { lockscope, change, path } = await installed(t);
+  await lockscope("new");
+  await change("my-lessons/course.toml", "built_in_lessons = false", "built_in_lessons = true");
+  const ids = ["slow-deposit-teacher", "problem-take-turns", "problem-receipt", "design-fenced", "write-skew"];
+  for (const id of ids) await lockscope("new", `my-lessons/00-${id}.md`);
+  await mkdir(path("my-lessons/problems"));
+  const others = { "problems/week-1.toml": "points = 3", "problems/staff.toml": '[[roles]]\nname = "tutor"', "playground.toml": "swings = 2" };
+  for (const [name, text] of Object.entries(others)) await writeFile(path(`my-lessons/${name}`), text);
+  const { stderr } = await lockscope("build", "my-lessons");
+  for (const cause of [...ids.slice(0, 4), ...Object.keys(others)]) assert.ok(stderr.includes(cause), stderr);
+  for (const id of ids) assert.match(await readFile(path(`site/lessons/${id}.html`), "utf8"), /<title>A slow deposit/, id);
+});
+
+test("the manual's public repository publishes a site without its solutions", async (t) => {
+  const { lockscope, path } = await installed(t);
+  await lockscope("new");
+  await mkdir(path("my-lessons/problems"));
+  const problem = await readFile(join(ROOT, "lessons/problems/01-take-turns.toml"), "utf8");
+  await writeFile(path("my-lessons/problems/01-exam.toml"), problem.replace(/^lesson = .*/m, "").replace(/(\[\[right\]\][^]*?'''\n)/, "$1# top secret\n"));
+  const manual = await readFile(join(ROOT, "docs/hosting.md"), "utf8");
+  const [, steps] = /### On a free account[^]*?```sh\n([^]*?)```/.exec(manual);
+  const shell = (script, folder) => promisify(execFile)("sh", ["-ec", script], { cwd: path(folder), env: { PATH: `${path("")}:${process.env.PATH}` } });
+  await shell(steps, "");
+  const [, job] = /run: \|\n([^]*?)\n *- uses/.exec(await readFile(path("public/.github/workflows/pages.yml"), "utf8"));
+  assert.match((await shell(job, "public")).stdout, /This publishes the folder 'site'/);
+  assert.ok((await readdir(path("public/site/lessons"))).includes("problem-exam.html"));
+  assert.equal((await shell("grep -rl 'top secret' my-lessons public", "")).stdout, "my-lessons/problems/01-exam.toml\n");
 });
