@@ -7,7 +7,8 @@ import { keepStillInFrame } from "./frame.js";
 import { fetchChunk, fetchFile, loadWorkbenchStyle, startProgram } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
-import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, listed, siteStorage, urlOf } from "./site.js";
+import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, listed, noteOwner, urlOf } from "./site.js";
+import { canStore, currentStudent, followStudent, removeStudent, siteStorage, students, switchStudent } from "./storage.js";
 
 const LAST_LESSON_KEY = "lockscope.last-lesson";
 const LAST_PART_KEY = "lockscope.last-part";
@@ -61,6 +62,7 @@ function showStaticPart() {
 
 /** Shows what the address names, on this page or on the one that it belongs to. */
 function follow() {
+  noteOwner();
   gatherAddress();
   const route = programRoute();
   if (route && location.hash.startsWith("#/")) {
@@ -69,7 +71,7 @@ function follow() {
       location.replace(url);
       return;
     }
-    if (url !== location.href) history.replaceState(null, "", url);
+    if (url !== location.href) history.replaceState(history.state, "", url);
   }
   const lesson = lessonOf(route);
   const chunks = listed(built.chunks);
@@ -118,18 +120,22 @@ function rememberLesson() {
   }
 }
 
-// The program's way to this script and its modules. `src/web/browser/site.rs` declares the same functions.
+// The program's way to this script and its modules. `site.rs`, `storage.rs` and `students.rs` in `src/web/browser/` declare the same functions.
 globalThis.lockscope = {
   route: programRoute,
   fetchLesson: (stem) => fetchFile(lessonFile(stem)),
   fetchPlayground: () => fetchFile(built.playground),
-  urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, siteStorage,
+  urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle,
+  siteStorage, canStore, currentStudent, students, switchStudent, removeStudent,
+  author: () => history.state?.by,
   // The script that loads the program's chunks calls this one.
   fetchChunk,
 };
 
 applyTheme();
 keepStillInFrame();
+// The homework page reads the storage anew, and its table of grades must outlast a switch.
+followStudent({ reloads: built.kind !== "homework" });
 follow();
 addEventListener("hashchange", follow);
 if (built.lesson) saveAfterFirstUse();

@@ -5,7 +5,8 @@
 
 import { loadAhead } from "./loader.js";
 import { startWorker } from "./offline.js";
-import { ROOT, built, fileUrl, lessonOf, siteStorage, urlOf } from "./site.js";
+import { ROOT, built, fileUrl, lessonOf, urlOf } from "./site.js";
+import { canStore, currentStudent, siteStorage, students, switchStudent } from "./storage.js";
 
 /** A site that is already saved says so within this time. */
 const SAVED_SITE_ANSWERS_MS = 1000;
@@ -16,6 +17,8 @@ const WORDS = {
   saving: "Saving for offline use…",
   offline: "Ready offline",
   notSaved: "Not saved for offline use",
+  notKept: "This browser’s storage is blocked or full, so it will forget your progress.",
+  workingAs: (who) => `You are working as ${who}. Switch to `,
   system: "System",
   allSystems: "All",
   otherSystem: "Other",
@@ -64,6 +67,18 @@ function cardToGoOnWith() {
   const last = indexOfLesson(tryStorage(() => siteStorage().getItem(LAST_LESSON_KEY)));
   if (last < 0 && !lessonCards.some(isDone)) return undefined;
   return [...lessonCards.slice(Math.max(last, 0)), ...lessonCards].find((card) => !isDone(card));
+}
+
+/** Without this line, a student whose progress has seemingly gone would not find it again. */
+function showStudents() {
+  const [note, all] = [home.querySelector("#students"), students()];
+  const switchTo = ({ id, label }) => element("button", {
+    type: "button", className: "link", textContent: label, onclick: () => switchStudent(id) && location.reload(),
+  });
+  const others = all.filter(({ id }) => id !== currentStudent()).flatMap((other) => [", ", switchTo(other)]).slice(1);
+  if (others.length > 0) note.replaceChildren(WORDS.workingAs(all.find(({ id }) => id === currentStudent())?.label), ...others);
+  else note.textContent = canStore() ? "" : WORDS.notKept;
+  note.hidden = !note.textContent;
 }
 
 function showProgress() {
@@ -315,6 +330,7 @@ for (const view of views.values()) view.removeAttribute("id");
 for (const link of location.search ? home.querySelectorAll("a[data-lesson]") : []) link.search = location.search;
 showView(views.get(fragment()) ?? views.get(LESSONS));
 addFilter();
+showStudents();
 
 field.addEventListener("input", searchForField);
 field.addEventListener("click", () => routed === SEARCH || searchForField());

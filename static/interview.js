@@ -3,7 +3,8 @@
 
 import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
-import { applyTheme, siteStorage } from "./site.js";
+import { applyTheme } from "./site.js";
+import { canStore, followStudent, siteStorage } from "./storage.js";
 
 const when = (days) => (days === 1 ? "tomorrow" : `in ${days} days`);
 const WORDS = {
@@ -16,6 +17,7 @@ const WORDS = {
   repeatWeak: (count) => `Repeat ${count} weak ${count === 1 ? "answer" : "answers"} now`,
   result: (said, all, days) => `You ticked ${said} of ${all} points. That question comes again ${said < all ? "until you tick them all" : when(days)}.`,
   notKept: "This browser saves nothing, so it will forget that.",
+  keepsNothing: "This browser’s storage is blocked or full, so it will forget when a question comes again.",
   finished: "No more questions are due today.",
   tonightFinished: "Your answers for tonight are complete.",
   stopClock: "Stop the clock",
@@ -92,6 +94,9 @@ let begun;
 /** Its review before this answer. An answer that goes on after a visit to the lesson counts only once. */
 let reviewBefore;
 
+/** Its review as this page last saw it. Another one comes from a later answer in another tab. */
+let reviewSeen;
+
 /** The steps of that question that the reader has seen. */
 const seen = new Set();
 
@@ -118,7 +123,7 @@ function finish(question) {
 
 /** Ticks count on every way out of a question. So does a first answer without ticks, but not a mere look at the model answer. */
 function leave() {
-  if (!begun) return;
+  if (!begun || JSON.stringify(reviews().get(begun.id)) !== JSON.stringify(reviewSeen)) return;
   const isFirstAnswer = seen.has(comparing) && seen.size > 1 && !reviews().has(begun.id);
   if (ticksOf(begun) > 0 || isFirstAnswer) grade(begun);
 }
@@ -160,6 +165,7 @@ function begin(question) {
   room.querySelector("iframe")?.remove();
   begun = question;
   reviewBefore = reviews().get(question?.id);
+  reviewSeen = reviewBefore;
   seen.clear();
   ownAnswer.value = "";
   for (const point of question?.querySelectorAll("input") ?? []) point.checked = false;
@@ -253,6 +259,8 @@ addEventListener("pagehide", leavePage);
 addEventListener("pageshow", ({ persisted }) => persisted && show());
 
 applyTheme();
+followStudent({ reloads: true });
+if (!canStore()) result = WORDS.keepsNothing;
 show();
 room.classList.add("running");
 saveAfterFirstUse();

@@ -4,6 +4,8 @@
 // A *route* names a view in the form of a link: `#/`, `#/cases` or `#/lesson/ID?QUERY`. The program knows only routes.
 // A lesson that the build wrote lives at `lessons/ID.html#QUERY`. This file converts between the two.
 
+import { currentStudent, siteStorage } from "./storage.js";
+
 /** The folder of the site. */
 export const ROOT = new URL("./", import.meta.url);
 
@@ -64,28 +66,23 @@ export function gatherAddress() {
   url.searchParams.delete("present");
   const pairs = lesson.query.split("&").filter((pair) => pair && pair !== "present=1");
   url.hash = `#/lesson/${lesson.id}?${[...pairs, "present=1"].join("&")}`;
-  history.replaceState(null, "", url);
+  history.replaceState(history.state, "", url);
 }
 
-/** Hides an earlier release's value from this site. Another site may still need that value. */
-const REMOVED = "\0";
-
 /**
- * This site's part of the `"local"` or the `"session"` storage. It throws where the browser's storage does.
- * Sites can share an origin, so each key starts with the site's path. Version 0.2.0 wrote bare keys, which are still read.
+ * Notes in the history's entry whose run the address holds.
+ * `by` names the author of an answer that a teacher opens. It leaves the address, so that no copied link has the name.
+ * `student` lets a tab, or Back, show a student nothing of the one who has worked here before.
  */
-export function siteStorage(kind = "local") {
-  const [all, path] = [window[`${kind}Storage`], ROOT.pathname];
-  const getItem = (key) => {
-    const value = all.getItem(path + key) ?? all.getItem(key);
-    return value === REMOVED ? null : value;
-  };
-  return {
-    getItem,
-    setItem: (key, value) => all.setItem(path + key, value),
-    removeItem: (key) => (key in all ? all.setItem(path + key, REMOVED) : all.removeItem(path + key)),
-    keys: () => Object.keys(all).map((key) => key.replace(path, "")).filter(getItem).join("\n"),
-  };
+export function noteOwner() {
+  // The homework page has its assignment in the fragment, and no run.
+  if (!built.lesson || built.kind === "homework" || location.hash.startsWith("#/")) return;
+  const isOthers = ![undefined, currentStudent()].includes(history.state?.student);
+  const stays = (pair) => (isOthers ? /^(edition|level)=/.test(pair) : !pair.startsWith("by="));
+  const url = new URL(location.href);
+  const by = new URLSearchParams(url.hash.slice(1)).get("by") ?? (isOthers ? undefined : history.state?.by);
+  url.hash = url.hash.slice(1).split("&").filter(stays).join("&");
+  history.replaceState({ student: currentStudent(), by }, "", url);
 }
 
 /** Applies the reader's theme without the program, which loads late. */

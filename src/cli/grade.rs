@@ -57,6 +57,7 @@ fn grade(arguments: &[&str]) -> Result<Report, Report> {
     let own = args.one("--lessons").map_err(Report::usage)?;
     let tasks = tasks::load(&assignment, own).map_err(refused)?;
     let mut book = Gradebook::new(assignment, tasks);
+    book.is_one_upload = format == "gradescope";
     book.set_files(&files::collect(Path::new(folder)).map_err(refused)?);
     let mut errors = Vec::new();
     if format == "gradescope" && book.rows.iter().filter(|row| row.counts).count() > 1 {

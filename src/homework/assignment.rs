@@ -16,13 +16,15 @@ const NO_LINK: &str = "This is not the link of an assignment.";
 const DAMAGED: &str = "The assignment’s link is cut off or changed. Copy the whole link again.";
 const NEWER: &str = "A newer version of Lockscope has made this assignment.";
 
-/// What a teacher has set. Equal titles and items make the same assignment.
+/// What a teacher has set.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Assignment {
     /// One line, never empty.
     pub title: String,
     /// Each is worth one point.
     pub items: Vec<Item>,
+    /// Whether a student must give a student number.
+    pub needs_number: bool,
 }
 
 /// Names a problem or an exercise: `take-turns`, `break-it.2.help`.
@@ -64,14 +66,23 @@ impl Assignment {
     /// Tidies the title.
     pub fn new(title: &str, items: Vec<Item>) -> Assignment {
         let title = one_line(title, LONGEST_NAME);
-        Assignment { title: if title.is_empty() { "Homework".into() } else { title }, items }
+        let title = if title.is_empty() { "Homework".into() } else { title };
+        Assignment { title, items, needs_number: false }
     }
 
-    /// The parameters of the link. The checksum comes first, so that it outlasts a cut.
+    /// Whether both have the same items. A corrected title does not make other homework.
+    pub fn has_tasks_of(&self, other: &Assignment) -> bool {
+        self.items.len() == other.items.len()
+            && self.items.iter().all(|item| other.items.contains(item))
+    }
+
+    /// The parameters of the link. The checksum comes first, so that it outlasts a cut. It leaves
+    /// `number` out, so that version 0.3.0 can read the link.
     pub fn query(&self) -> String {
         let items = Vec::from_iter(self.items.iter().map(Item::to_string)).join(",");
         let (sum, title) = (checksum(&self.title, &items), encode(&self.title));
-        format!("homework={VERSION}.{sum}&title={title}&items={items}")
+        let number = if self.needs_number { "&number=required" } else { "" };
+        format!("homework={VERSION}.{sum}{number}&title={title}&items={items}")
     }
 
     /// Reads a link, or its parameters alone.
@@ -98,7 +109,8 @@ impl Assignment {
         for name in names.split(',') {
             items.push(Item::parse(name).filter(|item| !items.contains(item)).ok_or(DAMAGED)?);
         }
-        Ok(Assignment::new(&title, items))
+        let needs_number = value("number=").as_deref() == Some("required");
+        Ok(Assignment { needs_number, ..Assignment::new(&title, items) })
     }
 
     /// A name for a download that every file system takes: `Week-3-Ada-Lovelace.json`.

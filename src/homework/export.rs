@@ -5,13 +5,21 @@ use serde::Serialize;
 use crate::gradebook::Gradebook;
 use crate::rows::{Cell, Row};
 use crate::task::{Grade, Task};
+use crate::warnings::Warning;
 
 /// One line for each file. The byte-order mark tells a spreadsheet that the text is UTF-8.
 pub fn csv(book: &Gradebook) -> String {
     let first = ["name", "student_id", "file", "counts", "score", "max_score"].map(String::from);
     let titles = book.tasks.iter().map(Task::title);
     let head = first.into_iter().chain(titles).chain(["identical".into(), "note".into()]);
-    let rows = String::from_iter(book.rows.iter().map(|row| line(record(book, row))));
+    let mut notes = Vec::from_iter(book.rows.iter().map(|row| row.note.clone()));
+    for Warning { text, rows } in book.warnings() {
+        // A file without a grade has its cause as its note.
+        let graded = rows.into_iter().filter(|row| !book.rows[*row].cells.is_empty());
+        graded.for_each(|row| notes[row] += &format!(" {text}"));
+    }
+    let records = book.rows.iter().zip(notes).map(|(row, note)| record(book, row, note.trim()));
+    let rows = String::from_iter(records.map(line));
     format!("\u{feff}{}{rows}", line(head.collect()))
 }
 
@@ -30,7 +38,7 @@ fn line(fields: Vec<String>) -> String {
     String::from_utf8_lossy(&out[..end]).into()
 }
 
-fn record(book: &Gradebook, row: &Row) -> Vec<String> {
+fn record(book: &Gradebook, row: &Row, note: &str) -> Vec<String> {
     let mut fields = vec![
         row.name.clone(),
         row.student_id.clone(),
@@ -42,7 +50,7 @@ fn record(book: &Gradebook, row: &Row) -> Vec<String> {
     let word = |task| Some(book.outcome(row.cells.get(task)?)?.grade.word());
     fields.extend((0..book.tasks.len()).map(|task| word(task).unwrap_or_default().into()));
     let groups = row.cells.iter().filter_map(|cell| Some(format!("group {}", cell.group?)));
-    fields.extend([Vec::from_iter(groups).join(", "), row.note.clone()]);
+    fields.extend([Vec::from_iter(groups).join(", "), note.into()]);
     fields
 }
 

@@ -1,6 +1,7 @@
 //! The grades of one assignment. Each different answer runs once, however many files have it.
 
 use lockscope_adversary::{Brief, Search};
+use lockscope_core::run::link::encode;
 use lockscope_core::sim::Table;
 use lockscope_narrate::tally;
 
@@ -8,6 +9,10 @@ use crate::assignment::Assignment;
 use crate::rows::{Cell, Row, rows};
 use crate::submission::{Answer, HandedIn};
 use crate::task::{Grade, Outcome, Task};
+use crate::{identical, strays, strings};
+
+/// A longer link to an answer that does not run shows nothing, and only floods a terminal.
+const LONGEST_USELESS_LINK: usize = 10_000;
 
 static MISSING: Outcome = Outcome { grade: Grade::Missing, why: String::new() };
 
@@ -20,6 +25,12 @@ pub struct Gradebook {
     pub tasks: Vec<Task>,
     /// One for each file.
     pub rows: Vec<Row>,
+    /// Whether one student has handed in all files. Equal names then are enough to replace a file.
+    pub is_one_upload: bool,
+    /// A row may stand for many files.
+    files: usize,
+    /// The answers that are graded without a row.
+    loose: Vec<Cell>,
     /// By task.
     outcomes: Vec<Table<Answer, Outcome>>,
 }
@@ -37,12 +48,27 @@ impl Gradebook {
     /// A table without rows. `tasks` has one entry for each item.
     pub fn new(assignment: Assignment, tasks: Vec<Task>) -> Gradebook {
         let outcomes = tasks.iter().map(|_| Table::default()).collect();
-        Gradebook { assignment, tasks, rows: Vec::new(), outcomes }
+        let (rows, loose) = (Vec::new(), Vec::new());
+        Gradebook { assignment, tasks, rows, is_one_upload: false, files: 0, loose, outcomes }
     }
 
     /// Replaces the rows. Known answers keep their grades, and a failed grading is tried again.
     pub fn set_files(&mut self, files: &[HandedIn]) {
-        self.rows = rows(&self.assignment, &self.tasks, files);
+        self.files = files.len();
+        self.rows = rows(&self.assignment, &strays::folded(files), self.is_one_upload);
+        identical::mark_groups(&self.tasks, &mut self.rows);
+        self.try_again();
+    }
+
+    /// Replaces the answers that are graded without a row. Returns whether they are others.
+    pub fn set_answers(&mut self, answers: Vec<(usize, Answer)>) -> bool {
+        let cell = |(task, answer)| Cell { task, answer: Some(answer), group: None };
+        let loose = Vec::from_iter(answers.into_iter().map(cell));
+        std::mem::replace(&mut self.loose, loose) != self.loose
+    }
+
+    /// Lets each answer whose grading has failed wait again.
+    pub fn try_again(&mut self) {
         for outcomes in &mut self.outcomes {
             let known = std::mem::take(outcomes).into_iter();
             outcomes.extend(known.filter(|(_, outcome)| outcome.grade != Grade::Ungraded));
@@ -71,7 +97,12 @@ impl Gradebook {
 
     /// `None` while the answer waits.
     pub fn outcome(&self, cell: &Cell) -> Option<&Outcome> {
-        cell.answer.as_ref().map_or(Some(&MISSING), |answer| self.outcomes[cell.task].get(answer))
+        self.outcome_of(cell.task, cell.answer.as_ref())
+    }
+
+    /// `None` until the answer has been graded.
+    pub fn outcome_of(&self, task: usize, answer: Option<&Answer>) -> Option<&Outcome> {
+        answer.map_or(Some(&MISSING), |answer| self.outcomes[task].get(answer))
     }
 
     /// Whether no answer waits.
@@ -108,7 +139,16 @@ impl Gradebook {
 
     /// The address of an answer's run, from the site's folder.
     pub fn address(&self, cell: &Cell) -> Option<String> {
-        Some(self.tasks[cell.task].address(Some(cell.answer.as_ref()?)))
+        let address = self.tasks[cell.task].address(Some(cell.answer.as_ref()?));
+        let runs = self.outcome(cell).is_none_or(|outcome| outcome.grade != Grade::Refused);
+        (runs || address.len() <= LONGEST_USELESS_LINK).then_some(address)
+    }
+
+    /// The same address for the teacher, whose page then names the student and the file. They stand
+    /// in the fragment, so they reach no server.
+    pub fn named_address(&self, row: &Row, cell: &Cell) -> Option<String> {
+        let author = strings::author(&row.who(), &row.file);
+        Some(format!("{}&by={}", self.address(cell)?, encode(&author)))
     }
 
     /// The heading and the students of each group of identical answers.
@@ -130,15 +170,19 @@ impl Gradebook {
     pub fn summary(&self) -> String {
         let count = |has: &dyn Fn(&&Row) -> bool| self.rows.iter().filter(has).count() as u32;
         let students = tally(count(&|row| row.counts && self.score(row).is_some()), "student");
-        let graded = format!("Graded {students} from {}.", tally(self.rows.len() as u32, "file"));
-        match count(&|row| self.score(row).is_none()) {
+        let graded = format!("Graded {students} from {}.", tally(self.files as u32, "file"));
+        let graded = match self.files as u32 - count(&|row| self.score(row).is_some()) {
             0 => graded,
             odd => format!("{graded} {} could not be graded.", tally(odd, "file")),
+        };
+        match self.warnings().len() as u32 {
+            0 => graded,
+            warnings => format!("{graded} {} to check first.", tally(warnings, "thing")),
         }
     }
 
     fn cells(&self) -> impl Iterator<Item = &Cell> {
-        self.rows.iter().flat_map(|row| &row.cells)
+        self.rows.iter().flat_map(|row| &row.cells).chain(&self.loose)
     }
 
     fn waiting(&self) -> impl Iterator<Item = &Cell> {

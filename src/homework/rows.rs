@@ -1,13 +1,16 @@
-//! Gives each file a row, decides which file of a student counts, and finds identical answers.
+//! Gives each file a row, and decides which file of a student counts.
 
-use lockscope_core::sim::{Table, sort_by_key};
+use lockscope_core::sim::{Set, Table, sort_by_key};
 
 use crate::assignment::Assignment;
+use crate::identity::Identity;
 use crate::strings;
 use crate::submission::{Answer, HandedIn};
-use crate::task::Task;
 
-/// One file.
+/// A pair may hand in under one account. With more names, the "account" is a date or a week's number.
+const MOST_NAMES_OF_ACCOUNT: usize = 2;
+
+/// One file, or the many files of one student that are no homework.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Row {
     /// The file's name.
@@ -16,17 +19,20 @@ pub struct Row {
     pub name: String,
     /// The student's id, if the file has one.
     pub student_id: String,
-    /// Whether this is the student's last file. Earlier ones are graded too, because anybody can
-    /// put another's name into a file.
+    /// Whether this is the student's last file. Earlier ones follow it. They are graded too, because
+    /// anybody can put another's name and number into a file.
     pub counts: bool,
     /// Why the file has no grade, or that its student has several.
     pub note: String,
     /// One for each task. A file that cannot be graded has none.
     pub cells: Vec<Cell>,
+    pub(crate) identity: Identity,
+    /// The title of the file's assignment, if that has the same tasks under another title.
+    pub(crate) other_title: Option<String>,
     saved_ms: u64,
 }
 
-/// One answer in one file.
+/// One answer to one task.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cell {
     /// The index of the task.
@@ -46,28 +52,72 @@ impl Row {
             (name, id) => format!("{name} ({id})"),
         }
     }
+
+    /// No two students download the same answers in the same millisecond.
+    fn is_copy_of(&self, other: &Row) -> bool {
+        self.saved_ms != 0 && (self.saved_ms, &self.cells) == (other.saved_ms, &other.cells)
+    }
 }
 
 /// By name. The files without a grade come first, because the teacher has to act on them.
-pub(crate) fn rows(assignment: &Assignment, tasks: &[Task], files: &[HandedIn]) -> Vec<Row> {
+/// With `is_one_upload`, one account has handed in all files.
+pub(crate) fn rows(assignment: &Assignment, files: &[HandedIn], is_one_upload: bool) -> Vec<Row> {
     let mut rows = Vec::from_iter(files.iter().map(|file| row(assignment, file)));
-    let student = |row: &Row| (!row.cells.is_empty(), name_order(&row.who()));
-    sort_by_key(&mut rows, |row| (student(row), u64::MAX - row.saved_ms, row.file.clone()));
-    for own in rows.chunk_by_mut(|a, b| student(a) == student(b)) {
-        if let [last, earlier @ ..] = own
-            && !last.cells.is_empty()
-        {
-            last.counts = true;
-            if !earlier.is_empty() {
-                last.note = strings::last_of(earlier.len() + 1);
-            }
-            for row in earlier {
-                row.note = strings::replaced(&last.file, row.cells == last.cells);
-            }
+    sort_by_key(&mut rows, |row| (u64::MAX - row.saved_ms, row.file.clone()));
+    let (odd, mut graded): (Vec<_>, Vec<_>) =
+        rows.into_iter().partition(|row| row.cells.is_empty());
+    forget_false_accounts(&mut graded);
+    let mut students = students(graded, is_one_upload);
+    students.iter_mut().for_each(|own| count_the_last(own));
+    students.extend(odd.into_iter().map(|row| vec![row]));
+    sort_by_key(&mut students, |own| {
+        (own[0].counts, name_order(&own[0].who()), own[0].file.clone())
+    });
+    students.concat()
+}
+
+fn forget_false_accounts(rows: &mut [Row]) {
+    let mut names: Table<String, Set<String>> = Table::default();
+    for Row { identity, .. } in &*rows {
+        names.entry(identity.account.clone()).or_default().insert(identity.name.clone());
+    }
+    for Row { identity, .. } in rows {
+        if names.get(&identity.account).is_some_and(|all| all.len() > MOST_NAMES_OF_ACCOUNT) {
+            identity.account.clear();
         }
     }
-    group_identical(tasks, &mut rows);
-    rows
+}
+
+/// The rows of each student, in their given order.
+fn students(rows: Vec<Row>, is_one_upload: bool) -> Vec<Vec<Row>> {
+    let mut by_name: Table<String, Vec<Vec<Row>>> = Table::default();
+    for row in rows {
+        let namesakes = by_name.entry(row.identity.name.clone()).or_default();
+        let is_linked = |other: &Row| {
+            is_one_upload || other.identity.shares_an_id(&row.identity) || other.is_copy_of(&row)
+        };
+        let is_own = |own: &&mut Vec<Row>| {
+            own.iter().any(is_linked)
+                && !own.iter().any(|other| other.identity.contradicts(&row.identity))
+        };
+        match namesakes.iter_mut().find(is_own) {
+            Some(own) => own.push(row),
+            None => namesakes.push(vec![row]),
+        }
+    }
+    by_name.into_iter().flat_map(|(_, namesakes)| namesakes).collect()
+}
+
+/// `own` has the newest file first.
+fn count_the_last(own: &mut [Row]) {
+    let [last, earlier @ ..] = own else { return };
+    last.counts = true;
+    if !earlier.is_empty() {
+        last.note = strings::last_of(earlier.len() + 1);
+    }
+    for row in earlier {
+        row.note = strings::replaced(&last.file, row.cells == last.cells);
+    }
 }
 
 /// Puts “Student 2” before “Student 10”: a number sorts by its length first.
@@ -96,28 +146,16 @@ fn row(assignment: &Assignment, HandedIn { file, content }: &HandedIn) -> Row {
         group: None,
     });
     match Assignment::read(&submission.assignment) {
-        Ok(named) if named == *assignment => {
-            Row { cells: cells.collect(), saved_ms: submission.saved_ms, ..row }
-        }
+        Ok(named) if named.has_tasks_of(assignment) => Row {
+            cells: cells.collect(),
+            identity: Identity::new(&row.name, &row.student_id, file),
+            other_title: Some(named.title).filter(|title| *title != assignment.title),
+            saved_ms: submission.saved_ms,
+            ..row
+        },
         Ok(named) => {
             Row { note: strings::other_assignment(&named.title, &assignment.title), ..row }
         }
         Err(_) => Row { note: strings::DAMAGED.into(), ..row },
-    }
-}
-
-fn group_identical(tasks: &[Task], rows: &mut [Row]) {
-    let mut groups = 0;
-    for (column, task) in tasks.iter().enumerate() {
-        let mut alike: Table<Vec<String>, Vec<usize>> = Table::default();
-        for (index, row) in rows.iter().enumerate().filter(|(_, row)| row.counts) {
-            if let Some(answer) = &row.cells[column].answer {
-                alike.entry(task.essence(answer)).or_default().push(index);
-            }
-        }
-        for members in alike.values().filter(|members| members.len() > 1) {
-            groups += 1;
-            members.iter().for_each(|row| rows[*row].cells[column].group = Some(groups));
-        }
     }
 }

@@ -9,6 +9,7 @@ pub const SET_LEAD: &str =
     "Tick problems and exercises, and send one link to your class. Each student hands in one file.";
 pub const THE_LIST: &str = "The list of tasks";
 pub const TITLE: &str = "Title";
+pub const REQUIRE_NUMBER: &str = "Require a student number, which tells namesakes apart";
 pub const TEACHERS: &str = "Back to Teachers";
 pub const PROBLEMS: &str = "Problems";
 pub const PROBLEMS_LEAD: &str = "The student writes a few lines in Lockscope’s own small language, with commands such as `SET lock me NX`. The page explains each word.";
@@ -47,20 +48,31 @@ pub fn ticked(count: usize) -> String {
     }
 }
 
-pub const STUDENT_LEAD: &str = "Work through the tasks in any order. This browser keeps your answers. At the end, download one file and hand it in.";
-pub const NOT_KEPT: &str = "This browser refuses to store your answers, so they cannot reach your file. Allow this site to store data, or use another browser.";
+pub const STUDENT_LEAD: &str = "Work through the tasks in any order. At the end, download one file and hand it in. This browser keeps your answers, but it may forget them in a private window or after a week. The file is also your backup.";
+pub const STORES_NOTHING: &str = "This browser does not let the site store anything, so your answers cannot reach your file. Allow this site to store data, or use another browser.";
+pub const STORAGE_FULL: &str = "This browser’s storage is full or blocked, so your newest answers may be lost when you leave. Work in this one tab, and download your file before you close it.";
 pub const NOT_BEGUN: &str = "Not begun";
 pub const CHECKING: &str = "Checking…";
 pub const SOLVED: &str = "Solved";
 pub const NOT_SOLVED: &str = "Not solved yet";
 pub const NOT_CHECKED: &str = "Not checked";
+pub const PASSED_BEFORE: &str =
+    "An answer of yours passed before, but fails on this version of the site.";
+pub const EARLIER_PASS: &str =
+    "Your last attempt is a different one. Your file gets the answer that passed last.";
 pub const MY_ANSWER: &str = "My answer";
 pub const HAND_IN: &str = "Hand in";
 pub const YOUR_NAME: &str = "Your name";
+pub const YOUR_NUMBER: &str = "Student number";
 pub const YOUR_ID: &str = "Student number or e-mail (optional)";
 pub const DOWNLOAD: &str = "Download my answers";
 pub const NOT_DOWNLOADED: &str = "The browser refused the download.";
+pub const DOWNLOAD_AGAIN: &str =
+    "Your answers or your name have changed since the download. Download the file again.";
 pub const ANSWER_KEPT: &str = "Your assignment has a run that solves this task.";
+pub const PROGRAM_KEPT: &str =
+    "Your assignment keeps the program that has passed, even if you change it.";
+pub const RUN_FROM_LINK: &str = "This run came with the link, so it is not your answer yet.";
 pub const OTHER_SCENARIO: &str = "This run does not count, because it has another seed or scenario than the task. Open the task from the assignment again.";
 pub const NOT_ASSIGNED: &str = "This task is no part of your assignment.";
 
@@ -68,8 +80,74 @@ pub fn solved(count: usize, all: usize) -> String {
     format!("{count} of {all} solved")
 }
 
-pub fn downloaded(file: &str) -> String {
-    format!("Your file is {file}. Nothing has been sent, so hand it in as your teacher asks.")
+pub fn downloaded(file: &str, answers: usize, tasks: usize) -> String {
+    let tasks = tally(tasks as u32, "task");
+    format!(
+        "Your file is {file}, with answers to {answers} of {tasks}. Nothing has been sent, so hand it in as your teacher asks."
+    )
+}
+
+pub const STUDENTS: &str = "Who is working";
+pub const NOT_YOUR_WORK: &str = "This browser has work without a name. Not yours?";
+pub const NAME_FIRST: &str = "On a shared computer, type your name first.";
+pub const NAMELESS_ANSWERS: &str = "This browser has answers without a name. Are they yours?";
+pub const THEY_ARE_MINE: &str = "They are mine";
+pub const ANOTHER_STUDENT: &str = "Start as another student";
+pub const BEGUN_ANEW: &str = "You have started as another student. The earlier work is kept apart. Now type your name under “Hand in”.";
+pub const NOT_SWITCHED: &str =
+    "The browser’s storage is full or blocked, so it cannot keep another student apart.";
+pub const ONLY_CORRECTED: &str = "That is me. Correct my details";
+pub const SHARED_COMPUTER: &str = "On a shared computer, the next person can see your answers.";
+pub const REMOVE_WORK: &str = "Remove my work from this computer";
+pub const REMOVE_FOR_SURE: &str = "This removes your name, programs, saved runs and progress from this browser, also those of other assignments.\n\nYour file has only your answers to this assignment. Make sure that you have it.";
+pub const REMOVED: &str = "Your work is removed from this browser. The downloaded file is still on the computer, so delete it once you have handed it in.";
+
+pub fn working_as(who: &str) -> String {
+    format!("You are working as {who}.")
+}
+
+pub fn switch_to(who: &str) -> String {
+    format!("Switch to {who}")
+}
+
+pub fn switched_to(who: &str) -> String {
+    format!("The page now shows the work of {who}.")
+}
+
+pub fn not_you(name: &str) -> String {
+    format!("Not {name}?")
+}
+
+pub fn answers_belong_to(who: &str) -> String {
+    format!("The work in this browser belongs to {who}.")
+}
+
+pub const CONTINUE: &str = "Continue from my file";
+pub const NOT_OPENED: &str = "Nothing was opened.";
+pub const OWN_FILE_DAMAGED: &str =
+    "The file is cut off or changed. Download it again on the computer where you have worked.";
+pub const SEVERAL_FILES: &str = "That is more than one file of homework. Open one at a time.";
+pub const KEEP_APART: &str = "Keep them apart";
+pub const COMBINE: &str = "Both are mine. Combine them";
+pub const CANCEL: &str = "Cancel";
+pub const OPEN_ITS_ASSIGNMENT: &str = "Open the file’s assignment";
+
+pub fn whose_file(file_of: &str, here: &str) -> String {
+    format!("The file is from {file_of}. This browser has the work of {here}.")
+}
+
+pub fn file_opened(answers: usize) -> String {
+    format!("Opened {} from the file.", tally(answers as u32, "answer"))
+}
+
+pub fn programs_replaced(titles: &str) -> String {
+    format!(
+        "The file’s program has replaced another in {titles}. That one is under “Earlier versions” there."
+    )
+}
+
+pub fn file_has_other_tasks(title: &str) -> String {
+    format!("The file also has answers to other tasks, of “{title}”.")
 }
 
 pub fn not_on_site(item: &str) -> String {
@@ -95,7 +173,8 @@ pub const SHOW_GRADESCOPE: &str = "Show files for Gradescope";
 pub const RESULTS_FILE: &str = "results.json";
 pub const DOWNLOAD_CSV: &str = "Download CSV";
 pub const CLEAR: &str = "Remove all files";
-pub const OPENS_RUN: &str = "Each result opens its run in a new tab.";
+pub const OPENS_RUN: &str = "Each result opens its run in a new tab. The table is not stored, so download it before you leave.";
+pub const CHECK_FIRST: &str = "Check these first";
 pub const IDENTICAL: &str = "Identical answers";
 pub const IDENTICAL_NOTE: &str = "Comments and spacing do not count. Short answers often agree by chance, so this is no proof of copying.";
 
@@ -107,15 +186,74 @@ pub fn passed((passes, students): (usize, usize)) -> String {
     format!("{passes} of {students} passed")
 }
 
+pub fn files(count: usize) -> String {
+    tally(count as u32, "file")
+}
+
 pub fn in_group(number: usize) -> String {
     format!("identical: group {number}")
+}
+
+pub(crate) const WITHOUT_GRADE: &str = "These could not be graded. Their rows give the causes.";
+pub(crate) const UNDECIDED: &str =
+    "The adversary could not decide an answer, so it has no point. Read that program yourself.";
+pub(crate) const LACKS_NUMBER: &str =
+    "The assignment requires a student number, and the file has none.";
+
+pub(crate) fn fewer_points(who: &str, newest: usize, earlier: usize) -> String {
+    let points = tally(newest as u32, "point");
+    format!("The newest file of {who} counts, with {points}. An earlier one has {earlier}.")
+}
+
+pub(crate) fn same_name(name: &str, files: usize) -> String {
+    format!(
+        "{files} files have the name {name}, and each counts. If they are from one student, use only one."
+    )
+}
+
+pub(crate) fn namesakes(name: &str, students: usize) -> String {
+    format!(
+        "{students} students have the name {name}. Their student numbers or their Moodle or Canvas ids differ, so each counts."
+    )
+}
+
+pub(crate) fn same_number(number: &str, files: usize) -> String {
+    format!(
+        "{files} files have the student number {number}, and each counts. Check who has handed them in."
+    )
+}
+
+pub(crate) fn same_account(account: &str, files: usize) -> String {
+    format!(
+        "{files} files with different names or numbers came under the {account}, and each counts."
+    )
+}
+
+pub(crate) fn other_title(title: &str) -> String {
+    format!("Graded, although the assignment’s title is “{title}”. The tasks are the same.")
+}
+
+pub(crate) fn strays(files: usize) -> String {
+    format!("{} in here are not Lockscope homework.", self::files(files))
+}
+
+pub(crate) fn author(who: &str, file: &str) -> String {
+    format!("{who}, in {file}")
+}
+
+pub fn answer_of(who: &str) -> String {
+    format!("This is the answer of {who}.")
+}
+
+pub fn changed_answer_of(who: &str) -> String {
+    format!("You have changed the answer of {who}.")
 }
 
 pub const EMPTY: &str = "The file is empty.";
 pub const TOO_LARGE: &str =
     "The file is too large. Homework may have 1 MiB, and an archive 128 MiB.";
 pub const NO_HOMEWORK: &str =
-    "The file is no Lockscope homework. “Download my answers” gives the right one.";
+    "The file is not Lockscope homework. “Download my answers” gives the right one.";
 pub const DAMAGED: &str = "The file is cut off or changed. The student can download it again.";
 pub const NEWER_FILE: &str = "A newer version of Lockscope has written the file.";
 pub const UNREADABLE: &str = "The file cannot be read.";
@@ -133,7 +271,7 @@ pub const LOCKED: &str =
 pub const WRONG_ROLES: &str = "The answer does not have one program for each role.";
 pub const SEARCH_FAILED: &str = "The adversary did not load, or has failed.";
 
-pub(crate) fn other_assignment(named: &str, own: &str) -> String {
+pub fn other_assignment(named: &str, own: &str) -> String {
     match named == own {
         true => "The file is from another assignment, with the same title and other tasks.".into(),
         false => format!("The file is from another assignment: “{named}”."),

@@ -89,7 +89,8 @@ fn ascii_of(bytes: &[u8]) -> String {
     String::from_utf8_lossy(&Vec::from_iter(bytes)).into()
 }
 
-/// The assignments that the files name, the one with the most students first.
+/// The assignments that the files name. The tasks with the most students come first, under the title
+/// that most of them have.
 pub fn named_assignments(files: &[HandedIn]) -> Vec<Assignment> {
     let mut named: Vec<(Assignment, Vec<&str>)> = Vec::new();
     for submission in files.iter().flat_map(|file| &file.content) {
@@ -101,6 +102,15 @@ pub fn named_assignments(files: &[HandedIn]) -> Vec<Assignment> {
             None => named.push((assignment, vec![name])),
         }
     }
-    sort_by_key(&mut named, |(_, names)| usize::MAX - names.len());
-    named.into_iter().map(|(assignment, _)| assignment).collect()
+    let with_tasks_of = |one: &Assignment| {
+        named
+            .iter()
+            .filter(|other| other.0.has_tasks_of(one))
+            .map(|other| other.1.len())
+            .sum::<usize>()
+    };
+    let mut ranked =
+        Vec::from_iter(named.iter().map(|(one, names)| (with_tasks_of(one), names.len(), one)));
+    sort_by_key(&mut ranked, |(tasks, title, _)| (usize::MAX - tasks, usize::MAX - title));
+    ranked.into_iter().map(|(.., assignment)| assignment.clone()).collect()
 }

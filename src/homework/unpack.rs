@@ -80,8 +80,8 @@ impl Unpacker {
         }
         let (files_before, bytes_before) = (self.found.len(), self.read_bytes);
         for index in 0..zip.len() {
-            let inner = zip.name_for_index(index).unwrap_or_default();
-            if inner.ends_with(['/', '\\']) || is_clutter(inner) {
+            let inner = name_of(&mut zip, index);
+            if inner.ends_with(['/', '\\']) || is_clutter(&inner) {
                 continue;
             }
             if self.found.len() - files_before >= limit.files
@@ -97,6 +97,15 @@ impl Unpacker {
         }
         if self.found.len() == files_before { Err(strings::EMPTY_ARCHIVE) } else { Ok(()) }
     }
+}
+
+/// The format expects code page 437 unless a flag says UTF-8. macOS writes UTF-8 without that flag.
+fn name_of(zip: &mut ZipArchive<Cursor<&[u8]>>, index: usize) -> String {
+    let utf8 = zip
+        .by_index_raw(index)
+        .ok()
+        .and_then(|file| String::from_utf8(file.name_raw().into()).ok());
+    utf8.unwrap_or_else(|| zip.name_for_index(index).unwrap_or_default().into())
 }
 
 fn is_archive(bytes: &[u8]) -> bool {

@@ -5,7 +5,7 @@ use serde_json::{Map, Value, json};
 use super::boot_tags::Release;
 use super::files::{Files, integrity, versioned};
 use super::pages::NOT_FOUND;
-use super::scripts::IMPORTED;
+use super::scripts::MODULES;
 
 const WORKER: &str = "service-worker.js";
 /// The release in the worker's source. With it, the worker saves nothing and drops earlier releases.
@@ -39,7 +39,7 @@ pub fn list_release(id: &str, release: &Release<'_>, files: &mut Files) -> Resul
 
 /// The address by which the pages request a file.
 fn address(name: &str, release: &Release<'_>, files: &Files) -> Result<String, String> {
-    if let Some(index) = IMPORTED.iter().position(|module| *module == name) {
+    if let Some(index) = MODULES.iter().position(|module| *module == name) {
         Ok(release.imports[index].clone())
     } else if name.starts_with("lessons/") {
         Ok(format!("{name}?v={}", release.lessons_version))

@@ -3,10 +3,14 @@
 use super::files::{Files, content_hash};
 
 /// The modules of `static/` that other scripts import.
-pub const IMPORTED: [&str; 5] = ["site.js", "loader.js", "panic.js", "frame.js", "offline.js"];
+pub const MODULES: [&str; 6] =
+    ["site.js", "loader.js", "panic.js", "frame.js", "offline.js", "storage.js"];
 
-/// The addresses of the [`IMPORTED`] modules.
-pub type Imports = [String; IMPORTED.len()];
+/// The modules that version 0.2.0 imported. Its type is released, so this list cannot grow.
+pub const IMPORTED: [&str; 5] = *MODULES.first_chunk().unwrap();
+
+/// The addresses of the [`MODULES`].
+pub type Imports = [String; MODULES.len()];
 
 /// Tells `site.js` which lessons the site has.
 pub fn list_lessons(stems: &str, files: &mut Files) {
@@ -18,11 +22,11 @@ pub fn list_lessons(stems: &str, files: &mut Files) {
 /// Adds a version to each import. The modules import each other, so all share one version.
 pub fn version_imports(files: &mut Files) -> Imports {
     let version =
-        content_hash(IMPORTED.iter().filter_map(|name| files.get(*name)).map(Vec::as_slice));
-    let imports = IMPORTED.map(|name| format!("{name}?v={version}"));
+        content_hash(MODULES.iter().filter_map(|name| files.get(*name)).map(Vec::as_slice));
+    let imports = MODULES.map(|name| format!("{name}?v={version}"));
     for (_, bytes) in files.iter_mut().filter(|(name, _)| name.rsplit('.').next() == Some("js")) {
         let mut script = String::from_utf8_lossy(bytes).into_owned();
-        for (name, address) in IMPORTED.iter().zip(&imports) {
+        for (name, address) in MODULES.iter().zip(&imports) {
             script = script.replace(&format!("\"./{name}\""), &format!("\"./{address}\""));
         }
         *bytes = script.into();

@@ -62,6 +62,7 @@ pub mod tasks;
 mod threshold;
 pub mod time_scale;
 mod undo;
+pub mod versions;
 pub mod workbench_logic;
 
 pub use action::Action;

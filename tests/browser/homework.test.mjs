@@ -2,20 +2,19 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { binary } from "./cli.mjs";
-import { classOf, handedIn, upload } from "./homework.mjs";
+import { SLOW, button, classOf, download, handedIn, link, upload } from "./homework.mjs";
 import { below, page, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { openToday } from "./story.mjs";
 
 const [TURNS] = problemFiles();
 const [RIGHT, WRONG] = ["right", "wrong"].map((wanted) => TURNS.examples.find(({ kind }) => kind === wanted).programs);
-const SLOW = { timeout: 60_000 };
 /** A compressed archive with one file, `Eve_1/work.json`, which has a newer format. */
 const ARCHIVE = Buffer.from(
   "UEsDBBQAAAAIAGNlm12bo4qtGwAAABkAAAAPAAAARXZlXzEvd29yay5qc29uq1bKyU/OLk7OL0iNz8jPTS3PL8pWsrK0rAUAUEsBAhQD"
@@ -23,14 +22,7 @@ const ARCHIVE = Buffer.from(
   "base64",
 );
 
-const button = (tab, name) => tab.getByRole("button", { name });
-const link = (tab, name) => tab.getByRole("link", { name });
 const graded = (tab, words) => tab.locator("#grading", { hasText: words }).waitFor(SLOW);
-
-async function download(tab, control) {
-  const [file] = await Promise.all([tab.waitForEvent("download"), control.click()]);
-  return readFileSync(await file.path(), "utf8");
-}
 
 async function looksRight(tab, name) {
   for (const [width, height, colorScheme] of [[390, 844, "dark"], [1280, 720, "light"]]) {
@@ -48,9 +40,10 @@ async function setHomework(open) {
   await shot(tab, "homework-teachers");
   await link(tab, /^Set homework/).click();
   await tab.getByLabel("Title", { exact: true }).fill("Week <b>3</b> & é");
+  await tab.getByLabel("Require a student number").check();
   await tab.getByText(/^Choose from/).click();
   await tab.getByRole("checkbox", { name: /^Exercise:/ }).first().check();
-  await tab.getByRole("checkbox").first().press("Space");
+  await tab.getByRole("checkbox", { name: /^Take turns/ }).press("Space");
   await tab.getByText("2 tasks ticked").waitFor();
   return { tab, url: await tab.getByLabel("Link for your students").inputValue() };
 }
@@ -107,6 +100,7 @@ test("a student gets no solution, and hands in one file that earns its points", 
   await tab.goBack();
   await tab.getByText("2 of 2 solved").waitFor(SLOW);
   await tab.getByLabel("Your name").fill("Zoë 李");
+  await tab.getByLabel("Student number").and(tab.locator(":invalid")).fill("7");
   const file = await download(tab, button(tab, "Download my answers"));
   await looksRight(tab, "student");
 
@@ -128,6 +122,7 @@ test("a student gets no solution, and hands in one file that earns its points", 
 test("a class with odd files gets the terminal's table, and each failure opens its run", page(async ({ open, t }) => {
   const { tab: picker, url } = await setHomework(open);
   await picker.getByLabel("Title", { exact: true }).fill("Week 2");
+  await picker.getByRole("checkbox", { name: /^A pause/ }).first().check();
   const [other, exercise] = [await picker.getByLabel("Link for your students").inputValue(), url.split(",")[1]];
   const bo = handedIn("bo.json", url, "Bo", { [TURNS.id]: WRONG, [exercise]: ["at 700ms pause client-a for 11s"] });
   const files = [
@@ -135,6 +130,7 @@ test("a class with odd files gets the terminal's table, and each failure opens i
     bo,
     upload("bo (1).json", Buffer.from(`\ufeff${bo.buffer}`, "utf16le")),
     handedIn("cy.json", url, "=<img src=x>", { [TURNS.id]: WRONG }),
+    handedIn("namesake.json", url, "bo", {}),
     ...classOf(1, url, [TURNS]),
     upload("empty.json", ""),
     upload("film.mov", Buffer.alloc(2e6)),
@@ -144,12 +140,14 @@ test("a class with odd files gets the terminal's table, and each failure opens i
   await link(tab, /^Grade homework/).click();
   await tab.getByLabel("Choose files").setInputFiles(files);
   await tab.getByText(/of 6 answers graded/).waitFor(SLOW);
-  await graded(tab, "Graded 3 students from 8 files. 4 files could not be graded.");
+  await graded(tab, "Graded 4 students from 9 files. 4 files could not be graded. 3 things to check first.");
   const table = await tab.locator("tbody").innerText();
   for (const words of ["=<img src=x>", "identical: group 1", "Handed in 2 times", "“Week 2”", "is empty", "too large", "newer version", "1/2"]) {
     assert.ok(table.includes(words), `${words} in ${table}`);
   }
-  assert.match(await tab.locator("thead").innerText(), /Take turns\s+1 of 3 passed/);
+  assert.match(await tab.locator("thead").innerText(), /Take turns\s+1 of 4 passed/);
+  await button(tab.getByRole("region", { name: "Check these first" }), "namesake.json").first().click();
+  await tab.locator("tr:focus", { hasText: "namesake.json" }).waitFor();
   await looksRight(tab, "grades");
 
   const folder = mkdtempSync(join(tmpdir(), "lockscope-class-"));
@@ -162,14 +160,19 @@ test("a class with odd files gets the terminal's table, and each failure opens i
     const failure = link(tab.getByRole("row", { name: /This file counts/ }), "failed").nth(index);
     const [run] = await Promise.all([tab.context().waitForEvent("page"), failure.click()]);
     await run.locator(sign).waitFor(SLOW);
+    await run.reload();
+    await run.getByText("This is the answer of Bo, in bo").waitFor();
+    assert.match(await run.title(), /^Bo, in /);
     assert.match(run.url(), /&(program|e|edits)=/);
+    assert.doesNotMatch(run.url(), /by=/);
+    await shot(run, `homework-opened-${index}`);
     await run.close();
   }
 
   await button(tab, "Remove all files").click();
   await tab.getByLabel("The assignment’s link").fill(other);
   await tab.getByLabel("Choose a folder").setInputFiles(folder);
-  await graded(tab, "Graded 1 student from 8 files.");
+  await graded(tab, "Graded 1 student from 9 files.");
 }));
 
 test("a cut link and a failed adversary are named, and cost no point", page(async ({ open }) => {

@@ -66,6 +66,27 @@ test("a solution outlasts a reload, passes by keyboard, and is marked on the sta
   assert.equal(await tab.locator(".problems .card-done").count(), 1);
 }));
 
+test("Play runs the text in the editor, and an older picture says that it is old", page(async ({ open }) => {
+  const tab = await openProblem(open, TURNS, [], { reducedMotion: "reduce" });
+  const hash = () => tab.locator(".stage").getAttribute("data-run-hash");
+  const ofStarter = await hash();
+  await field(tab).fill(SOLUTION);
+  await tab.locator(`.problem-run:not([inert]) > .stage:not([data-run-hash="${ofStarter}"])`).waitFor();
+  const ofSolution = await hash();
+  await button(tab, "Start again").click();
+  await attack(tab);
+  await field(tab).fill("reed balance");
+  await tab.getByText("The picture shows your earlier program").waitFor();
+  await shot(tab, "problem-old-picture");
+  await accessible(tab);
+  await button(tab, "Play").click();
+  await tab.locator("#program-0:focus[aria-invalid]").waitFor();
+  await field(tab).fill(SOLUTION);
+  await button(tab, "Play").click();
+  await button(tab, "Stop").waitFor();
+  assert.equal(await hash(), ofSolution);
+}));
+
 test("every starter is broken on its page, and the answer fits the window", page(async ({ open }) => {
   for (const problem of PROBLEMS) {
     const tab = await openProblem(open, problem, [], { viewport: { width: 1280, height: 720 } });

@@ -80,6 +80,7 @@ mod adversary {
 mod homework {
     mod files;
     mod grading;
+    mod students;
     pub mod support;
 }
 mod problem {

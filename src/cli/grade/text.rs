@@ -1,6 +1,6 @@
-//! The grades for a terminal: a table, identical answers, and each failure with its link.
+//! The grades for a terminal: warnings, a table, identical answers, and each failure with its link.
 
-use lockscope_homework::{Grade, Gradebook, Row, strings};
+use lockscope_homework::{Grade, Gradebook, Row, Warning, strings};
 
 /// Fits the longest word of a grade.
 const COLUMN: usize = 14;
@@ -10,6 +10,12 @@ pub fn report(book: &Gradebook, site: &str) -> String {
     lines.extend(
         book.tasks.iter().zip(1..).map(|(task, n)| format!("  task {n}: {}", task.title())),
     );
+    let warnings = book.warnings();
+    lines.extend((!warnings.is_empty()).then(|| format!("\n{}", strings::CHECK_FIRST)));
+    for Warning { text, rows } in warnings {
+        lines.push(format!("  {text}"));
+        lines.extend(rows.iter().map(|row| format!("    {}", book.rows[*row].file)));
+    }
     let heads = (1..=book.tasks.len()).map(|n| format!("{:COLUMN$}", format!("task {n}")));
     lines.push(format!("\npoints  {}student", String::from_iter(heads)));
     lines.extend(book.rows.iter().map(|row| line(book, row)));
@@ -21,11 +27,11 @@ pub fn report(book: &Gradebook, site: &str) -> String {
     }
     for row in book.rows.iter().filter(|row| row.counts) {
         for cell in &row.cells {
-            if let Some((outcome, run)) = book.outcome(cell).zip(book.address(cell))
+            if let Some(outcome) = book.outcome(cell).filter(|_| cell.answer.is_some())
                 && outcome.grade != Grade::Passed
             {
-                let (who, task) = (row.who(), cell.task + 1);
-                lines.push(format!("\n{who}, task {task}: {}\n  {site}{run}", outcome.why));
+                lines.push(format!("\n{}, task {}: {}", row.who(), cell.task + 1, outcome.why));
+                lines.extend(book.named_address(row, cell).map(|run| format!("  {site}{run}")));
             }
         }
     }

@@ -9,6 +9,7 @@ pub const NOT_SAVED: &str = "The browser blocked the download.";
 pub const KEEPS_NOTHING: &str = "This browser does not allow saving, so your runs and answers \
     last only until you leave this lesson.";
 pub const KEEPS_NO_MORE: &str = "This browser’s storage is full, so new runs and answers last only until you leave this lesson.";
+pub const PROGRESS_NOT_KEPT: &str = "This browser cannot store that you have finished the lesson.";
 pub const NOT_UTF_8: &str =
     "it is not encoded as UTF-8. Save it again with that encoding, or use the original download";
 pub const DISCARD: &str = "Discard it and start over";

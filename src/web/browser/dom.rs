@@ -20,6 +20,11 @@ pub fn built(attribute: &str) -> Option<String> {
     document()?.get_element_by_id("boot")?.get_attribute(attribute)
 }
 
+/// Asks in the browser's own dialog.
+pub fn confirm(question: &str) -> bool {
+    window().is_some_and(|window| window.confirm_with_message(question) == Ok(true))
+}
+
 /// A DOM event listener that unregisters when dropped.
 pub struct Listener {
     target: web_sys::EventTarget,

@@ -1,66 +1,110 @@
-//! Keeps typed text across a reload and a later visit.
+//! Keeps typed text across a reload and a later visit. All tabs show the same draft.
 //!
-//! A tab prefers its own copy, so that two tabs do not overwrite each other.
+//! If the storage refuses a draft, the tab keeps a copy: for a reload if it can, or else in memory.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 
 use lockscope_core::sim::Table;
 use yew::prelude::*;
 
-use super::storage::{Storage, local, session};
+use super::dom::{Listener, window};
+use super::storage::{Storage, can_store, local, session};
+use super::students;
+
+/// A student's id and a key.
+type Place = (String, String);
 
 thread_local! {
-    /// Typing must also work while the storage is blocked or full.
-    static KNOWN: RefCell<Table<String, Option<String>>> = RefCell::default();
-    static REFUSED: Cell<bool> = const { Cell::new(false) };
-}
-
-fn storages() -> impl Iterator<Item = Storage> {
-    session().into_iter().chain(local())
+    /// What this page has written last, and whether the storage has taken it.
+    static WRITTEN: RefCell<Table<Place, (Option<String>, bool)>> = RefCell::default();
+    /// The probe writes. If each render made one, two tabs would wake each other for ever.
+    static HAD_ROOM: bool = can_store();
 }
 
 fn name(key: &str) -> String {
     format!("lockscope.draft.{key}")
 }
 
+fn read(storage: Option<Storage>, key: &str) -> Option<String> {
+    storage?.get_item(&name(key)).ok()?
+}
+
+fn write(storage: Option<Storage>, key: &str, text: Option<&str>) -> bool {
+    storage.is_some_and(|storage| match text {
+        Some(text) => storage.set_item(&name(key), text).is_ok(),
+        None => storage.remove_item(&name(key)).is_ok(),
+    })
+}
+
+fn written(key: &str) -> Option<(Option<String>, bool)> {
+    WRITTEN.with_borrow(|all| all.get(&(students::current_id(), key.into())).cloned())
+}
+
 /// The draft with this key.
 pub fn draft(key: &str) -> Option<String> {
-    let stored = || storages().find_map(|storage| storage.get_item(&name(key)).ok()?);
-    KNOWN.with_borrow_mut(|known| known.entry(key.into()).or_insert_with(stored).clone())
-}
-
-/// The draft that any tab has stored last.
-pub fn newest_draft(key: &str) -> Option<String> {
-    storages().filter_map(|storage| storage.get_item(&name(key)).ok()?).last()
-}
-
-/// Stores a draft at once. `None` removes it, but leaves what another tab has typed.
-pub fn keep_draft(key: &str, text: Option<String>) {
-    let (name, own) = (name(key), draft(key));
-    REFUSED.set(storages().next().is_none());
-    for storage in storages() {
-        let stored = match &text {
-            Some(text) => storage.set_item(&name, text),
-            None if storage.get_item(&name).ok().flatten() == own => storage.remove_item(&name),
-            None => Ok(()),
-        };
-        REFUSED.set(REFUSED.get() || stored.is_err());
+    if let Some((text, false)) = written(key) {
+        return text;
     }
-    KNOWN.with_borrow_mut(|known| known.insert(key.into(), text));
+    let (copy, stored) = (read(session(), key), stored_draft(key));
+    // Version 0.3.0 left a copy of every draft. It would hide what another tab types.
+    if copy.is_some() && copy == stored {
+        write(session(), key, None);
+    }
+    copy.or(stored)
 }
 
-/// Whether the browser has refused to store the last draft.
-pub fn is_refused() -> bool {
-    REFUSED.get()
+/// The draft that other tabs and later visits get.
+pub fn stored_draft(key: &str) -> Option<String> {
+    read(local(), key)
 }
 
-/// The draft with this key, and a callback that stores another and renders the component again.
+/// Whether the storage has a draft from another tab or visit.
+pub fn is_from_elsewhere(key: &str) -> bool {
+    stored_draft(key).is_some_and(|stored| written(key).is_none_or(|(own, _)| own != Some(stored)))
+}
+
+/// Whether another tab has changed what this page has stored.
+pub fn is_overtaken(key: &str) -> bool {
+    written(key).is_some_and(|(own, is_stored)| is_stored && own != stored_draft(key))
+}
+
+/// Stores a draft at once. `None` removes it.
+pub fn keep_draft(key: &str, text: Option<String>) {
+    let is_stored = write(local(), key, text.as_deref());
+    // An older copy must not come back with a reload.
+    if is_stored || !write(session(), key, text.as_deref()) {
+        write(session(), key, None);
+    }
+    WRITTEN
+        .with_borrow_mut(|all| all.insert((students::current_id(), key.into()), (text, is_stored)));
+}
+
+/// Whether the storage had no room when the page opened, or has refused a text since.
+pub fn is_at_risk() -> bool {
+    !HAD_ROOM.with(|had_room| *had_room) || is_refused()
+}
+
+fn is_refused() -> bool {
+    let student = students::current_id();
+    WRITTEN.with_borrow(|all| {
+        all.iter()
+            .any(|(place, (text, is_stored))| place.0 == student && text.is_some() && !is_stored)
+    })
+}
+
+/// Renders the component again when another tab changes the storage, and returns a handle to do the
+/// same after a change of its own.
 #[hook]
-pub fn use_draft(key: String) -> (Option<String>, Callback<Option<String>>) {
-    let (now, render) = (draft(&key), use_force_update());
-    let keep = Callback::from(move |text| {
-        keep_draft(&key, text);
-        render.force_update();
+pub fn use_drafts() -> UseForceUpdateHandle {
+    let redraw = use_force_update();
+    let heard = redraw.clone();
+    use_effect_with((), move |()| {
+        let again = move |_| heard.force_update();
+        // A page that the browser has kept for Back has missed the storage's events.
+        let listeners = window().map(|window| {
+            ["storage", "pageshow"].map(|name| Listener::new(&window, name, again.clone()))
+        });
+        move || drop(listeners)
     });
-    (now, keep)
+    redraw
 }

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lockscope_homework::{Assignment, Gradebook, HandedIn, Item, Job, Task, strings};
+use lockscope_homework::{Answer, Assignment, Gradebook, HandedIn, Item, Job, Task, strings};
 use lockscope_state::problem::page_id;
 
 use super::adversary_workers::SearchProgress;
@@ -72,6 +72,19 @@ impl Grader {
     /// Grades these files in place of the earlier ones.
     pub fn grade(self: &Rc<Self>, files: &[HandedIn]) {
         self.book.borrow_mut().set_files(files);
+        self.take_turn();
+    }
+
+    /// Grades these answers, each with the index of its task, in place of the earlier ones.
+    pub fn grade_answers(self: &Rc<Self>, answers: Vec<(usize, Answer)>) {
+        if self.book.borrow_mut().set_answers(answers) {
+            self.take_turn();
+        }
+    }
+
+    /// Grades again what has failed to be graded.
+    pub fn try_again(self: &Rc<Self>) {
+        self.book.borrow_mut().try_again();
         self.take_turn();
     }
 

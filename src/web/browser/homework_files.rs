@@ -1,4 +1,4 @@
-//! Takes the files that a teacher drops or chooses, and has the reader unpack them.
+//! Takes the files that somebody drops or chooses, and has the reader unpack them.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -8,16 +8,47 @@ use lockscope_homework::{HandedIn, MOST_ARCHIVE_BYTES, is_clutter, strings};
 use lockscope_narrate::Compact;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{File, FileList};
+use web_sys::{File, FileList, HtmlInputElement};
 use yew::platform::pinned::oneshot;
+use yew::prelude::*;
 
+use super::dom::{Listener, window};
 use super::worker::Worker;
 
 /// The files of an input element, or of a drop's `dataTransfer`.
-pub fn files_of(owner: &JsValue) -> Vec<File> {
+fn files_of(owner: &JsValue) -> Vec<File> {
     let list = Reflect::get(owner, &"files".into()).ok().filter(JsValue::is_object);
     let Some(list) = list.map(FileList::unchecked_from_js) else { return Vec::new() };
     (0..).map_while(|index| list.get(index)).collect()
+}
+
+/// The files that a file input has changed to. The same files can then be chosen again.
+pub fn chosen(event: Event) -> Vec<File> {
+    let input: HtmlInputElement = event.target_unchecked_into();
+    let files = files_of(&input);
+    input.set_value("");
+    files
+}
+
+/// The whole window takes files. Otherwise a drop beside the mark would leave the page.
+#[hook]
+pub fn use_drops(on_files: Callback<Vec<File>>) {
+    use_effect_with((), move |()| {
+        let on_drop = move |event: Event| {
+            let files = files_of(&Reflect::get(&event, &"dataTransfer".into()).unwrap_or_default());
+            if !files.is_empty() {
+                event.prevent_default();
+                on_files.emit(files);
+            }
+        };
+        let listeners = window().map(|window| {
+            [
+                Listener::new(&window, "dragover", |event| event.prevent_default()),
+                Listener::new(&window, "drop", on_drop),
+            ]
+        });
+        move || drop(listeners)
+    });
 }
 
 /// Reads one file at a time, so that a large class needs little memory.

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
-use wasm_bindgen::JsValue;
+use web_sys::History;
 
 use super::dom::{document, window};
 use super::site::{self, route};
@@ -101,7 +101,9 @@ pub fn visit(route: &str) {
 /// Changes the route without adding a history entry. Browsers may refuse frequent changes.
 fn replace_route(route: &str) -> bool {
     let (history, url) = (window().and_then(|w| w.history().ok()), site::url_of(route));
-    history.is_some_and(|h| h.replace_state_with_url(&JsValue::NULL, "", Some(&url)).is_ok())
+    // The entry's state says whose run this is.
+    let replace = |h: History| h.replace_state_with_url(&h.state()?, "", Some(&url));
+    history.is_some_and(|history| replace(history).is_ok())
 }
 
 /// The value of a parameter in the URL's query or in the route.
@@ -112,9 +114,9 @@ pub(super) fn asked(name: &str) -> Option<String> {
     pairs.rev().find(|p| p.0 == name).map(|p| p.1.to_string())
 }
 
-/// Sets the tab's title.
+/// Sets the tab's title. A teacher may open the runs of many students, so their names come first.
 pub fn set_title(title: &str) {
     if let Some(document) = document() {
-        document.set_title(title);
+        document.set_title(&site::author().map_or(title.into(), |who| format!("{who} · {title}")));
     }
 }

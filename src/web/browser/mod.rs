@@ -23,20 +23,22 @@ pub(super) mod panel_feed;
 mod preferences;
 pub(super) mod site;
 pub(super) mod storage;
+pub(super) mod students;
 pub(super) mod svg_layer;
 pub(super) mod svg_nodes;
 pub(super) mod sweep_workers;
 pub(super) mod tab_memory;
 pub(super) mod text_field;
 mod transfer;
+pub(super) mod versioned_draft;
 pub(super) mod worker;
 mod worker_news;
 pub(super) mod worker_pool;
 
 pub use device::{apple, is_dark, is_framed, is_narrow, now, reduced_motion, use_media};
 pub use dom::{
-    Listener, built, capture_pointer, document, has_pointer, marked, scroll_to_nearest, typed,
-    window,
+    Listener, built, capture_pointer, confirm, document, has_pointer, marked, scroll_to_nearest,
+    typed, window,
 };
 pub use flush::{flush_before_input, flush_renders};
 pub use focus::{

@@ -40,7 +40,14 @@ pub fn change_settings(settings: PageSettings) {
         mark("data-theme", settings.theme.word());
     }
     mark("data-motion", settings.motion.word());
-    store(SETTINGS_KEY, &settings.line());
+    // Another tab may have changed other settings since this one has loaded them.
+    let (old, new) = (before.line(), settings.line());
+    let mut line =
+        stored(SETTINGS_KEY).map_or(old.clone(), |line| PageSettings::parse(&line).line());
+    for word in new.split(' ').filter(|word| !old.split(' ').any(|other| other == *word)) {
+        line = format!("{line} {word}");
+    }
+    store(SETTINGS_KEY, &PageSettings::parse(&line).line());
 }
 
 /// Whether the browser refused to store a value, because storage is blocked or full.
@@ -71,8 +78,10 @@ fn store(key: &str, value: &str) {
 }
 
 /// Notes for the start page that the learner has reached a lesson's end, or solved a problem.
-pub fn mark_done(lesson: &str) {
+/// Returns whether the browser has stored that.
+pub fn mark_done(lesson: &str) -> bool {
     store(&format!("lockscope.done.{lesson}"), "1");
+    !forgets()
 }
 
 /// Whether the page with this id has that mark.

@@ -14,6 +14,9 @@ extern "C" {
     #[wasm_bindgen(js_name = urlOf)]
     pub fn url_of(route: &str) -> String;
 
+    /// The student whose answer a teacher has opened here.
+    pub fn author() -> Option<String>;
+
     /// Opens a route afresh, even if the page is already there.
     pub(super) fn visit(route: &str);
 

@@ -23,22 +23,28 @@ const WAITS: u32 = 150;
 /// The session storage key for the tab's id.
 const TAB_KEY: &str = "lockscope.tab";
 
+/// It has no timer while the run plays or a drag lasts.
+type PendingWrite = (Option<Timeout>, Shared<State>, Dispatcher);
+
 thread_local! {
     /// The in-memory copy of the learner's work.
     static STORE: RefCell<SavedStore> = RefCell::default();
     /// This tab's id, and its id before the last reload.
     static TABS: Cell<[u64; 2]> = const { Cell::new([0, 0]) };
-    /// The pending write.
-    static NEXT: RefCell<Option<(Timeout, Shared<State>, Dispatcher)>> = const { RefCell::new(None) };
+    static NEXT: RefCell<Option<PendingWrite>> = const { RefCell::new(None) };
 }
 
 #[wasm_bindgen]
 extern "C" {
-    /// This site's part of a browser storage. `static/site.js` puts the site's path into each key.
+    /// The current student's part of a browser storage. `static/storage.js` makes its keys.
     pub type Storage;
 
     #[wasm_bindgen(catch, js_namespace = lockscope, js_name = siteStorage)]
     fn site_storage(kind: &str) -> Result<Storage, JsValue>;
+
+    /// Whether the browser keeps a small value now.
+    #[wasm_bindgen(js_namespace = lockscope, js_name = canStore)]
+    pub fn can_store() -> bool;
 
     #[wasm_bindgen(catch, method, js_name = getItem)]
     pub fn get_item(this: &Storage, key: &str) -> Result<Option<String>, JsValue>;
@@ -153,10 +159,10 @@ fn flush() {
 #[hook]
 pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
     let (now, sender) = (state.clone(), to.clone());
-    let due = (!state.playback.playing && state.editing.drag.is_none()).then_some(state.work.keeps);
-    use_effect_with(due, move |due| {
-        if due.is_some_and(|keeps| keeps > 0) {
-            NEXT.set(Some((Timeout::new(WAITS, flush), now, sender)));
+    let rests = !state.playback.playing && state.editing.drag.is_none();
+    use_effect_with((rests, state.work.keeps), move |&(rests, keeps)| {
+        if keeps > 0 {
+            NEXT.set(Some((rests.then(|| Timeout::new(WAITS, flush)), now, sender)));
         }
     });
     let latest = state.clone();
@@ -175,8 +181,10 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
                     sender.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
                 }
             };
-            let leave = |_: web_sys::Event| flush();
-            [Listener::new(&window, "storage", hear), Listener::new(&window, "pagehide", leave)]
+            // A phone may end a hidden tab without any further event.
+            let [leave, hide] = ["pagehide", "visibilitychange"]
+                .map(|name| Listener::new(&window, name, |_| flush()));
+            [Listener::new(&window, "storage", hear), leave, hide]
         });
         move || {
             flush();

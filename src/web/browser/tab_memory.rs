@@ -1,4 +1,5 @@
-//! What a tab remembers across reloads: the reader's path, and a class's hands.
+//! What a tab remembers across reloads: the reader's path, a class's hands, and that the
+//! answers without a name are this tab's own.
 
 use lockscope_lesson::{Lesson, NextLesson};
 use lockscope_state::State;
@@ -39,4 +40,18 @@ pub fn recall_hands(state: &mut State) {
     for (count, field) in state.answers.hands.iter_mut().flatten().flatten().zip(text.split(',')) {
         *count = field.parse().ok();
     }
+}
+
+const OWN_ANSWERS_KEY: &str = "lockscope.own-answers";
+
+/// Notes that the homework in this browser is from the person at this tab.
+pub fn claim_answers() {
+    if let Some(storage) = session() {
+        let _ = storage.set_item(OWN_ANSWERS_KEY, "1");
+    }
+}
+
+/// Whether [`claim_answers`] was called in this tab.
+pub fn has_claimed_answers() -> bool {
+    !stored(OWN_ANSWERS_KEY).is_empty()
 }

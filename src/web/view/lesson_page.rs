@@ -128,6 +128,10 @@ fn news(props: &StateProps, nodes: &Nodes) -> Html {
         <section class="news" aria-label={strings::RESULT}>
             <div class="news-line">
                 { verdict(props) }
+                // The sandbox's style sheet shows this in place of the verdict while a draft waits.
+                if state.is_sandbox() {
+                    <p class="picture-is-old">{ strings::PICTURE_IS_OLD }</p>
+                }
                 if let Some((index, defence)) = offered {
                     { switch(index, defence) }
                 }

@@ -2,7 +2,7 @@
 //! printing.
 
 use gloo_timers::callback::Timeout;
-use lockscope_state::action::StoryAction;
+use lockscope_state::action::{PageAction, StoryAction};
 use lockscope_state::address::Route;
 use lockscope_state::script::Content;
 use lockscope_state::settings::PageSettings;
@@ -12,14 +12,14 @@ use yew::prelude::*;
 use super::story::vote;
 use super::workbench_chunk;
 use crate::browser;
-use crate::browser::dispatch::StateProps;
+use crate::browser::dispatch::{Shared, StateProps};
 use crate::browser::live_region::LiveRegion;
 use crate::browser::{Listener, site, use_media};
 
 /// The URL tracks the state, so that a reload or a copied link restores it. A lesson's plain address
 /// stays until the learner moves on from the opening. Returns whether the state is past that opening.
 #[hook]
-pub fn use_address(state: &State) -> bool {
+pub fn use_address(state: &Shared<State>) -> bool {
     let moving = state.playback.playing || state.editing.drag.is_some() || state.editing.tuning;
     let route = (!moving).then(|| Route::of(state));
     let opening = use_mut_ref(|| route.clone().filter(|_| !site::route().contains('?')));
@@ -28,6 +28,16 @@ pub fn use_address(state: &State) -> bool {
     use_effect_with(route.filter(|_| opening.is_none()), |route| {
         if let Some(route) = route {
             browser::replace_route_soon(route.clone());
+        }
+    });
+    // A fault that the learner adds may start a long playback. A reload during it must not undo that.
+    let (playing, last) = (state.clone(), use_mut_ref(|| state.edits.clone()));
+    use_effect_with(state.edits.clone(), move |edits| {
+        if last.replace(edits.clone()) != *edits
+            && playing.playback.playing
+            && !playing.shows_slide()
+        {
+            browser::replace_route_soon(Route::of(&playing));
         }
     });
     use_effect_with(strings::page_title(&state.lesson.title), |title| {
@@ -68,7 +78,13 @@ pub fn use_preferences(props: &StateProps) {
     use_effect_with(state.answers.hands.clone(), move |_| browser::tab_memory::keep_hands(&voted));
     let finished = (state.slide().content == Content::End && state.own_file.is_none())
         .then(|| state.lesson.id.clone());
-    use_effect_with(finished, |finished| finished.iter().for_each(|id| browser::mark_done(id)));
+    let to = props.to.clone();
+    use_effect_with(finished, move |finished| {
+        // A course page's frame leads to no start page.
+        if finished.as_ref().is_some_and(|id| !browser::mark_done(id)) && !browser::is_framed() {
+            to.dispatch(Action::Page(PageAction::Notice(strings::PROGRESS_NOT_KEPT)));
+        }
+    });
 }
 
 /// Tells the story when a new question stops ignoring the main button.

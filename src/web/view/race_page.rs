@@ -122,7 +122,7 @@ fn results(
 fn use_finish(open: &OpenRace, phase: RacePhase) {
     let finished =
         (phase == RacePhase::Over && !open.place.own_file).then(|| open.lesson.id.clone());
-    use_effect_with(finished, |finished| finished.iter().for_each(|id| browser::mark_done(id)));
+    use_effect_with(finished, |finished| finished.iter().for_each(|id| _ = browser::mark_done(id)));
 }
 
 /// Sets the title and the focus, and keeps the chosen faults in the field.

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::dialogs::current::dialogs;
 use super::handout::handout;
 use super::homework;
+use super::homework::in_task::{ExerciseStatus, is_homework};
 use super::open_file::OpenFile;
 use super::problem;
 use super::race_page::RacePage;
@@ -69,7 +70,15 @@ fn race_page(lesson: &Lesson, place: &Destination) -> Html {
 
 fn words(props: &StateProps) -> Html {
     match props.state.selection.perspective {
-        Some(_) => perspective_card(&props.state, &props.to),
+        Some(_) => html! {
+            <>
+                { perspective_card(&props.state, &props.to) }
+                // The student can solve an exercise in this view too.
+                if is_homework() && props.state.task().is_some() {
+                    <ExerciseStatus ..props.clone() />
+                }
+            </>
+        },
         None if props.state.is_sandbox() => sandbox(props),
         None => task(props),
     }

@@ -158,10 +158,11 @@ fn sources_outside(places: &[&str]) -> Vec<source::Source> {
     sources
 }
 
-/// Any other way would mix the work of two sites on one origin.
+/// Any other way would mix the work of two sites on one origin, or of two students.
 #[test]
 fn only_the_sites_storage_reaches_the_browsers() {
-    for (file, text) in files("static").into_iter().chain(files("src/web")) {
+    let all = files("static").into_iter().chain(files("src/web"));
+    for (file, text) in all.filter(|(file, _)| file != "static/storage.js") {
         for way in ["localStorage", "sessionStorage", ".local_storage(", ".session_storage("] {
             assert!(!text.contains(way), "{file}: use `siteStorage` or `browser::storage`");
         }

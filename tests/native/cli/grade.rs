@@ -4,7 +4,7 @@ use expect_test::expect;
 use lockscope_homework::{Assignment, Item, Submission};
 
 use super::{file, lockscope};
-use crate::homework::support::{DELAY, WRONG, assignment, submission, zipped};
+use crate::homework::support::{DELAY, RIGHT, WRONG, assignment, submission, zipped};
 
 #[test]
 fn a_folder_gets_its_table_and_a_student_gets_results() {
@@ -21,6 +21,10 @@ fn a_folder_gets_its_table_and_a_student_gets_results() {
           task 1: Take turns
           task 2: Challenge: The lease-expiration race, slowly
 
+        Check these first
+          These could not be graded. Their rows give the causes.
+            all.zip/cy
+
         points  task 1        task 2        student
         -       -             -             all.zip/cy  The file is empty.
         1/2     failed        passed        Ada  [ada/renamed.txt]
@@ -30,12 +34,12 @@ fn a_folder_gets_its_table_and_a_student_gets_results() {
           Group 1, Challenge: The lease-expiration race, slowly: Ada, Bo
 
         Ada, task 1: The balance is $140, but the deposits should leave $170.
-          https://a.example/lessons/problem-take-turns.html#sum=bfcf7dec&program=read+balance%0Alet+new+%3D+deposit%28balance%29%0Awrite+balance+%3D+new&attack=1
+          https://a.example/lessons/problem-take-turns.html#sum=bfcf7dec&program=read+balance%0Alet+new+%3D+deposit%28balance%29%0Awrite+balance+%3D+new&attack=1&by=Ada,+in+ada/renamed.txt
 
         Bo, task 1: Line 1 of the teller: found `fly`, expected an instruction; the nearest words are `job`, `let` and `if`
-          https://a.example/lessons/problem-take-turns.html#sum=39a0f942&program=fly&attack=1
+          https://a.example/lessons/problem-take-turns.html#sum=39a0f942&program=fly&attack=1&by=Bo,+in+all.zip/bo
 
-        Graded 2 students from 3 files. 1 file could not be graded.
+        Graded 2 students from 3 files. 1 file could not be graded. 1 thing to check first.
     "#]].assert_eq(&said.out);
     for (path, code, score) in [(ada.to_str().unwrap(), 0, 1), (class, 1, 0)] {
         let said = lockscope(&["grade", "-", path, "--format", "gradescope"], link.as_bytes());
@@ -57,4 +61,40 @@ fn an_own_problem_needs_its_folder() {
     let said = lockscope(&arguments[..3], b"");
     assert!(said.code == Some(2) && said.err.contains("--lessons"), "{}", said.err);
     assert!(lockscope(&arguments, b"").out.ends_with("Ada,,exam.json,yes,0,1,failed,,\n"));
+}
+
+#[cfg(unix)]
+#[test]
+fn the_manuals_autograder_grades_an_own_problem() {
+    let manual = include_str!("../../../docs/homework.md");
+    let script = manual.split("```sh\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap();
+    let problem = include_str!("../../../lessons/problems/01-take-turns.toml");
+    for (folder, id) in [("with-own", "exam"), ("built-in", "take-turns")] {
+        let within = |path: &str| format!("autograder/{folder}/{path}");
+        let link = Assignment::new("Exam", vec![Item::Problem(id.into())]).query();
+        let source = file(&within("source"), "link.txt", &link).with_file_name("");
+        if id == "exam" {
+            file(&within("source/my-lessons/problems"), "01-exam.toml", problem);
+        }
+        let _ = std::fs::remove_file(source.join("lockscope"));
+        std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_lockscope"), source.join("lockscope"))
+            .unwrap();
+        // One student has uploaded two downloads, without a number.
+        for (saved_ms, program) in [(1, WRONG), (2, RIGHT)] {
+            let answers = [(id.into(), vec![program.into()])].into();
+            let own = Submission {
+                assignment: link.clone(),
+                answers,
+                saved_ms,
+                ..submission("Ada", &[])
+            };
+            file(&within("submission"), &format!("{saved_ms}.json"), &own.write());
+        }
+        let results = file(&within("results"), "results.json", "");
+        let script = script.replace("/autograder", &format!("'{}/..'", source.display()));
+        assert!(std::process::Command::new("sh").args(["-c", &script]).status().unwrap().success());
+        let json: serde_json::Value =
+            serde_json::from_slice(&std::fs::read(results).unwrap()).unwrap();
+        assert_eq!(json["score"], 1, "{json}");
+    }
 }

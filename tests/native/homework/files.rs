@@ -79,6 +79,24 @@ fn a_students_huge_archive_leaves_room_for_the_class() {
 }
 
 #[test]
+fn a_name_in_utf_8_needs_no_flag() {
+    let mut archive = zipped(&[("Übung-王伟.json", submission("王伟", &[]).write().as_bytes())]);
+    // The flags are 6 bytes into the file's header, and 8 into its entry in the directory.
+    for (signature, offset) in [(b"PK\x03\x04", 6), (b"PK\x01\x02", 8)] {
+        let start = archive.windows(4).position(|four| four == signature).unwrap();
+        archive[start + offset + 1] &= !0x08;
+    }
+    assert_eq!(unpack("a", &archive[..])[0].file, "a/Übung-王伟.json");
+}
+
+#[test]
+fn a_link_can_require_a_number_and_keeps_its_checksum() {
+    let required = Assignment { needs_number: true, ..assignment() };
+    assert_eq!(required.query().replace("&number=required", ""), assignment().query());
+    assert_eq!(Assignment::read(&required.query()), Ok(required));
+}
+
+#[test]
 fn any_damage_of_an_archive_still_gives_a_row() {
     let whole = zipped(&[("a", submission("Ada", &[]).write().as_bytes())]);
     for at in 0..whole.len() {
@@ -90,7 +108,7 @@ fn any_damage_of_an_archive_still_gives_a_row() {
 
 #[test]
 fn most_students_decide_the_assignment() {
-    let other = Assignment::new("Week 2", assignment().items);
+    let other = Assignment::new("Week 2", assignment().items[..1].into());
     let stray = Submission { assignment: other.query(), ..submission("Cy", &[]) };
     let all = [stray.clone(), stray.clone(), stray, submission("Ada", &[]), submission("Bo", &[])];
     assert_eq!(

@@ -1,60 +1,46 @@
 //! Grading runs each answer again, once.
 
-use std::ops::ControlFlow;
-
 use expect_test::expect;
-use lockscope::lesson::{Level, SourceText};
-use lockscope_adversary::search_on_all_cores;
+use lockscope::lesson::SourceText;
 use lockscope_homework::{
-    Assignment, Catalogue, Grade, Gradebook, Submission, Task, export, grade_exercise, unpack,
+    Assignment, Catalogue, Grade, Gradebook, Submission, export, grade_exercise, unpack,
 };
 use lockscope_problem::ProblemFile;
 
-use super::support::{DELAY, PAUSE, RIGHT, WRONG, assignment, submission};
-use crate::support::{cases, earlier, lessons};
+use super::support::{
+    DELAY, PAUSE, RIGHT, WRONG, assignment, grade, gradebook, numbered, submission,
+};
+use crate::support::{cases, lessons};
 
 fn book(files: &[String]) -> Gradebook {
-    let bytes = include_bytes!("../../../lessons/problems/01-take-turns.toml");
-    let problem = ProblemFile::read("01-take-turns.toml", bytes).unwrap().problem;
-    let mut editions = earlier().into_iter().filter(|one| one.id == "lease-expiration");
-    let exercise = editions.find_map(|one| Task::exercise(one, 1, Level::Challenge)).unwrap();
-    let mut book = Gradebook::new(assignment(), vec![Task::Problem(problem.into()), exercise]);
     let files =
         files.iter().zip(1..).flat_map(|(text, n)| unpack(&format!("f{n}"), text.as_bytes()));
-    book.set_files(&Vec::from_iter(files));
-    book
+    gradebook(&Vec::from_iter(files))
 }
 
 #[test]
 fn a_class_gets_its_table() {
-    let other = Assignment::new("Week 2", assignment().items).query();
+    let other = Assignment::new("Week 2", assignment().items[..1].into()).query();
     let mut book = book(&[
-        Submission { saved_ms: 2, ..submission("Ada", &[RIGHT, DELAY]) }.write(),
-        submission(" ada ", &[WRONG]).write(),
-        Submission { student_id: "7".into(), ..submission("Ada", &[RIGHT]) }.write(),
+        Submission { saved_ms: 2, ..numbered("Ada", "6", &[RIGHT, DELAY]) }.write(),
+        numbered(" ada ", "6", &[WRONG]).write(),
+        numbered("Ada", "7", &[RIGHT]).write(),
         submission("Bo", &[WRONG, PAUSE]).write().replacen('{', "{\"score\":2,", 1),
         submission("Cy", &[&format!("# mine\n\n  {WRONG} # too")]).write(),
         submission("=1+1;@x,\"\u{1b}\n\u{202e}y", &["fly", "fly"]).write(),
         Submission { assignment: other, ..submission("Bo", &[RIGHT]) }.write(),
         String::new(),
     ]);
-    let mut searches = 0;
-    while !book.is_done() {
-        let Some(job) = book.step() else { continue };
-        let search = search_on_all_cores(&job.brief, |_| ControlFlow::Continue(())).unwrap();
-        book.finish(job, Some(&search));
-        searches += 1;
-    }
-    assert_eq!(searches, 3);
+    assert_eq!(grade(&mut book), 3);
     assert_eq!([book.passes(0), book.passes(1)], [(2, 5), (1, 5)]);
     expect![[r#"
         name,student_id,file,counts,score,max_score,Take turns,"Challenge: The lease-expiration race, slowly",identical,note
         Bo,,f7,no,,2,,,,The file is from another assignment: “Week 2”.
         ,,f8,no,,2,,,,The file is empty.
         "'=1+1;'@x,"" y",,f6,yes,0,2,does not run,does not run,,
-        Ada,,f1,yes,2,2,passed,passed,group 1,Handed in 2 times. This file counts.
-        ada,,f2,no,0,2,failed,no answer,,Does not count: f1 is newer.
-        Ada,7,f3,yes,1,2,passed,no answer,group 1,
+        Ada,6,f1,yes,2,2,passed,passed,group 1,"Handed in 2 times. This file counts. 2 students have the name Ada. Their student numbers or their Moodle or Canvas ids differ, so each counts."
+        ada,6,f2,no,0,2,failed,no answer,,Does not count: f1 is newer.
+        Ada,7,f3,yes,1,2,passed,no answer,group 1,"2 students have the name Ada. Their student numbers or their Moodle or Canvas ids differ, so each counts."
         Bo,,f4,yes,0,2,failed,failed,group 2,
         Cy,,f5,yes,0,2,failed,no answer,group 2,
     "#]].assert_eq(export::csv(&book).strip_prefix('\u{feff}').unwrap());
@@ -65,6 +51,21 @@ fn numbers_in_names_sort_by_size() {
     let book = book(&["S 10", "s 2", "T", "S 1", "S 01"].map(|name| submission(name, &[]).write()));
     let counted = book.rows.iter().filter(|row| row.counts).map(|row| row.name.as_str());
     assert_eq!(Vec::from_iter(counted), ["S 1", "s 2", "S 01", "S 10", "T"]);
+}
+
+#[test]
+fn only_an_answer_with_a_time_of_its_own_is_marked_as_identical() {
+    let groups = |edit| {
+        book(&["Ada", "Bo"].map(|name| submission(name, &[name, edit]).write())).groups().len()
+    };
+    assert_eq!([groups(PAUSE), groups("at 1234ms cut client-a resource for 12s")], [0, 1]);
+}
+
+#[test]
+fn an_oversized_answer_gets_no_link() {
+    let mut book = book(&[submission("Ada", &[&"sleep 1s\n".repeat(50_000)]).write()]);
+    grade(&mut book);
+    assert_eq!(book.address(&book.rows[0].cells[0]), None);
 }
 
 #[test]

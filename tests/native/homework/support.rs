@@ -1,8 +1,14 @@
 //! An assignment, and what a class hands in.
 
 use std::io::{Cursor, Write};
+use std::ops::ControlFlow;
 
-use lockscope_homework::{Assignment, Item, Submission};
+use lockscope::lesson::Level;
+use lockscope_adversary::search_on_all_cores;
+use lockscope_homework::{Assignment, Gradebook, HandedIn, Item, Submission, Task};
+use lockscope_problem::ProblemFile;
+
+use crate::support::earlier;
 
 pub const RIGHT: &str = "loop\nSET lock me NX\nif ok break\nsleep 1s\nend\nread balance\n\
     let new = deposit(balance)\nwrite balance = new\nDEL lock";
@@ -25,6 +31,32 @@ pub fn submission(name: &str, answers: &[&str]) -> Submission {
         answers: answers.collect(),
         ..Submission::default()
     }
+}
+
+pub fn numbered(name: &str, number: &str, answers: &[&str]) -> Submission {
+    Submission { student_id: number.into(), ..submission(name, answers) }
+}
+
+pub fn gradebook(files: &[HandedIn]) -> Gradebook {
+    let bytes = include_bytes!("../../../lessons/problems/01-take-turns.toml");
+    let problem = ProblemFile::read("01-take-turns.toml", bytes).unwrap().problem;
+    let mut editions = earlier().into_iter().filter(|one| one.id == "lease-expiration");
+    let exercise = editions.find_map(|one| Task::exercise(one, 1, Level::Challenge)).unwrap();
+    let mut book = Gradebook::new(assignment(), vec![Task::Problem(problem.into()), exercise]);
+    book.set_files(files);
+    book
+}
+
+/// Grades all answers, and counts the searches.
+pub fn grade(book: &mut Gradebook) -> usize {
+    let mut searches = 0;
+    while !book.is_done() {
+        let Some(job) = book.step() else { continue };
+        let search = search_on_all_cores(&job.brief, |_| ControlFlow::Continue(())).unwrap();
+        book.finish(job, Some(&search));
+        searches += 1;
+    }
+    searches
 }
 
 pub fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {

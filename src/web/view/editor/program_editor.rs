@@ -18,7 +18,7 @@ pub struct ProgramEditorProps {
     pub id: AttrValue,
     /// The text field's name.
     pub label: AttrValue,
-    /// The caller owns the text. `use_draft` keeps it across visits.
+    /// The caller owns the text. A `VersionedDraft` keeps it across visits.
     pub text: AttrValue,
     /// Gets the whole text after each key. The caller passes it back unchanged.
     pub on_change: Callback<String>,

@@ -1,13 +1,17 @@
-//! The table of grades, and the list of identical answers.
+//! The table of grades, and above it the warnings and the identical answers.
 
 use std::rc::Rc;
 
-use lockscope_homework::{Cell, Grade, Gradebook, Row, export, strings};
+use lockscope_homework::{Cell, Grade, Gradebook, Row, Warning, export, strings};
+use lockscope_narrate::isolated;
 use yew::prelude::*;
 
 use crate::browser::grader::Grader;
 use crate::browser::{self, site};
 use crate::view::editor::with_code;
+
+/// A warning with more files folds them away.
+const MOST_FILES_SHOWN: usize = 4;
 
 pub fn table(grader: &Rc<Grader>, gradescope: bool) -> Html {
     let book = grader.book.borrow();
@@ -30,8 +34,8 @@ pub fn table(grader: &Rc<Grader>, gradescope: bool) -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    for one in &book.rows {
-                        { row(grader, one, gradescope) }
+                    for (index, one) in book.rows.iter().enumerate() {
+                        { row(grader, index, one, gradescope) }
                     }
                 </tbody>
             </table>
@@ -39,7 +43,11 @@ pub fn table(grader: &Rc<Grader>, gradescope: bool) -> Html {
     }
 }
 
-fn row(grader: &Rc<Grader>, row: &Row, gradescope: bool) -> Html {
+fn row_id(index: usize) -> String {
+    format!("row-{index}")
+}
+
+fn row(grader: &Rc<Grader>, index: usize, row: &Row, gradescope: bool) -> Html {
     let book = grader.book.borrow();
     let points = book.score(row).map(|score| match row.counts {
         true => format!("{score}/{}", book.tasks.len()),
@@ -51,7 +59,7 @@ fn row(grader: &Rc<Grader>, row: &Row, gradescope: bool) -> Html {
         browser::save(strings::RESULTS_FILE, "application/json", &results);
     };
     html! {
-        <tr class={(!row.counts).then_some("is-aside")}>
+        <tr id={row_id(index)} tabindex="-1" class={(!row.counts).then_some("is-aside")}>
             <th scope="row">
                 <bdi>{ row.who() }</bdi>
                 if !row.name.is_empty() {
@@ -66,7 +74,7 @@ fn row(grader: &Rc<Grader>, row: &Row, gradescope: bool) -> Html {
             } else {
                 <td>{ points.as_deref().unwrap_or_default() }</td>
                 for cell in &row.cells {
-                    { result(&book, cell) }
+                    { result(&book, row, cell) }
                 }
                 if gradescope {
                     <td>
@@ -80,21 +88,56 @@ fn row(grader: &Rc<Grader>, row: &Row, gradescope: bool) -> Html {
     }
 }
 
-fn result(book: &Gradebook, cell: &Cell) -> Html {
+fn result(book: &Gradebook, row: &Row, cell: &Cell) -> Html {
     let outcome = book.outcome(cell);
     let word = outcome.map_or(strings::WAITING, |outcome| outcome.grade.word());
-    let Some((outcome, address)) = outcome.zip(book.address(cell)) else {
+    let Some(outcome) = outcome.filter(|_| cell.answer.is_some()) else {
         return html! { <td class="quiet">{ word }</td> };
     };
     let class = if outcome.grade == Grade::Passed { "word-fenced" } else { "word-harm" };
     html! {
         <td class="homework-result">
-            <a {class} href={site::file_url(&address)} target="_blank">{ word }</a>
+            if let Some(address) = book.named_address(row, cell) {
+                <a {class} href={site::file_url(&address)} target="_blank">{ word }</a>
+            } else {
+                <span {class}>{ word }</span>
+            }
             if let Some(number) = cell.group {
                 <small>{ strings::in_group(number) }</small>
             }
             <small>{ with_code(&outcome.why) }</small>
         </td>
+    }
+}
+
+/// Each names its files, which lead to their rows.
+pub fn warnings(book: &Gradebook) -> Html {
+    let warnings = book.warnings();
+    let file = |index: usize| {
+        let onclick = move |_| _ = browser::focus(&row_id(index));
+        html! { <li><button type="button" class="link" {onclick}><bdi>{ &book.rows[index].file }</bdi></button></li> }
+    };
+    html! {
+        if !warnings.is_empty() {
+            <section class="homework-warnings" aria-labelledby="check-first">
+                <h3 id="check-first">{ strings::CHECK_FIRST }</h3>
+                <ul>
+                    for Warning { text, rows } in warnings {
+                        <li>
+                            { isolated(&text) }
+                            if rows.len() > MOST_FILES_SHOWN {
+                                <details>
+                                    <summary>{ strings::files(rows.len()) }</summary>
+                                    <ul>{ for rows.into_iter().map(file) }</ul>
+                                </details>
+                            } else {
+                                <ul>{ for rows.into_iter().map(file) }</ul>
+                            }
+                        </li>
+                    }
+                </ul>
+            </section>
+        }
     }
 }
 

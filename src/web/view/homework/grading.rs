@@ -2,19 +2,17 @@
 
 use std::rc::Rc;
 
-use js_sys::Reflect;
 use lockscope_homework::{Assignment, export, strings};
 use lockscope_state::strings::TRY_AGAIN;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::desk::Desk;
 use super::field::typed;
-use super::grades::{identical, table};
+use super::grades::{identical, table, warnings};
+use crate::browser;
 use crate::browser::assignment::homework_url;
 use crate::browser::grader::Grader;
-use crate::browser::homework_files::files_of;
-use crate::browser::{self, Listener};
+use crate::browser::homework_files::{chosen, use_drops};
 
 #[derive(Properties, PartialEq)]
 pub struct GradingProps {
@@ -29,7 +27,7 @@ pub fn Grading(GradingProps { linked }: &GradingProps) -> Html {
         redraw: Callback::from(move |()| redraw.force_update()),
         ..Desk::default()
     });
-    use_drops(desk.clone());
+    use_drops(on(&desk, Desk::add));
     let oninput = on(&desk, |desk, event| {
         desk.link.replace(typed(event));
         desk.grade();
@@ -66,34 +64,8 @@ fn on<E: 'static>(desk: &Rc<Desk>, act: fn(&Rc<Desk>, E)) -> Callback<E> {
     Callback::from(move |event| act(&desk, event))
 }
 
-/// The whole window takes files. Otherwise a drop beside the mark would leave the page.
-#[hook]
-fn use_drops(desk: Rc<Desk>) {
-    use_effect_with((), move |()| {
-        let on_drop = move |event: Event| {
-            let files = files_of(&Reflect::get(&event, &"dataTransfer".into()).unwrap_or_default());
-            if !files.is_empty() {
-                event.prevent_default();
-                desk.add(files);
-            }
-        };
-        let listeners = browser::window().map(|window| {
-            [
-                Listener::new(&window, "dragover", |event| event.prevent_default()),
-                Listener::new(&window, "drop", on_drop),
-            ]
-        });
-        move || drop(listeners)
-    });
-}
-
 fn chooser(desk: &Rc<Desk>, is_folder: bool) -> Html {
-    let onchange = on(desk, |desk, event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        desk.add(files_of(&input));
-        // The same files can then be chosen again.
-        input.set_value("");
-    });
+    let onchange = on(desk, Desk::add).reform(chosen);
     html! {
         <label class={if is_folder { "plain file" } else { "homework-main file" }}>
             { if is_folder { strings::CHOOSE_FOLDER } else { strings::CHOOSE_FILES } }
@@ -165,6 +137,7 @@ fn results(desk: &Rc<Desk>, grader: &Rc<Grader>) -> Html {
                     { strings::OPENS_RUN }
                 </p>
             }
+            { warnings(&book) }
             { identical(&book) }
             { table(grader, desk.shows_gradescope.get()) }
         </>

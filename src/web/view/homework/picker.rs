@@ -28,7 +28,10 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
     let chosen = problems.iter().chain(exercises).filter(|offer| ticked.contains(&offer.item));
     let items = Vec::from_iter(chosen.filter_map(|offer| Item::parse(&offer.item)));
     let count = items.len();
-    let query = (count > 0).then(|| Assignment::new(&title, items).query());
+    let number = use_state(|| linked.as_ref().is_some_and(|one| one.needs_number));
+    let needs_number = *number;
+    let query =
+        (count > 0).then(|| Assignment { needs_number, ..Assignment::new(&title, items) }.query());
     use_effect_with(query.clone(), |query| {
         let rest = query.as_ref().map(|query| format!("&{query}")).unwrap_or_default();
         browser::replace_route_soon(format!("#/lesson/{PAGE}?view=set{rest}"));
@@ -46,6 +49,10 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
             <label class="homework-field">
                 { strings::TITLE }
                 <input type="text" dir="auto" maxlength={LONGEST_NAME.to_string()} placeholder={strings::HOMEWORK} {value} oninput={move |event| title.set(typed(event))} />
+            </label>
+            <label class="choice">
+                <input type="checkbox" checked={needs_number} onchange={move |_| number.set(!needs_number)} />
+                { strings::REQUIRE_NUMBER }
             </label>
             <div class="homework-columns">
                 <section class="homework-box homework-link" aria-label={strings::YOUR_ASSIGNMENT}>

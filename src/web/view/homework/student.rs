@@ -1,22 +1,21 @@
-//! The student's page: the tasks, their progress by the teacher's own rules, and the download.
+//! The student's page: the tasks, and their progress by the teacher's own rules.
 
 use std::rc::Rc;
 
-use lockscope_homework::{
-    Cell, Grade, Gradebook, HandedIn, LONGEST_NAME, Submission, Task, strings,
-};
+use lockscope_homework::{Answer, Grade, Gradebook, Task, strings};
+use lockscope_state::strings::TRY_AGAIN;
 use yew::prelude::*;
 
-use super::answers::submission;
-use super::field::typed;
+use super::answers::{KeptAnswer, kept_answers};
+use super::hand_in::HandIn;
+use super::in_task::storage_warning;
+use super::sharing::{Sharing, TOLD_ID};
 use crate::browser::assignment::url_within;
 use crate::browser::dispatch::Shared;
-use crate::browser::drafts::{self, use_draft};
+use crate::browser::drafts::use_drafts;
 use crate::browser::grader::Grader;
-use crate::browser::{self, Listener};
+use crate::browser::{self, Listener, students};
 use crate::view::editor::with_code;
-
-const NAME_KEY: &str = "homework.name";
 
 #[derive(Properties, PartialEq)]
 pub struct StudentProps {
@@ -25,57 +24,98 @@ pub struct StudentProps {
 
 #[component]
 pub fn Student(StudentProps { grader }: &StudentProps) -> Html {
-    let (redraw, checked) = (use_force_update(), grader.0.clone());
-    use_effect_with((), move |()| {
-        // A write shows whether the browser stores anything, before the student begins.
-        drafts::keep_draft(NAME_KEY, Some(drafts::draft(NAME_KEY).unwrap_or_default()));
-        checked.news.listen(move || redraw.force_update());
-        check(&checked);
-        // The student may come back from another tab, or with the browser's Back.
-        let again = move |_| check(&checked);
-        let listeners = browser::window().map(|window| {
-            ["focus", "pageshow"].map(|name| Listener::new(&window, name, again.clone()))
-        });
-        move || drop(listeners)
+    let (redraw, student) = (use_drafts(), students::current_id());
+    use_checks(grader, &redraw);
+    // A message is for the student who has caused it. Its number starts the form afresh.
+    let told = use_state(|| (0_u32, student.clone(), Html::default()));
+    let (count, tell) = (told.0, told.setter());
+    let on_change = Callback::from(move |words| {
+        tell.set((count + 1, students::current_id(), words));
+        browser::focus_soon(TOLD_ID);
     });
-    let hand_in = use_hand_in(grader);
     let book = grader.book.borrow();
-    let cells = book.rows.first().map_or(&[][..], |row| &row.cells);
-    let outcomes = cells.iter().filter_map(|cell| book.outcome(cell));
-    let (solved, all) =
-        (outcomes.filter(|one| one.grade == Grade::Passed).count(), book.tasks.len());
     html! {
         <>
             <p>{ strings::STUDENT_LEAD }</p>
-            if drafts::is_refused() {
-                <p class="note" role="alert">{ strings::NOT_KEPT }</p>
+            if let Some(warning) = storage_warning() {
+                <p class="note" role="alert">{ warning }</p>
             }
+            <Sharing {grader} on_change={&on_change} told={if told.1 == student { told.2.clone() } else { Html::default() }} />
             <div class="homework-columns">
-                <div>
-                    <p role="status" id="solved">
-                        { if book.is_done() { strings::solved(solved, all) } else { strings::CHECKING.into() } }
-                    </p>
-                    <progress aria-labelledby="solved" value={solved.to_string()} max={all.to_string()} />
-                    <ol class="homework-tasks">
-                        for cell in cells {
-                            { task(&book, cell) }
-                        }
-                    </ol>
-                </div>
-                { hand_in }
+                <div key="tasks">{ tasks(grader, &book) }</div>
+                <HandIn key={format!("{student} {count}")} {grader} {on_change} on_signed={move |()| redraw.force_update()} />
             </div>
         </>
     }
 }
 
-fn check(grader: &Rc<Grader>) {
-    let own = submission(&grader.book.borrow());
-    grader.grade(&[HandedIn::new("", Ok(own))]);
+/// Grades each answer again on each visit, because the site may have changed since it passed.
+#[hook]
+fn use_checks(grader: &Shared<Grader>, redraw: &UseForceUpdateHandle) {
+    let (heard, news) = (grader.0.clone(), redraw.clone());
+    use_effect_with(students::current_id(), move |_| {
+        kept_answers(&heard.book.borrow()).iter().for_each(KeptAnswer::store_again);
+        let shown = news.clone();
+        heard.news.listen(move || news.force_update());
+        let again = move |_| shown.force_update();
+        let listener =
+            browser::window().map(|window| Listener::new(&window, "visibilitychange", again));
+        move || drop(listener)
+    });
+    let (grader, redraw) = (grader.0.clone(), redraw.clone());
+    use_effect(move || {
+        let book = grader.book.borrow();
+        let (mut wanted, mut has_news) = (Vec::new(), false);
+        for (task, kept) in kept_answers(&book).iter().enumerate() {
+            has_news |= kept.note_results(&book, task);
+            let answers = kept.to_hand_in(&book, task).into_iter().chain(kept.unchecked());
+            wanted.extend(answers.map(|answer| (task, answer)));
+        }
+        drop(book);
+        // A hidden tab would attack each key that the student types in another.
+        if !browser::document().is_some_and(|document| document.hidden()) {
+            grader.grade_answers(wanted);
+        }
+        if has_news {
+            redraw.force_update();
+        }
+    });
 }
 
-fn task(book: &Gradebook, cell: &Cell) -> Html {
-    let (task, outcome) = (&book.tasks[cell.task], book.outcome(cell));
-    let (class, status) = match outcome.map(|outcome| outcome.grade) {
+fn tasks(grader: &Shared<Grader>, book: &Gradebook) -> Html {
+    let kept = kept_answers(book);
+    let grade = |(task, kept): (usize, &KeptAnswer)| {
+        let is_known =
+            kept.unchecked().iter().all(|answer| book.outcome_of(task, Some(answer)).is_some());
+        Some(
+            book.outcome_of(task, kept.to_hand_in(book, task).as_ref()).filter(|_| is_known)?.grade,
+        )
+    };
+    let grades = Vec::from_iter(kept.iter().enumerate().map(grade));
+    let (solved, all) =
+        (grades.iter().filter(|grade| **grade == Some(Grade::Passed)).count(), kept.len());
+    let retried = Rc::clone(&grader.0);
+    html! {
+        <>
+            <p role="status" id="solved">
+                { if grades.contains(&None) { strings::CHECKING.into() } else { strings::solved(solved, all) } }
+            </p>
+            <progress aria-labelledby="solved" value={solved.to_string()} max={all.to_string()} />
+            if book.has_gaps() {
+                <p><button type="button" class="plain" onclick={move |_| retried.try_again()}>{ TRY_AGAIN }</button></p>
+            }
+            <ol class="homework-tasks">
+                for (index, (kept, grade)) in kept.iter().zip(grades).enumerate() {
+                    { task(book, index, kept, grade) }
+                }
+            </ol>
+        </>
+    }
+}
+
+fn task(book: &Gradebook, index: usize, kept: &KeptAnswer, grade: Option<Grade>) -> Html {
+    let (task, answer) = (&book.tasks[index], kept.to_hand_in(book, index));
+    let (class, status) = match grade {
         None => ("quiet", strings::CHECKING),
         Some(Grade::Missing) => ("quiet", strings::NOT_BEGUN),
         Some(Grade::Ungraded) => ("quiet", strings::NOT_CHECKED),
@@ -83,59 +123,34 @@ fn task(book: &Gradebook, cell: &Cell) -> Html {
         Some(_) => ("word-harm", strings::NOT_SOLVED),
     };
     // A problem's page finds the student's draft by itself.
-    let edits = cell.answer.as_deref().filter(|_| matches!(task, Task::Exercise(..)));
+    let edits = answer.as_deref().filter(|_| matches!(task, Task::Exercise(..)));
     let href = url_within(&book.assignment, &task.address(edits));
+    let why = book.outcome_of(index, answer.as_ref()).filter(|outcome| !outcome.why.is_empty());
     html! {
         <li>
             <h2><a {href}>{ with_code(&task.title()) }</a></h2>
             <strong {class}>{ status }</strong>
             <p class="quiet">{ with_code(task.about()) }</p>
-            if let Some(outcome) = outcome.filter(|outcome| !outcome.why.is_empty()) {
+            if status == strings::SOLVED && kept.draft() != answer {
+                <p>{ strings::EARLIER_PASS }</p>
+            } else if status == strings::NOT_SOLVED && !kept.candidates().is_empty() {
+                <p>{ strings::PASSED_BEFORE }</p>
+            }
+            if let Some(outcome) = why {
                 <p>{ with_code(&outcome.why) }</p>
             }
-            if let Some(answer) = &cell.answer {
-                <details>
-                    <summary>{ strings::MY_ANSWER }</summary>
-                    for part in answer {
-                        <pre>{ part }</pre>
-                    }
-                </details>
-            }
+            { answer.map(my_answer).unwrap_or_default() }
         </li>
     }
 }
 
-#[hook]
-fn use_hand_in(grader: &Shared<Grader>) -> Html {
-    let ((name, keep_name), (id, keep_id)) =
-        (use_draft(NAME_KEY.into()), use_draft("homework.id".into()));
-    let (name, id, told) =
-        (name.unwrap_or_default(), id.unwrap_or_default(), use_state(String::new));
-    let (grader, who, tell) = (grader.clone(), (name.clone(), id.clone()), told.setter());
-    let onsubmit = move |event: SubmitEvent| {
-        event.prevent_default();
-        let (book, (name, student_id)) = (grader.book.borrow(), who.clone());
-        let file = book.assignment.file_name(&name, "json");
-        let text = Submission { name, student_id, ..submission(&book) }.write();
-        tell.set(match browser::save(&file, "application/json", &text) {
-            true => strings::downloaded(&file),
-            false => strings::NOT_DOWNLOADED.into(),
-        });
-    };
-    let [on_name, on_id] = [keep_name, keep_id].map(|keep| keep.reform(|event| Some(typed(event))));
+fn my_answer(answer: Answer) -> Html {
     html! {
-        <form class="homework-box" {onsubmit}>
-            <h2>{ strings::HAND_IN }</h2>
-            <label class="homework-field">
-                { strings::YOUR_NAME }
-                <input type="text" dir="auto" autocomplete="name" required=true pattern=r".*\S.*" maxlength={LONGEST_NAME.to_string()} value={name} oninput={on_name} />
-            </label>
-            <label class="homework-field">
-                { strings::YOUR_ID }
-                <input type="text" maxlength={LONGEST_NAME.to_string()} value={id} oninput={on_id} />
-            </label>
-            <button type="submit" class="homework-main">{ strings::DOWNLOAD }</button>
-            <p role="status">{ told.as_str() }</p>
-        </form>
+        <details>
+            <summary>{ strings::MY_ANSWER }</summary>
+            for part in answer {
+                <pre>{ part }</pre>
+            }
+        </details>
     }
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::task::page_url;
 use crate::browser::{self, site};
 use crate::view::header::header;
-use crate::view::homework::in_task::{assignment_link, is_homework};
+use crate::view::homework::in_task::{assignment_link, is_homework, student_name};
 
 pub fn problem_header(packed: &PackedProblem, link: &ProblemLink, programs: &[String]) -> Html {
     let step = |index: usize, page: &NextLesson| {
@@ -32,6 +32,7 @@ pub fn problem_header(packed: &PackedProblem, link: &ProblemLink, programs: &[St
             <nav class="ladder" aria-label={strings::LADDER}>
                 if is_homework() {
                     { assignment_link(None) }
+                    { student_name() }
                 } else if link.question.is_some() {
                     { question_link(link, None) }
                 } else {

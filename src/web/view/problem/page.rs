@@ -2,19 +2,20 @@
 
 use std::rc::Rc;
 
-use lockscope_editor::MarkKind;
-use lockscope_problem::{Report, RoleMark, Verdict};
-use lockscope_state::problem::{PackedProblem, ProblemLink, page_id, stage_of};
-use lockscope_state::strings::{RESULT, RUN_KEYS, problem as strings};
+use lockscope_problem::{Problem, Verdict};
+use lockscope_state::problem::{PackedProblem, ProblemLink, page_id};
+use lockscope_state::strings::{RESULT, RUN_KEYS, page_title, problem as strings};
+use lockscope_state::versions::Status;
 use yew::prelude::*;
 
 use super::attempt::{Attempt, shown_run, use_report};
 use super::header::problem_header;
 use super::programs::{Programs, field_id, use_programs};
 use super::report::Answer;
-use super::stage::ProblemStage;
+use super::staging::use_stage;
 use super::task::{Hints, rules, story};
 use crate::browser::dispatch::Shared;
+use crate::browser::versioned_draft::VersionedDraft;
 use crate::browser::worker_pool::Workload;
 use crate::browser::{self, lessons, site};
 
@@ -28,6 +29,7 @@ const TWO_COLUMNS: &str = "screen and (min-width: 56rem) and (min-height: 34rem)
 pub async fn open(id: String) -> Result<Html, String> {
     let packed = Shared(Rc::new(lessons::problem(&id).await?));
     let link = ProblemLink::read(&site::route(), &packed.problem);
+    browser::set_title(&page_title(&packed.problem.title));
     Ok(html! { <ProblemPage {packed} {link} /> })
 }
 
@@ -43,12 +45,26 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
     let programs = use_programs(problem, link);
     let attempt = use_state(|| link.attacks.then(|| Attempt::start(problem, &programs.texts))?);
     let (report, sample) = (use_report(problem, (*attempt).clone()), use_state_eq(|| 0));
-    let is_own = attempt.as_ref().is_some_and(|attempt| attempt.programs != link.programs);
-    use_solved_mark(&problem.id, report.as_ref().filter(|_| is_own));
-    let (stage, marks) = use_stage(packed, &programs, attempt.as_ref(), report.as_ref(), *sample);
+    let has_passed =
+        report.as_ref().is_some_and(|report| matches!(report.verdict, Verdict::Passed(_)));
+    use_kept_pass(
+        &problem.id,
+        &programs,
+        (*attempt).clone().filter(|_| has_passed && link.programs.is_empty()),
+    );
+    let run = report.as_ref().and_then(|report| shown_run(report, *sample));
+    let (stage, marks) = use_stage(packed, &programs, attempt.as_ref(), run);
     let is_wide = browser::use_media(TWO_COLUMNS);
-    let on_attack = on_attack(packed, &programs, attempt.setter(), sample.setter());
+    let (attacked, start, choose) = (packed.clone(), attempt.setter(), sample.setter());
+    let on_attack = programs.if_they_compile(move |texts| {
+        start.set(Attempt::start(&attacked.problem, &texts));
+        choose.set(0);
+        browser::reveal("answer");
+    });
     let is_outdated = attempt.as_ref().is_some_and(|attempt| attempt.programs != programs.texts);
+    // A teacher who opens a student's answer has no use for it as an own one.
+    let on_adopt = (!link.programs.is_empty() && site::author().is_none())
+        .then(|| on_adopt(problem, &programs.texts, has_passed && !is_outdated));
     let running = (*attempt).clone().filter(|_| report.is_none() && !is_outdated);
     let (attempt, report) = (attempt.as_deref(), report.as_deref());
     html! {
@@ -57,7 +73,7 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
             <main>
                 <div class="problem-work">
                     <div class="problem-task">
-                        { story(problem, link) }
+                        { story(problem, link, programs.texts == link.programs, on_adopt.as_ref()) }
                         if !is_wide {
                             { rules(problem) }
                         }
@@ -75,7 +91,7 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
                         if is_wide && attempt.is_none() {
                             { rules(problem) }
                         }
-                        { Answer { packed, link, attempt, report, sample: &sample, is_outdated }.view() }
+                        { Answer { packed, link, attempt, report, sample: &sample, is_outdated, on_adopt }.view() }
                         if !is_wide && report.is_some() {
                             <button type="button" class="link" onclick={|_| _ = browser::focus(&field_id(0))}>{ strings::TO_PROGRAM }</button>
                         }
@@ -87,68 +103,31 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
     }
 }
 
+/// Keeps the learner's own programs apart from the draft once they have passed.
 #[hook]
-fn use_solved_mark(problem_id: &str, report: Option<&Shared<Report>>) {
-    let has_passed = report.is_some_and(|report| matches!(report.verdict, Verdict::Passed(_)));
-    let (id, redraw) = (page_id(problem_id), use_force_update());
-    use_effect_with(has_passed, move |has_passed| {
-        if *has_passed {
+fn use_kept_pass(problem_id: &str, programs: &Programs, passed: Option<Shared<Attempt>>) {
+    let (id, kept, redraw) = (page_id(problem_id), programs.kept.clone(), use_force_update());
+    use_effect_with(passed, move |passed| {
+        if let Some(attempt) = passed {
+            kept.keep(attempt.programs.clone(), Status::Passed);
             browser::mark_done(&id);
             redraw.force_update();
         }
     });
 }
 
-/// The stage, and the marks of its run. The marks go when the learner types, because lines then move.
-#[hook]
-fn use_stage(
-    packed: &Shared<PackedProblem>,
-    programs: &Programs,
-    attempt: Option<&Shared<Attempt>>,
-    report: Option<&Shared<Report>>,
-    sample: usize,
-) -> (Html, Vec<RoleMark>) {
-    let (problem, run) = (&packed.problem, report.and_then(|report| shown_run(report, sample)));
-    let first = use_memo((), |()| match programs.mistakes.is_empty() {
-        true => programs.texts.clone(),
-        false => problem.starters(),
-    });
-    let staged = attempt.map_or(&*first, |attempt| &attempt.programs);
-    let (resets, stages, clients) = (use_state(|| 0), use_mut_ref(|| 0), use_state_eq(Vec::new));
-    let stage = use_memo((attempt.cloned(), run.cloned(), *resets), |_| {
-        let opened = Shared(Rc::new(stage_of(problem, staged, run)?));
-        let (key, clients) = (stages.replace_with(|count| *count + 1), clients.setter());
-        let (resets, on_move) = (resets.clone(), move |marks| clients.set(marks));
-        let on_reset = move |()| {
-            resets.set(*resets + 1);
-            browser::focus_soon("play");
-        };
-        Some(html! { <ProblemStage {key} {packed} {opened} {on_move} {on_reset} /> })
-    });
-    let faults = run.into_iter().flat_map(|run| &run.marks);
-    let faults = faults.filter(|one| one.mark.kind == MarkKind::Fault);
-    let marks = faults.chain(&*clients).filter(|_| *staged == programs.texts).cloned().collect();
-    ((*stage).clone().unwrap_or_default(), marks)
-}
-
-/// Starts an attempt, or else leads to the first mistake.
-fn on_attack(
-    packed: &Shared<PackedProblem>,
-    programs: &Programs,
-    attempt: UseStateSetter<Option<Shared<Attempt>>>,
-    sample: UseStateSetter<usize>,
-) -> Callback<()> {
-    let (packed, texts) = (packed.clone(), programs.texts.clone());
-    let wrong_field = programs.mistakes.first().map(|mistake| field_id(mistake.role));
-    Callback::from(move |()| {
-        if let Some(field) = &wrong_field {
-            browser::focus(field);
-            browser::scroll_to_nearest(&format!("{field}-notes"));
-        } else {
-            attempt.set(Attempt::start(&packed.problem, &texts));
-            sample.set(0);
-            browser::reveal("answer");
+/// Makes the linked programs on screen the learner's own, and opens them there. The earlier ones
+/// stay among the versions.
+fn on_adopt(problem: &Problem, texts: &[String], has_passed: bool) -> Callback<MouseEvent> {
+    let own = VersionedDraft::of_programs(problem, &ProblemLink::default());
+    let (id, texts) = (page_id(&problem.id), texts.to_vec());
+    Callback::from(move |_| {
+        own.replace(&texts);
+        if has_passed {
+            own.keep(texts.clone(), Status::Passed);
+            browser::mark_done(&id);
         }
+        browser::visit(&format!("#/lesson/{id}"));
     })
 }
 

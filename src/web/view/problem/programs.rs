@@ -9,32 +9,31 @@ use lockscope_state::problem::ProblemLink;
 use lockscope_state::strings::problem as strings;
 use yew::prelude::*;
 
-use crate::browser::drafts::{draft, keep_draft};
-use crate::view::editor::ProgramEditor;
+use crate::browser;
+use crate::browser::drafts::use_drafts;
+use crate::browser::versioned_draft::VersionedDraft;
+use crate::view::editor::{ProgramEditor, earlier_versions, storage_note};
 
 /// All lists but `mistakes` and `words` have one entry for each role.
 pub struct Programs {
     pub texts: Vec<String>,
     pub mistakes: Rc<Vec<RoleMistake>>,
-    first: Vec<String>,
-    keys: Vec<String>,
+    pub kept: VersionedDraft,
     words: Rc<Vec<Word>>,
     redraw: UseForceUpdateHandle,
 }
 
 #[hook]
 pub fn use_programs(problem: &Problem, link: &ProblemLink) -> Programs {
-    let first = link.first_programs(problem);
-    let keys = Vec::from_iter((0..first.len()).map(|role| link.draft_key(problem, role)));
-    let text = |(key, first): (&String, &String)| draft(key).unwrap_or_else(|| first.clone());
-    let texts = Vec::from_iter(keys.iter().zip(&first).map(text));
+    let kept = VersionedDraft::of_programs(problem, link);
+    use_memo((), |()| kept.store_again());
+    let texts = kept.texts();
     Programs {
         mistakes: use_memo(texts.clone(), |texts| problem.mistakes(texts)),
         words: use_memo((), |()| problem.words()),
-        redraw: use_force_update(),
+        redraw: use_drafts(),
         texts,
-        first,
-        keys,
+        kept,
     }
 }
 
@@ -66,29 +65,61 @@ impl Programs {
                 </div>
             }
         };
-        (0..self.texts.len()).map(editor).collect()
+        html! {
+            <>
+                { storage_note() }
+                { for (0..self.texts.len()).map(editor) }
+                { earlier_versions(&self.kept, <[String]>::to_vec, &self.replacing()) }
+            </>
+        }
+    }
+
+    /// A callback that acts on the programs, or else leads to their first mistake.
+    pub fn if_they_compile(&self, act: impl Fn(Vec<String>) + 'static) -> Callback<()> {
+        let (texts, wrong_field) =
+            (self.texts.clone(), self.mistakes.first().map(|mistake| field_id(mistake.role)));
+        Callback::from(move |()| match &wrong_field {
+            Some(field) => {
+                browser::focus(field);
+                browser::scroll_to_nearest(&format!("{field}-notes"));
+            }
+            None => act(texts.clone()),
+        })
     }
 
     fn typing(&self, role: usize) -> Callback<String> {
-        let (key, redraw) = (self.keys[role].clone(), self.redraw.clone());
+        let (kept, redraw) = (self.kept.clone(), self.redraw.clone());
         Callback::from(move |text| {
-            keep_draft(&key, Some(text));
+            let mut texts = kept.texts();
+            texts[role] = text;
+            kept.change(&texts);
             redraw.force_update();
+        })
+    }
+
+    fn replacing(&self) -> Callback<Vec<String>> {
+        let (kept, redraw) = (self.kept.clone(), self.redraw.clone());
+        Callback::from(move |texts: Vec<String>| {
+            kept.replace(&texts);
+            redraw.force_update();
+            // The change may remove its own button.
+            browser::keep_focus("main");
         })
     }
 
     /// Sets the typed text aside for the first one, or brings it back.
     fn start_again(&self, role: usize) -> Html {
-        let (aside, text) = (format!("{}.aside", self.keys[role]), self.texts[role].clone());
-        let (words, next) = match draft(&aside) {
-            _ if text != self.first[role] => (strings::START_AGAIN, self.first[role].clone()),
-            Some(earlier) if earlier != text => (strings::BRING_BACK, earlier),
-            _ => return html! {},
+        let (first, versions) = (&self.kept.first[role], self.kept.versions());
+        let aside =
+            versions.all().iter().filter_map(|one| one.texts.get(role)).find(|text| *text != first);
+        let (words, next) = match aside {
+            _ if self.texts[role] != *first => (strings::START_AGAIN, first),
+            Some(earlier) => (strings::BRING_BACK, earlier),
+            None => return html! {},
         };
-        let onclick = self.typing(role).reform(move |_| {
-            keep_draft(&aside, Some(text.clone()));
-            next.clone()
-        });
+        let mut texts = self.texts.clone();
+        texts[role].clone_from(next);
+        let onclick = self.replacing().reform(move |_| texts.clone());
         html! { <button type="button" class="link" {onclick}>{ words }</button> }
     }
 }

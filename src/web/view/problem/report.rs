@@ -1,14 +1,19 @@
 //! The adversary's answer, above the run that shows it.
 
+use lockscope_homework::Item;
+use lockscope_homework::strings::PROGRAM_KEPT;
 use lockscope_narrate::{adversary as words, isolated};
 use lockscope_problem::{Failure, Pass, Report, Verdict};
 use lockscope_state::problem::{PackedProblem, ProblemLink};
-use lockscope_state::strings::{ADVERSARY_FAILED, problem as strings};
+use lockscope_state::strings::{
+    ADVERSARY_FAILED, LINKED_PASS, RESULT_IS_OLD, USE_AS_ANSWER, problem as strings,
+};
 use yew::prelude::*;
 
 use super::attempt::Attempt;
 use super::header::question_link;
 use super::task::{lesson_link, page_url};
+use crate::browser::{assignment, drafts};
 use crate::view::editor::with_code;
 use crate::view::homework::in_task::{assignment_link, is_homework};
 
@@ -21,6 +26,8 @@ pub struct Answer<'a> {
     /// The sample on the stage.
     pub sample: &'a UseStateHandle<usize>,
     pub is_outdated: bool,
+    /// For programs from a link: makes them the learner's own.
+    pub on_adopt: Option<Callback<MouseEvent>>,
 }
 
 impl Answer<'_> {
@@ -29,6 +36,9 @@ impl Answer<'_> {
         let running = self.attempt.filter(|_| self.report.is_none()).map(|one| &one.progress);
         html! {
             <div class={classes!("problem-report", self.is_outdated.then_some("is-outdated"))}>
+                if self.is_outdated {
+                    <p class="note">{ RESULT_IS_OLD }</p>
+                }
                 <div role="status" id="report">{ self.result() }</div>
                 if let Some(progress) = running {
                     <progress aria-label={strings::ATTACKING} value={progress.search.borrow().percent().to_string()} max="100" />
@@ -60,6 +70,11 @@ impl Answer<'_> {
                     if let Some(remark) = &pass.remark {
                         <p><strong>{ with_code(remark) }</strong></p>
                     }
+                    if self.on_adopt.is_some() {
+                        <p><strong>{ LINKED_PASS }</strong></p>
+                    } else if self.is_assigned() && !drafts::is_at_risk() {
+                        <p>{ PROGRAM_KEPT }</p>
+                    }
                 </>
             },
             Verdict::Partial(why) => html! {
@@ -71,6 +86,12 @@ impl Answer<'_> {
         }
     }
 
+    fn is_assigned(&self) -> bool {
+        let item = Item::Problem(self.packed.problem.id.clone());
+        self.link.programs.is_empty()
+            && assignment::current().is_some_and(|one| one.items.contains(&item))
+    }
+
     fn ways_on(&self, pass: &Pass) -> Html {
         let next = self.packed.ladder.get(self.packed.place() + 1).filter(|_| !is_homework());
         let choose = |index| {
@@ -80,14 +101,18 @@ impl Answer<'_> {
         html! {
             <>
                 <p class="problem-ways">
-                    { assignment_link(Some("next")) }
+                    if let Some(onclick) = &self.on_adopt {
+                        <button type="button" class="plain next" {onclick}>{ USE_AS_ANSWER }</button>
+                    } else {
+                        { assignment_link(Some("next")) }
+                    }
                     { question_link(self.link, Some("next")) }
                     if let Some(next) = next.filter(|_| self.link.question.is_none()) {
                         <a class="next" href={page_url(&next.id)}>{ isolated(&strings::next_problem(&next.title)) }</a>
                     }
                     { lesson_link(self.packed.lesson.as_ref().filter(|_| pass.skips_lesson)) }
                 </p>
-                <fieldset>
+                <fieldset disabled={self.is_outdated}>
                     <legend>{ strings::WITHSTOOD }</legend>
                     for (index, run) in pass.samples.iter().enumerate() {
                         <label>

@@ -2,9 +2,10 @@
 
 use lockscope_narrate::{Tone, isolated};
 use lockscope_problem::RoleMark;
+use lockscope_state::action::PlaybackAction;
 use lockscope_state::main_button::MainEffect;
 use lockscope_state::problem::{PackedProblem, client_marks};
-use lockscope_state::strings::problem as strings;
+use lockscope_state::strings::{PICTURE_IS_OLD, problem as strings};
 use lockscope_state::{Action, State};
 use yew::prelude::*;
 
@@ -27,31 +28,43 @@ pub struct StageProps {
     pub on_move: Callback<Vec<RoleMark>>,
     /// Asks for a new stage, without the faults that the learner has added.
     pub on_reset: Callback<()>,
+    /// Only if the editors have other programs by now: asks for a stage that plays those.
+    pub on_renew: Option<Callback<()>>,
 }
 
 #[component]
-pub fn ProblemStage(StageProps { packed, opened, on_move, on_reset }: &StageProps) -> Html {
+pub fn ProblemStage(
+    StageProps { packed, opened, on_move, on_reset, on_renew }: &StageProps,
+) -> Html {
     let store = use_reducer(|| PageStore { state: opened.0.clone(), waiting: Vec::new() });
     let props = &StateProps { state: Shared(store.state.clone()), to: store.dispatcher() };
     let ((nodes, player), said) = (use_player(props), use_live_region(props));
     let (state, on_move) = (&props.state, on_move.clone());
     use_effect_with(client_marks(&packed.problem, state), move |marks| on_move.emit(marks.clone()));
+    let (is_old, to) = (on_renew.is_some(), props.to.clone());
+    use_effect_with(is_old && state.playback.playing, move |plays_old| {
+        if *plays_old {
+            to.dispatch(Action::Playback(PlaybackAction::Pause));
+        }
+    });
     let pressed = props.clone();
+    let on_play =
+        on_renew.clone().unwrap_or_else(|| Callback::from(move |()| press_main(&pressed)));
     html! {
         <>
-            { stage(props, &nodes, player) }
+            <div class="problem-run" inert={is_old}>{ stage(props, &nodes, player) }</div>
             <div class="news">
                 <div class="news-line">
-                    <button type="button" class="plain" id="play" onclick={move |_| press_main(&pressed)}>
-                        { isolated(&play_label(state)) }
+                    <button type="button" class="plain" id="play" onclick={on_play.reform(|_| ())}>
+                        { isolated(&if is_old { strings::PLAY.into() } else { play_label(state) }) }
                     </button>
-                    <p class="problem-remark">{ remark(state) }</p>
-                    if state.edits != opened.edits {
+                    <p class="problem-remark">{ if is_old { PICTURE_IS_OLD.into() } else { remark(state) } }</p>
+                    if state.edits != opened.edits && !is_old {
                         <button type="button" class="link" onclick={on_reset.reform(|_| ())}>{ strings::UNDO_MY_FAULTS }</button>
                     }
                     { picture_button(props) }
                 </div>
-                { timeline(props, &nodes) }
+                <div class="problem-run" inert={is_old}>{ timeline(props, &nodes) }</div>
                 <p role="status" aria-atomic="true" class="aloud" id="said" ref={said} />
                 { dialogs(props) }
             </div>

@@ -4,21 +4,27 @@ use lockscope_lesson::NextLesson;
 use lockscope_narrate::isolated;
 use lockscope_problem::Problem;
 use lockscope_state::problem::{PackedProblem, ProblemLink, page_id};
-use lockscope_state::strings::problem as strings;
+use lockscope_state::strings::{NOT_MY_ANSWER_YET, USE_AS_ANSWER, problem as strings};
 use yew::prelude::*;
 
+use crate::browser;
 use crate::browser::dispatch::Shared;
 use crate::browser::site::url_of;
-use crate::browser::{self, drafts};
 use crate::view::editor::with_code;
-use crate::view::homework::in_task::is_homework;
+use crate::view::homework::in_task::{author, is_homework};
 
 /// The URL of the lesson or problem page with this id.
 pub fn page_url(id: &str) -> String {
     url_of(&format!("#/lesson/{id}"))
 }
 
-pub fn story(problem: &Problem, link: &ProblemLink) -> Html {
+/// `is_as_linked` says whether the editors still show the link's programs.
+pub fn story(
+    problem: &Problem,
+    link: &ProblemLink,
+    is_as_linked: bool,
+    on_adopt: Option<&Callback<MouseEvent>>,
+) -> Html {
     html! {
         <>
             <h1>{ isolated(&problem.title) }</h1>
@@ -26,15 +32,16 @@ pub fn story(problem: &Problem, link: &ProblemLink) -> Html {
             if let Some(note) = &link.note {
                 <p class="note" role="alert">{ note }</p>
             }
-            if !link.programs.is_empty() {
-                <p class="note">
-                    { strings::FROM_LINK }{ " " }
-                    <a href={page_url(&page_id(&problem.id))}>{ strings::OPEN_MY_OWN }</a>
-                </p>
+            if let Some(onclick) = on_adopt {
+                <div class="note">
+                    <p>{ strings::FROM_LINK }{ " " }{ NOT_MY_ANSWER_YET }</p>
+                    <p class="problem-ways">
+                        <button type="button" class="plain" {onclick}>{ USE_AS_ANSWER }</button>
+                        <a href={page_url(&page_id(&problem.id))}>{ strings::OPEN_MY_OWN }</a>
+                    </p>
+                </div>
             }
-            if drafts::is_refused() {
-                <p class="note" role="alert">{ strings::NOT_KEPT }</p>
-            }
+            { author(is_as_linked) }
         </>
     }
 }

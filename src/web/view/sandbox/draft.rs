@@ -4,13 +4,15 @@ use std::rc::Rc;
 
 use lockscope_lesson::Lesson;
 use lockscope_lesson::sandbox::{ProgramSetup, SANDBOX};
-use lockscope_state::action::EditAction;
+use lockscope_state::action::{EditAction, PlaybackAction};
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
 use crate::browser::dispatch::StateProps;
-use crate::browser::drafts::{self, keep_draft, use_draft};
-use crate::browser::{keep_focus, window};
+use crate::browser::drafts::{self, keep_draft, use_drafts};
+use crate::browser::versioned_draft::VersionedDraft;
+use crate::browser::{confirm, keep_focus};
+use crate::view::editor::earlier_versions;
 
 #[derive(Clone)]
 pub struct Draft {
@@ -19,7 +21,8 @@ pub struct Draft {
     pub setup: Rc<ProgramSetup>,
     /// The setup of the run on screen.
     pub running: Rc<ProgramSetup>,
-    keep: Callback<Option<String>>,
+    kept: VersionedDraft,
+    redraw: UseForceUpdateHandle,
     /// The last setup that did not run, with the reason.
     refused: UseStateHandle<Option<(ProgramSetup, String)>>,
 }
@@ -28,9 +31,42 @@ pub struct Draft {
 #[hook]
 pub fn use_setup_draft(page: &StateProps) -> Draft {
     let running = Rc::new(page.state.program_setup());
-    let (text, keep) = use_draft(page.state.draft_key());
-    let setup = text.as_deref().and_then(ProgramSetup::parse).map_or(running.clone(), Rc::new);
-    Draft { page: page.clone(), setup, running, keep, refused: use_state_eq(|| None) }
+    let kept =
+        VersionedDraft::new(SANDBOX, vec![page.state.draft_key()], vec![running.to_string()]);
+    use_memo(kept.clone(), VersionedDraft::store_again);
+    let typed = Some(kept.texts()).filter(|texts| *texts != kept.first);
+    let setup = typed
+        .and_then(|texts| ProgramSetup::parse(&texts.concat()))
+        .map_or(running.clone(), Rc::new);
+    Draft {
+        page: page.clone(),
+        setup,
+        running,
+        kept,
+        redraw: use_drafts(),
+        refused: use_state_eq(|| None),
+    }
+}
+
+/// Lets every button that plays run the draft first. A draft with mistakes stops the playback.
+#[hook]
+pub fn use_playing_draft(draft: &Draft, is_on: bool) {
+    let state = &draft.page.state;
+    let now = (state.playback.playing, state.work.branch);
+    let (before, draft) = (use_mut_ref(|| now), draft.clone());
+    use_effect_with(now, move |&(plays, run)| {
+        // A run that begins to play as it appears, such as an attack, is meant as it is.
+        if before.replace((plays, run)) == (false, run) && plays && is_on && draft.is_ahead() {
+            let StateProps { state, to } = &draft.page;
+            draft.running(|_, _, ()| ()).emit(());
+            let runs = draft.setup.refusal(&state.lesson).is_none();
+            to.dispatch(Action::Playback(if runs {
+                PlaybackAction::Play
+            } else {
+                PlaybackAction::Pause
+            }));
+        }
+    });
 }
 
 /// The setup in which the learner has typed last, on any visit.
@@ -51,7 +87,27 @@ impl Draft {
     }
 
     fn store(&self, setup: &ProgramSetup) {
-        self.keep.emit((*setup != *self.running).then(|| setup.to_string()));
+        self.kept.change(&[setup.to_string()]);
+        self.redraw.force_update();
+    }
+
+    /// The setups that another tab or visit has typed over.
+    pub fn versions(&self) -> Html {
+        let draft = self.clone();
+        let on_restore = Callback::from(move |texts: Vec<String>| {
+            draft.kept.replace(&texts);
+            draft.redraw.force_update();
+            keep_focus("main");
+        });
+        let programs = |texts: &[String]| {
+            let setup = ProgramSetup::parse(&texts.concat());
+            setup
+                .iter()
+                .flat_map(|setup| &setup.clients)
+                .filter_map(|client| client.program.clone())
+                .collect()
+        };
+        earlier_versions(&self.kept, programs, &on_restore)
     }
 
     /// A callback that changes a text, and leaves the run as it is.
@@ -74,17 +130,14 @@ impl Draft {
         Callback::from(move |value| {
             let (StateProps { state, to }, mut setup) = (&draft.page, (*draft.setup).clone());
             change(&mut setup, &state.lesson, value);
-            let agrees = || {
-                window().is_some_and(|w| w.confirm_with_message(strings::DROP_TYPED) == Ok(true))
-            };
-            if state.loses_typed(&draft.setup, &setup) && !agrees() {
+            if state.loses_typed(&draft.setup, &setup) && !confirm(strings::DROP_TYPED) {
                 return;
             }
             if let Some(why) = setup.refusal(&state.lesson) {
                 draft.store(&setup);
                 draft.refused.set(Some((setup, why)));
             } else {
-                draft.keep.emit(None);
+                draft.store(&draft.running);
                 if setup != *draft.running {
                     to.dispatch(Action::Edit(EditAction::Build(
                         setup.to_string(),

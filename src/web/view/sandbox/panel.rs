@@ -8,20 +8,24 @@ use lockscope_state::strings;
 use yew::prelude::*;
 
 use super::clients::clients;
-use super::draft::{Draft, last_typed, use_setup_draft};
+use super::draft::{Draft, last_typed, use_playing_draft, use_setup_draft};
 use super::saving::Saving;
 use super::texts::use_texts;
 use crate::browser;
 use crate::browser::dispatch::StateProps;
 use crate::view::dialogs::frame::opener;
+use crate::view::editor::storage_note;
 use crate::view::widgets::Choice;
+
+/// The id of the copy that every screen has, even if it hides it.
+const IN_WORDS: &str = "setup";
 
 /// The controls in place of the words.
 pub fn sandbox(props: &StateProps) -> Html {
     html! {
         <>
             <h1>{ isolated(props.state.run_name().unwrap_or(&props.state.lesson.title)) }</h1>
-            <Controls id="setup" page={props.clone()} />
+            <Controls id={IN_WORDS} page={props.clone()} />
         </>
     }
 }
@@ -50,6 +54,7 @@ fn Controls(ControlsProps { id, page }: &ControlsProps) -> Html {
     // The other copy comes into sight at this width, and must then show what was typed.
     browser::use_media("(max-width: 68rem)");
     let (state, draft) = (&page.state, use_setup_draft(page));
+    use_playing_draft(&draft, *id == IN_WORDS);
     let texts = use_texts(id, &draft);
     let system = draft.setup.system.clone();
     let examples = use_memo(system.clone(), |_| draft.setup.examples(&state.lesson));
@@ -68,7 +73,9 @@ fn Controls(ControlsProps { id, page }: &ControlsProps) -> Html {
                     { strings::not_built(why) }
                 }
             </div>
+            { storage_note() }
             { texts.program(&draft, 0) }
+            { draft.versions() }
             { clients(&draft, &texts) }
             { texts.data(&draft) }
             if state.variant > 0 {

@@ -13,7 +13,9 @@ use super::fixes::switches;
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::dialogs::frame::opener;
-use crate::view::homework::in_task::{KeptAnswer, assignment_link, is_homework};
+use crate::view::homework::in_task::{
+    ExerciseStatus, assignment_link, author, is_homework, is_linked_run,
+};
 use crate::view::widgets::icon;
 
 const TICK: &str = "M4 10.5l4 4 8-9";
@@ -48,6 +50,7 @@ pub fn task(props: &StateProps) -> Html {
     html! {
         <section class="task" aria-labelledby="task-title">
             <h1 id="task-title" tabindex="-1">{ strings::level(state.tasks.level) }</h1>
+            { author(is_linked_run(state)) }
             if state.workbench || state.presenter.present {
                 { goal(state, task) }
             }
@@ -57,7 +60,7 @@ pub fn task(props: &StateProps) -> Html {
             { steps(state, task) }
             { guidance(props, task) }
             if is_homework() {
-                <KeptAnswer ..props.clone() />
+                <ExerciseStatus ..props.clone() />
             }
         </section>
     }

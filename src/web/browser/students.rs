@@ -1,0 +1,55 @@
+//! The students who share this browser. `static/storage.js` keeps their work apart.
+
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen]
+extern "C" {
+    /// Somebody who works in this browser.
+    #[derive(Clone)]
+    pub type Student;
+
+    #[wasm_bindgen(method, getter)]
+    pub fn id(this: &Student) -> String;
+
+    /// It may be empty.
+    #[wasm_bindgen(method, getter)]
+    pub fn name(this: &Student) -> String;
+
+    /// The student number. It may be empty.
+    #[wasm_bindgen(method, getter)]
+    pub fn number(this: &Student) -> String;
+
+    /// Name and number, or words that stand for them.
+    #[wasm_bindgen(method, getter)]
+    pub fn label(this: &Student) -> String;
+
+    /// Whether the browser has stored anything of this student's.
+    #[wasm_bindgen(method, getter, js_name = hasWork)]
+    pub fn has_work(this: &Student) -> bool;
+
+    /// Those with work, and the current one. None if the storage is blocked.
+    #[wasm_bindgen(js_namespace = lockscope, js_name = students)]
+    fn all() -> Vec<Student>;
+
+    /// The id of the student whose work the page shows.
+    #[wasm_bindgen(js_namespace = lockscope, js_name = currentStudent)]
+    pub fn current_id() -> String;
+
+    /// Lets this student work, or a new one. False if the browser cannot store that.
+    #[wasm_bindgen(js_namespace = lockscope, js_name = switchStudent)]
+    pub fn switch_to(id: Option<String>) -> bool;
+
+    /// Removes all work of the current student, and lets a new one begin.
+    #[wasm_bindgen(js_namespace = lockscope, js_name = removeStudent)]
+    pub fn remove_current() -> bool;
+}
+
+/// The student whose work the page shows, unless the storage is blocked.
+pub fn current() -> Option<Student> {
+    all().into_iter().find(|one| one.id() == current_id())
+}
+
+/// The other students with work in this browser.
+pub fn others() -> Vec<Student> {
+    all().into_iter().filter(|one| one.id() != current_id()).collect()
+}

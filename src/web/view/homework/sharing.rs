@@ -1,0 +1,148 @@
+//! The strip for a student who shares a computer, or uses several: who is working, and the way to
+//! go on from a file.
+
+use lockscope_homework::{Submission, strings};
+use lockscope_narrate::isolated;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::File;
+use yew::prelude::*;
+
+use super::signature::{NAME_ID, Signature};
+use super::students_file::{self, Owner};
+use crate::browser;
+use crate::browser::dispatch::Shared;
+use crate::browser::grader::Grader;
+use crate::browser::homework_files::{chosen, use_drops};
+use crate::browser::students::{self, Student};
+
+/// The id of the message about the last change.
+pub const TOLD_ID: &str = "homework-told";
+const QUESTION_ID: &str = "whose-file";
+
+#[derive(Properties, PartialEq)]
+pub struct SharingProps {
+    pub grader: Shared<Grader>,
+    /// Gets what to tell after a change of the student or of the answers.
+    pub on_change: Callback<Html>,
+    pub told: Html,
+}
+
+/// Lets a new student begin, and returns what to tell.
+pub fn start_another(signature: &Signature) -> Html {
+    if !students::switch_to(None) {
+        return strings::NOT_SWITCHED.into();
+    }
+    signature.keep();
+    strings::BEGUN_ANEW.into()
+}
+
+#[component]
+pub fn Sharing(SharingProps { grader, on_change, told }: &SharingProps) -> Html {
+    // A file whose owner is unclear, and the student here who may be that owner.
+    let asked = use_state(|| None::<(Submission, Student)>);
+    let (ask, (opener, tell)) = (asked.setter(), (grader.clone(), on_change.clone()));
+    let on_files = Callback::from(move |files: Vec<File>| {
+        let (ask, grader, tell) = (ask.clone(), opener.clone(), tell.clone());
+        spawn_local(async move {
+            ask.set(None);
+            let assignment = grader.book.borrow().assignment.clone();
+            let file = match students_file::read(files, &assignment).await {
+                Ok(file) => file,
+                Err(why) => return tell.emit(why),
+            };
+            match students_file::owner(&file) {
+                Owner::Known(id) => {
+                    tell.emit(students_file::open(&grader.book.borrow(), &file, Some(id)))
+                }
+                Owner::Perhaps(student) => {
+                    ask.set(Some((file, student)));
+                    browser::focus_soon(QUESTION_ID);
+                }
+            }
+        });
+    });
+    use_drops(on_files.clone());
+    html! {
+        <section class="homework-sharing" aria-label={strings::STUDENTS}>
+            <div class="homework-ways">
+                <label class="plain file">
+                    { strings::CONTINUE }
+                    <input type="file" class="aloud" onchange={on_files.reform(chosen)} />
+                </label>
+                { who(on_change) }
+            </div>
+            if asked.is_some() {
+                { question(grader, &asked, on_change) }
+            }
+            <p role="status" id={TOLD_ID} tabindex="-1">
+                if asked.is_none() {
+                    { told.clone() }
+                }
+            </p>
+        </section>
+    }
+}
+
+fn who(on_change: &Callback<Html>) -> Html {
+    let (current, others) = (students::current().filter(Student::has_work), students::others());
+    let switch = |other: &Student| {
+        let (id, words) = (other.id(), strings::switched_to(&other.label()));
+        let onclick = on_change.reform(move |_| match students::switch_to(Some(id.clone())) {
+            true => isolated(&words).to_string().into(),
+            false => strings::NOT_SWITCHED.into(),
+        });
+        html! { <button type="button" class="link" {onclick}>{ isolated(&strings::switch_to(&other.label())) }</button> }
+    };
+    html! {
+        <>
+            if let Some(current) = current {
+                <p>
+                    if current.name().is_empty() {
+                        { strings::NOT_YOUR_WORK }
+                    } else {
+                        <strong>{ isolated(&strings::working_as(&current.label())) }</strong>
+                        { " " }{ isolated(&strings::not_you(&current.name())) }
+                    }
+                    { " " }
+                    <button type="button" class="link" onclick={on_change.reform(|_| start_another(&Signature::default()))}>
+                        { strings::ANOTHER_STUDENT }
+                    </button>
+                </p>
+            } else if students::current().is_some() {
+                <button type="button" class="link" onclick={|_| _ = browser::focus(NAME_ID)}>{ strings::NAME_FIRST }</button>
+            }
+            { for others.iter().map(switch) }
+        </>
+    }
+}
+
+fn question(
+    grader: &Shared<Grader>,
+    asked: &UseStateHandle<Option<(Submission, Student)>>,
+    on_change: &Callback<Html>,
+) -> Html {
+    let Some((file, student)) = &**asked else { return html! {} };
+    let answer = |id: Option<String>| {
+        let (grader, file, ask) = (grader.clone(), file.clone(), asked.setter());
+        on_change.reform(move |_| {
+            ask.set(None);
+            students_file::open(&grader.book.borrow(), &file, id.clone())
+        })
+    };
+    let ask = asked.setter();
+    let cancel = on_change.reform(move |_| {
+        ask.set(None);
+        Html::default()
+    });
+    let words = strings::whose_file(&students_file::signature(file).label(), &student.label());
+    html! {
+        <div class="note homework-question" id={QUESTION_ID} tabindex="-1">
+            <p role="alert">{ isolated(&words) }</p>
+            <p class="homework-ways">
+                <button type="button" class="plain" onclick={answer(Some(student.id()))}>{ strings::COMBINE }</button>
+                <button type="button" class="plain" onclick={answer(None)}>{ strings::KEEP_APART }</button>
+                <button type="button" class="link" onclick={cancel}>{ strings::CANCEL }</button>
+            </p>
+        </div>
+    }
+}

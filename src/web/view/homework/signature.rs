@@ -1,0 +1,42 @@
+//! The name and the number that a student has typed.
+
+use lockscope_homework::Identity;
+
+use crate::browser::drafts::{draft, keep_draft};
+
+/// The id of the field for the name.
+pub const NAME_ID: &str = "student-name";
+/// `static/storage.js` reads them too.
+const KEYS: [&str; 2] = ["homework.name", "homework.id"];
+
+#[derive(Clone, PartialEq, Default)]
+pub struct Signature {
+    pub name: String,
+    pub number: String,
+}
+
+impl Signature {
+    /// That of the current student.
+    pub fn kept() -> Signature {
+        let [name, number] = KEYS.map(|key| draft(key).unwrap_or_default());
+        Signature { name, number }
+    }
+
+    pub fn keep(&self) {
+        for (key, text) in KEYS.into_iter().zip([&self.name, &self.number]) {
+            keep_draft(key, Some(text.clone()).filter(|text| !text.is_empty()));
+        }
+    }
+
+    pub fn identity(&self) -> Identity {
+        Identity::new(&self.name, &self.number, "")
+    }
+
+    /// `Ada (17)`.
+    pub fn label(&self) -> String {
+        match self.number.trim() {
+            "" => self.name.trim().into(),
+            number => format!("{} ({number})", self.name.trim()),
+        }
+    }
+}

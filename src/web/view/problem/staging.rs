@@ -1,0 +1,91 @@
+//! Decides which run is on the stage, so that it belongs to the text in the editor or says otherwise.
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use lockscope_editor::MarkKind;
+use lockscope_problem::{RoleMark, ShownRun};
+use lockscope_state::problem::{PackedProblem, stage_of};
+use yew::prelude::*;
+
+use super::attempt::Attempt;
+use super::programs::Programs;
+use super::stage::ProblemStage;
+use crate::browser;
+use crate::browser::dispatch::Shared;
+
+/// The stage follows the editor after this pause in typing. A run for each key would slow the keys.
+const FOLLOWS_AFTER_MS: u32 = 400;
+
+/// What the stage is made of.
+#[derive(Clone, PartialEq)]
+struct Staged {
+    programs: Vec<String>,
+    attempt: Option<Shared<Attempt>>,
+    run: Option<ShownRun>,
+}
+
+/// The stage, and the marks of its run. The marks go when the learner types, because lines then move.
+///
+/// An attack stays in sight while the learner mends the program, until *Play*.
+#[hook]
+pub fn use_stage(
+    packed: &Shared<PackedProblem>,
+    programs: &Programs,
+    attempt: Option<&Shared<Attempt>>,
+    run: Option<&ShownRun>,
+) -> (Html, Vec<RoleMark>) {
+    let (problem, compiles) = (&packed.problem, programs.mistakes.is_empty());
+    let plain = |programs| Staged { programs, attempt: None, run: None };
+    let followed = use_state(|| if compiles { programs.texts.clone() } else { problem.starters() });
+    let last = use_mut_ref(|| plain((*followed).clone()));
+    if let Some(attempt) = attempt.filter(|attempt| attempt.programs == programs.texts) {
+        last.replace(Staged {
+            attempt: Some(attempt.clone()),
+            run: run.cloned(),
+            ..plain(programs.texts.clone())
+        });
+    } else if *followed == programs.texts {
+        last.replace(plain(programs.texts.clone()));
+    }
+    let staged = last.borrow().clone();
+    let is_old = staged.programs != programs.texts;
+    let follow = followed.setter();
+    use_effect_with(
+        (is_old && compiles && staged.run.is_none()).then(|| programs.texts.clone()),
+        |texts| {
+            let timer = texts
+                .clone()
+                .map(|texts| Timeout::new(FOLLOWS_AFTER_MS, move || follow.set(texts)));
+            move || drop(timer)
+        },
+    );
+    let (resets, stages, plays) = (use_state(|| 0), use_mut_ref(|| 0), use_mut_ref(|| false));
+    let opened = use_memo((staged.clone(), *resets), |_| {
+        let mut state = stage_of(problem, &staged.programs, staged.run.as_ref())?;
+        state.playback.playing |= plays.take();
+        Some((stages.replace_with(|count| *count + 1), Shared(Rc::new(state))))
+    });
+    let clients = use_state_eq(Vec::new);
+    let faults =
+        staged.run.iter().flat_map(|run| &run.marks).filter(|one| one.mark.kind == MarkKind::Fault);
+    let marks = faults.chain(&*clients).filter(|_| !is_old).cloned().collect();
+    let on_move = move |marks| clients.set(marks);
+    let on_reset = move |()| {
+        resets.set(*resets + 1);
+        browser::focus_soon("play");
+    };
+    let on_renew = is_old.then(|| {
+        programs.if_they_compile(move |texts| {
+            plays.replace(true);
+            followed.set(texts);
+            browser::focus_soon("play");
+        })
+    });
+    let stage = html! {
+        if let Some((key, opened)) = (*opened).clone() {
+            <ProblemStage {key} {packed} {opened} {on_move} {on_reset} {on_renew} />
+        }
+    };
+    (stage, marks)
+}

@@ -1,0 +1,123 @@
+//! Which files belong to one student, and what the teacher is told about the doubtful ones.
+
+use expect_test::expect;
+use lockscope_homework::{Assignment, Gradebook, HandedIn, Submission, unpack};
+
+use super::support::{DELAY, WRONG, assignment, grade, gradebook, numbered, submission, zipped};
+use crate::support::{Draws, seeds};
+
+fn told(book: &Gradebook) -> String {
+    let files =
+        |rows: &[usize]| Vec::from_iter(rows.iter().map(|row| book.rows[*row].file.as_str()));
+    String::from_iter(
+        book.warnings().iter().map(|one| format!("{} {:?}\n", one.text, files(&one.rows))),
+    )
+}
+
+#[test]
+fn what_may_change_a_grade_is_listed() {
+    let retitled =
+        Assignment::new("Week three", assignment().items.into_iter().rev().collect()).query();
+    let files = [
+        ("王伟_701_assignsubmission_file/a.json", submission("王伟", &[])),
+        ("王伟_702_assignsubmission_file/a.json", submission("王伟", &[])),
+        ("lab.json", numbered("Müller, Anna", "12", &[WRONG, DELAY])),
+        ("home.json", numbered("anna müller", "12", &[WRONG])),
+        ("ben.json", numbered("Ben", "12", &[])),
+        ("cy_LATE_5_90_a.json", numbered("Cy", "3", &[])),
+        ("cy_LATE_5_91_b.json", Submission { assignment: retitled, ..numbered("Di", "4", &[]) }),
+    ];
+    let files = files
+        .into_iter()
+        .zip(1..)
+        .map(|((file, own), saved_ms)| HandedIn::new(file, Ok(Submission { saved_ms, ..own })));
+    let mut book = gradebook(&Vec::from_iter(files));
+    book.assignment.needs_number = true;
+    grade(&mut book);
+    expect![[r#"
+        Graded 6 students from 7 files. 6 things to check first.
+        The newest file of anna müller (12) counts, with 0 points. An earlier one has 1. ["home.json", "lab.json"]
+        2 students have the name 王伟. Their student numbers or their Moodle or Canvas ids differ, so each counts. ["王伟_701_assignsubmission_file/a.json", "王伟_702_assignsubmission_file/a.json"]
+        2 files have the student number 12, and each counts. Check who has handed them in. ["home.json", "ben.json"]
+        2 files with different names or numbers came under the Canvas id 5, and each counts. ["cy_LATE_5_90_a.json", "cy_LATE_5_91_b.json"]
+        The assignment requires a student number, and the file has none. ["王伟_701_assignsubmission_file/a.json", "王伟_702_assignsubmission_file/a.json"]
+        Graded, although the assignment’s title is “Week three”. The tasks are the same. ["cy_LATE_5_91_b.json"]
+    "#]].assert_eq(&(book.summary() + "\n" + &told(&book)));
+}
+
+/// Students with few names hand in several files, with or without a number and an account.
+#[test]
+fn every_student_of_a_random_class_has_a_file_that_counts() {
+    let mut book = gradebook(&[]);
+    for seed in seeds(500) {
+        let mut draws = Draws::new(seed);
+        let (mut files, mut is_known) = (Vec::new(), Vec::new());
+        for student in 0..=draws.up_to(5) {
+            let name = draws.pick(&["王伟", "Ada King", "king, ada"]);
+            let (has_number, system) = (draws.pick(&[true, false]), draws.pick(&[0, 1, 2]));
+            // Two students may give one number by mistake. Only a course system then tells them apart.
+            let number = if system > 0 { draws.up_to(1) } else { 10 + student }.to_string();
+            is_known.push(has_number || system > 0);
+            for _ in 0..=draws.up_to(2) {
+                let count = files.len();
+                let folder = [
+                    String::new(),
+                    format!("N_{student}_assignsubmission_file/"),
+                    format!("n_{student}_{count}_"),
+                ];
+                let own = numbered(name, if has_number { &number } else { "" }, &[]);
+                let own = Submission { saved_ms: 1 + count as u64, ..own };
+                files.push(HandedIn::new(
+                    &format!("{}{count}-of-{student}.json", folder[system]),
+                    Ok(own),
+                ));
+            }
+        }
+        book.set_files(&files);
+        for (student, is_known) in is_known.into_iter().enumerate() {
+            let is_own = |file: &str| file.ends_with(&format!("-of-{student}.json"));
+            let own = Vec::from_iter(files.iter().map(|one| &one.file).filter(|file| is_own(file)));
+            let counted = Vec::from_iter(
+                book.rows.iter().filter(|row| row.counts && is_own(&row.file)).map(|row| &row.file),
+            );
+            if is_known {
+                assert_eq!(counted, own[own.len() - 1..], "{files:#?}");
+            } else {
+                assert_eq!(counted.len(), own.len(), "{files:#?}");
+                assert!(own.len() == 1 || own.iter().all(|file| told(&book).contains(*file)));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_zipped_project_has_one_row_and_hides_no_other_file() {
+    let names = Vec::from_iter((0..1200).map(|n| format!("src/{n}.rs")));
+    let project = zipped(&Vec::from_iter(names.iter().map(|name| (name.as_str(), &b"fn"[..]))));
+    let [ada, bo] = ["Ada", "Bo"].map(|name| submission(name, &[]).write());
+    let mut class = vec![
+        ("ada/a.json", ada.as_bytes()),
+        ("ada/cut.json", &ada.as_bytes()[..50]),
+        ("bo.json", bo.as_bytes()),
+        ("cy.zip", &project),
+    ];
+    class.extend(
+        ["ada/1", "ada/2", "ada/3", "ada/4", "d.pdf", "e.pdf", "f.pdf", "g.pdf"]
+            .map(|name| (name, &b"x"[..])),
+    );
+    let book = gradebook(&unpack("class", &zipped(&class)[..]));
+    let rows =
+        String::from_iter(book.rows.iter().map(|row| format!("{}: {:.70}\n", row.file, row.note)));
+    expect![[r#"
+        class/ada: 4 files in here are not Lockscope homework.
+        class/ada/cut.json: The file is cut off or changed. The student can download it again.
+        class/cy.zip: 1,000 files in here are not Lockscope homework. The archive is too lar
+        class/d.pdf: The file is not Lockscope homework. “Download my answers” gives the ri
+        class/e.pdf: The file is not Lockscope homework. “Download my answers” gives the ri
+        class/f.pdf: The file is not Lockscope homework. “Download my answers” gives the ri
+        class/g.pdf: The file is not Lockscope homework. “Download my answers” gives the ri
+        class/ada/a.json: 
+        class/bo.json: 
+    "#]]
+    .assert_eq(&rows);
+}
