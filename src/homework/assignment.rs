@@ -70,10 +70,16 @@ impl Assignment {
         Assignment { title, items, needs_number: false }
     }
 
-    /// Whether both have the same items. A corrected title does not make other homework.
-    pub fn has_tasks_of(&self, other: &Assignment) -> bool {
-        self.items.len() == other.items.len()
-            && self.items.iter().all(|item| other.items.contains(item))
+    /// Whether this one has every item of the other.
+    pub fn includes(&self, other: &Assignment) -> bool {
+        other.items.iter().all(|item| self.items.contains(item))
+    }
+
+    /// Whether a teacher may have made one from the other: by a new title, or by more or fewer items.
+    pub fn is_revision_of(&self, other: &Assignment) -> bool {
+        !self.items.is_empty()
+            && !other.items.is_empty()
+            && (self.includes(other) || other.includes(self))
     }
 
     /// The parameters of the link. The checksum comes first, so that it outlasts a cut. It leaves

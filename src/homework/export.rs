@@ -94,10 +94,10 @@ pub fn gradescope(book: &Gradebook, rows: &[Row], site: &str) -> String {
         let name = book.tasks[cell.task].title();
         Some(Test { name, score: has_passed.into(), max_score: 1, output: output.trim().into() })
     };
+    let notes =
+        rows.iter().flat_map(|row| [&row.note, &row.other_link].map(|note| (&row.file, note)));
     let mut notes = Vec::from_iter(
-        rows.iter()
-            .filter(|row| !row.note.is_empty())
-            .map(|row| format!("{}: {}", row.file, row.note)),
+        notes.filter(|(_, note)| !note.is_empty()).map(|(file, note)| format!("{file}: {note}")),
     );
     let mut tests = Vec::new();
     match Vec::from_iter(rows.iter().filter(|row| row.counts))[..] {

@@ -27,9 +27,10 @@ pub struct Row {
     /// One for each task. A file that cannot be graded has none.
     pub cells: Vec<Cell>,
     pub(crate) identity: Identity,
-    /// The title of the file's assignment, if that has the same tasks under another title.
-    pub(crate) other_title: Option<String>,
-    saved_ms: u64,
+    /// The time of the download since 1970, by the student's clock. 0 if it is unknown.
+    pub saved_ms: u64,
+    /// How the file's assignment differs from the graded one, or nothing.
+    pub(crate) other_link: String,
 }
 
 /// One answer to one task.
@@ -146,10 +147,10 @@ fn row(assignment: &Assignment, HandedIn { file, content }: &HandedIn) -> Row {
         group: None,
     });
     match Assignment::read(&submission.assignment) {
-        Ok(named) if named.has_tasks_of(assignment) => Row {
+        Ok(named) if named.is_revision_of(assignment) => Row {
             cells: cells.collect(),
             identity: Identity::new(&row.name, &row.student_id, file),
-            other_title: Some(named.title).filter(|title| *title != assignment.title),
+            other_link: other_link(&named, assignment),
             saved_ms: submission.saved_ms,
             ..row
         },
@@ -157,5 +158,14 @@ fn row(assignment: &Assignment, HandedIn { file, content }: &HandedIn) -> Row {
             Row { note: strings::other_assignment(&named.title, &assignment.title), ..row }
         }
         Err(_) => Row { note: strings::DAMAGED.into(), ..row },
+    }
+}
+
+fn other_link(named: &Assignment, graded: &Assignment) -> String {
+    match (named.includes(graded), graded.includes(named)) {
+        (true, true) if named.title == graded.title => String::new(),
+        (true, true) => strings::other_title(&named.title),
+        (true, false) => strings::more_tasks(&named.title),
+        (false, _) => strings::fewer_tasks(&named.title),
     }
 }

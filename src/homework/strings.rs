@@ -133,7 +133,9 @@ pub const CANCEL: &str = "Cancel";
 pub const OPEN_ITS_ASSIGNMENT: &str = "Open the file’s assignment";
 
 pub fn whose_file(file_of: &str, here: &str) -> String {
-    format!("The file is from {file_of}. This browser has the work of {here}.")
+    format!(
+        "The file is from {file_of}. This browser has the work of {here}. Combining keeps each pass and each newer attempt."
+    )
 }
 
 pub fn file_opened(answers: usize) -> String {
@@ -142,8 +144,22 @@ pub fn file_opened(answers: usize) -> String {
 
 pub fn programs_replaced(titles: &str) -> String {
     format!(
-        "The file’s program has replaced another in {titles}. That one is under “Earlier versions” there."
+        "In {titles}, the file is newer, so its program is in the editor. This browser’s is now under “Earlier versions”."
     )
+}
+
+pub fn programs_kept(titles: &str) -> String {
+    format!(
+        "In {titles}, this browser’s program is newer and stays. The file’s is under “Earlier versions”."
+    )
+}
+
+pub fn has_work_here(who: &str) -> String {
+    format!("{who} already has work in this browser.")
+}
+
+pub fn downloaded_at(time: &str) -> String {
+    format!("downloaded {time}")
 }
 
 pub fn file_has_other_tasks(title: &str) -> String {
@@ -231,6 +247,18 @@ pub(crate) fn same_account(account: &str, files: usize) -> String {
 
 pub(crate) fn other_title(title: &str) -> String {
     format!("Graded, although the assignment’s title is “{title}”. The tasks are the same.")
+}
+
+pub(crate) fn more_tasks(title: &str) -> String {
+    format!(
+        "Graded, although the file is from a link with more tasks, “{title}”. Those earn no points here."
+    )
+}
+
+pub(crate) fn fewer_tasks(title: &str) -> String {
+    format!(
+        "Graded, although the file is from a link with fewer tasks, “{title}”. The student may not have seen the others."
+    )
 }
 
 pub(crate) fn strays(files: usize) -> String {

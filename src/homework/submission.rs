@@ -89,7 +89,7 @@ fn ascii_of(bytes: &[u8]) -> String {
     String::from_utf8_lossy(&Vec::from_iter(bytes)).into()
 }
 
-/// The assignments that the files name. The tasks with the most students come first, under the title
+/// The assignments that the files name. The one with the most students comes first, in the revision
 /// that most of them have.
 pub fn named_assignments(files: &[HandedIn]) -> Vec<Assignment> {
     let mut named: Vec<(Assignment, Vec<&str>)> = Vec::new();
@@ -102,15 +102,15 @@ pub fn named_assignments(files: &[HandedIn]) -> Vec<Assignment> {
             None => named.push((assignment, vec![name])),
         }
     }
-    let with_tasks_of = |one: &Assignment| {
+    let in_all_revisions = |one: &Assignment| {
         named
             .iter()
-            .filter(|other| other.0.has_tasks_of(one))
+            .filter(|other| other.0.is_revision_of(one))
             .map(|other| other.1.len())
             .sum::<usize>()
     };
     let mut ranked =
-        Vec::from_iter(named.iter().map(|(one, names)| (with_tasks_of(one), names.len(), one)));
-    sort_by_key(&mut ranked, |(tasks, title, _)| (usize::MAX - tasks, usize::MAX - title));
+        Vec::from_iter(named.iter().map(|(one, names)| (in_all_revisions(one), names.len(), one)));
+    sort_by_key(&mut ranked, |(all, own, _)| (usize::MAX - all, usize::MAX - own));
     ranked.into_iter().map(|(.., assignment)| assignment.clone()).collect()
 }

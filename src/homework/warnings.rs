@@ -43,12 +43,8 @@ impl Gradebook {
         all.extend(self.about(strings::LACKS_NUMBER, |row| {
             self.assignment.needs_number && row.student_id.is_empty()
         }));
-        let by_title = self.groups_by(|row| row.other_title.as_deref().unwrap_or_default());
-        all.extend(
-            by_title
-                .into_iter()
-                .map(|(title, rows)| Warning { text: strings::other_title(title), rows }),
-        );
+        let by_link = self.groups_by(|row| &row.other_link).into_iter();
+        all.extend(by_link.map(|(text, rows)| Warning { text: text.into(), rows }));
         all
     }
 

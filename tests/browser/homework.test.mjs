@@ -123,6 +123,7 @@ test("a class with odd files gets the terminal's table, and each failure opens i
   const { tab: picker, url } = await setHomework(open);
   await picker.getByLabel("Title", { exact: true }).fill("Week 2");
   await picker.getByRole("checkbox", { name: /^A pause/ }).first().check();
+  await picker.getByRole("checkbox", { name: /^Take turns/ }).uncheck();
   const [other, exercise] = [await picker.getByLabel("Link for your students").inputValue(), url.split(",")[1]];
   const bo = handedIn("bo.json", url, "Bo", { [TURNS.id]: WRONG, [exercise]: ["at 700ms pause client-a for 11s"] });
   const files = [

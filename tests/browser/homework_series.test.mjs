@@ -23,7 +23,15 @@ const passes = (task, answer) => (task === PROBLEM ? answer[0].includes(RIGHT) :
 /** One student's work on one computer. Each pass has the number of its step. */
 class Work {
   drafts = {};
+  draftSteps = {};
   lastPasses = {};
+
+  /** An older attempt, from a file, leaves the draft alone. */
+  attempt(task, answer, step) {
+    if (step < this.draftSteps[task]) return;
+    this.drafts[task] = answer;
+    this.draftSteps[task] = step;
+  }
 
   pass(task, answer, step) {
     if (passes(task, answer) && step >= (this.lastPasses[task]?.step ?? 0)) this.lastPasses[task] = { answer, step };
@@ -94,7 +102,7 @@ class Computer {
     const { tab } = await this.tabFor("problem");
     const text = `# step ${this.series.step} of ${labelOf(this.student)}\n${this.series.pick([RIGHT, RIGHT, WRONG])}`;
     await tab.locator("#program-0").fill(text);
-    this.work.drafts[PROBLEM] = [text];
+    this.work.attempt(PROBLEM, [text], this.series.step);
   }
 
   async attack() {
@@ -108,7 +116,7 @@ class Computer {
     const [fix, address] = [tab.getByRole("switch", { name: /Reject stale writes/ }).first(), tab.url()];
     await fix.click();
     const edits = [pause, await fix.isChecked() && FIX].filter(Boolean);
-    if (edits.length > 0) this.work.drafts[EXERCISE] = edits;
+    if (edits.length > 0) this.work.attempt(EXERCISE, edits, this.series.step);
     this.work.pass(EXERCISE, edits, this.series.step);
     // The address follows once the run rests. A reload then shows the same run.
     await tab.locator("#lesson").press("End");
@@ -157,7 +165,7 @@ class Computer {
     await told.waitForElementState("hidden");
     this.become(student);
     for (const [task, answer] of Object.entries(file.answers)) {
-      this.work.drafts[task] = answer;
+      this.work.attempt(task, answer, step);
       this.work.pass(task, answer, step);
     }
   }

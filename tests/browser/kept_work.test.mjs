@@ -87,7 +87,7 @@ test("a linked program and a linked run count only when the student takes them",
   const tab = await start(open, ASSIGNMENT.problem);
   await field(tab).fill(WRONG);
   await visit(tab, `${ASSIGNMENT.problem}#${new URLSearchParams({ program: RIGHT, attack: 1 })}`);
-  await tab.getByText("so it does not count for you yet").waitFor(SLOW);
+  await tab.getByText("does not count for you yet").waitFor(SLOW);
   await shot(tab, "kept-linked");
   await button(tab.locator("#answer"), "Use this as my answer").click();
   await tab.getByText("Earlier versions (1)").waitFor();
@@ -109,7 +109,8 @@ test("a student who types over another's name gets none of her work, not even wi
   await hasSolved(tab, 1);
   await tab.getByLabel("Your name").fill("Ben");
   await button(tab, "Download my answers").click();
-  await tab.getByText("The work in this browser belongs to Anna (7).").waitFor();
+  await link(tab, "Take turns").click();
+  await tab.locator(":focus", { hasText: "The work in this browser belongs to Anna (7)." }).waitFor();
   await shot(tab, "kept-whose");
   await accessible(tab);
   await button(tab.locator("form"), "Start as another student").click();
@@ -144,13 +145,27 @@ test("a file joins the work of another machine, and a wrong file changes nothing
   await tab.getByText("The file is from Anna.").waitFor();
   await shot(tab, "kept-whose-file");
   await button(tab, "Both are mine").click();
-  await tab.getByText("has replaced another in “Take turns”").waitFor();
+  await tab.getByText("In “Take turns”, the file is newer").waitFor();
   await hasSolved(tab, 2);
   assert.deepEqual((await handIn(tab)).answers, { ...answers, "take-turns": [RIGHT] });
   await link(tab, "The holder crashes").click();
   await field(tab).fill("sleep 1s");
   await link(tab, "Back to the assignment").click();
   await tab.getByText("Download the file again.").waitFor();
+  await openFile(tab, { lockscope_homework: 1, assignment: ASSIGNMENT.query, name: "Anna", student_id: "", saved_ms: 1, answers: { "holder-crashes": [WRONG] } });
+  await button(tab, "Both are mine").click();
+  await tab.getByText("this browser’s program is newer and stays").waitFor();
+  await hasSolved(tab, 2);
+  assert.deepEqual((await handIn(tab)).answers["holder-crashes"], ["sleep 1s"]);
+}));
+
+test("a page that has stood open since one student signed asks the next one", page(async ({ open }) => {
+  const tab = await start(open);
+  await sign(tab, ANNA);
+  await field(await secondTab(tab, ASSIGNMENT.problem)).fill(WRONG);
+  await tab.getByText("Not solved yet").waitFor(SLOW);
+  await tab.getByLabel("Your name").fill("Ben");
+  await tab.getByText("belongs to Anna (7).").waitFor();
 }));
 
 test("answers without a name do not become those of the next student who signs", page(async ({ open }) => {
@@ -164,6 +179,9 @@ test("answers without a name do not become those of the next student who signs",
   await button(later.locator("form"), "Start as another student").click();
   const { name, answers } = await handIn(later);
   assert.deepEqual([name, answers], ["Ben", {}]);
+  await button(later, "Start as another student").click();
+  await later.getByLabel("Your name").fill("ben");
+  await later.getByText("Ben (8) already has work in this browser.").waitFor();
   await button(later, "Switch to unnamed student 1").click();
   await shows(tab, WRONG);
 }));

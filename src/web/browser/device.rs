@@ -62,3 +62,10 @@ pub fn use_media(query: &'static str) -> bool {
 pub fn is_narrow() -> bool {
     media("(max-width: 68rem)").is_some_and(|m| m.matches())
 }
+
+/// A time since 1970 as the reader's language writes it.
+pub fn date_and_time(ms: u64) -> String {
+    js_sys::Date::new(&(ms as f64).into())
+        .to_locale_string("default", &wasm_bindgen::JsValue::UNDEFINED)
+        .into()
+}

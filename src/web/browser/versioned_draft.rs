@@ -14,12 +14,14 @@ pub struct VersionedDraft {
     /// One for each text.
     keys: Vec<String>,
     versions_key: String,
+    time_key: String,
 }
 
 impl VersionedDraft {
     /// The versions are stored under `name`.
     pub fn new(name: &str, keys: Vec<String>, first: Vec<String>) -> VersionedDraft {
-        VersionedDraft { first, keys, versions_key: format!("versions.{name}") }
+        let time_key = format!("changed.{}", keys[0]);
+        VersionedDraft { first, keys, versions_key: format!("versions.{name}"), time_key }
     }
 
     /// The learner's own programs, or what is typed over those of a link.
@@ -39,6 +41,16 @@ impl VersionedDraft {
     fn read(&self, source: fn(&str) -> Option<String>) -> Vec<String> {
         let text = |(key, first): (&String, &String)| source(key).unwrap_or_else(|| first.clone());
         self.keys.iter().zip(&self.first).map(text).collect()
+    }
+
+    /// When the texts were changed last, since 1970. 0 if that is unknown.
+    pub fn changed_ms(&self) -> u64 {
+        draft(&self.time_key).and_then(|text| text.parse().ok()).unwrap_or(0)
+    }
+
+    /// Says when the texts were changed last, if that was elsewhere and earlier.
+    pub fn set_changed_ms(&self, ms: u64) {
+        keep_draft(&self.time_key, Some(ms.to_string()));
     }
 
     /// Whether another tab has changed what this page has typed.
@@ -101,6 +113,7 @@ impl VersionedDraft {
         for ((key, text), first) in self.keys.iter().zip(texts).zip(&self.first) {
             keep_draft(key, (text != first).then(|| text.clone()));
         }
+        self.set_changed_ms(js_sys::Date::now() as u64);
     }
 
     /// Puts other texts into the editors. The present ones become a version.

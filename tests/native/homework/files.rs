@@ -3,7 +3,7 @@
 use expect_test::expect;
 use lockscope_homework::{Assignment, HandedIn, Submission, named_assignments, strings, unpack};
 
-use super::support::{RIGHT, assignment, submission, zipped};
+use super::support::{RIGHT, assignment, other_assignment, submission, zipped};
 
 fn content(bytes: &[u8]) -> Result<Submission, String> {
     let [file] = unpack("any.pdf", bytes).try_into().expect("one row");
@@ -108,7 +108,7 @@ fn any_damage_of_an_archive_still_gives_a_row() {
 
 #[test]
 fn most_students_decide_the_assignment() {
-    let other = Assignment::new("Week 2", assignment().items[..1].into());
+    let other = other_assignment();
     let stray = Submission { assignment: other.query(), ..submission("Cy", &[]) };
     let all = [stray.clone(), stray.clone(), stray, submission("Ada", &[]), submission("Bo", &[])];
     assert_eq!(

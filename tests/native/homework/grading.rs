@@ -2,13 +2,11 @@
 
 use expect_test::expect;
 use lockscope::lesson::SourceText;
-use lockscope_homework::{
-    Assignment, Catalogue, Grade, Gradebook, Submission, export, grade_exercise, unpack,
-};
+use lockscope_homework::{Catalogue, Grade, Gradebook, Submission, export, grade_exercise, unpack};
 use lockscope_problem::ProblemFile;
 
 use super::support::{
-    DELAY, PAUSE, RIGHT, WRONG, assignment, grade, gradebook, numbered, submission,
+    DELAY, PAUSE, RIGHT, WRONG, grade, gradebook, numbered, other_assignment, submission,
 };
 use crate::support::{cases, lessons};
 
@@ -20,7 +18,7 @@ fn book(files: &[String]) -> Gradebook {
 
 #[test]
 fn a_class_gets_its_table() {
-    let other = Assignment::new("Week 2", assignment().items[..1].into()).query();
+    let other = other_assignment().query();
     let mut book = book(&[
         Submission { saved_ms: 2, ..numbered("Ada", "6", &[RIGHT, DELAY]) }.write(),
         numbered(" ada ", "6", &[WRONG]).write(),

@@ -18,12 +18,14 @@ fn told(book: &Gradebook) -> String {
 fn what_may_change_a_grade_is_listed() {
     let retitled =
         Assignment::new("Week three", assignment().items.into_iter().rev().collect()).query();
+    let shorter = Assignment::new("Draft", assignment().items[..1].into()).query();
     let files = [
         ("王伟_701_assignsubmission_file/a.json", submission("王伟", &[])),
         ("王伟_702_assignsubmission_file/a.json", submission("王伟", &[])),
         ("lab.json", numbered("Müller, Anna", "12", &[WRONG, DELAY])),
         ("home.json", numbered("anna müller", "12", &[WRONG])),
         ("ben.json", numbered("Ben", "12", &[])),
+        ("eve.json", Submission { assignment: shorter, ..numbered("Eve", "9", &[]) }),
         ("cy_LATE_5_90_a.json", numbered("Cy", "3", &[])),
         ("cy_LATE_5_91_b.json", Submission { assignment: retitled, ..numbered("Di", "4", &[]) }),
     ];
@@ -35,13 +37,14 @@ fn what_may_change_a_grade_is_listed() {
     book.assignment.needs_number = true;
     grade(&mut book);
     expect![[r#"
-        Graded 6 students from 7 files. 6 things to check first.
+        Graded 7 students from 8 files. 7 things to check first.
         The newest file of anna müller (12) counts, with 0 points. An earlier one has 1. ["home.json", "lab.json"]
         2 students have the name 王伟. Their student numbers or their Moodle or Canvas ids differ, so each counts. ["王伟_701_assignsubmission_file/a.json", "王伟_702_assignsubmission_file/a.json"]
         2 files have the student number 12, and each counts. Check who has handed them in. ["home.json", "ben.json"]
         2 files with different names or numbers came under the Canvas id 5, and each counts. ["cy_LATE_5_90_a.json", "cy_LATE_5_91_b.json"]
         The assignment requires a student number, and the file has none. ["王伟_701_assignsubmission_file/a.json", "王伟_702_assignsubmission_file/a.json"]
         Graded, although the assignment’s title is “Week three”. The tasks are the same. ["cy_LATE_5_91_b.json"]
+        Graded, although the file is from a link with fewer tasks, “Draft”. The student may not have seen the others. ["eve.json"]
     "#]].assert_eq(&(book.summary() + "\n" + &told(&book)));
 }
 

@@ -22,6 +22,14 @@ pub fn assignment() -> Assignment {
     Assignment::new("Week 3: é & #1", ITEMS.map(|item| Item::parse(item).unwrap()).into())
 }
 
+/// It shares one task with [`assignment`].
+pub fn other_assignment() -> Assignment {
+    Assignment::new(
+        "Week 2",
+        ["take-turns", "no-lock"].map(|item| Item::parse(item).unwrap()).into(),
+    )
+}
+
 pub fn submission(name: &str, answers: &[&str]) -> Submission {
     let answers =
         ITEMS.iter().zip(answers).map(|(item, text)| (item.to_string(), vec![text.to_string()]));

@@ -1,19 +1,17 @@
 //! Around an editor: what has become of the text in the browser's storage, and its earlier versions.
 
-use js_sys::Date;
 use lockscope_state::strings;
 use lockscope_state::versions::{Status, Version};
-use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use crate::browser::drafts;
 use crate::browser::versioned_draft::VersionedDraft;
+use crate::browser::{date_and_time, drafts, storage};
 
 /// For above an editor, where a long program cannot push it out of sight.
 pub fn storage_note() -> Html {
     html! {
         if drafts::is_at_risk() {
-            <p class="note" role="alert">{ strings::DRAFT_NOT_KEPT }</p>
+            <p class="note" role="alert">{ if storage::session().is_some() { strings::DRAFT_IN_TAB_ONLY } else { strings::DRAFT_NOT_KEPT } }</p>
         }
     }
 }
@@ -67,8 +65,6 @@ fn entry(version: &Version, programs: Vec<String>, on_restore: &Callback<Vec<Str
 fn time(saved_ms: u64) -> String {
     match saved_ms {
         0 => strings::VERSION_UNDATED.into(),
-        _ => Date::new(&(saved_ms as f64).into())
-            .to_locale_string("default", &JsValue::UNDEFINED)
-            .into(),
+        _ => date_and_time(saved_ms),
     }
 }

@@ -12,6 +12,13 @@ pub struct KeptAnswer {
     is_exercise: bool,
 }
 
+/// Which of two attempts is newer.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Newer {
+    File,
+    Draft,
+}
+
 /// One for each task.
 pub fn kept_answers(book: &Gradebook) -> Vec<KeptAnswer> {
     book.assignment
@@ -88,21 +95,27 @@ impl KeptAnswer {
         }
     }
 
-    /// Goes on with the answer from a file that was downloaded at this time. Returns whether it
-    /// takes the place of another program in the editor.
-    pub fn continue_with(&self, answer: &[String], saved_ms: u64) -> bool {
-        let replaces = !self.is_exercise && self.draft().is_some_and(|draft| draft != answer);
+    /// Adds the answer from a file that was downloaded at this time. The newer attempt becomes the draft.
+    /// Returns which that is, if an editor had another program.
+    pub fn continue_with(&self, answer: &[String], saved_ms: u64) -> Option<Newer> {
         let (texts, status) = (self.texts(answer), Status::Unchecked);
-        // The check of the draft may still be under way.
-        let draft = self.draft().filter(|_| self.candidates().is_empty());
+        let (draft, changed_ms) = (self.draft(), self.kept.changed_ms());
+        let newer =
+            if draft.is_some() && changed_ms > saved_ms { Newer::Draft } else { Newer::File };
+        // The check of a draft that leaves the editor may still be under way.
+        let leaving =
+            draft.as_ref().filter(|_| newer == Newer::File && self.candidates().is_empty());
         self.kept.update(|versions| {
-            draft.iter().for_each(|draft| {
-                versions.add(Version { texts: self.texts(draft), status, saved_ms: 0 })
+            leaving.inspect(|draft| {
+                versions.add(Version { texts: self.texts(draft), status, saved_ms: changed_ms })
             });
             versions.add(Version { texts: texts.clone(), status, saved_ms });
         });
-        self.kept.replace(&texts);
-        replaces
+        if newer == Newer::File {
+            self.kept.replace(&texts);
+            self.kept.set_changed_ms(saved_ms);
+        }
+        (!self.is_exercise && draft.is_some_and(|draft| draft != answer)).then_some(newer)
     }
 
     /// Stores the results that the book has found. Returns whether one was new.

@@ -65,6 +65,9 @@ fn row(grader: &Rc<Grader>, index: usize, row: &Row, gradescope: bool) -> Html {
                 if !row.name.is_empty() {
                     <small><bdi>{ &row.file }</bdi></small>
                 }
+                if row.saved_ms > 0 {
+                    <small>{ strings::downloaded_at(&browser::date_and_time(row.saved_ms)) }</small>
+                }
                 if !row.cells.is_empty() {
                     <small><strong>{ &row.note }</strong></small>
                 }

@@ -1,19 +1,20 @@
-//! The form in which a student signs the answers, downloads them, and may then remove them.
+//! The form in which a student signs the answers. It asks before one student signs another's.
 
-use lockscope_homework::{Gradebook, LONGEST_NAME, Submission, strings};
+use lockscope_homework::{Gradebook, LONGEST_NAME, strings};
 use lockscope_narrate::isolated;
 use yew::prelude::*;
 
-use super::answers::kept_answers;
+use super::download::{after_download, download, submission};
 use super::field::typed;
-use super::sharing::start_another;
+use super::sharing::{start_another, switch_button};
 use super::signature::{NAME_ID, Signature};
 use crate::browser::dispatch::Shared;
-use crate::browser::drafts::{draft, keep_draft};
 use crate::browser::grader::Grader;
-use crate::browser::{self, students, tab_memory};
+use crate::browser::students::{self, Student};
+use crate::browser::{self, tab_memory};
 
-const QUESTION_ID: &str = "whose-answers";
+/// The id of the question about the owner, while it is open.
+pub const QUESTION_ID: &str = "whose-answers";
 
 #[derive(Properties, PartialEq)]
 pub struct HandInProps {
@@ -22,21 +23,6 @@ pub struct HandInProps {
     pub on_change: Callback<Html>,
     /// The signature or the download has changed.
     pub on_signed: Callback<()>,
-}
-
-/// The student's file as of now, without its time.
-fn submission(book: &Gradebook) -> Submission {
-    let (kept, Signature { name, number }) = (kept_answers(book), Signature::kept());
-    let answers = book.assignment.items.iter().zip(&kept).enumerate();
-    let answers = answers
-        .filter_map(|(task, (item, kept))| Some((item.to_string(), kept.to_hand_in(book, task)?)));
-    Submission {
-        assignment: book.assignment.query(),
-        name,
-        student_id: number,
-        saved_ms: 0,
-        answers: answers.collect(),
-    }
 }
 
 /// Whom the work belongs to, if a name that is typed now may be somebody else's. Answers that this
@@ -72,6 +58,11 @@ pub fn HandIn(HandInProps { grader, on_change, on_signed }: &HandInProps) -> Htm
             on_signed.emit(());
         })
     };
+    // The page may have stood open since somebody else signed, here or in another tab.
+    let is_signed = !shown.name.trim().is_empty() && !submission(&book).answers.is_empty();
+    let signer = owner.setter();
+    let onfocus = Callback::from(move |_| signer.set(Some(Signature::kept())));
+    let onfocus = (is_signed && unsure.is_none()).then_some(onfocus);
     let onsubmit = {
         let (grader, is_unsure, on_signed) = (grader.clone(), unsure.is_some(), on_signed.clone());
         let (owner, is_refused) = (owner.setter(), is_refused.setter());
@@ -99,9 +90,12 @@ pub fn HandIn(HandInProps { grader, on_change, on_signed }: &HandInProps) -> Htm
     html! {
         <form class="homework-box" {onsubmit}>
             <h2>{ strings::HAND_IN }</h2>
-            { fields(&shown, book.assignment.needs_number, &on_typed) }
+            { fields(&shown, book.assignment.needs_number, &on_typed, onfocus) }
             if let Some(owner) = owner.as_ref().filter(|_| unsure.is_some()) {
                 { question(owner, &shown, on_change, on_mine) }
+            }
+            if unsure.is_none() {
+                { earlier_self(&book, &shown, on_change) }
             }
             <button type="submit" class="homework-main" id="download">{ strings::DOWNLOAD }</button>
             { after_download(&book, *is_refused, on_change) }
@@ -109,24 +103,12 @@ pub fn HandIn(HandInProps { grader, on_change, on_signed }: &HandInProps) -> Htm
     }
 }
 
-/// The key of what the last download has held. A later visit compares the answers with it.
-fn download_key(book: &Gradebook) -> String {
-    format!("homework.downloaded.{}", book.assignment.query())
-}
-
-/// Whether the browser has taken the file.
-fn download(book: &Gradebook) -> bool {
-    let own = submission(book);
-    let text = Submission { saved_ms: js_sys::Date::now() as u64, ..own.clone() }.write();
-    let is_saved =
-        browser::save(&book.assignment.file_name(&own.name, "json"), "application/json", &text);
-    if is_saved {
-        keep_draft(&download_key(book), Some(own.write()));
-    }
-    is_saved
-}
-
-fn fields(shown: &Signature, needs_number: bool, on_typed: &Callback<Signature>) -> Html {
+fn fields(
+    shown: &Signature,
+    needs_number: bool,
+    on_typed: &Callback<Signature>,
+    onfocus: Option<Callback<FocusEvent>>,
+) -> Html {
     let (with_number, with_name) = (shown.clone(), shown.clone());
     let on_name =
         on_typed.reform(move |event| Signature { name: typed(event), ..with_number.clone() });
@@ -137,11 +119,11 @@ fn fields(shown: &Signature, needs_number: bool, on_typed: &Callback<Signature>)
         <>
             <label class="homework-field">
                 { strings::YOUR_NAME }
-                <input type="text" id={NAME_ID} dir="auto" autocomplete="name" required=true {pattern} maxlength={maxlength.clone()} value={shown.name.clone()} oninput={on_name} />
+                <input type="text" id={NAME_ID} dir="auto" autocomplete="name" required=true {pattern} maxlength={maxlength.clone()} value={shown.name.clone()} oninput={on_name} onfocus={onfocus.clone()} />
             </label>
             <label class="homework-field">
                 { if needs_number { strings::YOUR_NUMBER } else { strings::YOUR_ID } }
-                <input type="text" required={needs_number} pattern={needs_number.then_some(pattern)} {maxlength} value={shown.number.clone()} oninput={on_number} />
+                <input type="text" required={needs_number} pattern={needs_number.then_some(pattern)} {maxlength} value={shown.number.clone()} oninput={on_number} {onfocus} />
             </label>
         </>
     }
@@ -177,32 +159,16 @@ fn question(
     }
 }
 
-fn after_download(book: &Gradebook, is_refused: bool, on_change: &Callback<Html>) -> Html {
-    let (own, downloaded) = (submission(book), draft(&download_key(book)));
-    let is_current = !is_refused && downloaded == Some(own.write());
-    let file = book.assignment.file_name(&own.name, "json");
-    let words = match downloaded {
-        _ if is_refused => strings::NOT_DOWNLOADED.into(),
-        _ if is_current => strings::downloaded(&file, own.answers.len(), book.tasks.len()),
-        Some(_) => strings::DOWNLOAD_AGAIN.into(),
-        None => String::new(),
-    };
-    let on_change = on_change.clone();
-    let onclick = move |_| {
-        if browser::confirm(strings::REMOVE_FOR_SURE) {
-            on_change.emit(
-                if students::remove_current() { strings::REMOVED } else { strings::NOT_SWITCHED }
-                    .into(),
-            );
-        }
+/// A student who has begun anew under a known name probably wants the earlier work back.
+fn earlier_self(book: &Gradebook, typed: &Signature, on_change: &Callback<Html>) -> Html {
+    let is_same = |other: &Student| !Signature::of(other).identity().contradicts(&typed.identity());
+    let is_new = !typed.name.trim().is_empty() && submission(book).answers.is_empty();
+    let Some(other) = students::others().into_iter().filter(|_| is_new).find(is_same) else {
+        return html! {};
     };
     html! {
-        <>
-            <p role="status">{ words }</p>
-            if is_current && students::current().is_some() {
-                <p class="quiet">{ strings::SHARED_COMPUTER }</p>
-                <button type="button" class="plain" {onclick}>{ strings::REMOVE_WORK }</button>
-            }
-        </>
+        <p class="note">
+            { isolated(&strings::has_work_here(&other.label())) }{ " " }{ switch_button(&other, on_change) }
+        </p>
     }
 }

@@ -2,6 +2,7 @@
 
 mod answers;
 mod desk;
+mod download;
 mod field;
 mod grades;
 mod grading;

@@ -83,16 +83,17 @@ pub fn Sharing(SharingProps { grader, on_change, told }: &SharingProps) -> Html 
     }
 }
 
+pub fn switch_button(other: &Student, on_change: &Callback<Html>) -> Html {
+    let (id, words) = (other.id(), strings::switched_to(&other.label()));
+    let onclick = on_change.reform(move |_| match students::switch_to(Some(id.clone())) {
+        true => isolated(&words).into(),
+        false => strings::NOT_SWITCHED.into(),
+    });
+    html! { <button type="button" class="link" {onclick}>{ isolated(&strings::switch_to(&other.label())) }</button> }
+}
+
 fn who(on_change: &Callback<Html>) -> Html {
     let (current, others) = (students::current().filter(Student::has_work), students::others());
-    let switch = |other: &Student| {
-        let (id, words) = (other.id(), strings::switched_to(&other.label()));
-        let onclick = on_change.reform(move |_| match students::switch_to(Some(id.clone())) {
-            true => isolated(&words).to_string().into(),
-            false => strings::NOT_SWITCHED.into(),
-        });
-        html! { <button type="button" class="link" {onclick}>{ isolated(&strings::switch_to(&other.label())) }</button> }
-    };
     html! {
         <>
             if let Some(current) = current {
@@ -111,7 +112,7 @@ fn who(on_change: &Callback<Html>) -> Html {
             } else if students::current().is_some() {
                 <button type="button" class="link" onclick={|_| _ = browser::focus(NAME_ID)}>{ strings::NAME_FIRST }</button>
             }
-            { for others.iter().map(switch) }
+            { for others.iter().map(|other| switch_button(other, on_change)) }
         </>
     }
 }

@@ -3,6 +3,7 @@
 use lockscope_homework::Identity;
 
 use crate::browser::drafts::{draft, keep_draft};
+use crate::browser::students::Student;
 
 /// The id of the field for the name.
 pub const NAME_ID: &str = "student-name";
@@ -20,6 +21,10 @@ impl Signature {
     pub fn kept() -> Signature {
         let [name, number] = KEYS.map(|key| draft(key).unwrap_or_default());
         Signature { name, number }
+    }
+
+    pub fn of(student: &Student) -> Signature {
+        Signature { name: student.name(), number: student.number() }
     }
 
     pub fn keep(&self) {

@@ -7,7 +7,7 @@ use lockscope_state::strings::TRY_AGAIN;
 use yew::prelude::*;
 
 use super::answers::{KeptAnswer, kept_answers};
-use super::hand_in::HandIn;
+use super::hand_in::{HandIn, QUESTION_ID};
 use super::in_task::storage_warning;
 use super::sharing::{Sharing, TOLD_ID};
 use crate::browser::assignment::url_within;
@@ -33,6 +33,8 @@ pub fn Student(StudentProps { grader }: &StudentProps) -> Html {
         tell.set((count + 1, students::current_id(), words));
         browser::focus_soon(TOLD_ID);
     });
+    let tell = told.setter();
+    let on_signed = move |()| tell.set((count, students::current_id(), Html::default()));
     let book = grader.book.borrow();
     html! {
         <>
@@ -43,7 +45,7 @@ pub fn Student(StudentProps { grader }: &StudentProps) -> Html {
             <Sharing {grader} on_change={&on_change} told={if told.1 == student { told.2.clone() } else { Html::default() }} />
             <div class="homework-columns">
                 <div key="tasks">{ tasks(grader, &book) }</div>
-                <HandIn key={format!("{student} {count}")} {grader} {on_change} on_signed={move |()| redraw.force_update()} />
+                <HandIn key={format!("{student} {count}")} {grader} {on_change} {on_signed} />
             </div>
         </>
     }
@@ -125,10 +127,16 @@ fn task(book: &Gradebook, index: usize, kept: &KeptAnswer, grade: Option<Grade>)
     // A problem's page finds the student's draft by itself.
     let edits = answer.as_deref().filter(|_| matches!(task, Task::Exercise(..)));
     let href = url_within(&book.assignment, &task.address(edits));
+    // Until the question is answered, the task would open as somebody else's.
+    let onclick = |event: MouseEvent| {
+        if browser::focus(QUESTION_ID) {
+            event.prevent_default();
+        }
+    };
     let why = book.outcome_of(index, answer.as_ref()).filter(|outcome| !outcome.why.is_empty());
     html! {
         <li>
-            <h2><a {href}>{ with_code(&task.title()) }</a></h2>
+            <h2><a {href} {onclick}>{ with_code(&task.title()) }</a></h2>
             <strong {class}>{ status }</strong>
             <p class="quiet">{ with_code(task.about()) }</p>
             if status == strings::SOLVED && kept.draft() != answer {

@@ -5,7 +5,7 @@ use lockscope_narrate::isolated;
 use web_sys::File;
 use yew::prelude::*;
 
-use super::answers::kept_answers;
+use super::answers::{Newer, kept_answers};
 use super::signature::Signature;
 use crate::browser::assignment::homework_url;
 use crate::browser::homework_files;
@@ -59,7 +59,7 @@ pub fn signature(file: &Submission) -> Signature {
 /// A name alone is not enough, because a class can have namesakes.
 pub fn owner(file: &Submission) -> Owner {
     let own = signature(file).identity();
-    let identity = |one: &Student| Signature { name: one.name(), number: one.number() }.identity();
+    let identity = |one: &Student| Signature::of(one).identity();
     let all = Vec::from_iter(
         students::current().filter(Student::has_work).into_iter().chain(students::others()),
     );
@@ -88,23 +88,29 @@ pub fn open(book: &Gradebook, file: &Submission, student: Option<String>) -> Htm
     .keep();
     // A clock that runs ahead must not make the file newer than a later pass.
     let saved_ms = file.saved_ms.min(js_sys::Date::now() as u64);
-    let (mut opened, mut replaced) = (0, Vec::new());
+    let (mut opened, mut differing) = (0, Vec::new());
     for ((item, task), kept) in
         book.assignment.items.iter().zip(&book.tasks).zip(kept_answers(book))
     {
         let Some(answer) = file.answers.get(&item.to_string()) else { continue };
         opened += 1;
-        if kept.continue_with(answer, saved_ms) {
-            replaced.push(format!("“{}”", task.title()));
-        }
+        differing.extend(
+            kept.continue_with(answer, saved_ms)
+                .map(|newer| (newer, format!("“{}”", task.title()))),
+        );
     }
+    let sentence = |wanted: Newer, words: fn(&str) -> String| {
+        let titles = Vec::from_iter(
+            differing.iter().filter(|one| one.0 == wanted).map(|one| one.1.as_str()),
+        );
+        if titles.is_empty() { String::new() } else { format!(" {}", words(&titles.join(", "))) }
+    };
     let rest = Assignment::read(&file.assignment).ok().filter(|_| opened < file.answers.len());
     html! {
         <>
             { strings::file_opened(opened) }
-            if !replaced.is_empty() {
-                { " " }{ strings::programs_replaced(&replaced.join(", ")) }
-            }
+            { sentence(Newer::File, strings::programs_replaced) }
+            { sentence(Newer::Draft, strings::programs_kept) }
             if let Some(other) = rest {
                 { " " }{ isolated(&strings::file_has_other_tasks(&other.title)) }{ link_to(&other) }
             }

@@ -52,6 +52,10 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
         &programs,
         (*attempt).clone().filter(|_| has_passed && link.programs.is_empty()),
     );
+    use_kept_change(
+        problem,
+        (*attempt).clone().filter(|one| !link.programs.is_empty() && one.programs != link.programs),
+    );
     let run = report.as_ref().and_then(|report| shown_run(report, *sample));
     let (stage, marks) = use_stage(packed, &programs, attempt.as_ref(), run);
     let is_wide = browser::use_media(TWO_COLUMNS);
@@ -113,6 +117,15 @@ fn use_kept_pass(problem_id: &str, programs: &Programs, passed: Option<Shared<At
             browser::mark_done(&id);
             redraw.force_update();
         }
+    });
+}
+
+/// What the learner has made of a link's programs and attacked stays among the own versions.
+#[hook]
+fn use_kept_change(problem: &Problem, changed: Option<Shared<Attempt>>) {
+    let own = VersionedDraft::of_programs(problem, &ProblemLink::default());
+    use_effect_with(changed.filter(|_| site::author().is_none()), move |changed| {
+        changed.iter().for_each(|attempt| own.keep(attempt.programs.clone(), Status::Replaced));
     });
 }
 

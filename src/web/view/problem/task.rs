@@ -4,7 +4,9 @@ use lockscope_lesson::NextLesson;
 use lockscope_narrate::isolated;
 use lockscope_problem::Problem;
 use lockscope_state::problem::{PackedProblem, ProblemLink, page_id};
-use lockscope_state::strings::{NOT_MY_ANSWER_YET, USE_AS_ANSWER, problem as strings};
+use lockscope_state::strings::{
+    CHANGED_FROM_LINK, NOT_MY_ANSWER_YET, USE_AS_ANSWER, problem as strings,
+};
 use yew::prelude::*;
 
 use crate::browser;
@@ -34,7 +36,7 @@ pub fn story(
             }
             if let Some(onclick) = on_adopt {
                 <div class="note">
-                    <p>{ strings::FROM_LINK }{ " " }{ NOT_MY_ANSWER_YET }</p>
+                    <p>{ if is_as_linked { strings::FROM_LINK } else { CHANGED_FROM_LINK } }{ " " }{ NOT_MY_ANSWER_YET }</p>
                     <p class="problem-ways">
                         <button type="button" class="plain" {onclick}>{ USE_AS_ANSWER }</button>
                         <a href={page_url(&page_id(&problem.id))}>{ strings::OPEN_MY_OWN }</a>

@@ -1,0 +1,72 @@
+//! Makes the student's file, and remembers what its last download has held.
+
+use lockscope_homework::{Gradebook, Submission, strings};
+use yew::prelude::*;
+
+use super::answers::kept_answers;
+use super::signature::Signature;
+use crate::browser::drafts::{draft, keep_draft};
+use crate::browser::{self, students};
+
+/// The student's file as of now, without its time.
+pub fn submission(book: &Gradebook) -> Submission {
+    let (kept, Signature { name, number }) = (kept_answers(book), Signature::kept());
+    let answers = book.assignment.items.iter().zip(&kept).enumerate();
+    let answers = answers
+        .filter_map(|(task, (item, kept))| Some((item.to_string(), kept.to_hand_in(book, task)?)));
+    Submission {
+        assignment: book.assignment.query(),
+        name,
+        student_id: number,
+        saved_ms: 0,
+        answers: answers.collect(),
+    }
+}
+
+/// The key of what the last download has held. A later visit compares the answers with it.
+fn download_key(book: &Gradebook) -> String {
+    format!("homework.downloaded.{}", book.assignment.query())
+}
+
+/// Whether the browser has taken the file.
+pub fn download(book: &Gradebook) -> bool {
+    let own = submission(book);
+    let text = Submission { saved_ms: js_sys::Date::now() as u64, ..own.clone() }.write();
+    let is_saved =
+        browser::save(&book.assignment.file_name(&own.name, "json"), "application/json", &text);
+    if is_saved {
+        keep_draft(&download_key(book), Some(own.write()));
+    }
+    is_saved
+}
+
+/// Says whether the last download is up to date. If it is, the student may remove the work.
+pub fn after_download(book: &Gradebook, is_refused: bool, on_change: &Callback<Html>) -> Html {
+    let (own, downloaded) = (submission(book), draft(&download_key(book)));
+    let is_current = !is_refused && downloaded == Some(own.write());
+    let file = book.assignment.file_name(&own.name, "json");
+    let words = match downloaded {
+        _ if is_refused => strings::NOT_DOWNLOADED.into(),
+        _ if is_current => strings::downloaded(&file, own.answers.len(), book.tasks.len()),
+        Some(_) => strings::DOWNLOAD_AGAIN.into(),
+        None => String::new(),
+    };
+    let on_change = on_change.clone();
+    let onclick = move |_| {
+        if browser::confirm(strings::REMOVE_FOR_SURE) {
+            on_change.emit(
+                if students::remove_current() { strings::REMOVED } else { strings::NOT_SWITCHED }
+                    .into(),
+            );
+        }
+    };
+    html! {
+        <>
+            <p role="status">{ words }</p>
+            if is_current && students::current().is_some() {
+                <p class="quiet">{ strings::SHARED_COMPUTER }</p>
+                <button type="button" class="plain" {onclick}>{ strings::REMOVE_WORK }</button>
+            }
+        </>
+    }
+}
