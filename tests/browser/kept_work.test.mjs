@@ -74,7 +74,7 @@ test("in the sandbox, Play runs the text in the editor, or nothing", page(async 
   await tab.locator("#setup-program-0").fill("acquire\nwork 9s");
   await button(tab, "Play this run").click();
   await tab.locator("#lesson[data-playing] .setup:not(.is-ahead)").first().waitFor();
-  await button(tab.locator(".story-controls"), "Stop").click();
+  await tab.locator("#lesson").press("End");
   await tab.waitForURL(/work\+9s/);
   await tab.locator("#setup-program-0").fill("fly");
   await tab.getByText("The picture shows your earlier program").waitFor();
@@ -229,7 +229,6 @@ test("with a full storage the page says so, and the tab still hands in its pass"
 
 test("a run that is still playing outlasts a reload", page(async ({ open }) => {
   const tab = await openToday(open, "lessons/break-it.html#edition=2&level=help");
-  await tab.locator("#main").click();
   await button(tab, /^Pause (Client )?A/).first().click();
   await tab.locator("#lesson[data-playing]").waitFor();
   await passes(tab, 100);
