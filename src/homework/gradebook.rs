@@ -30,7 +30,7 @@ pub struct Gradebook {
     /// A row may stand for many files.
     files: usize,
     /// The answers that are graded without a row.
-    loose: Vec<Cell>,
+    without_row: Vec<Cell>,
     /// By task.
     outcomes: Vec<Table<Answer, Outcome>>,
 }
@@ -48,8 +48,8 @@ impl Gradebook {
     /// A table without rows. `tasks` has one entry for each item.
     pub fn new(assignment: Assignment, tasks: Vec<Task>) -> Gradebook {
         let outcomes = tasks.iter().map(|_| Table::default()).collect();
-        let (rows, loose) = (Vec::new(), Vec::new());
-        Gradebook { assignment, tasks, rows, is_one_upload: false, files: 0, loose, outcomes }
+        let (rows, without_row) = (Vec::new(), Vec::new());
+        Gradebook { assignment, tasks, rows, is_one_upload: false, files: 0, without_row, outcomes }
     }
 
     /// Replaces the rows. Known answers keep their grades, and a failed grading is tried again.
@@ -63,8 +63,8 @@ impl Gradebook {
     /// Replaces the answers that are graded without a row. Returns whether they are others.
     pub fn set_answers(&mut self, answers: Vec<(usize, Answer)>) -> bool {
         let cell = |(task, answer)| Cell { task, answer: Some(answer), group: None };
-        let loose = Vec::from_iter(answers.into_iter().map(cell));
-        std::mem::replace(&mut self.loose, loose) != self.loose
+        let without_row = Vec::from_iter(answers.into_iter().map(cell));
+        std::mem::replace(&mut self.without_row, without_row) != self.without_row
     }
 
     /// Lets each answer whose grading has failed wait again.
@@ -182,7 +182,7 @@ impl Gradebook {
     }
 
     fn cells(&self) -> impl Iterator<Item = &Cell> {
-        self.rows.iter().flat_map(|row| &row.cells).chain(&self.loose)
+        self.rows.iter().flat_map(|row| &row.cells).chain(&self.without_row)
     }
 
     fn waiting(&self) -> impl Iterator<Item = &Cell> {

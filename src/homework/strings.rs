@@ -93,7 +93,8 @@ pub const NAME_FIRST: &str = "On a shared computer, type your name first.";
 pub const NAMELESS_ANSWERS: &str = "This browser has answers without a name. Are they yours?";
 pub const THEY_ARE_MINE: &str = "They are mine";
 pub const ANOTHER_STUDENT: &str = "Start as another student";
-pub const BEGUN_ANEW: &str = "You have started as another student. The earlier work is kept apart. Now type your name under “Hand in”.";
+pub const BEGUN_ANEW: &str = "You have started as another student. The earlier work is kept apart.";
+pub const TYPE_YOUR_NAME: &str = "Now type your name under “Hand in”.";
 pub const NOT_SWITCHED: &str =
     "The browser’s storage is full or blocked, so it cannot keep another student apart.";
 pub const ONLY_CORRECTED: &str = "That is me. Correct my details";
@@ -144,7 +145,7 @@ pub fn file_opened(answers: usize) -> String {
 
 pub fn programs_replaced(titles: &str) -> String {
     format!(
-        "In {titles}, the file is newer, so its program is in the editor. This browser’s is now under “Earlier versions”."
+        "In {titles}, the file’s program is now in the editor. This browser’s is under “Earlier versions”."
     )
 }
 

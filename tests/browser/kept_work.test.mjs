@@ -77,7 +77,7 @@ test("in the sandbox, Play runs the text in the editor, or nothing", page(async 
   await tab.locator("#lesson").press("End");
   await tab.waitForURL(/work\+9s/);
   await tab.locator("#setup-program-0").fill("fly");
-  await tab.getByText("The picture shows your earlier program").waitFor();
+  await tab.getByText("The picture shows another program").waitFor();
   await shot(tab, "kept-sandbox-old");
   await button(tab, "Play this run").click();
   await tab.locator("#lesson:not([data-playing]) .setup .wrong").first().waitFor();
@@ -97,6 +97,15 @@ test("a linked program and a linked run count only when the student takes them",
   await hasSolved(list, 1);
   await button(tab, "Use this as my answer").click();
   await hasSolved(list, 2);
+}));
+
+test("a change to a linked program stays among the student's versions once it is attacked", page(async ({ open }) => {
+  const tab = await start(open, `${ASSIGNMENT.problem}#${new URLSearchParams({ program: WRONG })}`);
+  await field(tab).fill(`# mine\n${WRONG}`);
+  await attack(tab);
+  await link(tab, "Open my own").click();
+  await tab.getByText("Earlier versions (1)").click();
+  await tab.locator(".versions pre", { hasText: "# mine" }).waitFor();
 }));
 
 test("a student who types over another's name gets none of her work, not even with Back", page(async ({ open }) => {
@@ -145,7 +154,7 @@ test("a file joins the work of another machine, and a wrong file changes nothing
   await tab.getByText("The file is from Anna.").waitFor();
   await shot(tab, "kept-whose-file");
   await button(tab, "Both are mine").click();
-  await tab.getByText("In “Take turns”, the file is newer").waitFor();
+  await tab.getByText("In “Take turns”, the file’s program is now in the editor").waitFor();
   await hasSolved(tab, 2);
   assert.deepEqual((await handIn(tab)).answers, { ...answers, "take-turns": [RIGHT] });
   await link(tab, "The holder crashes").click();

@@ -76,7 +76,7 @@ test("Play runs the text in the editor, and an older picture says that it is old
   await button(tab, "Start again").click();
   await attack(tab);
   await field(tab).fill("reed balance");
-  await tab.getByText("The picture shows your earlier program").waitFor();
+  await tab.getByText("The picture shows another program").waitFor();
   await shot(tab, "problem-old-picture");
   await accessible(tab);
   await button(tab, "Play").click();

@@ -12,8 +12,7 @@ pub const NOT_MY_ANSWER_YET: &str = "It is not your answer yet.";
 pub const LINKED_PASS: &str = "You have opened a link, so this program does not count for you yet.";
 pub const CHANGED_FROM_LINK: &str = "You have changed the link’s program.";
 pub const RESULT_IS_OLD: &str = "This result is for your earlier program.";
-pub const PICTURE_IS_OLD: &str =
-    "The picture shows your earlier program, not the one in the editor.";
+pub const PICTURE_IS_OLD: &str = "The picture shows another program, not the one in the editor.";
 
 pub fn earlier_versions(count: usize, has_pass: bool) -> String {
     format!("Earlier versions ({count}){}", if has_pass { ", with your last pass" } else { "" })

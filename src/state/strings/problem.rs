@@ -11,6 +11,7 @@ pub const TO_MODEL_ANSWER: &str = "Next: Model answer";
 pub const FROM_LINK: &str = "This program came with the link.";
 pub const OPEN_MY_OWN: &str = "Open my own";
 pub const LINK_CUT_OFF: &str = "The link is cut off or changed, so its program may be incomplete.";
+/// The page no longer says this. It stays for released programs.
 pub const NOT_KEPT: &str = "This browser stores nothing. To keep your program, copy its link.";
 
 pub const GOAL: &str = "Goal";

@@ -7,7 +7,7 @@ use yew::{hook, use_effect_with, use_state_eq};
 use super::dom::{Listener, document, window};
 use super::preferences::settings;
 
-/// The wall clock, in milliseconds: for the pace of announcements only.
+/// The wall clock, in milliseconds since 1970. No run may depend on it.
 pub fn now() -> u64 {
     js_sys::Date::now() as u64
 }

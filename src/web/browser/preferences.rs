@@ -42,11 +42,10 @@ pub fn change_settings(settings: PageSettings) {
     mark("data-motion", settings.motion.word());
     // Another tab may have changed other settings since this one has loaded them.
     let (old, new) = (before.line(), settings.line());
-    let mut line =
-        stored(SETTINGS_KEY).map_or(old.clone(), |line| PageSettings::parse(&line).line());
-    for word in new.split(' ').filter(|word| !old.split(' ').any(|other| other == *word)) {
-        line = format!("{line} {word}");
-    }
+    let changed = new.split(' ').filter(|word| old.split(' ').all(|other| other != *word));
+    let kept = stored(SETTINGS_KEY).map_or(before, |line| PageSettings::parse(&line));
+    // Of two words for one setting, the later wins.
+    let line = changed.fold(kept.line(), |line, word| format!("{line} {word}"));
     store(SETTINGS_KEY, &PageSettings::parse(&line).line());
 }
 

@@ -4,6 +4,7 @@ use lockscope_problem::Problem;
 use lockscope_state::problem::{ProblemLink, page_id};
 use lockscope_state::versions::{Status, Version, Versions};
 
+use super::device::now;
 use super::drafts::{draft, is_from_elsewhere, is_overtaken, keep_draft, stored_draft};
 
 /// The texts of some editors that belong together, such as the programs of a problem.
@@ -100,12 +101,13 @@ impl VersionedDraft {
 
     /// Adds a version as of now.
     pub fn keep(&self, texts: Vec<String>, status: Status) {
-        let saved_ms = js_sys::Date::now() as u64;
+        let saved_ms = now();
         self.update(|versions| versions.add(Version { texts, status, saved_ms }));
     }
 
     /// Stores typed texts. What another tab or visit has typed first becomes a version.
     pub fn change(&self, texts: &[String]) {
+        // The list must exist before the draft does, or the draft would pass for one of 0.3.0.
         self.update(|_| ());
         if self.keys.iter().any(|key| is_from_elsewhere(key)) {
             self.set_aside(self.read(stored_draft), texts);
@@ -113,7 +115,7 @@ impl VersionedDraft {
         for ((key, text), first) in self.keys.iter().zip(texts).zip(&self.first) {
             keep_draft(key, (text != first).then(|| text.clone()));
         }
-        self.set_changed_ms(js_sys::Date::now() as u64);
+        self.set_changed_ms(now());
     }
 
     /// Puts other texts into the editors. The present ones become a version.

@@ -10,7 +10,8 @@ use yew::prelude::*;
 use super::dialogs::current::dialogs;
 use super::handout::handout;
 use super::homework;
-use super::homework::in_task::{ExerciseStatus, is_homework};
+use super::homework::exercise::ExerciseStatus;
+use super::homework::in_task::is_homework;
 use super::open_file::OpenFile;
 use super::problem;
 use super::race_page::RacePage;
@@ -27,7 +28,7 @@ use crate::browser::dispatch::{Shared, StateProps};
 
 /// The chunk.
 pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
-    open: homework::in_task::open_lesson,
+    open: homework::exercise::open_lesson,
     after: State::after,
     race_page,
     other_page: |kind, id| match kind {

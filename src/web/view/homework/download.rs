@@ -31,7 +31,7 @@ fn download_key(book: &Gradebook) -> String {
 /// Whether the browser has taken the file.
 pub fn download(book: &Gradebook) -> bool {
     let own = submission(book);
-    let text = Submission { saved_ms: js_sys::Date::now() as u64, ..own.clone() }.write();
+    let text = Submission { saved_ms: browser::now(), ..own.clone() }.write();
     let is_saved =
         browser::save(&book.assignment.file_name(&own.name, "json"), "application/json", &text);
     if is_saved {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::download::{after_download, download, submission};
 use super::field::typed;
-use super::sharing::{start_another, switch_button};
+use super::shared_computer::{start_another, switch_button};
 use super::signature::{NAME_ID, Signature};
 use crate::browser::dispatch::Shared;
 use crate::browser::grader::Grader;

@@ -1,8 +1,10 @@
 //! Homework: the teacher's picker, the student's page and the grading, all at `lessons/homework.html`.
 
 mod answers;
+mod continue_from_file;
 mod desk;
 mod download;
+pub(super) mod exercise;
 mod field;
 mod grades;
 mod grading;
@@ -10,7 +12,6 @@ mod hand_in;
 pub(super) mod in_task;
 pub(super) mod page;
 mod picker;
-mod sharing;
+mod shared_computer;
 mod signature;
 mod student;
-mod students_file;

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::answers::{KeptAnswer, kept_answers};
 use super::hand_in::{HandIn, QUESTION_ID};
 use super::in_task::storage_warning;
-use super::sharing::{Sharing, TOLD_ID};
+use super::shared_computer::{SharedComputer, TOLD_ID};
 use crate::browser::assignment::url_within;
 use crate::browser::dispatch::Shared;
 use crate::browser::drafts::use_drafts;
@@ -42,7 +42,7 @@ pub fn Student(StudentProps { grader }: &StudentProps) -> Html {
             if let Some(warning) = storage_warning() {
                 <p class="note" role="alert">{ warning }</p>
             }
-            <Sharing {grader} on_change={&on_change} told={if told.1 == student { told.2.clone() } else { Html::default() }} />
+            <SharedComputer {grader} on_change={&on_change} told={if told.1 == student { told.2.clone() } else { Html::default() }} />
             <div class="homework-columns">
                 <div key="tasks">{ tasks(grader, &book) }</div>
                 <HandIn key={format!("{student} {count}")} {grader} {on_change} {on_signed} />
@@ -139,9 +139,9 @@ fn task(book: &Gradebook, index: usize, kept: &KeptAnswer, grade: Option<Grade>)
             <h2><a {href} {onclick}>{ with_code(&task.title()) }</a></h2>
             <strong {class}>{ status }</strong>
             <p class="quiet">{ with_code(task.about()) }</p>
-            if status == strings::SOLVED && kept.draft() != answer {
+            if grade == Some(Grade::Passed) && kept.draft() != answer {
                 <p>{ strings::EARLIER_PASS }</p>
-            } else if status == strings::NOT_SOLVED && !kept.candidates().is_empty() {
+            } else if matches!(grade, Some(Grade::Failed | Grade::Refused | Grade::Undecided)) && !kept.candidates().is_empty() {
                 <p>{ strings::PASSED_BEFORE }</p>
             }
             if let Some(outcome) = why {

@@ -6,5 +6,5 @@ pub(super) mod page;
 mod programs;
 mod report;
 mod stage;
-mod staging;
+mod staged_run;
 mod task;

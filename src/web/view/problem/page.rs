@@ -12,7 +12,7 @@ use super::attempt::{Attempt, shown_run, use_report};
 use super::header::problem_header;
 use super::programs::{Programs, field_id, use_programs};
 use super::report::Answer;
-use super::staging::use_stage;
+use super::staged_run::use_stage;
 use super::task::{Hints, rules, story};
 use crate::browser::dispatch::Shared;
 use crate::browser::versioned_draft::VersionedDraft;

@@ -13,9 +13,8 @@ use super::fixes::switches;
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::dialogs::frame::opener;
-use crate::view::homework::in_task::{
-    ExerciseStatus, assignment_link, author, is_homework, is_linked_run,
-};
+use crate::view::homework::exercise::{ExerciseStatus, is_linked_run};
+use crate::view::homework::in_task::{assignment_link, author, is_homework};
 use crate::view::widgets::icon;
 
 const TICK: &str = "M4 10.5l4 4 8-9";

@@ -8,8 +8,8 @@ use yew::prelude::*;
 use super::answers::{Newer, kept_answers};
 use super::signature::Signature;
 use crate::browser::assignment::homework_url;
-use crate::browser::homework_files;
 use crate::browser::students::{self, Student};
+use crate::browser::{self, homework_files};
 
 /// Whose work in this browser a file joins.
 pub enum Owner {
@@ -87,7 +87,7 @@ pub fn open(book: &Gradebook, file: &Submission, student: Option<String>) -> Htm
     }
     .keep();
     // A clock that runs ahead must not make the file newer than a later pass.
-    let saved_ms = file.saved_ms.min(js_sys::Date::now() as u64);
+    let saved_ms = file.saved_ms.min(browser::now());
     let (mut opened, mut differing) = (0, Vec::new());
     for ((item, task), kept) in
         book.assignment.items.iter().zip(&book.tasks).zip(kept_answers(book))

@@ -7,8 +7,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
+use super::continue_from_file::{self, Owner};
 use super::signature::{NAME_ID, Signature};
-use super::students_file::{self, Owner};
 use crate::browser;
 use crate::browser::dispatch::Shared;
 use crate::browser::grader::Grader;
@@ -20,7 +20,7 @@ pub const TOLD_ID: &str = "homework-told";
 const QUESTION_ID: &str = "whose-file";
 
 #[derive(Properties, PartialEq)]
-pub struct SharingProps {
+pub struct SharedComputerProps {
     pub grader: Shared<Grader>,
     /// Gets what to tell after a change of the student or of the answers.
     pub on_change: Callback<Html>,
@@ -33,11 +33,20 @@ pub fn start_another(signature: &Signature) -> Html {
         return strings::NOT_SWITCHED.into();
     }
     signature.keep();
-    strings::BEGUN_ANEW.into()
+    html! {
+        <>
+            { strings::BEGUN_ANEW }
+            if signature.name.trim().is_empty() {
+                { " " }{ strings::TYPE_YOUR_NAME }
+            }
+        </>
+    }
 }
 
 #[component]
-pub fn Sharing(SharingProps { grader, on_change, told }: &SharingProps) -> Html {
+pub fn SharedComputer(
+    SharedComputerProps { grader, on_change, told }: &SharedComputerProps,
+) -> Html {
     // A file whose owner is unclear, and the student here who may be that owner.
     let asked = use_state(|| None::<(Submission, Student)>);
     let (ask, (opener, tell)) = (asked.setter(), (grader.clone(), on_change.clone()));
@@ -46,13 +55,13 @@ pub fn Sharing(SharingProps { grader, on_change, told }: &SharingProps) -> Html 
         spawn_local(async move {
             ask.set(None);
             let assignment = grader.book.borrow().assignment.clone();
-            let file = match students_file::read(files, &assignment).await {
+            let file = match continue_from_file::read(files, &assignment).await {
                 Ok(file) => file,
                 Err(why) => return tell.emit(why),
             };
-            match students_file::owner(&file) {
+            match continue_from_file::owner(&file) {
                 Owner::Known(id) => {
-                    tell.emit(students_file::open(&grader.book.borrow(), &file, Some(id)))
+                    tell.emit(continue_from_file::open(&grader.book.borrow(), &file, Some(id)))
                 }
                 Owner::Perhaps(student) => {
                     ask.set(Some((file, student)));
@@ -127,7 +136,7 @@ fn question(
         let (grader, file, ask) = (grader.clone(), file.clone(), asked.setter());
         on_change.reform(move |_| {
             ask.set(None);
-            students_file::open(&grader.book.borrow(), &file, id.clone())
+            continue_from_file::open(&grader.book.borrow(), &file, id.clone())
         })
     };
     let ask = asked.setter();
@@ -135,7 +144,7 @@ fn question(
         ask.set(None);
         Html::default()
     });
-    let words = strings::whose_file(&students_file::signature(file).label(), &student.label());
+    let words = strings::whose_file(&continue_from_file::signature(file).label(), &student.label());
     html! {
         <div class="note homework-question" id={QUESTION_ID} tabindex="-1">
             <p role="alert">{ isolated(&words) }</p>
