@@ -251,25 +251,35 @@ function showView(view) {
   document.title = view === views.get(LESSONS) ? siteTitle : `${view.querySelector("h1").textContent} · ${siteTitle}`;
 }
 
-/** Asks a worker whether it has saved the release of this page. */
-function hasSaved(worker) {
-  return worker && new Promise((resolve) => {
+/** Resolves once a worker has one of these states, or has been replaced. */
+async function reaches(worker, ...states) {
+  while (![...states, "redundant"].includes(worker.state)) {
+    await new Promise((changed) => { worker.addEventListener("statechange", changed, { once: true }); });
+  }
+}
+
+/** Whether the newest worker serves the release of this page. A worker that is being replaced may never answer. */
+async function hasSaved(registration) {
+  const worker = registration.installing ?? registration.waiting ?? registration.active;
+  if (!worker) return false;
+  await reaches(worker, "installed", "activating", "activated");
+  const answer = new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = ({ data }) => resolve(data);
-    worker.onstatechange = () => worker.state === "redundant" && resolve(false);
     worker.postMessage(document.querySelector("meta[name=lockscope-build]").content, [port2]);
   });
+  if (!await Promise.race([answer, reaches(worker)])) return false;
+  await reaches(worker, "activated");
+  return worker.state === "activated";
 }
 
 /** Saves the site, and says how that has ended. */
 async function offlineStatus() {
   const registration = await startWorker();
   if (!registration) return "";
-  if (await hasSaved(registration.active)) return WORDS.offline;
-  if (!registration.installing) await registration.update();
-  const next = registration.installing ?? registration.waiting;
-  while (next && !["activated", "redundant"].includes(next.state)) await new Promise((changed) => { next.onstatechange = changed; });
-  return await hasSaved(registration.active) ? WORDS.offline : WORDS.notSaved;
+  if (await hasSaved(registration)) return WORDS.offline;
+  await registration.update();
+  return await hasSaved(registration) ? WORDS.offline : WORDS.notSaved;
 }
 
 let prepared;
