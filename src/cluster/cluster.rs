@@ -14,7 +14,6 @@ use crate::moment::Moment;
 use crate::offer::Offer;
 use crate::remarks::{self, Remark};
 use crate::scene::{Reading, Scene};
-use crate::stops;
 use crate::tempo::Tempo;
 use crate::tiers::Tiers;
 use crate::traffic::{self, Traffic};
@@ -33,8 +32,6 @@ pub struct Cluster {
     outcomes: Vec<u32>,
     tempo: OnceCell<Tempo>,
     remarks: OnceCell<Vec<Remark>>,
-    wait: OnceCell<Option<u32>>,
-    second_chance: OnceCell<Option<(u32, ProcId)>>,
     /// The last world, and the number of events that it was asked for. Playing steps it on in place.
     world: RefCell<Option<(u32, World<Locks>)>>,
     /// The last scene. It holds for every frame up to the next event.
@@ -71,8 +68,6 @@ impl Cluster {
             run,
             tempo: OnceCell::new(),
             remarks: OnceCell::new(),
-            wait: OnceCell::new(),
-            second_chance: OnceCell::new(),
             world: RefCell::new(None),
             scene: RefCell::new(None),
         }
@@ -167,17 +162,5 @@ impl Cluster {
     /// The events of harm and of rejected stale writes, in order.
     pub fn outcomes(&self) -> &[u32] {
         &self.outcomes
-    }
-
-    /// The event at which time waits for the learner to end a pause or to let a message go.
-    pub fn wait(&self) -> Option<u32> {
-        *self.wait.get_or_init(|| stops::wait(&self.run))
-    }
-
-    /// If the learner's pause did no harm: the event at which time waits for a better one, and its client.
-    pub fn second_chance(&self) -> Option<(u32, ProcId)> {
-        self.second_chance
-            .get_or_init(|| stops::second_chance(&self.run))
-            .filter(|_| self.outcomes().is_empty())
     }
 }

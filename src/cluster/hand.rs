@@ -169,14 +169,15 @@ pub fn just_after(run: &Run, moment: Moment) -> Micros {
     Micros(round.find(|at| *at < next).unwrap_or(least))
 }
 
+/// Whether a press can make such an edit, and leave it open.
+pub fn can_be_open(edit: &Edit) -> bool {
+    ["pause", "delay"].contains(&edit.fault.word)
+}
+
 /// The indices of the open edits.
-pub(crate) fn open_edits(run: &Run) -> impl Iterator<Item = usize> {
-    let edits = &run.compiled.edits;
-    let open = Some(run.compiled.plan.until);
-    (0..edits.len()).filter(move |index| {
-        let edit = &edits[*index];
-        edit.lasts == open && ["pause", "delay"].contains(&edit.fault.word)
-    })
+pub fn open_edits(run: &Run) -> impl Iterator<Item = usize> {
+    let (edits, open) = (&run.compiled.edits, Some(run.compiled.plan.until));
+    (0..edits.len()).filter(move |i| edits[*i].lasts == open && can_be_open(&edits[*i]))
 }
 
 /// The clients that wait for the learner to wake them, now or later in the run.

@@ -21,7 +21,6 @@ mod moment;
 mod offer;
 mod remarks;
 pub mod scene;
-mod stops;
 mod tempo;
 mod tiers;
 mod topology;

@@ -81,6 +81,6 @@ impl State {
     pub(super) fn play_from_first_fault(&mut self) {
         let first = self.show.run.edit_events.iter().flatten().min();
         self.jump(self.show.head(first.and_then(|event| event.0.checked_sub(1))));
-        self.playback.playing = true;
+        self.player().play();
     }
 }

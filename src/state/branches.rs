@@ -266,7 +266,7 @@ impl State {
             for list in &mut lists {
                 list.retain(|back| self.variant_of(&back.run_key).is_some());
             }
-            [self.editing.past, self.editing.future] = lists;
+            self.undo_stack().replace(lists);
         }
         self
     }

@@ -49,7 +49,7 @@ impl State {
 
     /// Opens or closes the table of all claims.
     pub(crate) fn show_all_claims(&mut self, on: bool) {
-        self.playback.playing = false;
+        self.player().stop();
         self.debate.table = on && !self.lesson.debate.is_empty();
     }
 }

@@ -25,7 +25,7 @@ impl State {
             Some(goal) => unmet(&self.show.run, goal).is_none(),
             None => {
                 self.story.fit != Fit::Exact
-                    && self.fit(variant_index(&self.lesson, &deed.variant)) != Fit::Other
+                    && self.fits().of(variant_index(&self.lesson, &deed.variant)) != Fit::Other
             }
         })
     }
@@ -46,7 +46,7 @@ impl State {
     /// Whether words about a variant can use the run on screen. Other numbers stay only if the
     /// learner chose them: two of the lesson's own runs may also differ in just a live number.
     pub(super) fn can_stay_for(&self, variant: usize) -> bool {
-        match self.fit(variant) {
+        match self.fits().of(variant) {
             Fit::Exact => true,
             Fit::Retimed => self.story.fit != Fit::Exact,
             Fit::Other => false,
@@ -69,7 +69,7 @@ impl State {
                 None,
                 String::new(),
             );
-            if tried.fit(variant) != Fit::Other {
+            if tried.fits().of(variant) != Fit::Other {
                 *self = tried;
                 return;
             }
@@ -85,7 +85,7 @@ impl State {
         let done = ahead.take_while(|i| self.slide_at(*i).variant == variant).find(|index| {
             self.slide_at(*index).content.deed(&self.lesson).is_some_and(|deed| {
                 self.story.fit == Fit::Other
-                    && self.fit(variant_index(&self.lesson, &deed.variant)) != Fit::Other
+                    && self.fits().of(variant_index(&self.lesson, &deed.variant)) != Fit::Other
             })
         });
         if let Some(deed) = done {

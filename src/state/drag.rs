@@ -178,7 +178,7 @@ impl State {
         let Ok(beyond) = simulated(&self.lesson, self.variant, &edits) else { return };
         let edge = from.plus(value);
         let map = Rc::new(Frozen::of(&self.show.picture, edge, &beyond));
-        self.playback.playing = false;
+        self.player().stop();
         self.editing.typed = None;
         let (show, before) = (self.show.clone(), self.snapshot());
         self.editing.drag = Some(Drag { number, edge, map, from, show, before });
@@ -218,7 +218,8 @@ impl State {
             self.put_back(drag);
             return;
         }
-        self.playback.jumps += 1;
+        let head = self.head;
+        self.player().skip_to(head);
         self.editing.wrong = None;
         self.remember(drag.before);
         self.announce_field(&Field::Edit(drag.number));
@@ -233,8 +234,7 @@ impl State {
     fn put_back(&mut self, drag: Drag) {
         self.show = drag.show;
         self.edits.clone_from(&drag.before.run_key.edits);
-        self.head = drag.before.head;
-        self.playback.jumps += 1;
+        self.player().skip_to(drag.before.head);
     }
 
     /// The label of a time value: `Length of the pause of Client A`.

@@ -2,24 +2,31 @@
 
 use std::rc::Rc;
 
-use lockscope_cluster::{Act, Moment, Offer, Remark, hand};
+use lockscope_cluster::{Act, Offer, Remark, hand};
 use lockscope_core::run::{Edit, Run, event};
 use lockscope_core::sim::{Event, Micros, ProcId, What};
 use lockscope_narrate::Tone;
+use lockscope_player::{self as player, Refusal, Wait};
 
-use super::model::{DialogKind, Fit};
+use super::model::{DialogKind, Fit, View};
 use super::playhead::Playhead;
 use super::script::variant_index;
-use super::{State, strings};
+use super::{State, own_edits, strings};
 
 impl State {
+    /// Whether the stage takes presses. The dense diagram and a node's perspective are for reading.
+    #[doc(hidden)]
+    pub fn takes_presses(&self) -> bool {
+        let is_for_reading = self.shows_full_picture() || self.selection.perspective.is_some();
+        self.selection.view == View::Cluster || !is_for_reading
+    }
+
     /// Carries out a press at this time. While the run plays, that is later than the playhead.
     pub(super) fn act(&mut self, act: Act, at: Micros) {
         if let Act::Menu(node) = act {
             self.hold_story();
             (self.program, self.dialog) = (node, Some(DialogKind::Fault(None)));
-            self.playback.playing = false;
-            return;
+            return self.player().stop();
         }
         if self.story_does(act) {
             return self.follow_story(act);
@@ -28,30 +35,40 @@ impl State {
             return;
         }
         // A slide may stand between two events of one instant.
-        let moment =
-            if at > self.head.at { Moment::at(&self.show.run, at) } else { self.head.moment() };
-        let was_playing = self.is_moving();
-        let Some((edits, at)) = act.apply(&self.show.run, &self.edits, moment) else {
-            let is_full = self.edits.len() >= lockscope_core::run::MOST_EDITS;
-            let why = if is_full { strings::EDITS_FULL } else { strings::RUN_IS_OVER };
-            self.notices.notice = Some(why);
-            return self.done(why.into());
+        let head = if at > self.head.at { self.show.head_at(at) } else { self.head };
+        // The workbench lists the faults as a plan, which a press only adds to.
+        let own = own_edits(&self.lesson, self.variant);
+        let planned = if self.workbench { &self.edits } else { &own };
+        let pressed = match player::press(act, &self.show.run, head, &self.edits, planned) {
+            Ok(pressed) => pressed,
+            Err(refusal) => return self.refuse(refusal),
         };
+        let is_invited = self.has_story() && self.is_at_slide();
+        let plays = self.is_moving() || player::starts_time(act, self.asked_act(), is_invited);
         self.hold_story();
-        self.edit(self.variant, edits, Some(at), String::new());
+        self.player().reach(head);
+        self.edit(self.variant, pressed.edits, Some(pressed.at), String::new());
         // A run by hand is the learner's own, even if it differs from the story's in one number.
         (self.story.run_id, self.story.fit) = (self.run_key().id(), Fit::Other);
-        // Several switches and cuts may belong to one moment, so they do not start time.
-        let starts_time = !matches!(act, Act::SwitchOff(_) | Act::Cut(..) | Act::Hold(_));
-        let waits = self.waits_for_hand()
-            || self.hand_wait().is_some_and(|wait| Some(wait) == self.head.event);
-        self.playback.playing = (was_playing || starts_time) && !self.at_end() && !waits;
+        let plays = plays && !self.at_end() && !self.is_at_wait();
+        self.player().play_if(plays);
         self.done(self.remark().map(in_words).unwrap_or_default());
+    }
+
+    fn refuse(&mut self, refusal: Refusal) {
+        let why = match refusal {
+            Refusal::Full => strings::EDITS_FULL,
+            Refusal::Over => strings::RUN_IS_OVER,
+        };
+        self.notices.notice = Some(why);
+        self.done(why.into());
     }
 
     /// Whether the story's next step is this very act: its deed, or the end of its own pause.
     fn story_does(&self, act: Act) -> bool {
-        self.is_at_slide() && (act == Act::Deed || self.story_act() == Some(act))
+        self.has_story()
+            && self.is_at_slide()
+            && (act == Act::Deed || self.story_act() == Some(act))
     }
 
     fn is_at_slide(&self) -> bool {
@@ -80,8 +97,8 @@ impl State {
         if self.deed().is_some_and(|deed| deed.goal.is_none()) {
             return self.offer()?.same_as;
         }
-        let next = self.slide_at(self.slide_after(self.story.slide));
-        let until = self.event_of_slide(next).filter(|_| next.variant == self.slide().variant)?;
+        let next = self.slide_at(self.fits().after(self.story.slide));
+        let until = self.fits().event(next).filter(|_| next.variant == self.slide().variant)?;
         let on_the_way = run.record.events.get(happened..=until as usize)?;
         let first = on_the_way.iter().find(|e| event::weight(e) == event::Weight::Decision)?;
         (matches!(first.what, What::Resume)).then_some(Act::Wake(first.node))
@@ -103,29 +120,46 @@ impl State {
             if self.halts().contains(&effect) {
                 return self.go_on(self.story.stride);
             }
-            self.head = self.show.head(Some(effect));
-            self.playback.jumps += 1;
+            let head = self.show.head(Some(effect));
+            self.player().skip_to(head);
         }
     }
 
-    /// Whether time stands because nothing more happens until the learner ends their fault.
+    /// Whether the playhead has reached the event at which time waits for a fault to end.
     fn waits_for_hand(&self) -> bool {
-        self.fault_wait().is_some_and(|wait| Some(wait) <= self.head.event)
+        self.fault_wait().is_some_and(|(event, _)| Some(event) <= self.head.event)
     }
 
-    fn fault_wait(&self) -> Option<u32> {
-        self.is_by_hand().then(|| self.show.cluster().wait()).flatten()
+    fn is_at_wait(&self) -> bool {
+        self.hand_wait().is_some_and(|wait| Some(wait) == self.head.event)
+    }
+
+    fn fault_wait(&self) -> Option<(u32, Wait)> {
+        self.is_by_hand().then(|| self.show.wait()).flatten()
+    }
+
+    /// Whether no further write arrives unless the learner changes something.
+    #[doc(hidden)]
+    pub fn is_at_standstill(&self) -> bool {
+        self.waits_for_hand() && self.fault_wait().is_some_and(|(_, why)| why == Wait::Standstill)
     }
 
     fn second_chance(&self) -> Option<(u32, ProcId)> {
         // In a task, finding the moment is the learner's part.
-        let helps = self.is_by_hand() && self.tasks.level.is_none();
-        helps.then(|| self.cluster()?.second_chance()).flatten()
+        let helps = self.has_story() && self.is_by_hand() && self.tasks.level.is_none();
+        let is_harmless = || self.show.cluster().outcomes().is_empty();
+        (helps && is_harmless()).then(|| player::second_chance(&self.show.run)).flatten()
     }
 
     /// The event at which playing stops for a press.
     pub(super) fn hand_wait(&self) -> Option<u32> {
-        self.fault_wait().or_else(|| Some(self.second_chance()?.0))
+        self.fault_wait().map(|(event, _)| event).or_else(|| Some(self.second_chance()?.0))
+    }
+
+    /// The press that time has stopped for. Once the learner has played on, it asks for none.
+    #[doc(hidden)]
+    pub fn asked_act(&self) -> Option<Act> {
+        self.awaited_act().filter(|_| self.is_at_wait()).map(|(act, _)| act)
     }
 
     /// Whether the run may have a fault that the learner has yet to end.
@@ -141,11 +175,14 @@ impl State {
 
     /// The press that time waits for.
     pub(super) fn awaited_act(&self) -> Option<(Act, String)> {
+        let (run, cluster) = (&self.show.run, self.takes_presses().then(|| self.show.cluster())?);
         if let Some((_, node)) = self.second_chance().filter(|(at, _)| Some(*at) == self.head.event)
         {
-            return Some((Act::Pause(node), strings::pause_client(&self.cluster()?.name(node))));
+            return Some((Act::Pause(node), strings::pause_client(&cluster.name(node))));
         }
-        let (run, cluster) = (&self.show.run, self.cluster().filter(|_| self.waits_for_hand())?);
+        if !self.waits_for_hand() {
+            return None;
+        }
         if let Some(node) = hand::open_pauses(run).first() {
             return Some((Act::Wake(*node), strings::wake(&cluster.name(*node))));
         }
@@ -185,6 +222,12 @@ impl State {
         Some((edits, run?.ok()?))
     }
 
+    /// Whether a switch plays the learner's run again. Beside a diagram in the workbench, they
+    /// compare the two outcomes instead.
+    pub(super) fn replays_fix(&self) -> bool {
+        self.selection.view == View::Cluster || !self.has_story() && !self.workbench
+    }
+
     /// After a switch, plays the learner's run again from just before its last stop ends.
     pub(super) fn replay_with_fix(&mut self, before: &State) {
         let old = before.show.cluster();
@@ -192,8 +235,8 @@ impl State {
         let Some(seen) = seen.map(|outcome| before.show.time(*outcome)) else {
             // Nothing has gone wrong yet, so the run goes on from where it is.
             self.jump(self.show.head_at(before.head.at));
-            self.playback.playing = before.playback.playing && !self.waits_for_hand();
-            return;
+            let plays = before.playback.playing && !self.waits_for_hand();
+            return self.player().play_if(plays);
         };
         let events = &self.show.run.record.events;
         let is_start = |e: &Event<_>| e.at < seen && matches!(e.what, What::Resume);
@@ -204,7 +247,7 @@ impl State {
             None => lead_in.map_or_else(Playhead::default, |at| self.show.head_at(at)),
         };
         self.jump(head);
-        self.playback.playing = true;
+        self.player().play();
     }
 
     /// Why time has stopped, for a screen reader.

@@ -52,8 +52,7 @@ impl State {
             self.button_after_task()
         } else if let Some((act, label)) = self.awaited_act() {
             (label, Action::Hand(act, self.head.at))
-        } else if self.lesson.beats.is_empty() {
-            // A scenario file has a run, but no story.
+        } else if !self.has_story() {
             (strings::PLAY_THIS_RUN.into(), Action::Playback(PlaybackAction::Play))
         } else if !self.shows_slide() && !self.is_travelling() {
             if let Some(race) = self.race_address().filter(|_| self.is_decided()) {
@@ -72,7 +71,7 @@ impl State {
     }
 
     fn story_label(&self) -> String {
-        let next = self.slide_at(self.slide_after(self.story.slide));
+        let next = self.slide_at(self.fits().after(self.story.slide));
         if self.is_travelling() {
             return strings::SKIP_AHEAD.into();
         }
@@ -91,7 +90,7 @@ impl State {
             (_, Content::Part(_))
                 if next.content.deed(&self.lesson).is_none()
                     && next.variant == self.slide().variant
-                    && self.event_of_slide(next) > self.head.event =>
+                    && self.fits().event(next) > self.head.event =>
             {
                 strings::GO_ON.into()
             }

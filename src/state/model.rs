@@ -10,11 +10,12 @@ use lockscope_core::sim::{Micros, ProcId, Table};
 use lockscope_diagram::Frozen;
 use lockscope_lesson::{Class, Design, Lesson, Level, RunOutcome};
 use lockscope_narrate::{Tone, Why};
+pub use lockscope_player::Playback;
 
 use super::announcer::Announcement;
 use super::answer::CommittedAnswer;
 use super::own_file::OwnFile;
-use super::playhead::{Playhead, StepSize};
+use super::playhead::Playhead;
 use super::saved_work::{SavedWork, Snapshot};
 use super::script::Script;
 use super::shown_run::ShownRun;
@@ -78,23 +79,6 @@ pub struct State {
     pub editing: Editing,
     /// How the playhead moves.
     pub playback: Playback,
-}
-
-/// How the playhead moves.
-#[derive(Clone, Debug)]
-pub struct Playback {
-    /// Counts the changes of `head` that did not come from playing.
-    pub jumps: u32,
-    /// The last jump led to another time in another run.
-    pub elsewhere: bool,
-    /// The latest time that the learner has seen in this run. The time line hides the rest.
-    pub seen: Micros,
-    /// Playback is running.
-    pub playing: bool,
-    /// The step size of the playback buttons.
-    pub size: StepSize,
-    /// The playback speed, in quarters of normal speed.
-    pub speed: u32,
 }
 
 /// The box that shows the picture. Lengths are in the picture's pixels.

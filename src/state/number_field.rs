@@ -1,5 +1,6 @@
 //! Changes a number of the run through its field: by typing, by nudging or by dragging.
 
+use lockscope_core::judge::Testimony;
 use lockscope_core::run::{self, EditNumber};
 use lockscope_core::sim::Micros;
 use lockscope_core::systems::Registry;
@@ -9,6 +10,8 @@ use lockscope_narrate::edit_text;
 
 use super::State;
 use super::model::Field;
+use super::playhead::Playhead;
+use super::shown_run::ShownRun;
 use crate::strings;
 
 /// The minimum duration.
@@ -35,6 +38,34 @@ impl Field {
             }
             LiveValue::Count(count) => LiveValue::Count(count.saturating_add(by).max(0)),
         }
+    }
+}
+
+impl ShownRun {
+    /// The end of a pause in this run, and the answer to the first write of its client after that.
+    fn end_of_pause(&self, edit: usize) -> Option<(Micros, Option<u32>)> {
+        let began = (*self.run.edit_events.get(edit)?)?;
+        let (events, pause) = (&self.run.record.events, self.run.record.event(began));
+        let end = pause.at.plus(self.run.compiled.edits[edit].lasts?);
+        let later = events.iter().zip(0..).skip_while(|(event, _)| event.at < end);
+        let mut answers = later.filter(|(event, _)| match event.note() {
+            Some(Testimony::Accept(op, ..) | Testimony::Reject(op, ..)) => {
+                op.section.client == pause.node
+            }
+            _ => false,
+        });
+        Some((end, answers.next().map(|(_, index)| index)))
+    }
+
+    /// The playhead after a field has turned the run `before` into this one. If the learner has
+    /// seen a pause end, it shows what that pause leads to now. Otherwise it keeps its time.
+    fn same_point(&self, before: &ShownRun, head: Playhead, field: &Field) -> Playhead {
+        let outcome = || {
+            let Field::Edit(number) = field else { return None };
+            before.end_of_pause(number.edit).filter(|(end, _)| *end <= head.at)?;
+            self.end_of_pause(number.edit)?.1
+        };
+        outcome().map_or_else(|| self.head_at(head.at), |event| self.head(Some(event)))
     }
 }
 
@@ -123,7 +154,11 @@ impl State {
             return true;
         }
         let Some(edits) = self.edits_with(field, value) else { return false };
+        let (before, head) = (self.show.clone(), self.head);
         self.edit(self.variant, edits, None, String::new());
+        if !self.has_story() && !self.workbench {
+            self.jump(self.show.same_point(&before, head, field));
+        }
         // The field reports the refusal, not the form for edits.
         let accepted = self.editing.wrong.take().is_none();
         if accepted {
@@ -145,7 +180,7 @@ impl State {
             return;
         }
         if self.editing.nudged.as_ref() == Some(&field) {
-            self.editing.past.pop();
+            self.undo_stack().pop();
         }
         self.editing.nudged = Some(field);
     }
@@ -168,7 +203,7 @@ impl State {
         self.editing.typed = None;
         if self.editing.nudged.take().is_some() {
             self.undo();
-            self.editing.future.clear();
+            self.undo_stack().forget_redo();
         }
     }
 

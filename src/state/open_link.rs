@@ -8,14 +8,15 @@ use lockscope_core::sim::{Micros, ProcId};
 use lockscope_core::systems::Registry;
 use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_lesson::{Lesson, Level};
+use lockscope_player::Player;
 
 use super::State;
 use super::announcer::Announcement;
 use super::model::{
-    Answers, DebatePosition, Editing, Notices, Playback, Presenter, Selection, Story, Tasks, Tools,
-    View, Work,
+    Answers, DebatePosition, Editing, Notices, Presenter, Selection, Story, Tasks, Tools, View,
+    Work,
 };
-use super::playhead::{Playhead, StepSize};
+use super::playhead::Playhead;
 use super::sandbox::add_linked_variant;
 use super::saved_work::SavedWork;
 use super::script::Script;
@@ -125,14 +126,7 @@ impl State {
             answers: Answers::none(&lesson),
             tools: Tools { every_message: place.every_message, ..Tools::default() },
             dialog: None,
-            playback: Playback {
-                jumps: 0,
-                elsewhere: false,
-                seen: head.at,
-                playing: false,
-                size: StepSize::Event,
-                speed: 4,
-            },
+            playback: Player::stopped_at(head),
             editing: Editing { wrong, ..Editing::default() },
             work: Work::default(),
             tasks: Tasks {

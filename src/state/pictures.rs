@@ -8,16 +8,7 @@ use lockscope_lesson::{Beat, Detail, PictureKind, anchor};
 
 use super::State;
 use super::model::{Fit, Pace, View};
-use super::playhead::Playhead;
 use super::script::{Content, variant_index};
-
-impl Playhead {
-    /// The same position for the cluster.
-    #[doc(hidden)]
-    pub fn moment(self) -> Moment {
-        Moment { event: self.event, at: self.at }
-    }
-}
 
 /// A run that stands beside the one on screen.
 #[doc(hidden)]

@@ -1,20 +1,26 @@
 //! Playback state: playing, stepping and jumping.
 
 use lockscope_core::run::event;
+use lockscope_player::Player;
 
 use super::State;
 use super::action::PlaybackAction;
 use super::announcer::Announcement;
-use super::model::{Pace, View};
+use super::model::Pace;
 use super::playhead::{Playhead, StepSize};
 use super::script::first_harm;
 use crate::strings;
 
 impl State {
+    /// The way to change the playhead and the playback.
+    pub(crate) fn player(&mut self) -> Player<'_> {
+        Player::of(&mut self.head, &mut self.playback)
+    }
+
     pub(super) fn reduce_playback(&mut self, action: PlaybackAction) {
         match action {
             PlaybackAction::Play => self.play(),
-            PlaybackAction::Pause => self.playback.playing = false,
+            PlaybackAction::Pause => self.player().stop(),
             PlaybackAction::Reached(event) => self.reach(event),
             PlaybackAction::Arrived(event) => self.arrive(event),
             PlaybackAction::Seek(at) => {
@@ -25,9 +31,9 @@ impl State {
             PlaybackAction::Step(size, forward) => self.step(size, forward),
             PlaybackAction::Start => self.jump_and_say(Playhead::default()),
             PlaybackAction::End => self.jump_and_say(self.show.end()),
-            PlaybackAction::Size(size) => self.playback.size = size,
+            PlaybackAction::Size(size) => self.player().set_step_size(size),
             PlaybackAction::Speed(speed) => {
-                self.playback.speed = speed;
+                self.player().set_speed(speed);
                 self.done(strings::at_speed(speed));
             }
         }
@@ -37,18 +43,19 @@ impl State {
         if self.head.event == self.show.last() {
             self.jump(Playhead::default());
         }
-        self.playback.playing = true;
+        self.player().play();
     }
 
     pub(crate) fn reach(&mut self, event: u32) {
         let (before, passed) = (self.head.event, self.head.event.map_or(0, |e| e + 1)..=event);
-        self.head = self.show.head(Some(event));
+        let head = self.show.head(Some(event));
+        self.player().reach(head);
         if self.is_travelling() {
             // The slides tell these events.
             return;
         }
         // Many events can happen between two frames. Announce only the last decision.
-        if self.selection.view == View::Cluster {
+        if self.takes_presses() {
             if let Some(words) = self.remark_since(before) {
                 self.say(Announcement::Passed { kind: "remark", words });
             }
@@ -58,9 +65,8 @@ impl State {
             self.say(Announcement::Passed { kind, words });
         }
         if Some(event) == self.show.last() {
-            self.head = self.show.end();
-            self.playback.playing = false;
-            self.playback.jumps += 1;
+            let end = self.show.end();
+            self.player().jump(end);
             let verdict = self.verdict().unwrap_or_else(|| self.show.headline.clone());
             let words = match self.selection.perspective {
                 // A node never learns the verdict.
@@ -74,7 +80,7 @@ impl State {
     fn arrive(&mut self, event: u32) {
         if let Pace::Travel(target) = self.story.pace {
             self.arrive_at(target);
-        } else if self.playback.playing && self.selection.view == View::Cluster {
+        } else if self.playback.playing && self.takes_presses() {
             self.jump(self.show.head(Some(event)));
             self.done(self.stop_in_words());
         } else if self.playback.playing {
@@ -82,19 +88,16 @@ impl State {
         }
     }
 
-    /// The event at which playing stops: the story's next slide, or else the first harm. The cluster
-    /// also stops at a rejection, and where the run waits for the learner's hand.
+    /// The events at which playing stops: the story's next slide, or else each harm, each
+    /// rejection, and where the run waits for the learner's hand.
     pub fn halts(&self) -> Vec<u32> {
-        let halt = match self.story.pace {
-            Pace::Travel(target) => self.event_of_slide(self.slide_at(target)),
-            Pace::Still | Pace::Read | Pace::Guard => match self.cluster() {
-                Some(cluster) => {
-                    return cluster.outcomes().iter().copied().chain(self.hand_wait()).collect();
-                }
-                None => first_harm(&self.show.run),
-            },
-        };
-        halt.into_iter().collect()
+        match self.story.pace {
+            Pace::Travel(target) => Vec::from_iter(self.fits().event(self.slide_at(target))),
+            _ if self.takes_presses() => {
+                self.show.cluster().outcomes().iter().copied().chain(self.hand_wait()).collect()
+            }
+            _ => Vec::from_iter(first_harm(&self.show.run)),
+        }
     }
 
     fn decides(&self, event: u32) -> bool {
@@ -102,10 +105,8 @@ impl State {
     }
 
     pub(crate) fn jump(&mut self, head: Playhead) {
-        self.head = head;
+        self.player().jump(head);
         self.selection.chosen = None;
-        self.playback.playing = false;
-        self.playback.jumps += 1;
     }
 
     /// Goes to an event and selects it.

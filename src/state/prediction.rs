@@ -61,14 +61,15 @@ impl State {
     /// The question that would come next, if a changed number has made it false.
     pub fn skipped_question(&self) -> Option<Content> {
         let next = self.story.slide + 1;
-        (next < self.story.script.end && self.skips(next)).then(|| self.slide_at(next).content)
+        (next < self.story.script.end && self.fits().skips(next))
+            .then(|| self.slide_at(next).content)
     }
 
     /// The event that has just answered a question.
     pub fn ringed(&self) -> Option<u32> {
         let slide = self.slide();
         let answered = matches!(slide.content, Content::Feedback(_)) && self.shows_slide();
-        self.event_of_slide(slide).filter(|event| answered && Some(*event) <= self.head.event)
+        self.fits().event(slide).filter(|event| answered && Some(*event) <= self.head.event)
     }
 
     /// The learner's guess, by its place in the lesson file.

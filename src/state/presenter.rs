@@ -15,6 +15,6 @@ impl State {
             PresentAction::Leave => self.presenter.present = false,
             PresentAction::Blank(blank) => self.presenter.blank = blank,
         }
-        self.playback.playing = false;
+        self.player().stop();
     }
 }

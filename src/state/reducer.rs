@@ -2,14 +2,11 @@
 
 use std::rc::Rc;
 
-use lockscope_core::sim::Micros;
-
 use super::action::PlaybackAction::{End, GoTo, Play, Start, Step};
 use super::action::{
     DebateAction, DragAction, EditAction, PageAction, PlaybackAction, SelectAction, WorkAction,
 };
 use super::branches::SaveEffect;
-use super::model::View;
 use super::workbench_logic::WORKBENCH_LOGIC;
 use super::{Action, State};
 
@@ -70,7 +67,7 @@ impl State {
     pub fn after_without_workbench(&self, action: Action) -> Option<State> {
         // These need the log's sentences, or the verdict's explanation.
         match action {
-            Action::Playback(Play) if self.selection.view == View::Cluster => {}
+            Action::Playback(Play) if self.takes_presses() => {}
             Action::Playback(Step(..) | GoTo(_) | Start | End | Play) => return None,
             Action::Page(PageAction::Explain) => return None,
             _ => {}
@@ -100,7 +97,7 @@ impl State {
         next.settle(&action);
         take(&mut next, action);
         next.keep_words_true(self, role, from);
-        if is_switch && self.selection.view == View::Cluster && !next.shows_slide() {
+        if is_switch && self.replays_fix() && !(next.has_story() && next.shows_slide()) {
             next.replay_with_fix(self);
         }
         // A new run invalidates the selection and the time seen so far.
@@ -108,10 +105,7 @@ impl State {
         if !same {
             next.reset_selection(self);
         }
-        if next.playback.jumps != self.playback.jumps {
-            next.playback.elsewhere = !same && next.head.at != self.head.at;
-        }
-        next.playback.seen = if same { self.playback.seen } else { Micros::ZERO }.max(next.head.at);
+        next.player().note_seen(self.head, &self.playback, same);
         next.notice_the_goal();
         next.keep_label();
         next.keep_up(self, effect);
@@ -129,7 +123,9 @@ impl State {
         if role == StoryRole::Leads {
             return;
         }
-        if new_run {
+        if !self.has_story() {
+            self.set_slide(self.story.slide);
+        } else if new_run {
             self.fit_words_to_run(before);
         } else if self.head.event > from && self.story.slide == before.story.slide {
             self.fit_words_to_playhead(from);

@@ -22,7 +22,7 @@ impl State {
             }
             SearchAction::ShortestPause => self.find(&ThresholdResult::shortest_pause),
             SearchAction::Compare(against) => {
-                self.playback.playing = false;
+                self.player().stop();
                 self.comparison =
                     against.and_then(|other| Comparison::of(self, &other)).map(Rc::new);
                 self.tell_compared();
@@ -33,7 +33,7 @@ impl State {
 
     /// Runs the threshold search, if the run is short enough to simulate hundreds of times.
     fn find(&mut self, search: &dyn Fn(&State) -> Option<ThresholdResult>) {
-        self.playback.playing = false;
+        self.player().stop();
         let last = EventId(self.show.run.record.events.len().saturating_sub(1) as u32);
         if self.show.run.world_at(last).cost() > MOST_SOUGHT {
             self.notices.notice = Some(strings::TOO_LONG_TO_SEARCH);

@@ -115,7 +115,7 @@ impl State {
         (self.selection.chosen, self.selection.asked) = (None, None);
         match node {
             Some(node) => {
-                self.playback.playing = false;
+                self.player().stop();
                 self.selection.view = View::Diagram;
                 // The list of faults would tell what the node cannot know.
                 self.tools.tab = Tab::Inspect;

@@ -13,6 +13,7 @@ use lockscope_core::systems::{Locks, Registry};
 use lockscope_diagram::{self as diagram, Frozen, Layout, Picture, StoryLayout};
 use lockscope_lesson::{Lesson, Predict, anchor};
 use lockscope_narrate as narrate;
+use lockscope_player::{self as player, Wait};
 
 use super::live_verdict::LiveVerdict;
 use super::moment_cache::Moments;
@@ -65,6 +66,7 @@ pub struct ShownRun {
     pub timeline_end: Micros,
     hash: OnceCell<u64>,
     cluster: Rc<OnceCell<Rc<Cluster>>>,
+    wait: OnceCell<Option<(u32, Wait)>>,
     moments: Moments,
     explained: OnceCell<Rc<narrate::Headline>>,
     live_verdict: RefCell<LiveVerdict>,
@@ -128,6 +130,7 @@ impl ShownRun {
             run,
             hash: OnceCell::new(),
             cluster: Rc::default(),
+            wait: OnceCell::new(),
             moments: Moments::default(),
             explained: OnceCell::new(),
             live_verdict: RefCell::default(),
@@ -143,6 +146,11 @@ impl ShownRun {
     #[doc(hidden)]
     pub fn cluster(&self) -> Rc<Cluster> {
         self.cluster.get_or_init(|| Rc::new(Cluster::of(self.run.clone()))).clone()
+    }
+
+    /// The event at which time waits for the learner's last fault to end.
+    pub(crate) fn wait(&self) -> Option<(u32, Wait)> {
+        *self.wait.get_or_init(|| player::wait(&self.run))
     }
 
     /// The index of the last event.

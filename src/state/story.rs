@@ -112,21 +112,7 @@ impl State {
             (_, Fit::Other) => self.show.variant,
         };
         let slides = self.story.script.slides.iter().filter(|slide| slide.variant == variant);
-        slides.filter_map(|slide| self.event_of_slide(*slide)).map(EventId).collect()
-    }
-
-    /// A slide's event in the run on screen.
-    pub(super) fn event_of_slide(&self, slide: Slide) -> Option<u32> {
-        match slide.content {
-            Content::Part(beat) => self.show.beats[beat].as_ref().ok().copied(),
-            Content::Question(index) => self.show.questions[index].map(|(asked, _)| asked),
-            Content::Feedback(index) => self.show.questions[index].map(|(_, shown)| shown),
-            Content::Opening
-            | Content::Intro
-            | Content::Card(_)
-            | Content::Point(_)
-            | Content::End => None,
-        }
+        slides.filter_map(|slide| self.fits().event(*slide)).map(EventId).collect()
     }
 
     pub(super) fn head_of_slide(&self, slide: Slide) -> Playhead {
@@ -135,20 +121,8 @@ impl State {
             // The run of an unsorted card would give its tray away.
             Content::Card(card) if self.answers.trays[card].is_some() => self.show.end(),
             Content::Point(_) => self.show.head(Some(self.show.decided)),
-            _ => self.show.head(self.event_of_slide(slide)),
+            _ => self.show.head(self.fits().event(slide)),
         }
-    }
-
-    /// The slide after this one. *Go deeper* leads back to the end.
-    pub(super) fn slide_after(&self, index: usize) -> usize {
-        let end = self.story.script.end;
-        (index + 1..end).find(|next| !self.skips(*next)).unwrap_or(end)
-    }
-
-    /// A question states figures of its run, so it is not asked after a live number has changed.
-    pub(super) fn skips(&self, index: usize) -> bool {
-        let slide = self.slide_at(index);
-        slide.content.question().is_some() && self.fit(slide.variant) == Fit::Retimed
     }
 
     pub(super) fn go_on(&mut self, stride: Stride) {
@@ -170,7 +144,7 @@ impl State {
             self.change_variant(variant);
             return self.play_deed(index, &before);
         }
-        let next = self.slide_after(index);
+        let next = self.fits().after(index);
         let variant = self.slide_at(next).variant;
         if !self.can_stay_for(variant) {
             // The words on screen do not describe the next run, so it is not played under them.
@@ -183,21 +157,22 @@ impl State {
     /// Plays the run that a deed has made, from just before it differs from the run `before`.
     pub(super) fn play_deed(&mut self, deed: usize, before: &Run) {
         self.jump(self.show.head(last_shared_moment(before, &self.show.run)));
-        let next = self.slide_after(deed);
-        if deed < self.story.script.end && self.fit(self.slide_at(next).variant) != Fit::Other {
+        let next = self.fits().after(deed);
+        if deed < self.story.script.end && self.fits().of(self.slide_at(next).variant) != Fit::Other
+        {
             return self.travel_to(next);
         }
         // No words describe this run, so it plays under those of the deed.
         self.set_slide(deed);
-        self.playback.playing = true;
+        self.player().play();
     }
 
     fn travel_to(&mut self, target: usize) {
-        if self.event_of_slide(self.slide_at(target)) <= self.head.event {
+        if self.fits().event(self.slide_at(target)) <= self.head.event {
             return self.arrive_at(target);
         }
         self.story.pace = Pace::Travel(target);
-        self.playback.playing = true;
+        self.player().play();
     }
 
     /// Shows a slide of the run on screen. The story waits there.
@@ -215,12 +190,7 @@ impl State {
 
     pub(super) fn set_slide(&mut self, index: usize) {
         self.story.slide = index;
-        let has_sweep = matches!(self.slide().content, Content::Part(beat) if self.lesson.beats[beat].sweep.is_some());
-        self.story.fit = match self.fit(self.slide().variant) {
-            // The chart would hide a run with other numbers.
-            Fit::Retimed if has_sweep => Fit::Other,
-            fit => fit,
-        };
+        self.story.fit = self.fits().of_slide(index);
     }
 
     fn end_guard(&mut self, slide: usize) {
@@ -232,7 +202,7 @@ impl State {
     /// Stops the story, because the learner does something else.
     pub(super) fn hold_story(&mut self) {
         if let Pace::Travel(target) = self.story.pace {
-            self.playback.playing = false;
+            self.player().stop();
             // After a deed, the words on screen belong to another run.
             if self.slide_at(target).variant != self.slide().variant {
                 self.arrive_at(target);
@@ -243,8 +213,7 @@ impl State {
 
     /// Whether *Back* leads anywhere.
     pub fn can_go_back(&self) -> bool {
-        // A scenario has no story to go back to.
-        !self.lesson.beats.is_empty() && (self.story.slide > 0 || !self.shows_slide())
+        self.has_story() && (self.story.slide > 0 || !self.shows_slide())
     }
 
     fn go_back(&mut self) {
@@ -252,7 +221,7 @@ impl State {
         if !self.shows_slide() {
             return self.open_slide(now);
         }
-        let earlier = (0..now).rev().find(|index| !self.skips(*index)).unwrap_or(0);
+        let earlier = self.fits().before(now);
         self.turn_to_slide(earlier.min(self.story.script.end));
     }
 
@@ -264,7 +233,7 @@ impl State {
 
     /// Shows a slide and waits there. Changed live numbers stay if its words hold with them.
     fn turn_to_slide(&mut self, index: usize) {
-        if !self.shows_slide() || self.skips(index) || index > self.story.script.end {
+        if !self.shows_slide() || self.fits().skips(index) || index > self.story.script.end {
             return self.open_slide(index);
         }
         self.change_variant(self.slide_at(index).variant);

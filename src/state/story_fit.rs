@@ -1,15 +1,33 @@
-//! Keeps the words true: decides which slide, if any, describes the run that the learner has made.
+//! Keeps the words true: shows the slide that `slide_fit` finds for the learner's run, if any.
 
-use lockscope_core::run::{Edit, EditArgument, Run};
-use lockscope_lesson::live::{self, LiveValue};
-use lockscope_lesson::{Variant, cells_at_end};
-use lockscope_narrate as narrate;
+use lockscope_lesson::Variant;
+use lockscope_lesson::live::LiveValue;
 
 use super::model::{Fit, Stride};
-use super::script::{Content, variant_index};
-use super::{Destination, State, own_edits};
+use super::script::Content;
+use super::slide_fit::SlideFit;
+use super::{Destination, State};
 
 impl State {
+    /// What decides which slides describe the run on screen.
+    pub(super) fn fits(&self) -> SlideFit<'_> {
+        SlideFit {
+            lesson: &self.lesson,
+            script: &self.story.script,
+            written: &self.written,
+            show: &self.show,
+            variant: self.variant,
+            edits: &self.edits,
+            has_own_seed: self.lesson.scenario.seed == self.own_seed,
+        }
+    }
+
+    /// The start page, a problem and the sandbox have a run, but no story.
+    #[doc(hidden)]
+    pub fn has_story(&self) -> bool {
+        !self.lesson.beats.is_empty()
+    }
+
     /// Whether the words of the slide are on screen. A task or the learner's own run replaces them.
     pub fn shows_slide(&self) -> bool {
         self.tasks.level.is_none()
@@ -36,7 +54,7 @@ impl State {
     /// The lesson's variant that is on screen unchanged.
     pub fn exact_variant(&self) -> Option<&Variant> {
         let mut nearest = [self.variant, self.show.variant].into_iter();
-        self.lesson.variants.get(nearest.find(|index| self.is_exactly(*index))?)
+        self.lesson.variants.get(nearest.find(|index| self.fits().is_exactly(*index))?)
     }
 
     /// The variant on screen, if it is another run that the slide links to.
@@ -46,55 +64,10 @@ impl State {
         self.lesson.beats[beat].blocks.iter().any(|b| b.links_to(&variant.name)).then_some(variant)
     }
 
-    fn has_scene_of(&self, variant: usize) -> bool {
-        let variants = &self.lesson.variants;
-        self.lesson.scenario.seed == self.own_seed
-            && variants[variant].same_scene(&variants[self.variant])
-    }
-
-    fn is_exactly(&self, variant: usize) -> bool {
-        let own = own_edits(&self.lesson, variant);
-        // A switch appends its edit, so the order may differ. Then only the run can tell.
-        let same_run = |written: &Run| {
-            own.len() == self.edits.len()
-                && written.compiled.edits.iter().all(|e| self.show.run.compiled.edits.contains(e))
-                && written.record.events == self.show.run.record.events
-        };
-        self.has_scene_of(variant)
-            && (own == self.edits || self.written[variant].as_deref().is_some_and(same_run))
-    }
-
-    /// How well words about this variant describe the run on screen.
-    pub(super) fn fit(&self, variant: usize) -> Fit {
-        if self.is_exactly(variant) {
-            return Fit::Exact;
-        }
-        let same_outcome = |written: &Run| {
-            let mut parts = self.story.script.slides.iter().filter(|slide| {
-                slide.variant == variant && matches!(slide.content, Content::Part(_))
-            });
-            narrate::result(written).word == self.show.headline.word
-                && cells_at_end(written) == cells_at_end(&self.show.run)
-                && parts.all(|slide| self.event_of_slide(*slide).is_some())
-        };
-        let retimed = !self.changed_numbers(variant).is_empty()
-            && self.written[variant].as_deref().is_some_and(same_outcome);
-        if retimed { Fit::Retimed } else { Fit::Other }
-    }
-
     /// The live numbers that differ from a variant's, with the variant's values. Empty if anything
     /// else differs too.
     pub fn changed_numbers(&self, variant: usize) -> Vec<(&str, LiveValue)> {
-        let (names, run) = (self.lesson.live_names(), &*self.show.run);
-        let comparable = |written: &&Run| {
-            self.has_scene_of(variant)
-                && without_numbers(written, &names) == without_numbers(run, &names)
-        };
-        let Some(written) = self.written[variant].as_deref().filter(comparable) else {
-            return Vec::new();
-        };
-        let values = names.iter().filter_map(|name| Some((*name, live::value(written, name)?)));
-        values.filter(|(name, value)| live::value(run, name) != Some(*value)).collect()
+        self.fits().changed_numbers(variant)
     }
 
     /// Whether the run differs from the slide's in nothing but live numbers.
@@ -111,14 +84,15 @@ impl State {
             || place.time.is_some()
             || place.variant.is_some()
             || place.level.is_some();
-        if !names_a_moment && self.is_exactly(0) {
+        if !names_a_moment && self.fits().is_exactly(0) {
             self.open_first_slide(named.unwrap_or(0));
         } else if let Some(index) = named {
             self.set_slide(index);
             // The sender had seen the run up to the slide, even if the playhead is before it.
             let told = self.head_of_slide(self.slide());
             if self.story.fit != Fit::Other && told.event > self.head.event {
-                (self.playback.seen, self.stage.furthest_event) = (told.at, told.event);
+                self.player().set_seen(told.at);
+                self.stage.furthest_event = told.event;
             }
         } else {
             self.set_slide(0);
@@ -132,18 +106,14 @@ impl State {
         self.open_slide(index);
         // Opening a page is nothing to announce or to undo.
         self.notices.spoken = spoken;
-        self.editing.past.clear();
-        self.playback.seen = self.head.at;
+        self.undo_stack().replace(Default::default());
+        let seen = self.head.at;
+        self.player().set_seen(seen);
     }
 
     /// Goes to the slide below `limit` that the playhead has passed last in this run, if any.
     fn find_slide(&mut self, limit: usize) {
-        let passed = (0..limit).filter(|index| {
-            let slide = self.slide_at(*index);
-            let told = matches!(slide.content, Content::Opening | Content::Part(_));
-            told && slide.event <= self.head.event && self.is_exactly(slide.variant)
-        });
-        if let Some(index) = passed.rev().max_by_key(|index| self.slide_at(*index).event) {
+        if let Some(index) = self.fits().last_passed(self.head, limit) {
             self.set_slide(index);
         }
     }
@@ -155,13 +125,7 @@ impl State {
         if self.tasks.level.is_some() || self.judge_deed(before) {
             return;
         }
-        if self.skips(index) {
-            let answered = matches!(self.slide().content, Content::Feedback(_));
-            let earlier = (0..index).rev().find(|index| !self.skips(*index)).unwrap_or(0);
-            let later = Some(self.slide_after(index))
-                .filter(|later| answered && self.slide_at(*later).variant == self.slide().variant);
-            self.set_slide(later.unwrap_or(earlier));
-        }
+        self.set_slide(self.fits().in_place_of(index));
         let retimed = !self.changed_numbers(self.slide().variant).is_empty();
         if self.story.fit != Fit::Other {
             if !self.workbench {
@@ -171,22 +135,12 @@ impl State {
         } else if retimed {
             self.jump(self.show.end());
             self.done(self.short_verdict().unwrap_or_default());
-        } else if let Some(deed) = self.undone_deed() {
+        } else if let Some(deed) = self.fits().undone_deed(self.story.slide) {
             self.set_slide(deed);
         } else if self.workbench {
             // In the story view the learner keeps their place, and the main button leads back to it.
             self.find_slide(self.story.script.end);
         }
-    }
-
-    /// The slide whose deed the learner has just taken back.
-    fn undone_deed(&self) -> Option<usize> {
-        (0..self.story.slide).rev().find(|index| {
-            let slide = self.slide_at(*index);
-            let leads_to =
-                slide.content.deed(&self.lesson).map(|d| variant_index(&self.lesson, &d.variant));
-            leads_to == Some(self.slide().variant) && self.fit(slide.variant) != Fit::Other
-        })
     }
 
     /// Lets the words follow a playhead that moved forward from `from`. A move back keeps them, so
@@ -201,37 +155,12 @@ impl State {
             }
             return;
         }
-        for index in self.story.slide + 1..self.story.script.end {
-            let slide = self.slide_at(index);
-            let event = self.event_of_slide(slide);
-            if slide.content == Content::Intro || self.skips(index) {
-                continue;
-            }
-            if slide.variant != self.slide().variant || event <= from || event > self.head.event {
-                return;
-            }
-            if slide.content.question().is_some() && !self.workbench {
+        for index in self.fits().passed_since(self.story.slide, from, self.head) {
+            if self.slide_at(index).content.question().is_some() && !self.workbench {
                 self.story.stride = Stride::Slide;
                 return self.arrive_at(index);
             }
             self.story.slide = index;
         }
     }
-}
-
-/// A run's edits without the values of these live numbers.
-fn without_numbers(run: &Run, names: &[&str]) -> Vec<Edit> {
-    let edits = run.compiled.edits.iter().cloned().enumerate();
-    edits
-        .filter_map(|(index, edit)| {
-            if !names.iter().any(|name| live::edit_index(run, name) == Some(index)) {
-                return Some(edit);
-            }
-            edit.setting().is_none().then_some(Edit {
-                lasts: None,
-                argument: EditArgument::None,
-                ..edit
-            })
-        })
-        .collect()
 }

@@ -193,7 +193,8 @@ impl State {
         self.edit(variant, edits, Some(Micros::ZERO), strings::SOLUTION_SHOWN.into());
         self.tasks.shown_solution = true;
         self.jump(Playhead::default());
-        self.playback.playing = !self.workbench;
+        let plays = !self.workbench;
+        self.player().play_if(plays);
     }
 
     /// Whether the run on screen is the solution of the task, and not the learner's own work.

@@ -3,16 +3,19 @@
 use std::rc::Rc;
 
 use lockscope_core::sim::Micros;
+use lockscope_player::UndoStack;
 
 use super::State;
 use super::saved_work::Snapshot;
 use super::shown_run::ShownRun;
 use crate::strings;
 
-/// The maximum depth of the undo stack.
-pub const MOST_UNDO: usize = 50;
-
 impl State {
+    /// The way to change what *Undo* and *Redo* bring back.
+    pub(crate) fn undo_stack(&mut self) -> UndoStack<'_, Snapshot> {
+        UndoStack::of(&mut self.editing.past, &mut self.editing.future)
+    }
+
     /// Captures the current run and position for undo.
     pub(crate) fn snapshot(&self) -> Snapshot {
         Snapshot { level: self.tasks.level, run_key: self.run_key(), head: self.head }
@@ -44,7 +47,7 @@ impl State {
             }
             Err((index, words)) => {
                 let text = edits.get(index).cloned().unwrap_or_default();
-                self.playback.playing = false;
+                self.player().stop();
                 self.editing.wrong = Some((text, words));
             }
         }
@@ -52,27 +55,23 @@ impl State {
 
     /// Pushes a snapshot onto the undo stack and clears the redo stack.
     pub(crate) fn remember(&mut self, before: Snapshot) {
-        self.editing.past.push(before);
-        if self.editing.past.len() > MOST_UNDO {
-            self.editing.past.remove(0);
-        }
-        self.editing.future.clear();
+        self.undo_stack().remember(before);
         self.editing.typed = None;
     }
 
     pub(crate) fn undo(&mut self) {
-        let Some(back) = self.editing.past.pop() else { return };
+        let Some(back) = self.undo_stack().pop() else { return };
         let now = self.snapshot();
         if self.restore(back, strings::UNDONE) {
-            self.editing.future.push(now);
+            self.undo_stack().keep_for_redo(now);
         }
     }
 
     pub(crate) fn redo(&mut self) {
-        let Some(back) = self.editing.future.pop() else { return };
+        let Some(back) = self.undo_stack().reversed().pop() else { return };
         let now = self.snapshot();
         if self.restore(back, strings::REDONE) {
-            self.editing.past.push(now);
+            self.undo_stack().reversed().keep_for_redo(now);
         }
     }
 
@@ -101,7 +100,7 @@ impl State {
             }
             Err((index, words)) => {
                 self.set_seed(now);
-                self.playback.playing = false;
+                self.player().stop();
                 self.editing.wrong = Some((edits.get(index).cloned().unwrap_or_default(), words));
                 false
             }

@@ -15,7 +15,7 @@ const LAYERS: [(&str, &str); 4] = [
     ),
     (
         "src/cluster",
-        "moment tiers traffic waiting_cost hand offer stops tempo fix scene markup remarks cluster topology lib",
+        "moment tiers traffic waiting_cost hand offer tempo fix scene markup remarks cluster topology lib",
     ),
     ("src/web", "browser view lib"),
 ];

@@ -64,12 +64,44 @@ fn seek(state: &State, millis: u64) -> State {
     after(state, Action::Playback(PlaybackAction::Seek(Micros::from_millis(millis))))
 }
 
+fn play_on(state: State) -> State {
+    after(&state, Action::Playback(PlaybackAction::Play))
+}
+
+/// The run at this time, while it plays.
+fn passing(state: &State, millis: u64) -> State {
+    play_on(seek(state, millis))
+}
+
+#[test]
+fn a_press_leaves_time_stopped_where_the_learner_has_stopped_it() {
+    let stopped = seek(&open("redlock", "five"), 200);
+    let paused = press(&stopped, "Pause A");
+    assert!(!paused.playback.playing && !press(&paused, "Pause B").playback.playing);
+    let later = seek(&played(play_on(paused)), 3_000);
+    assert!(!press(&later, "Wake A").playback.playing);
+}
+
+#[test]
+fn a_press_in_the_past_replaces_the_later_ones_and_undo_brings_them_back() {
+    let paused = played(press(&passing(&open("redlock", "five"), 200), "Pause A"));
+    let harmed = played(press(&paused, "Wake A"));
+    let earlier = press(&seek(&harmed, 100), "Pause B");
+    assert_eq!(earlier.edits.len(), 1, "{:?}", earlier.edits);
+    assert_eq!(after(&earlier, Action::Edit(EditAction::Undo)).edits, harmed.edits);
+    // The press that woke A came later, so A is paused again.
+    let meanwhile = press(&seek(&harmed, 5_000), "Pause B");
+    assert_eq!(meanwhile.edits[0], paused.edits[0]);
+}
+
 #[test]
 fn after_a_pause_that_came_too_early_time_waits_for_a_better_one() {
-    let queue = press(&seek(&open("zookeeper-recipe", "queue"), 450), "Pause A");
+    let queue = press(&passing(&open("zookeeper-recipe", "queue"), 450), "Pause A");
     // This client reads at the very instant at which it wakes.
-    let votes = press(&seek(&open("redlock", "five"), 10), "Pause A");
-    for (case, paused) in [seek(&queue, 750), played(queue), seek(&votes, 310)].iter().enumerate() {
+    let votes = press(&passing(&open("redlock", "five"), 10), "Pause A");
+    for (case, paused) in
+        [passing(&queue, 750), played(queue), passing(&votes, 310)].iter().enumerate()
+    {
         let mut state = played(press(paused, "Wake A"));
         for verb in ["Pause", "Wake"] {
             let label = state.main_button().label.to_string();
@@ -86,7 +118,7 @@ fn three_presses_lose_a_deposit_and_get_the_stale_write_rejected() {
         [("zookeeper-recipe", "queue", [700, 1_100, 1_550]), ("redlock", "five", [100, 200, 1_150])]
     {
         for millis in times {
-            let waiting = played(press(&seek(&open(id, part), millis), "Pause A"));
+            let waiting = played(press(&passing(&open(id, part), millis), "Pause A"));
             assert_eq!(waiting.main_button().label, "Wake A", "{id} at {millis}");
             let harmed = played(press(&waiting, "Wake A"));
             assert!(title(&harmed).ends_with(" is gone."), "{id} at {millis}: {}", title(&harmed));
@@ -109,8 +141,10 @@ fn a_pause_that_does_no_harm_is_explained() {
         (300, "A", 40, "Its lock outlasted the pause, so nothing is lost. Try a longer pause."),
         (700, "B", 600, "It had not begun to use the lock, so its pause cost only time."),
     ] {
-        let (paused, _) =
-            play(press(&seek(&open("redlock", "five"), millis), &format!("Pause {who}")), frames);
+        let (paused, _) = play(
+            press(&passing(&open("redlock", "five"), millis), &format!("Pause {who}")),
+            frames,
+        );
         let (woken, _) = play(press(&paused, &format!("Wake {who}")), 2_000);
         assert!(woken.remarks().iter().any(|remark| remark.text == why), "{:#?}", woken.remarks());
         assert!(!woken.show.run.judgement.verdict.harmed() && !woken.shows_slide());

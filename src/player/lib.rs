@@ -1,0 +1,25 @@
+//! The player of every stage: the start page, a lesson, a problem and the sandbox.
+//!
+//! A page supplies only its own stops and words. The released `State` keeps the player's data in
+//! public fields, so [`Player`] and [`UndoStack`] borrow them. Nothing else writes those fields.
+//!
+//! | To change | open |
+//! |---|---|
+//! | what playing, stopping and jumping do | `player.rs` |
+//! | how the playhead moves from frame to frame | `clock.rs` |
+//! | where time stops by itself | `stops.rs` |
+//! | which edits a press leaves, and whether it starts time | `press.rs` |
+
+mod clock;
+mod player;
+mod playhead;
+mod press;
+mod stops;
+mod undo;
+
+pub use clock::{Clock, Course, Pace, time_at, y_at};
+pub use player::{Playback, Player};
+pub use playhead::{Playhead, StepSize};
+pub use press::{Pressed, Refusal, press, starts_time};
+pub use stops::{Wait, second_chance, wait};
+pub use undo::{MOST_UNDO, UndoStack};

@@ -1,0 +1,102 @@
+//! Finds where time waits for the learner. It also stops at each of the cluster's outcomes.
+
+use lockscope_cluster::{Moment, hand};
+use lockscope_core::judge::{Ask, Grant, IntervalKind, Testimony};
+use lockscope_core::run::{Edit, Run};
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, What};
+
+/// After the last write of a run, time goes on this long at most. That covers an expiry and what
+/// follows from it. Retries would go on for ever.
+const AFTERMATH: Micros = Micros::from_secs(30);
+
+/// Why time waits during a fault.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Wait {
+    /// Another client has written while the learner keeps a holder paused or a message back.
+    Overtaken,
+    /// No further write arrives unless the learner changes something.
+    Standstill,
+}
+
+/// The event at which time waits after the learner's last fault, if it does.
+pub fn wait(run: &Run) -> Option<(u32, Wait)> {
+    let event = |at| Moment::at(run, at).event;
+    match overtaken(run) {
+        Some(at) => Some((event(at)?, Wait::Overtaken)),
+        None => Some((event(standstill(run)?)?, Wait::Standstill)),
+    }
+}
+
+/// The time by which a stop still leaves room to see what the next press does.
+fn latest_stop(run: &Run, since: Micros) -> Micros {
+    let until = run.compiled.plan.until;
+    Micros(until.0 - until.since(since).0 / 3)
+}
+
+/// The first write of a later holder.
+fn overtaken(run: &Run) -> Option<Micros> {
+    let began = hand::open_edits(run).filter_map(|index| run.edit_events[index]);
+    let latest = began.filter(|id| may_turn_stale(run, *id)).max()?;
+    let (limit, paused) = (latest_stop(run, run.record.event(latest).at), hand::open_pauses(run));
+    let later = run.record.events[latest.0 as usize..].iter().take_while(|e| e.at <= limit);
+    let mut writes = later.filter(|event| match event.note() {
+        Some(Testimony::Accept(op, ..)) => {
+            let is_later = op.grant.is_none_or(|grant| grant > Grant(latest));
+            is_later && !paused.contains(&op.section.client)
+        }
+        _ => false,
+    });
+    writes.next().map(|write| write.at)
+}
+
+/// Whether a fault holds back a message, or a client that is using a lock or the data.
+fn may_turn_stale(run: &Run, fault: EventId) -> bool {
+    let event = run.record.event(fault);
+    let mut intervals = run.judgement.intervals.iter();
+    let believes = intervals.any(|belief| {
+        let lasts = belief.began < fault && belief.ended.is_none_or(|end| fault < end);
+        (belief.kind, belief.client) == (IntervalKind::Belief, event.node) && lasts
+    });
+    believes || event.message().is_some() || run.judgement.metrics.attempts == 0
+}
+
+/// The last news of a run whose writes have stopped for good.
+fn standstill(run: &Run) -> Option<Micros> {
+    let lasts_for_ever = |edit: &Edit| edit.lasts.is_none() && edit.fault.is_fault;
+    let has_fault = hand::open_edits(run).next().is_some()
+        || !run.cut_off.is_empty() && run.compiled.edits.iter().any(lasts_for_ever);
+    let pressed = run.edit_events.iter().flatten().max().filter(|_| has_fault)?;
+    let later = &run.record.events[pressed.0 as usize..];
+    let written = later.iter().rposition(|e| matches!(e.note(), Some(Testimony::Accept(..))));
+    let (quiet, limit) = (&later[written.unwrap_or(0)..], latest_stop(run, later[0].at));
+    let end = quiet[0].at.plus(AFTERMATH).min(limit);
+    let mut near = quiet.iter().take_while(|event| event.at <= end).peekable();
+    let first = *near.peek()?;
+    Some(near.filter(|event| is_news(event)).last().unwrap_or(first).at)
+}
+
+fn is_news(event: &Event<Testimony>) -> bool {
+    use Testimony::{Free, Grant, Lapse, Learn, Queue, Told, Watched};
+    match event.note() {
+        Some(Testimony::Ask { ask, first, .. }) => *first && *ask != Ask::Renew,
+        Some(Grant { .. } | Free(..) | Queue(..) | Watched { .. }) => true,
+        Some(Lapse { .. } | Told(..) | Learn(_)) => true,
+        _ => matches!(event.what, What::End(0)),
+    }
+}
+
+/// After a pause that has ended, the next read that another client's write follows. A pause there
+/// loses that write. Returns the event and the reader.
+pub fn second_chance(run: &Run) -> Option<(u32, ProcId)> {
+    let last = run.compiled.edits.last()?;
+    if !last.is_stop() || last.at().is_none() || hand::open_edits(run).next().is_some() {
+        return None;
+    }
+    let events = &run.record.events;
+    let ahead = &events[events.iter().rposition(|event| matches!(event.what, What::Resume))?..];
+    let read = ahead.iter().position(|event| matches!(event.note(), Some(Testimony::Read(_))))?;
+    let Event { at, node, .. } = ahead[read];
+    let is_others =
+        |event: &Event<_>| event.node != node && matches!(event.note(), Some(Testimony::Write(..)));
+    ahead[read..].iter().any(is_others).then_some((Moment::at(run, at).event?, node))
+}
