@@ -75,7 +75,7 @@ fn passing(state: &State, millis: u64) -> State {
 
 #[test]
 fn a_press_leaves_time_stopped_where_the_learner_has_stopped_it() {
-    let stopped = seek(&open("redlock", "five"), 200);
+    let stopped = seek(&open("redlock", "five"), 350);
     let paused = press(&stopped, "Pause A");
     assert!(!paused.playback.playing && !press(&paused, "Pause B").playback.playing);
     let later = seek(&played(play_on(paused)), 3_000);
