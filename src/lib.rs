@@ -24,7 +24,7 @@ pub mod conformance {
     };
 }
 
-/// Space-time diagrams and charts.
+/// Sequence diagrams and charts.
 pub mod diagram {
     pub use lockscope_cluster::{Spot, Topology, topology};
     pub use lockscope_diagram::{

@@ -8,6 +8,7 @@ import { fetchChunk, fetchFile, loadWorkbenchStyle, startProgram } from "./loade
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
 import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, listed, noteOwner, urlOf } from "./site.js";
+import { followStageButtons } from "./stage.js";
 import { canStore, currentStudent, followStudent, removeStudent, siteStorage, students, switchStudent } from "./storage.js";
 
 const LAST_LESSON_KEY = "lockscope.last-lesson";
@@ -77,7 +78,7 @@ function follow() {
   const chunks = listed(built.chunks);
   if (!lesson) {
     showStaticPart();
-    if (built.playground) startProgram([built.playground, ...chunks]);
+    if (built.playground) startProgram([built.playground, ...chunks], listed(built.story));
   } else if (lesson.id === built.lesson && !lesson.isOwnFile) {
     // The static part stays until the program has opened the lesson.
     startProgram([lessonFile(lesson.id), ...chunks], listed(built.story));
@@ -124,7 +125,8 @@ function rememberLesson() {
 globalThis.lockscope = {
   route: programRoute,
   fetchLesson: (stem) => fetchFile(lessonFile(stem)),
-  fetchPlayground: () => fetchFile(built.playground),
+  fetchPlayground: (edition) => fetchFile(edition ? `playground.${edition}.json` : built.playground),
+  savePicture: async (name) => (await import("./picture.js")).savePicture(name),
   urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle,
   siteStorage, canStore, currentStudent, students, switchStudent, removeStudent,
   author: () => history.state?.by,
@@ -134,6 +136,7 @@ globalThis.lockscope = {
 
 applyTheme();
 keepStillInFrame();
+followStageButtons();
 // The homework page reads the storage anew, and its table of grades must outlast a switch.
 followStudent({ reloads: built.kind !== "homework" });
 follow();

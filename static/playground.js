@@ -38,15 +38,17 @@ function giveWay(_, observer) {
   const live = host.querySelector(".play:not([data-still])");
   if (!live) return;
   observer.disconnect();
-  const focused = all("button").indexOf(document.activeElement);
+  const { stop, press, tab } = still.contains(document.activeElement) ? document.activeElement.dataset : {};
+  const same = (stop && `[data-stop="${stop}"]`) ?? (tab && `[data-tab="${tab}"]`) ?? `[data-press="${press}"]`;
   still.remove();
-  live.querySelectorAll("button")[focused]?.focus({ preventScroll: true });
+  live.querySelector(same)?.focus({ preventScroll: true });
   // A stalled download has arrived after all.
   document.documentElement.classList.remove("without-program");
 }
 
 function reportSight(entries) {
-  host.toggleAttribute("data-unseen", entries.at(-1).intersectionRatio < IN_SIGHT);
+  const isAlone = document.documentElement.classList.contains("stage-alone");
+  host.toggleAttribute("data-unseen", entries.at(-1).intersectionRatio < IN_SIGHT && !isAlone);
   host.dispatchEvent(new Event("sight"));
 }
 

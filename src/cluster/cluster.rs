@@ -9,11 +9,13 @@ use lockscope_core::sim::{Discard, EventId, ProcId, What, World};
 use lockscope_core::systems::Locks;
 use lockscope_diagram::{Element, Ledger};
 
+use crate::caption::{Caption, caption};
+use crate::hand::Act;
 use crate::markup::{self, Options};
 use crate::moment::Moment;
 use crate::offer::Offer;
 use crate::remarks::{self, Remark};
-use crate::scene::{Reading, Scene};
+use crate::scene::{Belief, Reading, Scene};
 use crate::tempo::Tempo;
 use crate::tiers::Tiers;
 use crate::traffic::{self, Traffic};
@@ -85,8 +87,16 @@ impl Cluster {
 
     /// The picture of a moment: an HTML element that fills its parent.
     pub fn picture(&self, moment: Moment, options: &Options) -> Element {
-        let speed = options.is_moving.then(|| self.tempo().fast_forward(moment.at)).flatten();
-        markup::cluster(&self.run, &self.tiers, &self.scene(moment), (moment.at, speed), options)
+        markup::cluster(&self.run, &self.tiers, &self.scene(moment), moment.at, options)
+    }
+
+    /// What the main button of a client does at a moment, and its verb. `None` once it has ended.
+    pub fn main_press(&self, moment: Moment, node: ProcId) -> Option<(Act, &'static str)> {
+        let scene = self.scene(moment);
+        let client =
+            scene.clients.iter().find(|own| own.node == node && own.belief != Belief::Done)?;
+        let press = markup::press(&self.run, node, &client.condition);
+        Some((press.act, press.verb))
     }
 
     /// The button for a deed that adds these edits. `on` is the id of the node that it stands on.
@@ -154,9 +164,14 @@ impl Cluster {
         self.remarks.get_or_init(|| remarks::tell(&self.run, &self.tiers, &self.ledger))
     }
 
-    /// The latest remark at a moment.
-    pub fn remark(&self, moment: Moment) -> Option<&Remark> {
-        self.remarks().iter().rfind(|remark| Some(remark.event) <= moment.event)
+    /// What has just happened, and how things stand at a moment.
+    pub fn caption(&self, moment: Moment) -> Caption {
+        caption(&self.run, &self.scene(moment), moment, self.remarks())
+    }
+
+    /// Words in which each client's letter has its hue.
+    pub fn with_hues(&self, words: &str) -> Vec<Element> {
+        markup::with_hues(&self.run, words)
     }
 
     /// The events of harm and of rejected stale writes, in order.

@@ -1,14 +1,17 @@
-//! The learner's hand: turns a press on the cluster into ordinary edits.
+//! The learner's hand: turns a press on the stage into ordinary edits.
 //!
 //! A pause has no length until the learner ends it. Meanwhile its edit lasts exactly as long as the
 //! whole run may. Such an edit is *open*. A message that the learner holds back works the same way.
 
-use lockscope_core::run::{Edit, EditTarget, MOST_EDITS, Run};
-use lockscope_core::sim::{Micros, MsgId, ProcId};
+use lockscope_core::run::{Edit, EditTarget, MOST_EDITS, NodeKind, Run};
+use lockscope_core::sim::{Micros, MsgId, ProcId, What};
 
 use crate::moment::Moment;
-use crate::tiers::group;
+use crate::tiers::{group, peers};
 use crate::traffic::usual_travel;
+
+/// How far a clock jumps where the lock has no TTL.
+const USUAL_JUMP: Micros = Micros::from_secs(10);
 
 /// What a press asks for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -17,41 +20,74 @@ pub enum Act {
     Pause(ProcId),
     /// Ends every pause of a node.
     Wake(ProcId),
-    /// Cuts a server's power.
-    SwitchOff(ProcId),
+    /// Kills a client, or cuts a server's power.
+    Crash(ProcId),
     /// Restarts a node that is down.
-    SwitchOn(ProcId),
+    Restart(ProcId),
+    /// Crashes a running node, and restarts it in the same instant.
+    Reboot(ProcId),
     /// Cuts the wire between two places.
     Cut(ProcId, ProcId),
-    /// Mends that wire.
-    Mend(ProcId, ProcId),
+    /// Heals that wire.
+    Heal(ProcId, ProcId),
+    /// Cuts all links of a node.
+    Isolate(ProcId),
+    /// Heals all links of a node.
+    Rejoin(ProcId),
+    /// Sets a node's wall clock forward by [`clock_jump`].
+    JumpClock(ProcId),
     /// Holds a message back until it is delivered or lost.
     Hold(MsgId),
     /// Lets a held message go on.
     Deliver(MsgId),
     /// Loses a message.
     Lose(MsgId),
-    /// Opens the menu with a node's rarer faults. It changes no edit by itself.
+    /// Opens or closes a node's menu. It changes no edit.
     Menu(ProcId),
+    /// Opens the form with a node's rarer faults. It changes no edit by itself.
+    MoreFaults(ProcId),
     /// Does the deed that the lesson offers. It changes no edit by itself.
     Deed,
 }
 
+/// The acts on one node, with their words in `data-act`.
+type OnNode = (&'static str, fn(ProcId) -> Act);
+const ON_NODE: [OnNode; 10] = [
+    ("pause", Act::Pause),
+    ("wake", Act::Wake),
+    ("crash", Act::Crash),
+    ("restart", Act::Restart),
+    ("reboot", Act::Reboot),
+    ("isolate", Act::Isolate),
+    ("rejoin", Act::Rejoin),
+    ("clock", Act::JumpClock),
+    ("menu", Act::Menu),
+    ("more", Act::MoreFaults),
+];
+
 impl Act {
     /// The value of the attribute `data-act`.
-    pub(crate) fn text(self) -> String {
+    pub fn text(self) -> String {
         let (word, one, other) = match self {
-            Act::Pause(node) => ("pause", node.0.into(), 0),
-            Act::Wake(node) => ("wake", node.0.into(), 0),
-            Act::SwitchOff(node) => ("off", node.0.into(), 0),
-            Act::SwitchOn(node) => ("on", node.0.into(), 0),
-            Act::Menu(node) => ("menu", node.0.into(), 0),
             Act::Deed => ("deed", 0, 0),
             Act::Cut(one, other) => ("cut", one.0.into(), other.0),
-            Act::Mend(one, other) => ("mend", one.0.into(), other.0),
+            Act::Heal(one, other) => ("heal", one.0.into(), other.0),
             Act::Hold(message) => ("hold", message.0, 0),
             Act::Deliver(message) => ("deliver", message.0, 0),
             Act::Lose(message) => ("lose", message.0, 0),
+            Act::Pause(node)
+            | Act::Wake(node)
+            | Act::Crash(node)
+            | Act::Restart(node)
+            | Act::Reboot(node)
+            | Act::Isolate(node)
+            | Act::Rejoin(node)
+            | Act::JumpClock(node)
+            | Act::Menu(node)
+            | Act::MoreFaults(node) => {
+                let known = ON_NODE.iter().find(|(_, act)| act(node) == self);
+                (known.map_or("", |(word, _)| word), node.0.into(), 0)
+            }
         };
         format!("{word} {one} {other}")
     }
@@ -63,18 +99,13 @@ impl Act {
         let [one, other] = [words.next()?, words.next()?].map(|number| number.parse::<u32>().ok());
         let (message, node, other) = (MsgId(one?), ProcId(one? as u16), ProcId(other? as u16));
         Some(match word {
-            "pause" => Act::Pause(node),
-            "wake" => Act::Wake(node),
-            "off" => Act::SwitchOff(node),
-            "on" => Act::SwitchOn(node),
-            "menu" => Act::Menu(node),
             "deed" => Act::Deed,
             "cut" => Act::Cut(node, other),
-            "mend" => Act::Mend(node, other),
+            "heal" => Act::Heal(node, other),
             "hold" => Act::Hold(message),
             "deliver" => Act::Deliver(message),
             "lose" => Act::Lose(message),
-            _ => return None,
+            _ => ON_NODE.iter().find(|(known, _)| *known == word)?.1(node),
         })
     }
 
@@ -86,21 +117,20 @@ impl Act {
         edits: &[String],
         moment: Moment,
     ) -> Option<(Vec<String>, Micros)> {
-        let (mut at, open) = (just_after(run, moment), run.compiled.plan.until);
-        let id = |node: ProcId| Some(&run.names().nodes.get(usize::from(node.0))?.id);
-        let message =
-            |id: MsgId| Some(run.names().message(run.record.messages.get(id.0 as usize)?));
+        // Faults of one stopped instant share its time. A pause must last for a while, though.
+        let joins = run.compiled.edits.last().and_then(Edit::at) == Some(moment.at)
+            && !matches!(self, Act::Wake(_) | Act::Deliver(_));
+        let mut at = if joins { moment.at } else { just_after(run, moment) };
         let is_delay_of = |edit: &Edit, id| {
-            edit.fault.word == "delay" && Some(edit.target.to_string()) == message(id)
+            edit.fault.word == "delay" && Some(edit.target.to_string()) == message_name(run, id)
         };
         let mut changed = edits.to_vec();
-        let added = match self {
-            Act::Pause(node) => format!("at {at} pause {} for {open}", id(node)?),
-            Act::SwitchOff(node) => format!("at {at} power-off {}", id(node)?),
-            Act::SwitchOn(node) => format!("at {at} restart {}", id(node)?),
-            Act::Cut(one, other) => format!("at {at} cut {}", links(run, one, other)?),
-            Act::Mend(one, other) => format!("at {at} heal {}", links(run, one, other)?),
-            Act::Hold(held) => format!("delay {} by {open}", message(held)?),
+        match self {
+            Act::Wake(node) => {
+                let id = node_id(run, node)?;
+                end(run, &mut changed, at, &|_, edit| edit.is_stop() && edit.target.node() == id);
+            }
+            Act::Deliver(held) => end(run, &mut changed, at, &|_, edit| is_delay_of(edit, held)),
             Act::Lose(lost) => {
                 let mut parsed = run.compiled.edits.iter();
                 changed.retain(|_| !parsed.next().is_some_and(|edit| is_delay_of(edit, lost)));
@@ -109,33 +139,66 @@ impl Act {
                 if info.delivered.is_some_and(|event| moment.has_seen(event)) {
                     at = run.record.event(info.sent).at;
                 }
-                format!("drop {}", message(lost)?)
+                changed.push(self.edit(run, at)?);
             }
-            Act::Wake(node) => {
-                let id = id(node)?;
-                end(run, &mut changed, at, &|_, edit| edit.is_stop() && edit.target.node() == id);
-                String::new()
+            Act::Reboot(node) => {
+                changed.extend([Act::Crash(node).edit(run, at)?, Act::Restart(node).edit(run, at)?])
             }
-            Act::Deliver(held) => {
-                end(run, &mut changed, at, &|_, edit| is_delay_of(edit, held));
-                String::new()
-            }
-            Act::Menu(_) | Act::Deed => return None,
-        };
-        changed.extend((!added.is_empty()).then_some(added));
-        (changed != edits && changed.len() <= MOST_EDITS && at < open).then_some((changed, at))
+            _ => changed.push(self.edit(run, at)?),
+        }
+        let fits = changed.len() <= MOST_EDITS && at < run.compiled.plan.until;
+        (changed != edits && fits).then_some((changed, at))
+    }
+
+    /// The one edit that this act adds.
+    fn edit(self, run: &Run, at: Micros) -> Option<String> {
+        let (id, open) = (|node| node_id(run, node), run.compiled.plan.until);
+        let is_client = |node| run.names().of_kind(NodeKind::Client).any(|own| own == node);
+        let apart = |node| links(run, &[node], &Vec::from_iter(peers(run, node)));
+        let wire = |one, other| links(run, &place(run, one), &place(run, other));
+        Some(match self {
+            Act::Pause(node) => format!("at {at} pause {} for {open}", id(node)?),
+            Act::Crash(node) if is_client(node) => format!("at {at} kill {}", id(node)?),
+            Act::Crash(node) => format!("at {at} power-off {}", id(node)?),
+            Act::Restart(node) => format!("at {at} restart {}", id(node)?),
+            Act::Cut(one, other) => format!("at {at} cut {}", wire(one, other)?),
+            Act::Heal(one, other) => format!("at {at} heal {}", wire(one, other)?),
+            Act::Isolate(node) => format!("at {at} cut {}", apart(node)?),
+            Act::Rejoin(node) => format!("at {at} heal {}", apart(node)?),
+            Act::JumpClock(node) => format!("at {at} clock {} +{}", id(node)?, clock_jump(run)),
+            Act::Hold(held) => format!("delay {} by {open}", message_name(run, held)?),
+            Act::Lose(lost) => format!("drop {}", message_name(run, lost)?),
+            Act::Wake(_) | Act::Deliver(_) | Act::Reboot(_) => return None,
+            Act::Menu(_) | Act::MoreFaults(_) | Act::Deed => return None,
+        })
     }
 }
 
-/// The links between two places, as an edit names them.
-fn links(run: &Run, one: ProcId, other: ProcId) -> Option<String> {
-    let group = group(run);
-    let side = |place: ProcId| {
-        let nodes = if group.contains(&place) { &group[..] } else { &[place] };
-        let id = |node: &ProcId| Some(run.names().nodes.get(usize::from(node.0))?.id.as_str());
-        nodes.iter().map(id).collect::<Option<Vec<_>>>()
-    };
-    Some(match (&side(one)?[..], &side(other)?[..]) {
+/// How far a press sets a clock forward: by the TTL, so that what the node has just granted expires.
+pub fn clock_jump(run: &Run) -> Micros {
+    let settings = &run.compiled.settings;
+    let ttl = settings.ttl_key().map(|key| settings.span(key));
+    ttl.filter(|ttl| *ttl > Micros::ZERO).unwrap_or(USUAL_JUMP)
+}
+
+fn node_id(run: &Run, node: ProcId) -> Option<&str> {
+    Some(&run.names().nodes.get(usize::from(node.0))?.id)
+}
+
+fn message_name(run: &Run, id: MsgId) -> Option<String> {
+    Some(run.names().message(run.record.messages.get(id.0 as usize)?))
+}
+
+/// The nodes at one end of a wire.
+fn place(run: &Run, node: ProcId) -> Vec<ProcId> {
+    Some(group(run)).filter(|group| group.contains(&node)).unwrap_or(vec![node])
+}
+
+/// The links between two sets of nodes, as an edit names them.
+fn links(run: &Run, one: &[ProcId], other: &[ProcId]) -> Option<String> {
+    let ids =
+        |nodes: &[ProcId]| Option::<Vec<_>>::from_iter(nodes.iter().map(|n| node_id(run, *n)));
+    Some(match (&ids(one)?[..], &ids(other)?[..]) {
         ([one], [other]) => format!("{one} {other}"),
         (one, other) => format!("{{{}}}|{{{}}}", one.join(" "), other.join(" ")),
     })
@@ -174,10 +237,21 @@ pub fn can_be_open(edit: &Edit) -> bool {
     ["pause", "delay"].contains(&edit.fault.word)
 }
 
-/// The indices of the open edits.
+/// The indices of the open edits. A crash ends its node's pause.
 pub fn open_edits(run: &Run) -> impl Iterator<Item = usize> {
     let (edits, open) = (&run.compiled.edits, Some(run.compiled.plan.until));
-    (0..edits.len()).filter(move |i| edits[*i].lasts == open && can_be_open(&edits[*i]))
+    let has_crashed = move |index: usize| {
+        let Some(began) = run.edit_events[index].filter(|_| edits[index].is_stop()) else {
+            return false;
+        };
+        let later = run.edit_events.iter().flatten().filter(|own| **own > began);
+        let mut later = later.map(|own| run.record.event(*own));
+        later.any(|own| {
+            own.node == run.record.event(began).node && matches!(own.what, What::Crash(_))
+        })
+    };
+    (0..edits.len())
+        .filter(move |i| edits[*i].lasts == open && can_be_open(&edits[*i]) && !has_crashed(*i))
 }
 
 /// The clients that wait for the learner to wake them, now or later in the run.

@@ -11,14 +11,17 @@
 //! | what a press does | `hand.rs` |
 //! | where a lesson's deed gets its button | `offer.rs` |
 //! | how fast time passes | `tempo.rs` |
-//! | how a run is told | `remarks/` |
+//! | how an event is told | `remarks/` |
+//! | which words stand under the picture | `caption.rs` |
 
+mod caption;
 mod cluster;
 pub mod fix;
 pub mod hand;
 mod markup;
 mod moment;
 mod offer;
+mod program;
 mod remarks;
 pub mod scene;
 mod tempo;
@@ -27,9 +30,10 @@ mod topology;
 mod traffic;
 mod waiting_cost;
 
+pub use caption::Caption;
 pub use cluster::Cluster;
 pub use hand::Act;
-pub use markup::Options;
+pub use markup::{Controls, Options};
 pub use moment::Moment;
 pub use offer::{Offer, Thing};
 pub use remarks::Remark;

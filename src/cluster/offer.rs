@@ -45,7 +45,7 @@ impl Offer {
         let same_as = match (word, on) {
             (Some("pause"), Thing::Node(node)) if is_client(node) => Some(Act::Pause(node)),
             (Some("power-off" | "kill"), Thing::Node(node)) if !is_client(node) => {
-                Some(Act::SwitchOff(node))
+                Some(Act::Crash(node))
             }
             (Some("cut"), Thing::Wire(upper, lower)) => Some(Act::Cut(upper, lower)),
             _ => None,

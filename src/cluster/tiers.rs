@@ -2,11 +2,11 @@
 
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Names, NodeKind, Run};
-use lockscope_core::sim::{EventId, ProcId, Set};
-use lockscope_core::systems::{Fact, is_unordered};
+use lockscope_core::sim::{EventId, Instr, ProcId, Set};
+use lockscope_core::systems::{Condition, Fact, Op, is_unordered};
+use lockscope_diagram::is_crowd;
 
-/// More clients than this are a crowd, and get a dot each.
-const MOST_CARDS: usize = 5;
+use crate::program;
 
 /// The instructions that need a lock service, and those that need the data.
 pub(crate) const LOCK_WORDS: [&str; 5] = ["acquire", "enter", "list", "watch", "await"];
@@ -22,7 +22,10 @@ pub(crate) struct Tiers {
     pub group: Vec<ProcId>,
     /// The wires, each from a place to one in the tier below.
     pub wires: Set<(ProcId, ProcId)>,
+    /// The clients are too many for a card each, and get a dot.
     pub is_crowd: bool,
+    /// If the clients are threads with a mutex: the number of machines. Each has one lock.
+    pub machines: usize,
     /// The clients take numbers, so the lock service shows a queue in place of a key.
     pub has_queue: bool,
     /// A program makes a write depend on the version that it has read.
@@ -53,18 +56,18 @@ impl Tiers {
         {
             services.clear();
         }
-        let (is_crowd, index) = (clients.len() > MOST_CARDS, usize::from(!services.is_empty()));
+        let (is_crowd, index) = (is_crowd(run), usize::from(!services.is_empty()));
         let mut rows = vec![services, clients, gateways, data];
         rows.retain(|row| !row.is_empty());
         let has_queue = has_queue(run);
-        let mut lines = names.programs.iter().flatten().flatten();
-        let names_versions = lines.any(|line| line.ends_with(" where version"));
+        let names_versions = program::conditions(run).any(|own| *own == Condition::Version);
         let mut tiers = Tiers {
             rows,
             clients: index,
             group,
             wires: Set::new(),
             is_crowd,
+            machines: machines(run),
             has_queue,
             names_versions,
         };
@@ -80,11 +83,14 @@ impl Tiers {
         }
         // A wire that a fault leaves unused shows what was never sent.
         let names = run.names();
-        for (client, tasks) in (0..).map(ProcId).zip(&names.programs) {
-            let lines = tasks.iter().flatten().filter(|line| DATA_WORDS.contains(&verb(line)));
-            for cell in lines.filter_map(|line| line.split_whitespace().nth(1)) {
-                let home = names.cells.iter().position(|name| name == cell).map(|i| names.homes[i]);
-                if let Some(wire) = home.and_then(|home| self.wire(client, home)) {
+        for client in names.of_kind(NodeKind::Client) {
+            for line in program::lines(run, client) {
+                let Instr::Call(Op::Read { cell, .. } | Op::Write { cell, .. }) = &line.instr
+                else {
+                    continue;
+                };
+                let home = names.homes.get(usize::from(cell.0));
+                if let Some(wire) = home.and_then(|home| self.wire(client, *home)) {
                     self.wires.insert(wire);
                 }
             }
@@ -166,6 +172,18 @@ pub(crate) fn group(run: &Run) -> Vec<ProcId> {
     if names.deployment.is_consensus() && servers.len() > 1 { servers } else { Vec::new() }
 }
 
+/// The nodes that a node talks to. A partition cuts only these links, so that the picture names no
+/// link that it does not draw.
+pub(crate) fn peers(run: &Run, node: ProcId) -> impl Iterator<Item = ProcId> {
+    let is_client = |node| run.names().node(node).kind == NodeKind::Client;
+    let all = (0..run.names().nodes.len() as u16).map(ProcId).filter(move |other| *other != node);
+    all.filter(move |other| {
+        let mut ends = run.record.messages.iter().map(|message| [message.from, message.to]);
+        is_client(node) != is_client(*other)
+            || ends.any(|own| own.contains(&node) && own.contains(other))
+    })
+}
+
 /// Whether the first holder has an entry in a queue, or the clients take numbers on their own.
 fn has_queue(run: &Run) -> bool {
     let is_grant = |note: Option<&Testimony>| matches!(note, Some(Testimony::Grant { .. }));
@@ -176,9 +194,22 @@ fn has_queue(run: &Run) -> bool {
     facts.iter().any(|fact| matches!(fact, Fact::Seat { .. }))
 }
 
-/// The first word of a program's line.
-pub(crate) fn verb(line: &str) -> &str {
-    line.split_whitespace().next().unwrap_or_default()
+/// A lesson draws machines by naming its lock service a mutex and its clients threads. Either all
+/// threads share one machine, or each has its own.
+fn machines(run: &Run) -> usize {
+    let names = run.names();
+    let is_named = |kind, word| {
+        let mut nodes = names.of_kind(kind).peekable();
+        nodes.peek().is_some() && nodes.all(|node| has_word(&names.node(node).label, word))
+    };
+    let fits = [1, names.of_kind(NodeKind::Client).count()].contains(&names.locks.len());
+    let has_machines = is_named(NodeKind::Service, "mutex") && is_named(NodeKind::Client, "thread");
+    if has_machines && fits { names.locks.len() } else { 0 }
+}
+
+/// Whether a label has this word, in any case.
+pub(crate) fn has_word(label: &str, word: &str) -> bool {
+    label.split(' ').any(|own| own.eq_ignore_ascii_case(word))
 }
 
 /// Whether a client asks for a lock, or for a partition.

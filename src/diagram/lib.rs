@@ -1,4 +1,4 @@
-//! Space-time diagrams: lays out a run as marks. All geometry is in whole pixels.
+//! Sequence diagrams: lays out a run as marks. All geometry is in whole pixels.
 //!
 //! [`layout()`] returns a [`Picture`] of lanes and [`Mark`]s. [`paths`] converts a mark to
 //! primitives, and [`Primitive::element`] converts those to SVG elements. The page and the [`svg`]
@@ -20,6 +20,7 @@
 
 mod chart;
 mod hit_test;
+mod hue;
 mod label_placer;
 mod layout;
 mod paint;
@@ -32,10 +33,11 @@ mod text_width;
 
 pub use chart::{chart, charts_svg};
 pub use hit_test::hit;
+pub use hue::{MOST_HUES, hue_class, is_crowd, mark_hue};
 pub use layout::time_axis::Frozen;
 pub use layout::{layout, layout_both, layout_frozen};
 pub use paint::crop::{Still, blank, still, uncovered};
-pub use paint::header::header;
+pub use paint::header::{header, heads};
 pub use paint::legend::{help_legend, legend_image};
 pub use paint::pointers::{question_mark, ring};
 pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
@@ -48,5 +50,5 @@ pub use picture::{
     Anchor, Area, DurationSlot, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture,
     Point, Scale, Shape, Style, Words,
 };
-pub use scene::messages::message_label;
+pub use scene::message_words::{CONFLICT, message_words};
 pub use story::{Ledger, StoryLayout, layout_story};

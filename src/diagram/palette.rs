@@ -55,6 +55,17 @@ pub struct Palette {
 }
 
 impl Palette {
+    /// The hue of each client, in place of the colours of [`Role::Hold`] and [`Role::Stale`].
+    /// None is near the red of damage or the green of a rejection.
+    #[doc(hidden)]
+    pub const fn clients(&self) -> [u32; 5] {
+        if self.ground == DARK.ground {
+            [0x72A6FF, 0xEFA437, 0xD9BEFF, 0x3FA3B8, 0xF0F07A]
+        } else {
+            [0x0F4FC4, 0xA04A00, 0x7A3490, 0x004A63, 0x55400A]
+        }
+    }
+
     /// The colour of a role.
     pub const fn of(&self, role: Role) -> u32 {
         match role {
@@ -120,13 +131,13 @@ mod tests {
     }
 
     #[test]
-    fn every_role_may_carry_text_on_both_backgrounds() {
+    fn every_role_and_client_may_carry_text_on_both_backgrounds() {
         assert!((contrast(0x000000, 0xFFFFFF) - 21.0).abs() < 1e-9, "the formula itself");
         for palette in [LIGHT, DARK, PRINT] {
-            for role in Role::ALL {
+            for colour in palette.roles.into_iter().chain(palette.clients()) {
                 for behind in [palette.ground, palette.surface] {
-                    let found = contrast(palette.of(role), behind);
-                    assert!(found >= 4.5, "{role:?} on #{behind:06X}: {found:.2}");
+                    let found = contrast(colour, behind);
+                    assert!(found >= 4.5, "#{colour:06X} on #{behind:06X}: {found:.2}");
                 }
             }
         }

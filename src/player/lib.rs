@@ -21,5 +21,5 @@ pub use clock::{Clock, Course, Pace, time_at, y_at};
 pub use player::{Playback, Player};
 pub use playhead::{Playhead, StepSize};
 pub use press::{Pressed, Refusal, press, starts_time};
-pub use stops::{Wait, second_chance, wait};
+pub use stops::{Wait, second_chance, sleeper, wait};
 pub use undo::{MOST_UNDO, UndoStack};

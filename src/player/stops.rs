@@ -27,6 +27,15 @@ pub fn wait(run: &Run) -> Option<(u32, Wait)> {
     }
 }
 
+/// The paused client that time waits for. An overtaken one has a stale write to send. At a
+/// standstill, one that has nothing to lose goes first, because it can then overtake the others.
+pub fn sleeper(run: &Run, why: Wait) -> Option<ProcId> {
+    let edits = hand::open_edits(run).filter(|index| run.compiled.edits[*index].is_stop());
+    let pauses = Vec::from_iter(edits.filter_map(|index| run.edit_events[index]));
+    let suits = |pause: &&EventId| may_turn_stale(run, **pause) == (why == Wait::Overtaken);
+    pauses.iter().find(suits).or(pauses.first()).map(|pause| run.record.event(*pause).node)
+}
+
 /// The time by which a stop still leaves room to see what the next press does.
 fn latest_stop(run: &Run, since: Micros) -> Micros {
     let until = run.compiled.plan.until;

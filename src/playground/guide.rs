@@ -1,132 +1,79 @@
-//! Finds the next moment at which time waits, and the reason.
+//! The playground's own stops. The player already stops at each harm and rejection, and where a
+//! fault leaves nothing more to see.
 
-use lockscope_cluster::{Cluster, hand};
+use lockscope_cluster::{Cluster, Moment, hand};
 use lockscope_core::judge::Testimony;
-use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Event, Micros, ProcId};
+use lockscope_player::Playhead;
 
-use crate::sections::{after, depositor, is_overtaken, last_pause, since_read, until};
-
-/// A round opens this long after the first read has left, so that the picture shows the message.
+/// A run opens this long after the first read has left, so that the picture shows the message.
 const UNDER_WAY: Micros = Micros::from_millis(20);
-/// Time waits this long before the holder's write.
-const BEFORE_WRITE: Micros = Micros::from_millis(200);
-/// Time runs this long after the last running client has been paused.
-const ALL_PAUSED: Micros = Micros::from_secs(1);
+/// The other clients have this long after the holder's read to get in line, before time waits.
+const GETTING_IN_LINE: Micros = Micros::from_millis(800);
 
-/// Why time stands.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Cue {
-    /// The learner should pause this client.
-    Pause(ProcId),
-    /// The learner should wake this client.
-    Wake(ProcId),
-    /// Money is lost.
-    Harm,
-    /// The storage has rejected this client's stale write.
-    Rejection(ProcId),
-    /// The switch has taken the run back to the start of the pause.
-    Replay,
-    /// The rejected client has deposited after all.
-    Counted,
-    /// The last round has ended.
-    NewRound,
-    /// A link has opened this moment.
-    Link,
-    /// A link could not be read.
-    BrokenLink,
-}
-
-impl Cue {
-    /// After how many milliseconds time goes on by itself. `None` if it waits for a press.
-    pub(crate) fn hold_millis(self) -> Option<f64> {
-        match self {
-            Cue::Replay => Some(2000.0),
-            Cue::Rejection(_) => Some(7000.0),
-            Cue::Counted | Cue::NewRound | Cue::BrokenLink => Some(4000.0),
-            Cue::Pause(_) | Cue::Wake(_) | Cue::Harm | Cue::Link => None,
-        }
-    }
-
-    /// Whether this is the end of a stale write.
-    pub(crate) fn is_outcome(self) -> bool {
-        matches!(self, Cue::Harm | Cue::Rejection(_))
-    }
-}
-
-/// How far the learner has come.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Phase {
-    /// The guide asks for a pause, and then for its end.
-    Guided,
-    /// The learner has lost money, and has not yet seen a rejection.
-    Unfixed,
-    /// This client tries again after its rejection.
-    Retrying(ProcId),
-    /// The guide has nothing left to show.
-    Free,
-}
-
-/// A time with its cue.
-pub type Stop = (Micros, Cue);
-
-/// The moment at which a round opens. `None` if no client reads.
+/// The moment at which a tab opens. `None` if no client reads.
 pub fn first_moment(run: &Run) -> Option<Micros> {
     let mut events = run.record.events.iter();
     let read = events.find(|event| matches!(event.note(), Some(Testimony::Read(_))))?;
     Some(read.at.plus(UNDER_WAY))
 }
 
-/// The first stop after this time.
-pub fn next_stop(cluster: &Cluster, phase: Phase, at: Micros) -> Option<Stop> {
-    let run = cluster.run();
-    next_outcome(cluster, at).or_else(|| match phase {
-        Phase::Guided => match hand::open_pauses(run).as_slice() {
-            [] => next_pause(run, at),
-            paused => next_wake(run, paused, at),
-        },
-        Phase::Retrying(client) => {
-            let deposit = after(run, at).iter().find(|event| depositor(event) == Some(client))?;
-            Some((deposit.at, Cue::Counted))
-        }
-        Phase::Unfixed | Phase::Free => None,
-    })
+/// A client that has read and has not written yet. A pause there loses money.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Chance {
+    pub client: ProcId,
+    /// The event from which a pause works, and the one at which time waits for it.
+    pub from: u32,
+    pub stop: u32,
 }
 
-fn next_outcome(cluster: &Cluster, at: Micros) -> Option<Stop> {
-    let run = cluster.run();
-    let past = until(run, at).len();
-    let outcome = cluster.outcomes().iter().find(|event| **event as usize >= past)?;
-    let event = run.record.events.get(*outcome as usize)?;
-    Some(match event.note() {
-        Some(Testimony::Reject(write, ..)) => (event.at, Cue::Rejection(write.section.client)),
-        _ => (event.at, Cue::Harm),
-    })
+/// The first chance whose stop the playhead has not passed.
+pub fn next_chance(run: &Run, head: Playhead) -> Option<Chance> {
+    let events = &run.record.events;
+    let reads = (0..).zip(events).filter(|(_, e)| matches!(e.note(), Some(Testimony::Read(_))));
+    let mut chances = reads.filter_map(|(from, read)| {
+        let later = &events[from as usize + 1..];
+        let mut own = later.iter().filter(|event| event.node == read.node);
+        let learned = own.find(|event| event.note().is_some())?;
+        let write =
+            own.find(|e| matches!(e.note(), Some(Testimony::Write(..) | Testimony::Ask { .. })))?;
+        let is_whole = matches!(learned.note(), Some(Testimony::Learn(_)))
+            && matches!(write.note(), Some(Testimony::Write(..)))
+            && learned.at < write.at;
+        let end = learned.at.plus(GETTING_IN_LINE).min(write.at);
+        let in_line = later.iter().take_while(|event| event.at < end).filter(|e| gets_in_line(e));
+        let at = in_line.last().map_or(learned.at, |event| event.at.max(learned.at));
+        is_whole.then_some(Chance { client: read.node, from, stop: Moment::at(run, at).event? })
+    });
+    chances.find(|chance| Some(chance.stop) >= head.event)
 }
 
-/// Shortly before the next write.
-fn next_pause(run: &Run, at: Micros) -> Option<Stop> {
-    after(run, at).iter().find_map(|event| {
-        let Testimony::Write(..) = event.note()? else { return None };
-        let read = since_read(run, event.node, event.at.since(Micros(1)))?.first()?;
-        let stop = event.at.since(BEFORE_WRITE).max(read.at.plus(UNDER_WAY));
-        (at < stop).then_some((stop, Cue::Pause(event.node)))
-    })
+fn gets_in_line(event: &Event<Testimony>) -> bool {
+    use Testimony::{Count, Queue, Watched};
+    matches!(event.note(), Some(Queue(..) | Watched { .. } | Count(..)))
 }
 
-/// The next deposit of a running client. If no client runs, the learner must wake one to get there.
-fn next_wake(run: &Run, paused: &[ProcId], at: Micros) -> Option<Stop> {
-    let is_running = |client| !paused.contains(&client);
-    let deposit = after(run, at).iter().find(|event| depositor(event).is_some_and(is_running));
-    let clients = run.names().nodes.iter().filter(|node| node.kind == NodeKind::Client).count();
-    let stop = match deposit {
-        Some(deposit) => deposit.at,
-        None if paused.len() < clients => return None,
-        None => Some(last_pause(run, run.end)?.plus(ALL_PAUSED)).filter(|stop| at < *stop)?,
+/// The chance that the guided round asks the learner to take. There is none while a client is
+/// paused between its read and its write, because the player then waits for its end.
+pub fn offered_chance(run: &Run, head: Playhead) -> Option<Chance> {
+    let has_read = |client: &ProcId| {
+        let own = run.record.events.iter().rev().filter(|event| event.node == *client);
+        own.filter_map(Event::note).find_map(|note| match note {
+            Testimony::Read(_) => Some(true),
+            Testimony::Write(..) | Testimony::Ask { .. } => Some(false),
+            _ => None,
+        }) == Some(true)
     };
-    // A client with an old balance loses money. Otherwise the one that read first should stay paused.
-    let age = |client| since_read(run, client, stop).map_or(0, <[_]>::len);
-    let overtaken = paused.iter().find(|client| is_overtaken(run, **client, stop));
-    let client = overtaken.or_else(|| paused.iter().min_by_key(|client| age(**client)))?;
-    Some((stop, Cue::Wake(*client)))
+    next_chance(run, head).filter(|_| !hand::open_pauses(run).iter().any(has_read))
+}
+
+/// The first surprise after the learner's last press: a watch that moves, or a second holder
+/// without a pause. Stopping at each of them would leave no time to play.
+pub fn surprise(cluster: &Cluster) -> Option<u32> {
+    let run = cluster.run();
+    let pressed = run.edit_events.iter().flatten().max().map(|event| event.0);
+    let mut remarks = cluster.remarks().iter();
+    let first = remarks.find(|remark| remark.is_surprise && Some(remark.event) > pressed)?;
+    Moment::at(run, Moment::of_event(run, first.event).at).event
 }

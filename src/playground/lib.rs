@@ -1,22 +1,27 @@
-//! The playground: the cluster on the start page, with a guided round and then free play.
+//! The playground: the stage on the start page, with a guided round and then free play.
 //!
-//! Start reading at [`Play`]. A `round` is one run with the learner's edits, and the `guide` finds the
-//! moments at which its time waits. [`markup`] serves both the static page and the program.
+//! It plays through the same `State` as a lesson, and adds only its own stops and words. Start
+//! reading at [`Play`].
+//!
+//! | To change | open |
+//! |---|---|
+//! | where time waits, besides the player's stops | `guide.rs` |
+//! | what each tab proposes to try | `experiment.rs` |
+//! | what the caption asks for | `caption.rs` |
+//! | the clients that a learner adds | `tab.rs` |
 
 mod caption;
 mod check;
+mod experiment;
 mod guide;
-mod history;
 mod link;
-mod markup;
+pub mod markup;
 mod play;
-mod round;
-mod sections;
+mod tab;
 
-pub use caption::{Caption, caption};
+pub use caption::{Words, words};
 pub use check::check;
-pub use guide::Cue;
-pub use link::{ROUTE, tab_of_link};
-pub use markup::{Notice, STAGE, markup, still};
+pub use experiment::Experiment;
+pub use link::{Linked, ROUTE};
 pub use play::{Play, Press};
-pub use round::system_of;
+pub use tab::system_of;

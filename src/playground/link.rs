@@ -1,13 +1,13 @@
-//! Links to a moment of a round: `#/play?QUERY`, with the query of a lesson's link.
+//! Links to a moment of the playground: `#/play?QUERY`, with the query of a lesson's link.
 
-use lockscope_core::run::link::{Integrity, ParsedLink, run_mark};
-use lockscope_core::run::{Link, lengthen, node_ids};
-use lockscope_core::sim::Micros;
+use lockscope_core::run::{Link, node_ids};
 use lockscope_core::systems::Registry;
 use lockscope_lesson::Lesson;
+use lockscope_state::address::Route;
+use lockscope_state::model::View;
+use lockscope_state::{Destination, State};
 
-use crate::guide::Phase;
-use crate::round::Round;
+use crate::tab::tab_of;
 
 /// The start of each link's route.
 pub const ROUTE: &str = "#/play?";
@@ -17,56 +17,57 @@ const ID: &str = "play";
 /// The `part` of a link that was made after the guided round.
 const FREE: &str = "free";
 
-fn parse(route: &str) -> Option<ParsedLink> {
-    Link::read(&format!("{AS_LESSON}{}", route.strip_prefix(ROUTE)?))
+/// What a link asks for.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Linked {
+    pub(crate) place: Destination,
+    pub(crate) is_free: bool,
 }
 
-fn tab(lesson: &Lesson, link: &Link) -> Option<usize> {
-    let Some(name) = &link.variant else { return Some(0) };
-    lesson.variants.iter().position(|variant| variant.name == *name)
-}
+impl Linked {
+    /// `None` unless the route leads to the playground.
+    pub fn read(route: &str) -> Option<Linked> {
+        let route = format!("{AS_LESSON}{}", route.strip_prefix(ROUTE)?);
+        let Route::Lesson { place, .. } = Route::parse(&route) else { return None };
+        let is_free = place.part.is_some();
+        // The start page has neither a workbench nor a class view.
+        let (workbench, every_message, present) = Default::default();
+        let place = Destination {
+            part: None,
+            perspective: None,
+            workbench,
+            every_message,
+            present,
+            ..place
+        };
+        Some(Linked { place, is_free })
+    }
 
-/// The tab that a link opens. Its system must have loaded before the link is read.
-pub fn tab_of_link(lesson: &Lesson, route: &str) -> usize {
-    parse(route).and_then(|parsed| tab(lesson, &parsed.link)).unwrap_or(0)
-}
+    /// The edition of the playground's file that the link was made on.
+    pub fn edition(&self) -> Option<u32> {
+        self.place.edition
+    }
 
-fn nodes(lesson: &Lesson, tab: usize) -> Vec<String> {
-    node_ids(&lesson.scenario_of(&lesson.variants[tab]), &Registry::standard())
+    /// The tab that the link opens. Its system must have loaded before that.
+    pub fn tab(&self, file: &Lesson) -> usize {
+        self.place.variant.as_ref().and_then(|name| tab_of(file, name)).unwrap_or(0)
+    }
 }
 
 /// An unfinished pause stays unfinished, so the receiver can wake the client.
-pub fn write(lesson: &Lesson, tab: usize, round: &Round, at: Micros, phase: Phase) -> String {
+pub(crate) fn write(state: &State, is_free: bool) -> String {
+    let (lesson, seed) = (&state.lesson, state.lesson.scenario.seed);
     let link = Link {
         lesson: ID.into(),
-        variant: Some(lesson.variants[tab].name.clone()),
-        seed: Some(round.seed()).filter(|seed| *seed != lesson.scenario.seed),
-        time: Some(at),
-        part: matches!(phase, Phase::Retrying(_) | Phase::Free).then(|| FREE.into()),
-        edits: (!round.edits.is_empty()).then(|| round.edits.clone()),
+        variant: Some(lesson.variants[state.variant].name.clone()),
+        seed: (seed != state.own_seed).then_some(seed),
+        time: Some(state.head.at),
+        part: is_free.then(|| FREE.into()),
+        edits: (!state.edits.is_empty()).then(|| state.edits.clone()),
+        view: (state.selection.view == View::Diagram).then(|| View::Diagram.word().into()),
         ..Link::default()
     };
-    let route = link.write(&nodes(lesson, tab), round.run().hash());
+    let nodes = node_ids(&state.show.run.compiled.scenario, &Registry::standard());
+    let route = link.of_edition(lesson.edition).write(&nodes, state.show.hash());
     format!("{ROUTE}{}", route.strip_prefix(AS_LESSON).unwrap_or_default())
-}
-
-/// The round, time and phase of a link. `None` if the link is damaged, or was made on another run.
-pub fn read(lesson: &Lesson, route: &str) -> Option<(Round, Option<Micros>, Phase)> {
-    let ParsedLink { link, short, mark, .. } = parse(route)?;
-    let tab = tab(lesson, &link)?;
-    let mut edits = link.edits;
-    if let Some(short) = short {
-        let lines = edits.insert(Vec::new());
-        for line in lengthen(&short, &nodes(lesson, tab)) {
-            lines.push(line.ok()?);
-        }
-    }
-    let round = Round::of(lesson, tab, link.seed, edits)?;
-    let is_same = match mark {
-        Integrity::Unmarked => true,
-        Integrity::Whole { run, .. } => run == run_mark(round.run().hash()),
-        Integrity::Damaged | Integrity::Version(_) => false,
-    };
-    let phase = if link.part.is_some() { Phase::Free } else { Phase::Guided };
-    is_same.then_some((round, link.time, phase))
 }

@@ -1,279 +1,289 @@
-//! The playground's state, and how presses and time change it.
+//! A learner's play in one tab.
 
 use std::rc::Rc;
 
-use lockscope_cluster::{Act, Cluster, Moment, Options};
-use lockscope_core::sim::{Micros, ProcId};
-use lockscope_diagram::Element;
-use lockscope_lesson::Lesson;
+use lockscope_cluster::{Act, Controls, Options, fix};
+use lockscope_core::judge::Testimony;
+use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_diagram::MOST_HUES;
+use lockscope_lesson::{Defence, Lesson, PictureKind, SourceText};
+use lockscope_player::StepSize;
+use lockscope_state::action::{EditAction, PageAction, PlaybackAction};
+use lockscope_state::shown_run::simulated;
+use lockscope_state::{Action, Destination, State, own_edits};
 
-use crate::guide::{Cue, Phase, Stop, first_moment, next_stop};
-use crate::history::history;
-use crate::link;
-use crate::round::Round;
-use crate::sections::{interrupted_at, since_read, stale_grant};
+use crate::experiment::{Experiment, watched_waiter};
+use crate::guide::{Chance, first_moment, offered_chance, surprise};
+use crate::link::{self, Linked};
+use crate::tab;
 
-/// What the learner has seen before plays this many times faster, except for its end.
-const HASTE: f64 = 1.75;
-const CALM_END: Micros = Micros::from_millis(100);
+const CHECK: &str = "resource.check";
+const NO_CHECK: &str = "none";
+/// A client that still works has an event at least this often.
+const LAST_SECONDS: Micros = Micros::from_secs(15);
 
-/// A press on a control around the cluster.
+/// A press on one of the playground's own controls.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Press {
     /// Turns the rejection of stale writes on or off.
     Switch,
-    /// Stops or starts time.
-    Time,
-    /// Shows the sequence diagram in a box of this width and height, or the cluster again.
-    Why([i32; 2]),
+    /// Ends the guided round.
+    Free,
+    /// Lets one more client start now.
+    AddClient,
+    /// Goes back to the first moment, without any fault.
+    Again,
+    /// Sets up the experiment that the tab proposes.
+    Experiment,
 }
 
 /// A learner's play in one tab.
+#[derive(Clone, Debug)]
 pub struct Play {
-    pub(crate) lesson: Rc<Lesson>,
-    pub(crate) tab: usize,
-    pub(crate) round: Round,
-    pub(crate) at: Micros,
-    pub(crate) phase: Phase,
-    /// The sequence diagram, while it stands in the cluster's place.
-    pub(crate) history: Option<Element>,
-    /// The end of the last story that the captions have told. Earlier remarks do not come back.
-    pub(crate) told_until: Micros,
-    cue: Option<Cue>,
-    /// For how many more milliseconds the cue holds time.
-    hold_millis: Option<f64>,
-    is_stopped_by_hand: bool,
-    /// Whether the run repeats what the learner has seen: the pause, or a deposit after its rejection.
-    pub(crate) is_repeating: bool,
-    next_stop: Option<Stop>,
+    /// The run, the playhead and all else that a lesson's stage has too.
+    pub state: Rc<State>,
+    /// The guided round is over, so all controls are there.
+    pub is_free: bool,
+    pub(crate) experiment: Option<Experiment>,
+    /// The switch has sent the playhead back, and time has not stopped since.
+    pub(crate) is_replay: bool,
 }
 
 impl Play {
     /// A tab at its first moment. `None` if the tab's system has not loaded, or no client reads.
-    pub fn open(lesson: &Rc<Lesson>, tab: usize) -> Option<Play> {
-        Play::of(lesson, tab, Round::of(lesson, tab, None, None)?, None, Phase::Guided)
+    pub fn open(file: &Lesson, tab: usize, is_free: bool) -> Option<Play> {
+        let play = Play::at(tab::lesson_of(file, tab)?, &Destination::default(), is_free)?;
+        let at = first_moment(&play.state.show.run)?;
+        Some(play.playing(PlaybackAction::Seek(at)).playing(PlaybackAction::Play))
     }
 
-    /// The moment of a link. A link that cannot be read opens its tab, and the caption says so.
-    pub fn of_link(lesson: &Rc<Lesson>, route: &str) -> Option<Play> {
-        let tab = link::tab_of_link(lesson, route);
-        let linked = link::read(lesson, route);
-        let Some(mut play) =
-            linked.and_then(|(round, at, phase)| Play::of(lesson, tab, round, at, phase))
-        else {
-            let mut play = Play::open(lesson, tab)?;
-            play.wait(Cue::BrokenLink);
-            return Some(play);
-        };
-        let stop = next_stop(play.cluster(), play.phase, play.at.since(Micros(1)));
-        play.wait(stop.filter(|stop| stop.0 == play.at).map_or(Cue::Link, |stop| stop.1));
-        play.hold_millis = None;
-        Some(play)
+    /// The moment of a link, with time stopped. The state's notes name what did not fit.
+    pub fn of_link(file: &Lesson, linked: &Linked) -> Option<Play> {
+        let mut lesson = tab::lesson_of(file, linked.tab(file))?;
+        let larger = linked.place.variant.as_ref().and_then(|name| tab::named(&lesson, name));
+        lesson.variants.extend(larger);
+        Play::at(lesson, &linked.place, linked.is_free)
     }
 
-    fn of(
-        lesson: &Rc<Lesson>,
-        tab: usize,
-        round: Round,
-        at: Option<Micros>,
-        phase: Phase,
-    ) -> Option<Play> {
-        let at = at.or(first_moment(round.run()))?.min(round.run().end);
-        Some(Play {
-            lesson: lesson.clone(),
-            tab,
-            next_stop: next_stop(&round.cluster, phase, at),
-            round,
-            at,
-            phase,
-            history: None,
-            told_until: Micros::ZERO,
-            cue: None,
-            hold_millis: None,
-            is_stopped_by_hand: false,
-            is_repeating: false,
-        })
-    }
-
-    /// The index of the tab's variant.
-    pub fn tab(&self) -> usize {
-        self.tab
-    }
-
-    /// The run.
-    pub fn cluster(&self) -> &Rc<Cluster> {
-        &self.round.cluster
-    }
-
-    /// The moment that the picture shows.
-    pub fn moment(&self) -> Moment {
-        Moment::at(self.round.run(), self.at)
-    }
-
-    /// Why time stands, unless it runs or the learner has stopped it.
-    pub fn cue(&self) -> Option<Cue> {
-        self.cue
+    fn at(lesson: Lesson, place: &Destination, is_free: bool) -> Option<Play> {
+        let lesson = Lesson { picture: PictureKind::Cluster, ..lesson };
+        let mut state = State::open_without_workbench(lesson, place).ok()?;
+        let text = format!("set {CHECK} {}", fix::check_for(&state.show.run));
+        let edit = SourceText { text, ..SourceText::default() };
+        Rc::make_mut(&mut state.lesson).defences = vec![Defence { title: fix::TITLE.into(), edit }];
+        Some(Play { state: Rc::new(state), is_free, experiment: None, is_replay: false })
     }
 
     /// Whether the switch is on.
     pub fn is_checking(&self) -> bool {
-        self.round.is_checking(self.at)
+        self.state.show.run.setting_at(CHECK, self.state.head.at) != NO_CHECK
     }
 
-    /// Whether anything changes without a press.
-    pub fn is_running(&self) -> bool {
-        !self.is_stopped_by_hand && (self.cue.is_none() || self.hold_millis.is_some())
+    /// Whether there is a hue left for another client.
+    pub fn has_room_for_client(&self) -> bool {
+        let clients = self.state.show.run.compiled.scenario.clients.len();
+        clients < MOST_HUES && !self.is_at_limit()
     }
 
-    /// Whether the sequence diagram stands in the cluster's place.
-    pub fn shows_history(&self) -> bool {
-        self.history.is_some()
+    /// Whether the run has ended because its time is up.
+    pub(crate) fn is_at_limit(&self) -> bool {
+        let left = self.state.show.run.compiled.plan.until.since(self.state.head.at);
+        self.state.at_end() && left < LAST_SECONDS
+    }
+
+    /// The experiment that the tab proposes next, if it has another one.
+    pub fn proposal(&self) -> Option<Experiment> {
+        Experiment::after(self.experiment, &self.state.show.cluster(), self.state.head)
     }
 
     /// The route of a link to this moment.
     pub fn link(&self) -> String {
-        link::write(&self.lesson, self.tab, &self.round, self.at, self.phase)
+        link::write(&self.state, self.is_free)
+    }
+
+    /// The chance to pause a client that the guided round offers next.
+    pub(crate) fn chance(&self) -> Option<Chance> {
+        let State { show, head, .. } = &*self.state;
+        let is_needed = !self.is_free && show.cluster().outcomes().is_empty();
+        is_needed.then(|| offered_chance(&show.run, *head)).flatten()
+    }
+
+    /// The client that the guided round offers to pause now.
+    pub(crate) fn open_chance(&self) -> Option<ProcId> {
+        let (head, cluster) = (self.state.head, self.state.show.cluster());
+        let client = self.chance().filter(|chance| Some(chance.from) <= head.event)?.client;
+        let (act, _) = cluster.main_press(head.moment(), client)?;
+        (act == Act::Pause(client)).then_some(client)
+    }
+
+    /// The next event at which time waits, besides the player's own stops.
+    pub fn stop(&self) -> Option<u32> {
+        match self.is_free {
+            true => surprise(&self.state.show.cluster()),
+            false => self.chance().map(|chance| chance.stop),
+        }
+    }
+
+    /// The press that time has stopped for.
+    pub fn asked_act(&self) -> Option<Act> {
+        let (state, head) = (&self.state, self.state.head);
+        if state.playback.playing {
+            return None;
+        }
+        if self.experiment == Some(Experiment::CrashWaiter) && self.is_untouched() {
+            return watched_waiter(&state.show.run).map(Act::Crash);
+        }
+        let is_at_stop = self.chance().is_some_and(|chance| Some(chance.stop) == head.event);
+        self.open_chance().filter(|_| is_at_stop).map(Act::Pause).or_else(|| state.asked_act())
+    }
+
+    /// Whether the learner has caused no fault yet.
+    pub(crate) fn is_untouched(&self) -> bool {
+        self.state.show.run.compiled.edits.iter().all(|edit| !edit.fault.is_fault)
     }
 
     /// How to draw the cluster.
-    pub fn options(&self, reduced_motion: bool) -> Options {
-        // A moving picture names the speed of a wait, and would name a wrong one in haste.
-        let is_moving = self.is_running() && self.cue.is_none() && !self.is_repeating;
-        let invited = self.invited();
-        Options { tokens: true, invited, is_moving, reduced_motion, ..Options::default() }
-    }
-
-    /// The client that the learner should pause or wake now.
-    pub(crate) fn invited(&self) -> Option<ProcId> {
-        match (self.cue, self.next_stop) {
-            (Some(Cue::Pause(client) | Cue::Wake(client)), _) => Some(client),
-            (None, Some((_, Cue::Pause(client)))) => {
-                since_read(self.round.run(), client, self.at).map(|_| client)
-            }
-            _ => None,
+    pub fn options(&self) -> Options {
+        let usual = self.state.cluster_options();
+        Options {
+            controls: if self.is_free { Controls::All } else { Controls::Few },
+            more_faults: false,
+            invited: self.open_chance().or(usual.invited),
+            ..usual
         }
     }
 
-    /// Lets this much real time pass. Returns whether the screen has changed.
-    pub fn advance(&mut self, millis: f64) -> bool {
-        if !self.is_running() {
-            return false;
-        }
-        if let Some(left) = &mut self.hold_millis {
-            *left -= millis;
-            let is_over = *left <= 0.0;
-            if is_over {
-                self.go_on();
-            }
-            return is_over;
-        }
-        let is_far = self.next_stop.is_some_and(|(at, _)| self.at.plus(CALM_END) < at);
-        let millis = if self.is_repeating && is_far { millis * HASTE } else { millis };
-        self.at = self.cluster().tempo().after(self.at, millis);
-        match self.next_stop {
-            Some((at, cue)) if at <= self.at => {
-                self.at = at;
-                self.wait(cue);
-            }
-            _ if self.round.run().end <= self.at => self.begin_next_round(),
-            _ => {}
-        }
-        true
-    }
-
-    /// Applies a press on the cluster. Time goes on, unless the learner has stopped it.
-    pub fn act(&mut self, act: Act) {
-        let Some((edits, at)) = act.apply(self.round.run(), &self.round.edits, self.moment())
-        else {
-            return;
+    /// The play after an action of the stage.
+    #[must_use]
+    pub fn after(&self, action: Action) -> Play {
+        let is_asked = matches!(action, Action::Hand(act, _) if Some(act) == self.asked_act());
+        let is_undo = action == Action::Edit(EditAction::Undo);
+        let is_passive = matches!(action, Action::Page(_));
+        let Some(state) = self.state.after_without_workbench(self.without_log(action)) else {
+            return self.clone();
         };
-        if let Some(round) = self.round.with(edits) {
-            (self.round, self.at, self.is_repeating) = (round, at, false);
-            self.go_on();
+        let mut next = self.with(state);
+        // This undo leads back to the run before the experiment.
+        next.experiment.take_if(|own| is_undo && own.is_at_start(&self.state.show.run));
+        if !is_passive && !next.state.notices.notes.is_empty() {
+            next = next.after(Action::Page(PageAction::HideLinkNotes));
         }
+        // At the end of a run, *Play* would rewind it.
+        let can_go_on = !next.state.playback.playing && !next.state.at_end();
+        if is_asked && can_go_on && next.asked_act().is_none() {
+            next = next.playing(PlaybackAction::Play);
+        }
+        next
     }
 
-    /// Applies a press on a control.
-    pub fn press(&mut self, press: Press) {
-        match press {
-            Press::Switch => self.switch(),
-            Press::Time if self.is_running() => self.is_stopped_by_hand = true,
-            Press::Time => {
-                self.is_stopped_by_hand = false;
-                self.go_on();
-            }
-            Press::Why(_) if self.shows_history() => {
-                (self.history, self.is_stopped_by_hand) = (None, false);
-            }
-            Press::Why(size) => {
-                self.history = history(&self.round, self.at, size);
-                self.is_stopped_by_hand = self.shows_history();
-            }
-        }
-    }
-
-    fn switch(&mut self) {
-        let (run, is_on) = (self.round.run(), !self.is_checking());
-        let repeats = self.cue.is_some_and(Cue::is_outcome);
-        // A storage without the check remembers no tokens. So the check must begin with the pause.
-        let pause = match interrupted_at(run, self.at) {
-            // A held message or a cut wire has made the write late.
-            None if repeats => stale_grant(run, self.at),
-            pause => pause.filter(|_| repeats || is_on),
+    /// A step by events would need the log's sentences, which this page does not load. It steps to
+    /// the next instant with an event instead.
+    fn without_log(&self, action: Action) -> Action {
+        let State { show, head, .. } = &*self.state;
+        let times = |size| {
+            let events = if size == StepSize::Decision { &show.decisions } else { &show.stops };
+            events.iter().map(|event| show.time(*event))
         };
-        let from = pause.unwrap_or(self.at);
-        let Some(round) = self.round.checking_from(from, is_on) else { return };
-        self.round = round;
-        if self.phase != Phase::Free {
-            self.phase = Phase::Guided;
-        }
-        if repeats {
-            (self.at, self.history, self.is_stopped_by_hand) = (from, None, false);
-            self.wait(Cue::Replay);
-        } else if self.cue == Some(Cue::Replay) {
-            self.wait(Cue::Replay);
+        Action::Playback(PlaybackAction::Seek(match action {
+            Action::Playback(PlaybackAction::Step(size, true)) => {
+                times(size).find(|at| *at > head.at).unwrap_or(show.run.end)
+            }
+            Action::Playback(PlaybackAction::Step(size, false)) => {
+                times(size).rfind(|at| *at < head.at).unwrap_or_default()
+            }
+            Action::Playback(PlaybackAction::Start) => Micros::ZERO,
+            Action::Playback(PlaybackAction::End) => show.run.end,
+            other => return other,
+        }))
+    }
+
+    fn playing(&self, action: PlaybackAction) -> Play {
+        self.after(Action::Playback(action))
+    }
+
+    /// The first rejection ends the guided round.
+    fn with(&self, state: State) -> Play {
+        let cluster = state.show.cluster();
+        let mut seen = cluster.outcomes().iter().filter(|event| Some(**event) <= state.head.event);
+        let has_rejected = seen.any(|event| {
+            matches!(
+                state.show.run.record.event(EventId(*event)).note(),
+                Some(Testimony::Reject(..))
+            )
+        });
+        let is_replay = self.is_replay && state.playback.playing;
+        Play { state: Rc::new(state), is_free: self.is_free || has_rejected, is_replay, ..*self }
+    }
+
+    /// The play after a press on one of its own controls. `now` is the time on screen.
+    #[must_use]
+    pub fn press(&self, press: Press, now: Micros) -> Play {
+        let next = match press {
+            Press::Switch => Some(self.switched()),
+            Press::Free => Some(Play { is_free: true, ..self.clone() }),
+            Press::AddClient => self.with_client(now.max(self.state.head.at)),
+            Press::Again => self.again(),
+            Press::Experiment => self.in_experiment(),
+        };
+        next.unwrap_or_else(|| self.clone())
+    }
+
+    fn switched(&self) -> Play {
+        let state = &self.state;
+        // A link of version 0.3.0 switches the check on at some time, and may switch it off again.
+        let edits = state.edits.iter().zip(&state.show.run.compiled.edits);
+        let others = edits.filter(|(_, edit)| edit.setting().is_none_or(|(key, ..)| key != CHECK));
+        let mut plain = Vec::from_iter(others.map(|(text, _)| text.clone()));
+        plain.extend(self.is_checking().then(|| state.lesson.defences[0].edit.text.clone()));
+        let is_plain =
+            plain.len() == state.edits.len() && plain.iter().all(|e| state.edits.contains(e));
+        let play = if is_plain {
+            self.clone()
         } else {
-            // The learner's next press is still the one that the guide asks for.
-            self.next_stop = next_stop(self.cluster(), self.phase, self.at);
-        }
-    }
-
-    fn wait(&mut self, cue: Cue) {
-        (self.cue, self.hold_millis) = (Some(cue), cue.hold_millis());
-        self.phase = match (cue, self.phase) {
-            (Cue::Harm, Phase::Guided) => Phase::Unfixed,
-            (Cue::Rejection(client), Phase::Guided | Phase::Unfixed) => Phase::Retrying(client),
-            (Cue::Counted | Cue::NewRound | Cue::Harm, Phase::Retrying(_)) => Phase::Free,
-            (_, phase) => phase,
+            self.with(state.with_run(state.variant, plain, state.head.at))
         };
-        self.is_repeating = cue == Cue::Replay || matches!(self.phase, Phase::Retrying(_));
+        let next = play.after(Action::Edit(EditAction::Defend(0)));
+        Play { is_replay: next.state.head.at < state.head.at, ..next }
     }
 
-    fn go_on(&mut self) {
-        if matches!(self.cue, Some(Cue::Counted | Cue::Harm)) {
-            self.told_until = self.at;
-        }
-        (self.cue, self.hold_millis, self.history) = (None, None, None);
-        self.next_stop = next_stop(self.cluster(), self.phase, self.at);
+    fn with_client(&self, now: Micros) -> Option<Play> {
+        let mut state = self.has_room_for_client().then(|| (*self.state).clone())?;
+        let start = Micros(now.0.next_multiple_of(10_000));
+        let larger = tab::with_client(&state.lesson, &state.lesson.variants[state.variant], start)?;
+        let variant = state.lesson.variant_index(&larger.name).unwrap_or_else(|| {
+            Rc::make_mut(&mut state.lesson).variants.push(larger);
+            Rc::make_mut(&mut state.written).push(None);
+            state.written.len() - 1
+        });
+        let next = self.with(state.with_run(variant, state.edits.clone(), start));
+        Some(if state.playback.playing { next.playing(PlaybackAction::Play) } else { next })
     }
 
-    fn begin_next_round(&mut self) {
-        let seed = self.round.seed().wrapping_add(1);
-        let mut round = Round::of(&self.lesson, self.tab, Some(seed), None);
-        if self.is_checking() {
-            round = round.and_then(|round| round.checking_from(Micros::ZERO, true));
+    /// The switch and the TTL stay as they are.
+    fn again(&self) -> Option<Play> {
+        let state = &self.state;
+        let edits = state.edits.iter().zip(&state.show.run.compiled.edits);
+        let settings = edits.filter(|(_, edit)| matches!(edit.setting(), Some((_, _, None))));
+        let mut edits = own_edits(&state.lesson, 0);
+        edits.extend(Vec::from_iter(
+            settings.map(|own| own.0.clone()).filter(|own| !edits.contains(own)),
+        ));
+        let at = first_moment(&simulated(&state.lesson, 0, &edits).ok()?).unwrap_or_default();
+        let next = Play { experiment: None, ..self.with(state.with_run(0, edits, at)) };
+        Some(next.playing(PlaybackAction::Play))
+    }
+
+    fn in_experiment(&self) -> Option<Play> {
+        let (state, experiment) = (&self.state, self.proposal()?);
+        let own = own_edits(&state.lesson, 0);
+        let (added, at) = experiment.start(&simulated(&state.lesson, 0, &own).ok()?)?;
+        let next = self.with(state.with_run(0, [own, added].concat(), at));
+        let mut next = Play { experiment: Some(experiment), ..next };
+        if experiment == Experiment::ShortestPause {
+            let show = next.state.show.clone();
+            let harm = show.cluster().outcomes().first().map_or(at, |event| show.time(*event));
+            next = next.playing(PlaybackAction::Seek(harm));
         }
-        match round.and_then(|round| Play::of(&self.lesson, self.tab, round, None, self.phase)) {
-            Some(next) => {
-                let undoes_fault = self.round.has_open_fault(self.at);
-                *self = next;
-                self.wait(Cue::NewRound);
-                // The learner's fault is gone, so the reason stays until a press.
-                if undoes_fault {
-                    self.hold_millis = None;
-                }
-            }
-            None => (self.at, self.is_stopped_by_hand) = (self.round.run().end, true),
-        }
+        Some(next)
     }
 }

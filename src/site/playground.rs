@@ -1,10 +1,9 @@
 //! Reads the playground of the start page, if the folder of lessons has its file.
 
-use std::rc::Rc;
-
 use lockscope_diagram::Element;
 use lockscope_lesson::{self as lesson, Lesson};
-use lockscope_playground::{Play, check, still, system_of};
+use lockscope_playground::markup::still;
+use lockscope_playground::{Play, check, system_of};
 
 use super::files::Files;
 use super::folder::{Folder, PLAYGROUND};
@@ -25,15 +24,29 @@ pub struct Playground {
 ///
 /// # Errors
 /// The mistakes of the file, one to a line.
-pub fn read(folder: &Folder) -> Result<Option<Rc<Lesson>>, String> {
+pub fn read(folder: &Folder) -> Result<Option<Lesson>, String> {
     if folder.text(PLAYGROUND)?.is_none() || is_unrelated(folder) {
         return Ok(None);
     }
-    let place = folder.shown(PLAYGROUND);
-    let lesson = folder.draft(PLAYGROUND)?.runnable();
-    let lesson = Rc::new(lesson.map_err(|errors| complaint(&place, &errors))?);
-    check(&lesson).map_err(|why| format!("{place}: {why}"))?;
+    let lesson = runnable(folder, PLAYGROUND)?;
+    check(&lesson).map_err(|why| format!("{}: {why}", folder.shown(PLAYGROUND)))?;
     Ok(Some(lesson))
+}
+
+fn runnable(folder: &Folder, name: &str) -> Result<Lesson, String> {
+    folder.draft(name)?.runnable().map_err(|errors| complaint(&folder.shown(name), &errors))
+}
+
+/// Packs the earlier editions that the folder keeps, so that their links open the runs they had.
+fn add_earlier(folder: &Folder, newest: u32, files: &mut Files) -> Result<(), String> {
+    for edition in 1..newest {
+        let name = format!("earlier/playground-{edition}.toml");
+        if folder.text(&name)?.is_some() {
+            let earlier = Lesson { edition, ..runnable(folder, &name)? };
+            files.insert(format!("playground.{edition}.json"), lesson::pack(&earlier).into());
+        }
+    }
+    Ok(())
 }
 
 /// A folder may be older than playgrounds, and have a file of that name for another purpose.
@@ -51,10 +64,12 @@ pub fn add(
         let file = folder.shown(PLAYGROUND);
         format!("{file}: this has no `[scenario]`, so it is no playground. The site leaves it out.")
     }));
-    let found = folders.iter().find_map(|folder| read(folder).transpose()).transpose()?;
-    Ok(found.and_then(|lesson| {
-        let still = still(&Play::open(&lesson, 0)?);
+    let found = folders.iter().find_map(|folder| Some((folder, read(folder).transpose()?)));
+    let Some((folder, lesson)) = found else { return Ok(None) };
+    let lesson = lesson?;
+    add_earlier(folder, lesson.edition, files)?;
+    Ok(Play::open(&lesson, 0, false).map(|play| {
         files.insert(PACKED.into(), lesson::pack(&lesson).into());
-        Some(Playground { still, system: system_of(&lesson, 0).into() })
+        Playground { still: still(&lesson, &play), system: system_of(&lesson, 0).into() }
     }))
 }

@@ -3,8 +3,11 @@
 use super::files::{Files, content_hash};
 
 /// The modules of `static/` that other scripts import.
-pub const MODULES: [&str; 6] =
-    ["site.js", "loader.js", "panic.js", "frame.js", "offline.js", "storage.js"];
+pub const MODULES: [&str; 7] =
+    ["site.js", "loader.js", "panic.js", "frame.js", "offline.js", "storage.js", "stage.js"];
+
+/// The modules that a script imports only when it needs them.
+const ON_DEMAND: [&str; 1] = ["picture.js"];
 
 /// The modules that version 0.2.0 imported. Its type is released, so this list cannot grow.
 pub const IMPORTED: [&str; 5] = *MODULES.first_chunk().unwrap();
@@ -21,13 +24,13 @@ pub fn list_lessons(stems: &str, files: &mut Files) {
 
 /// Adds a version to each import. The modules import each other, so all share one version.
 pub fn version_imports(files: &mut Files) -> Imports {
-    let version =
-        content_hash(MODULES.iter().filter_map(|name| files.get(*name)).map(Vec::as_slice));
+    let all = || MODULES.iter().chain(&ON_DEMAND);
+    let version = content_hash(all().filter_map(|name| files.get(*name)).map(Vec::as_slice));
     let imports = MODULES.map(|name| format!("{name}?v={version}"));
     for (_, bytes) in files.iter_mut().filter(|(name, _)| name.rsplit('.').next() == Some("js")) {
         let mut script = String::from_utf8_lossy(bytes).into_owned();
-        for (name, address) in MODULES.iter().zip(&imports) {
-            script = script.replace(&format!("\"./{name}\""), &format!("\"./{address}\""));
+        for name in MODULES.iter().chain(&ON_DEMAND) {
+            script = script.replace(&format!("\"./{name}\""), &format!("\"./{name}?v={version}\""));
         }
         *bytes = script.into();
     }

@@ -69,7 +69,9 @@ fn custom_properties(palette: &Palette) -> String {
         [("ground", ground), ("surface", surface), ("hairline", hairline), ("border", border)];
     let colours = neutral.into_iter().chain(Role::ALL.map(|role| (role.word(), palette.of(role))));
     let colours: String = colours.map(|(name, rgb)| format!("--{name}: #{rgb:06x}; ")).collect();
-    format!("{colours}--wash: 0.{wash:02}")
+    let clients = palette.clients().into_iter().enumerate();
+    let clients: String = clients.map(|(n, rgb)| format!("--client-{n}: #{rgb:06x}; ")).collect();
+    format!("{colours}{clients}--wash: 0.{wash:02}")
 }
 
 #[cfg(test)]

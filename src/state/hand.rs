@@ -23,7 +23,7 @@ impl State {
 
     /// Carries out a press at this time. While the run plays, that is later than the playhead.
     pub(super) fn act(&mut self, act: Act, at: Micros) {
-        if let Act::Menu(node) = act {
+        if let Act::MoreFaults(node) = act {
             self.hold_story();
             (self.program, self.dialog) = (node, Some(DialogKind::Fault(None)));
             return self.player().stop();
@@ -180,11 +180,9 @@ impl State {
         {
             return Some((Act::Pause(node), strings::pause_client(&cluster.name(node))));
         }
-        if !self.waits_for_hand() {
-            return None;
-        }
-        if let Some(node) = hand::open_pauses(run).first() {
-            return Some((Act::Wake(*node), strings::wake(&cluster.name(*node))));
+        let (_, why) = self.fault_wait().filter(|_| self.waits_for_hand())?;
+        if let Some(node) = player::sleeper(run, why) {
+            return Some((Act::Wake(node), strings::wake(&cluster.name(node))));
         }
         let scene = cluster.scene(self.head.moment());
         let held = scene.flights.iter().find(|flight| flight.is_held)?;
@@ -262,10 +260,12 @@ impl State {
         if let Some((_, label)) = self.awaited_act() {
             return Some(strings::time_waits(&label));
         }
-        let (_, fix) =
-            self.offered_defence().filter(|(_, fix)| !self.edits.contains(&fix.edit.text))?;
-        let is_harm = self.remark().is_some_and(|remark| remark.tone == Tone::Harm);
-        is_harm.then(|| strings::try_fix(&fix.title))
+        let remark = self.remark()?;
+        if remark.tone != Tone::Harm {
+            return Some(remark.advice).filter(|advice| !advice.is_empty());
+        }
+        let (_, fix) = self.offered_defence()?;
+        (!self.edits.contains(&fix.edit.text)).then(|| strings::try_fix(&fix.title))
     }
 
     /// The remark that playing has just passed, for a screen reader.

@@ -137,7 +137,7 @@ impl State {
                 .unwrap_or(self.lesson.picture == PictureKind::History && self.shows_tokens()),
             hides_deadlines: self.shows_slide()
                 && self.has_explained(Detail::Validity) == Some(false),
-            menus: !self.presenter.present,
+            more_faults: !self.presenter.present,
             marked: mark.and_then(|id| self.show.run.names().find(id)),
             invited: self.invited(),
             offer: self.offer(),

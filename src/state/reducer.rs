@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use lockscope_core::sim::Micros;
+
 use super::action::PlaybackAction::{End, GoTo, Play, Start, Step};
 use super::action::{
     DebateAction, DragAction, EditAction, PageAction, PlaybackAction, SelectAction, WorkAction,
@@ -78,6 +80,16 @@ impl State {
         });
         let shows_tools = next.workbench || next.dialog.is_some() || next.tasks.level.is_some();
         (is_taken && !shows_tools).then_some(next)
+    }
+
+    /// The state with another run of this lesson, stopped at this time. *Undo* leads back.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_run(&self, variant: usize, edits: Vec<String>, at: Micros) -> State {
+        // The action says only what kind of change this is.
+        self.reduce(self.clone(), Action::Edit(EditAction::Variant(variant)), &mut |next, _| {
+            next.edit(variant, edits.clone(), Some(at), String::new());
+        })
     }
 
     fn reduce(

@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use lockscope_core::sim::EventId;
+use lockscope_core::sim::{EventId, Micros};
 use lockscope_diagram::{self as diagram, Area, DurationSlot, Primitive, StoryLayout};
 
 use super::State;
@@ -18,6 +18,9 @@ pub const AHEAD: i32 = 28;
 const RING: i32 = 5;
 /// The most durations that are fields at once. More would crowd the picture and the tab order.
 const MOST_FIELDS: usize = 2;
+
+/// The first end of a time line that grows.
+const FIRST_END: Micros = Micros::from_secs(20);
 
 impl Stage {
     /// Takes a new size. On a phone the stage's height changes with the words above it, so the
@@ -44,7 +47,10 @@ impl State {
     /// Lays the picture out if the run or one of the layout's inputs has changed.
     pub(super) fn lay_out(&mut self) {
         // A drag keeps the time axis that it began with.
-        if self.editing.drag.is_some() {
+        // A crowd's diagram never stands beside the cluster, and would double the time of a press.
+        if self.editing.drag.is_some()
+            || self.cluster().is_some() && diagram::is_crowd(&self.show.run)
+        {
             return;
         }
         let Stage { width, layout_height: height, .. } = self.stage;
@@ -66,13 +72,25 @@ impl State {
         (show.picture, show.layout) = (Rc::new(picture), Some(wanted));
     }
 
+    /// The end of the time line. In a run whose clients go on for ever, it doubles whenever the
+    /// learner passes it, so that the seconds which they have seen stay far enough apart.
+    #[doc(hidden)]
+    pub fn timeline_end(&self) -> Micros {
+        let is_endless = !self.has_story() && !self.workbench && !self.show.run.cut_off.is_empty();
+        let mut end = FIRST_END;
+        while end < self.playback.seen {
+            end = end.plus(end);
+        }
+        if is_endless { end.min(self.show.timeline_end) } else { self.show.timeline_end }
+    }
+
     /// Whether the workbench is on screen.
     #[doc(hidden)]
     pub fn shows_tools(&self) -> bool {
         self.workbench && !self.presenter.present
     }
 
-    /// Whether the history is the dense diagram with every message.
+    /// Whether the sequence diagram is the dense one with every message.
     pub fn shows_full_picture(&self) -> bool {
         self.shows_tools() && self.tools.every_message
     }

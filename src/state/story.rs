@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{Event, EventId};
+use lockscope_core::systems::is_unordered;
 use lockscope_lesson::{Deed, anchor};
 use lockscope_narrate::Headline;
 
@@ -93,7 +94,9 @@ impl State {
 
     /// Whether the picture shows tokens: once the words speak of them, or the storage compares them.
     pub fn shows_tokens(&self) -> bool {
-        self.story.slide >= self.story.script.tokens_from
+        // Without a story, no words will come that explain them.
+        !self.has_story() && !is_unordered(self.show.run.names().wording.token)
+            || self.story.slide >= self.story.script.tokens_from
             || self.tasks.level.is_some() && self.story.script.tokens_from <= self.story.script.end
             || self.show.run.setting_at("resource.check", self.show.run.end).starts_with("token")
     }

@@ -4,8 +4,8 @@ use lockscope_core::sim::Micros;
 
 const SECOND: u64 = 1_000_000;
 /// The room for a label with its unit, and for each digit of a bare number, in pixels.
-const LABEL_WIDTH: u64 = 48;
-const DIGIT_WIDTH: u64 = 9;
+const LABEL_WIDTH: u64 = 54;
+const DIGIT_WIDTH: u64 = 11;
 /// How close a finger and a mouse must come to a time to snap to it, in pixels.
 const FINGER_REACH: u64 = 14;
 const MOUSE_REACH: u64 = 6;

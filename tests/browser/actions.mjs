@@ -405,7 +405,7 @@ const WITH_TOOLS = [
     await device.press(button(tab, "See as Client B"));
     await tab.getByRole("img", { name: /^What Client B has seen/ }).waitFor();
     await device.press(button(tab, "See everything").first());
-    await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
+    await tab.getByRole("img", { name: /^Sequence diagram/ }).waitFor();
   }],
 
   ["something is selected in the diagram, in the log, in a program", "lease-expiration?event=60", async (device) => {

@@ -98,10 +98,13 @@ async function findings([within, options, exemptions]) {
     ({ id, element, html, checks: [...any, ...all, ...none] })));
   const exempt = ({ id, element, checks }) => id === "color-contrast" && readable(element) && exemptions.some(({ where, keys }) =>
     element.matches(where) && (!keys || checks.some(({ data }) => keys.includes(data?.messageKey))));
-  // Fifty dots in a row cannot each be as large as a button. The fault menu offers the same presses.
-  const isDot = ({ id, element }) => id === "target-size" && element.matches(".client-dot > button");
+  // Fifty dots in a row cannot each be as large as a button, and a message may pass over a wire's scissors. A menu offers the same presses.
+  const isDot = ({ id, element }) => id === "target-size" && element.matches(".client-dot > button, .scissors");
+  // It cannot tell whether a single letter is a word or an icon.
+  const isLetter = ({ id, element }) => id === "label-content-name-mismatch" && element.matches(".node-title")
+    && element.ariaLabel.endsWith(` ${element.textContent.trim()}`);
   const line = (kind) => ({ id, html, checks }) => `${id} ${kind}: ${html.slice(0, 200)} ${checks.map(({ message }) => message).join(". ")}`;
-  return [...each(violations).map(line("violated")), ...each(incomplete).filter((one) => !exempt(one) && !isDot(one)).map(line("undecided"))];
+  return [...each(violations).map(line("violated")), ...each(incomplete).filter((one) => !exempt(one) && !isDot(one) && !isLetter(one)).map(line("undecided"))];
 }
 
 /** Fails on any finding of axe-core. The selector `within` limits the check. Other options go to axe-core. */

@@ -59,7 +59,7 @@ test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({
   const tab = await openFast(open, "redlock", { reducedMotion: "reduce" });
   await main(tab).focus();
   await tab.keyboard.press("Tab");
-  assert.equal(await focused(tab), "Switch off two nodes", "the deed comes first");
+  assert.equal(await focused(tab), "Crash two nodes", "the deed comes first");
   await tab.keyboard.press("ArrowDown");
   assert.match(await focused(tab), / A$/);
   const step = await tab.locator(".stage").getAttribute("data-step");
@@ -85,13 +85,14 @@ test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({
 test("servers, wires and messages react to a press, and Undo takes it back", page(async ({ open }) => {
   const tab = await openFast(open, "zookeeper-recipe?part=lowest");
   const before = await hash(tab);
-  await hand(tab, "Switch off ZooKeeper 2").click();
+  await hand(tab, "Faults of ZooKeeper").click();
+  await tab.getByRole("menuitem", { name: "Crash ZooKeeper 2" }).click();
   await cluster(tab).getByText("ZooKeeper 2 off").waitFor();
   assert.match(await words(tab).innerText(), /That leaves 2 of 3 servers/);
 
   const { x, y, width, height } = await tab.locator(".band").last().locator(".reach").nth(1).boundingBox();
   await tab.mouse.click(x + width / 2, y + height / 2);
-  await hand(tab, "Mend the link between B and Storage").waitFor();
+  await hand(tab, "Heal the link between B and Storage").waitFor();
 
   await cluster(tab).getByRole("button", { name: "Hold back the message “read” from A to Storage" }).click();
   await cluster(tab).getByRole("button", { name: /^Lose the message “read”/ }).click();
@@ -120,7 +121,7 @@ test("stopping keeps the moment, and a cluster that stands draws no frames", pag
 
 test("the history joins at a harm, marks the same node, and is one press away", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/break-it?part=lost");
-  await tab.locator(".history-beside .picture").waitFor();
+  await tab.locator(".has-both .diagram-pane .picture").waitFor();
   await tab.locator(".cluster [data-node='1']").hover();
   await tab.locator(".lane-mark.is-marked[data-node='1']").waitFor();
   await tab.locator(".lane-mark[data-node='0']").hover();

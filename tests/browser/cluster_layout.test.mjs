@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
 import { ALL_CASES, go, page, shot } from "./lib.mjs";
+import { flaws } from "./stage_flaws.mjs";
 import { LESSON_IDS, eachSlide, openToday } from "./story.mjs";
 
 const SIZES = {
@@ -22,45 +23,13 @@ const PARTS = [
   "wait-counted-another?part=promoted", "born-expired?part=slow", "without-a-lock?part=locked", "leaders-and-cron?part=identity",
 ];
 
-/** Runs in the page. Names each flaw of the cluster on screen. */
-function flaws() {
-  const all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((element) => element.checkVisibility());
-  const box = (element) => element.getBoundingClientRect();
-  const name = (element) => `${element.className} “${element.textContent.slice(0, 30)}”`;
-  const within = (inner, outer) => inner.left >= outer.left - 1 && inner.right <= outer.right + 1
-    && inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
-  const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 2
-    && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 3;
-  const [stage] = all(".cluster-scroll");
-  // On a phone, the summary takes the cluster's place.
-  if (!stage && innerWidth < 512 && document.querySelector(".story-end")) return [];
-  if (!stage) return document.querySelector(".sweep") ? [] : ["there is no cluster"];
-  const found = all(".node, .flight, .majority-rule, .node-faults, .node-clock, .harm, .deed").filter((part) => !within(box(part), box(stage)))
-    .map((part) => `${name(part)} leaves the stage`);
-  // A long step or record name may end in an ellipsis.
-  const texts = all(".cluster span:not(.aloud, .watched, .entry-name *, .client-steps *, :has(*))")
-    .filter((text) => text.textContent.trim() && getComputedStyle(text).clipPath === "none");
-  for (const text of texts) {
-    const frame = text.closest(".key, .entry, .belief, .hand, .rows, .node");
-    const isOutside = frame && !text.closest(".node-faults, .node-clock, .harm, .watch") && !within(box(text), box(frame));
-    if (isOutside || text.scrollWidth > text.clientWidth + 1 && text.clientWidth > 0) found.push(`${name(text)} is cut off`);
-  }
-  for (const parts of [texts, all(".node")]) {
-    parts.forEach((one, index) => {
-      const other = parts.slice(index + 1).find((later) => meet(box(one), box(later)));
-      if (other) found.push(`${name(one)} overlaps ${name(other)}`);
-    });
-  }
-  return found;
-}
-
 for (const [size, [options, query]] of Object.entries(SIZES)) {
   test(`${size}: every system's cluster fits its stage`, page(async ({ open }) => {
     const tab = await openToday(open, "", { ...options, reducedMotion: "reduce" });
     const faults = [];
     const look = async (place) => {
-      // Some parts open on the history.
-      const toCluster = tab.locator(".picture-button:visible", { hasText: "Cluster" });
+      // Some parts open on the sequence diagram.
+      const toCluster = tab.locator("#show-cluster[aria-pressed=false]:visible");
       if (await toCluster.count()) await toCluster.click();
       faults.push(...(await tab.evaluate(flaws)).map((flaw) => `${place}: ${flaw}`));
     };

@@ -66,7 +66,7 @@ async function slowly(site, address, secondsAtHome) {
 function noteFirstMovement() {
   let first;
   new MutationObserver((_, observer) => {
-    const picture = document.querySelector(".play:not([data-still]) .play-stage")?.innerHTML;
+    const picture = document.querySelector(".play:not([data-still]) .cluster")?.innerHTML;
     first ??= picture;
     if (picture === first) return;
     observer.disconnect();
@@ -282,11 +282,21 @@ const parts = {
     for (let visit = 0; visit < 6; visit += 1) visits.push(await startPageSlowly(site));
     const [shown, moved] = [0, 1].map((which) => (percentile(visits.slice(1).map((visit) => visit[which]), 0.5) / 1000).toFixed(2));
     console.log(`the start page: its cluster shows after ${shown} s, and moves after ${moved} s`);
-    for (const variant of ["base", "zookeeper", "redlock"]) {
-      const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
-      await tab.goto(`${site.url}#/play?run=${variant}&time=100s&part=free`);
-      await tab.getByRole("button", { name: "Play", exact: true }).click();
-      toldPresses(`late in a round of ${variant}`, await tab.evaluate(pausesAndWakes, "A"));
+    for (const run of ["base~1s~2s~3s", "zookeeper~1s~2s", "redlock~1s~2s~3s"]) {
+      const tab = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
+      await tab.addInitScript(timeFrames);
+      const playFrom = async (time) => {
+        await tab.goto("about:blank");
+        await tab.goto(`${site.url}#/play?edition=2&run=${run}&time=${time}&part=free`);
+        await tab.getByRole("button", { name: "Play", exact: true }).click();
+      };
+      await playFrom("3s");
+      await tab.waitForTimeout(20_000);
+      told(`${run}, both pictures`, await tab.evaluate(() => globalThis.frameTimes));
+      for (const time of ["3s", "100s"]) {
+        await playFrom(time);
+        toldPresses(`at ${time}`, await tab.evaluate(pausesAndWakes, "A"));
+      }
       await tab.close();
     }
     await site.close();
@@ -298,12 +308,11 @@ const parts = {
       await tab.addInitScript(timeFrames);
       const address = `${site.url}lessons/herd.html#run=${run}&event=1&view=cluster`;
       await tab.goto(address);
-      // A press starts time, and the run then plays to its end.
       await tab.getByRole("button", { name: `Pause ${last}` }).click();
       await tab.getByRole("button", { name: `Wake ${last}` }).first().click();
       for (let second = 0; second < 30; second += 1) {
         await tab.waitForTimeout(1000);
-        if (await tab.locator("#lesson:not([data-playing])").count()) await tab.getByRole("button", { name: "Play on" }).click({ timeout: 500 }).catch(() => {});
+        if (await tab.locator("#lesson:not([data-playing])").count()) await tab.getByRole("button", { name: /^Play( on)?$/ }).click({ timeout: 500 }).catch(() => {});
       }
       told(`the cluster with ${what}`, await tab.evaluate(() => globalThis.frameTimes));
       await tab.goto("about:blank");
@@ -312,16 +321,6 @@ const parts = {
       toldPresses(`among ${what}`, await tab.evaluate(pausesAndWakes, last));
       await tab.close();
     }
-    const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
-    await tab.addInitScript(timeFrames);
-    await tab.goto(`${site.url}#/play?run=zookeeper&part=free`);
-    await tab.getByRole("button", { name: "Play", exact: true }).click();
-    for (let minute = 0; minute < 5; minute += 1) {
-      await tab.waitForTimeout(60_000);
-      toldPresses(`after ${minute + 1} min of free play`, await tab.evaluate(pausesAndWakes, "A"));
-    }
-    told("five minutes of free play", await tab.evaluate(() => globalThis.frameTimes));
-    await tab.close();
     await site.close();
   },
   async frames() {

@@ -138,7 +138,7 @@ test("the cluster is one key away, also in the workbench, and an old link to the
   assert.ok((await sideways(phone)) <= 0);
   await shot(phone, "cluster-in-workbench");
   await tab.keyboard.press("v");
-  await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
+  await tab.getByRole("img", { name: /^Sequence diagram/ }).waitFor();
 }));
 
 test("what a real server answered is one click away from the answer", page(async ({ open }) => {

@@ -1,22 +1,19 @@
-// The playground on the start page: the guided round, early presses, the keyboard, links, and a failed start.
+// The playground on the start page: the guided round, free play, early presses, the keyboard, links, and a failed start.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
 import { DIST, below, page, serveDist, shot } from "./lib.mjs";
+import { WINDOW, button, fix, live, loseMoney, openLive, playground, says } from "./playground.mjs";
 import { openToday } from "./story.mjs";
 
-const WINDOW = { viewport: { width: 1280, height: 720 } };
-
-const playground = (tab) => tab.getByRole("region", { name: "Playground" });
-const button = (tab, name) => playground(tab).getByRole("button", { name, exact: true });
-const fix = (tab) => tab.getByRole("switch", { name: "Reject stale writes" });
-const says = (tab, words) => playground(tab).locator("[aria-live] p:visible", { hasText: words }).waitFor();
-const live = (tab) => tab.locator("#playground:not(:has([data-still]))").waitFor();
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
-const boxes = (tab) => tab.locator(".play-tabs, .play-switch, .play-stage, .cluster, .play-words, .doors")
+const boxes = (tab) => tab.locator(".play-tabs, .stage, .cluster, .play-words, .doors")
   .evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));
+
+const hash = (tab) => playground(tab).locator(".stage").getAttribute("data-run-hash");
+const diagram = (tab) => playground(tab).locator(".diagram-pane");
 
 /** A site that holds some files back until `release` is called. `release(404)` refuses them. */
 async function held(t, files) {
@@ -26,19 +23,6 @@ async function held(t, files) {
   const server = await serveDist({ site: DIST, intercept });
   t.after(server.close);
   return { url: server.url, release };
-}
-
-async function openLive(open, options, address = "") {
-  const tab = await openToday(open, address, options);
-  await live(tab);
-  return tab;
-}
-
-async function loseMoney(tab) {
-  await button(tab, "Pause A").click();
-  await says(tab, "Now wake A");
-  await button(tab, "Wake A").click();
-  await says(tab, /\$20/);
 }
 
 /** The number of animation frames that the page requests in 300 ms. */
@@ -68,15 +52,69 @@ test("two presses lose money and one more saves it, and nothing moves meanwhile"
     await shot(tab, `playground-${name}`);
     assert.equal(await frames(tab), 0);
     await accessible(tab);
-    await button(tab, "Why?").click();
-    await playground(tab).getByRole("group", { name: /Sequence diagram/ }).waitFor();
-    await button(tab, "Back").click();
-    assert.deepEqual(await boxes(tab), places);
     await fix(tab).click();
-    for (const words of ["The same run again", "stale write is rejected", "has tried again", "Now play as you like"]) await says(tab, words);
+    await says(tab, "stale write is rejected");
+    await button(tab, "Add a client").waitFor();
     assert.deepEqual(await boxes(tab), places);
   }))));
 });
+
+test("the sequence diagram is drawn while the run plays, and takes presses", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW);
+  const drawn = () => diagram(tab).locator("text").evaluateAll((all) => all.filter((text) => {
+    const { x, y, width, height } = text.getBoundingClientRect();
+    return text.checkVisibility({ visibilityProperty: true }) && document.elementsFromPoint(x + width / 2, y + height / 2).length > 0;
+  }).map((text) => text.textContent.replaceAll("\u00a0", " ")).join("|"));
+  await says(tab, "Now pause A");
+  assert.match(await drawn(), /acquire.*token 41/);
+  assert.doesNotMatch(await drawn(), /token 42/);
+  await diagram(tab).getByRole("button", { name: "Pause Client A" }).click();
+  await says(tab, "Now wake A");
+  assert.match(await drawn(), /expires.*token 42/);
+  await diagram(tab).getByRole("button", { name: "Wake Client A" }).click();
+  await says(tab, /\$20/);
+  await diagram(tab).locator("input").fill("5s");
+  await tab.keyboard.press("Enter");
+  await says(tab, /^(?!.*is gone)/);
+  assert.doesNotMatch(await drawn(), /is gone/);
+}));
+
+test("each experiment takes a few presses", { concurrency: true }, async (t) => {
+  const experiments = {
+    ZooKeeper: [["New run: Crash a waiter", "Crash B"], "C’s watch moved from B to A"],
+    Redlock: [
+      ["New run: Lose two servers", "New run: Get two holders", ...[1, 2, 3].map((n) => `Crash and restart Redis ${n}`), "Play"],
+      "Two clients think that they have the lock",
+    ],
+  };
+  await Promise.all(Object.entries(experiments).map(([name, [presses, result]]) => t.test(name, page(async ({ open }) => {
+    const tab = await openLive(open, name === "Redlock" ? PHONE : WINDOW);
+    for (const press of [name, "Play freely", ...presses]) await button(tab, press).click();
+    await says(tab, result);
+    await accessible(tab);
+  }))));
+});
+
+test("the learner shortens the TTL, rewinds, acts differently, and takes that back", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW);
+  await says(tab, "Now pause A");
+  await button(tab, "Play freely").click();
+  await playground(tab).getByLabel("TTL").fill("3s");
+  await tab.keyboard.press("Enter");
+  await button(tab, "Pause A").click();
+  await button(tab, "Play").click();
+  await says(tab, "Time waits for you to wake A");
+  const [slider, before] = [playground(tab).getByRole("slider"), await hash(tab)];
+  assert.match(await slider.getAttribute("aria-valuetext"), /^4\./);
+  await slider.press("Home");
+  await button(tab, "Faults of B").click();
+  await tab.getByRole("menuitem", { name: "Partition B from all" }).click();
+  await says(tab, /links from B .* are cut/);
+  await button(tab, "Play").waitFor();
+  assert.notEqual(await hash(tab), before);
+  await button(tab, "Undo").click();
+  assert.equal(await hash(tab), before);
+}));
 
 test("a press before the program shows at once and counts, and the takeover moves nothing", page(async ({ open, t }) => {
   const { url, release } = await held(t, /\.wasm/);
@@ -105,20 +143,20 @@ test("a tab that is pressed before the program opens with it", page(async ({ ope
 
 test("the keyboard plays the guided round", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW);
+  const tabTo = async (key, target) => {
+    for (let left = 4; left > 0 && !await hasFocus(target); left -= 1) await tab.keyboard.press(key);
+    assert.ok(await hasFocus(target));
+  };
   await says(tab, "Now pause A");
   await fix(tab).focus();
-  await tab.keyboard.press("Tab");
-  assert.ok(await hasFocus(button(tab, "Pause A")));
+  await tabTo("Tab", button(tab, "Pause A"));
   await tab.keyboard.press("Enter");
   await says(tab, "Now wake A");
   await tab.keyboard.press("Enter");
   await says(tab, /\$20/);
-  await tab.keyboard.press("Tab");
-  assert.ok(await hasFocus(button(tab, "Why?")));
-  await tab.keyboard.press("Shift+Tab");
-  await tab.keyboard.press("Shift+Tab");
+  await tabTo("Shift+Tab", fix(tab));
   await tab.keyboard.press("Space");
-  await says(tab, "The same run again");
+  await says(tab, "stale write is rejected");
 }));
 
 test("a link opens the same moment, with its pause unfinished", page(async ({ open }) => {
@@ -127,16 +165,24 @@ test("a link opens the same moment, with its pause unfinished", page(async ({ op
   await says(tab, "Now pause A");
   await button(tab, "Pause A").click();
   await says(tab, "Now wake A");
-  await button(tab, "Copy link").click();
-  await button(tab, "Copied").waitFor();
+  await button(tab, "Share").click();
+  await button(tab, "Copy link to this moment").click();
+  await playground(tab).getByRole("status").getByText(/copied/i).waitFor();
   const link = below(await tab.evaluate(() => navigator.clipboard.readText()));
   assert.match(link, /^#\/play\?/);
   const other = await openLive(open, {}, link);
   await says(other, "Now wake A");
-  assert.equal(await other.locator(".play-stage").innerText(), await tab.locator(".play-stage").innerText());
+  assert.equal(await other.locator(".cluster").innerText(), await tab.locator(".cluster").innerText());
   assert.equal(await other.getByRole("alert").count(), 0);
-  await other.evaluate(() => { location.hash = location.hash.slice(0, -2); });
-  await says(other, "This link does not open its run");
+  await other.evaluate(() => { location.hash = "#/play?run=nothing"; });
+  await says(other, "nothing");
+}));
+
+test("a link of version 0.3.0 opens its run", page(async ({ open }) => {
+  const tab = await openLive(open, {}, "#/play?v=1.4.WuuL.L57v&run=redlock&time=11784024us&e=ABKwD4D");
+  await says(tab, "The changes do not affect this run");
+  await button(tab, "Wake A").click();
+  await says(tab, /\$20/);
 }));
 
 test("no frames are drawn while time is stopped, out of sight or in another view", page(async ({ open }) => {
@@ -154,7 +200,7 @@ test("no frames are drawn while time is stopped, out of sight or in another view
   await button(tab, "Stop").click();
   assert.equal(await frames(tab), 0);
   await button(tab, "Start again").click();
-  await says(tab, "Now pause A");
+  assert.ok(await frames(tab) > 0);
 }));
 
 for (const [what, files] of [["the program", /\.wasm/], ["its scenario", /playground\.json/]]) {

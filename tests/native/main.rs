@@ -112,7 +112,8 @@ mod diagram {
 }
 mod cluster {
     mod hand;
-    mod scenes;
+    mod program_text;
+    pub mod scenes;
     pub mod support;
 }
 mod lesson {
@@ -157,7 +158,14 @@ mod architecture;
 mod cli;
 mod documents;
 mod fuzz;
-mod playground;
+mod playground {
+    mod claims;
+    mod free_play;
+    mod guided_round;
+    mod learner;
+    mod links;
+    mod random_presses;
+}
 mod released;
 mod search_index;
 mod start_page;

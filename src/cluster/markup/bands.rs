@@ -4,7 +4,8 @@ use lockscope_core::sim::ProcId;
 use lockscope_diagram::Element;
 
 use super::html::{PLAY, SCISSORS, button, icon, percent, set, tag, when, words};
-use super::painter::Painter;
+use super::nodes::press;
+use super::painter::{Controls, Painter};
 use crate::hand::Act;
 use crate::offer::{Offer, Thing};
 use crate::scene::Belief;
@@ -14,11 +15,11 @@ pub(super) const WHOLE: i64 = 1_000;
 /// How far the wires of one server fan out, as a share of the clients' spread.
 const FAN: i64 = 400;
 /// Where the scissors stand, from a wire's upper end. Fans overlap least near the servers.
-const SCISSORS_AT: i64 = 140;
+const SCISSORS_IN_FAN: i64 = 140;
 
 type Wire = (ProcId, ProcId);
 
-fn middle(index: usize, all: usize) -> i64 {
+pub(super) fn middle(index: usize, all: usize) -> i64 {
     (2 * index as i64 + 1) * WHOLE / (2 * all.max(1) as i64)
 }
 
@@ -66,6 +67,9 @@ impl Painter<'_> {
             let deed = tag("div", &["offer ", class].concat(), vec![deed_button(&offer.words)]);
             layers.push(set(deed, "style", &placed(place)));
         }
+        if upper < self.tiers.clients {
+            layers.splice(0..0, self.machines("middle"));
+        }
         tag("div", "band", layers)
     }
 
@@ -74,7 +78,7 @@ impl Painter<'_> {
         let offer = self.options.offer.as_ref()?;
         let mut running = self.scene.clients.iter().filter(|client| client.belief != Belief::Done);
         let has_button =
-            running.any(|own| Some(self.press(own.node, &own.condition).act) == offer.same_as);
+            running.any(|own| Some(press(self.run, own.node, &own.condition).act) == offer.same_as);
         (!has_button || self.tiers.is_crowd).then_some(offer)
     }
 
@@ -113,6 +117,9 @@ impl Painter<'_> {
         if self.tiers.row(upper) >= Some(self.tiers.clients) {
             return [above.0, fanned(below, above.0)];
         }
+        if self.tiers.machines > 1 {
+            return [below.0; 2];
+        }
         if !self.tiers.has_queue {
             return [fanned(above, below.0), below.0];
         }
@@ -131,22 +138,47 @@ impl Painter<'_> {
         [end, below.0]
     }
 
+    /// What a press on a wire does, and its verb.
+    pub fn wire_press(&self, wire: Wire) -> (Act, &'static str) {
+        match self.scene.cuts.contains(&wire) {
+            true => (Act::Heal(wire.0, wire.1), "Heal"),
+            false => (Act::Cut(wire.0, wire.1), "Cut"),
+        }
+    }
+
+    /// The client whose key the server at a wire's upper end keeps.
+    fn keeper(&self, (upper, lower): Wire) -> Option<ProcId> {
+        let server = self.scene.servers.iter().find(|server| server.node == upper)?;
+        server.keys.iter().any(|key| key.holder == Some(lower)).then_some(lower)
+    }
+
     fn wire(&self, wire: Wire) -> Element {
-        let (ends, is_cut) = (self.ends(wire), self.scene.cuts.contains(&wire));
-        let (act, verb) = if is_cut {
-            (Act::Mend(wire.0, wire.1), "Mend")
-        } else {
-            (Act::Cut(wire.0, wire.1), "Cut")
-        };
-        let name =
-            format!("{verb} the link between {} and {}", self.name(wire.0), self.name(wire.1));
+        let (ends, (act, verb)) = (self.ends(wire), self.wire_press(wire));
         let stop = format!("wire {} {}", wire.0.0, wire.1.0);
-        let scissors = button("scissors", act, &stop, &name, vec![icon(SCISSORS)]);
-        let lines = vec![line("", ends), set(line("reach", ends), "data-act", &act.text())];
-        let parts = vec![
-            set(tag("svg", "", lines), "aria-hidden", "true"),
-            set(scissors, "style", &placed(along(ends, SCISSORS_AT))),
+        let mut parts = vec![set(tag("svg", "", vec![line("", ends)]), "aria-hidden", "true")];
+        let row = self.tiers.row(wire.0).unwrap_or(0);
+        let is_in_fan = self.tiers.rows[row].len() > 1 && self.tiers.rows[row + 1].len() > 1;
+        if self.options.controls != Controls::Few {
+            let [upper, lower] = [wire.0, wire.1].map(|place| self.name(place));
+            let name = format!("{verb} the link between {upper} and {lower}");
+            let hint = words("wire-ends", &format!("{verb} {upper} – {lower}"));
+            let content = vec![icon(SCISSORS), set(hint, "aria-hidden", "true")];
+            let place = along(ends, if is_in_fan { SCISSORS_IN_FAN } else { WHOLE / 2 });
+            parts[0].children.push(set(line("reach", ends), "data-act", &act.text()));
+            parts.push(set(
+                button("scissors", act, &stop, &name, content),
+                "style",
+                &placed(place),
+            ));
+        }
+        let keeper = self.keeper(wire);
+        let class = [
+            "wire ",
+            when(self.scene.cuts.contains(&wire), "is-cut "),
+            when(is_in_fan, "is-in-fan "),
+            when(keeper.is_some(), "has-key "),
+            &self.hue(keeper),
         ];
-        set(tag("div", &["wire ", when(is_cut, "is-cut")].concat(), parts), "data-key", &stop)
+        set(tag("div", &class.concat(), parts), "data-key", &stop)
     }
 }

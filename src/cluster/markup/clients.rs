@@ -3,7 +3,9 @@
 use lockscope_diagram::Element;
 
 use super::html::{aloud, icon, nothing, seconds, set, tag, when, words};
-use super::painter::Painter;
+use super::nodes::press;
+use super::painter::{Controls, Painter};
+use crate::hand::Act;
 use crate::scene::{Belief, Client};
 use crate::tiers::needs_lock;
 
@@ -13,18 +15,19 @@ const STEPS: usize = 5;
 const TASKS: usize = 2;
 /// A card with a longer step takes more room, if there is any.
 const SHORT_STEP: usize = 24;
-/// A long step wraps after about this many letters, into at most `STEP_LINES` lines.
-const LINE: usize = 22;
-const STEP_LINES: usize = 4;
+/// A long step wraps after about this many letters: in a usual card, and in a narrow one.
+const LINE: [usize; 2] = [22, 12];
 
 impl Painter<'_> {
     pub fn clients(&self) -> Element {
         let clients = &self.scene.clients;
         let one = |client| if self.tiers.is_crowd { self.dot(client) } else { self.card(client) };
         let tier = tag("ul", "tier client-tier", clients.iter().map(one).collect());
-        let longest = clients.iter().flat_map(|client| &client.steps).map(|step| lines(step)).max();
-        let style = format!("--places:{};--longest:{}", clients.len(), longest.unwrap_or(1));
-        let tier = set(tier, "style", &style);
+        let longest = clients.iter().flat_map(|client| &client.steps).map(String::len).max();
+        let [usual, narrow] = LINE.map(|line| longest.unwrap_or(1).div_ceil(line).clamp(1, 3));
+        let style =
+            format!("--places:{};--longest:{usual};--longest-narrow:{narrow}", clients.len());
+        let tier = set(tier, "style", &style).holding(self.machines("bottom"));
         if self.tiers.is_crowd { tag("div", "crowd", vec![tier, self.counts()]) } else { tier }
     }
 
@@ -43,11 +46,13 @@ impl Painter<'_> {
     fn client_class(&self, client: &Client) -> String {
         let belief = match client.belief {
             Belief::True => "is-held ",
+            Belief::Stale if client.asks_again => "",
             Belief::Stale => "is-stale ",
             Belief::Done => "is-done ",
             Belief::Waits | Belief::Lost | Belief::GaveUp | Belief::None | Belief::Idle => "",
         };
         [
+            &self.hue(client.node),
             belief,
             when(client.is_woken, "is-woken "),
             &self.node_class(client.node, &client.condition),
@@ -62,6 +67,7 @@ impl Painter<'_> {
         let lock = lock.map(|lock| names.lock(lock)).filter(|name| *name != noun);
         match client.belief {
             _ if client.condition.is_down => String::new(),
+            Belief::Stale if client.asks_again => "asks again".into(),
             Belief::True | Belief::Stale if let Some(lock) = lock => format!("“I have {lock}”"),
             Belief::True | Belief::Stale => format!("“I have the {noun}”"),
             Belief::Waits if client.is_too_late => "too late".into(),
@@ -85,43 +91,43 @@ impl Painter<'_> {
         }
     }
 
+    fn client_buttons(&self, client: &Client) -> Element {
+        let (node, name) = (client.node, client.name.as_str());
+        let press = press(self.run, node, &client.condition);
+        let is_invited = self.options.invited == Some(node) && self.shown_offer().is_none();
+        let class = ["hand ", when(is_invited, "is-invited ")].concat();
+        let content = vec![press.icon.map_or_else(nothing, icon), words("", press.verb)];
+        let mut buttons = vec![self.node_button(&class, (node, name), &press, content)];
+        if self.options.controls == Controls::All && !client.condition.is_down {
+            let label = format!("Crash {name}");
+            buttons.push(self.second_button(Act::Crash(node), node, &label, words("", "Crash")));
+        }
+        buttons.retain(|_| client.belief != Belief::Done);
+        tag("span", "hands", buttons)
+    }
+
     fn card(&self, client: &Client) -> Element {
         let (node, name) = (client.node, client.name.as_str());
-        let press = self.press(node, &client.condition);
-        let is_done = client.belief == Belief::Done;
-        let mut head = vec![
-            words(&["node-name ", when(name.len() > 3, "is-long")].concat(), name),
+        let title = words(&["node-name ", when(name.len() > 2, "is-long")].concat(), name);
+        let head = vec![
+            self.title(node, title, client.belief != Belief::Done),
             self.token(client.token, false),
+            self.client_buttons(client),
         ];
-        if is_done {
-            head.extend([nothing(), nothing()]);
+        let is_wrong = client.belief == Belief::Stale && !client.asks_again;
+        let wrong = if is_wrong {
+            set(words("mistaken", " · wrong"), "aria-hidden", "true")
         } else {
-            let is_invited = self.options.invited == Some(node) && self.shown_offer().is_none();
-            let class = ["hand ", when(is_invited, "is-invited ")].concat();
-            let content = vec![icon(press.icon), words("", press.verb)];
-            head.extend([
-                self.menu_button(node, name),
-                self.node_button(&class, (node, name), &press, content),
-            ]);
-        }
-        let verdict =
-            if client.belief == Belief::Stale { ", but that is no longer true. " } else { ". " };
-        let thought = self.thought(client);
-        // The style sheet makes long words smaller.
-        let letters = format!("--letters:{}", thought.chars().count());
-        let thought =
-            set(tag("p", "belief", vec![words("", &thought), aloud(verdict)]), "style", &letters);
+            nothing()
+        };
+        let verdict = aloud(if is_wrong { ", but that is no longer true. " } else { ". " });
+        let thought = tag("p", "belief", vec![words("", &self.thought(client)), wrong, verdict]);
         let body = vec![thought, self.votes(client), steps(client)];
         let is_wordy = client.steps.iter().any(|step| step.len() > SHORT_STEP);
         let class =
             format!("client-card {}{}", when(is_wordy, "is-wordy "), self.client_class(client));
         let faults = self.faults(node, &client.condition);
-        self.node_box(
-            (node, &class),
-            (!is_done).then_some(press.act),
-            [head, body],
-            (&faults, &client.condition),
-        )
+        self.node_box((node, &class), [head, body], (&faults, &client.condition))
     }
 
     /// The answers that a client has counted, and the time that it gives itself.
@@ -159,7 +165,7 @@ impl Painter<'_> {
         let state = [vec![self.thought(client)], self.faults(node, &client.condition)].concat();
         let state = set(aloud(&state.join(", ")), "id", &format!("node-{}", node.0));
         let (press, label) =
-            (self.press(node, &client.condition), &self.run.names().node(node).label);
+            (press(self.run, node, &client.condition), &self.run.names().node(node).label);
         let dot = match client.belief {
             Belief::Done => aloud(label),
             _ => self.node_button("", (node, label), &press, Vec::new()),
@@ -172,16 +178,12 @@ fn yes_votes(client: &Client) -> usize {
     client.votes.iter().filter(|vote| **vote == Some(true)).count()
 }
 
-fn lines(step: &str) -> usize {
-    step.len().div_ceil(LINE).clamp(1, STEP_LINES)
-}
-
 /// The steps around the current one. The list moves only to keep the next step in sight.
 /// Further tasks follow, with one step each.
 fn steps(client: &Client) -> Element {
     let tasks = client.tasks.iter().take(TASKS);
-    // The style sheet finds room for a second line. Each further line replaces another step.
-    let further = client.step.map_or(0, |step| lines(&client.steps[step]).saturating_sub(2));
+    // Each further line of the current step replaces another step.
+    let further = client.step.map_or(0, |step| (client.steps[step].len().max(1) - 1) / LINE[0]);
     let further = further.min(TASKS - tasks.len());
     let room = STEPS - tasks.len() - further;
     let last_start = client.steps.len().saturating_sub(room);
@@ -195,6 +197,5 @@ fn steps(client: &Client) -> Element {
         false => set(tag("li", "", vec![nothing(), words("", step)]), "aria-hidden", "true"),
     });
     let tasks = tasks.map(|task| tag("li", "is-task", vec![nothing(), words("", task)]));
-    let list = tag("ol", "client-steps", items.chain(tasks).collect());
-    set(list, "style", &format!("--step-lines:{}", 2 + further))
+    tag("ol", "client-steps", items.chain(tasks).collect())
 }

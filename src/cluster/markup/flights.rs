@@ -6,7 +6,7 @@ use lockscope_narrate as narrate;
 
 use super::bands::{WHOLE, along, deed_button, placed};
 use super::html::{aloud, button, set, tag, when, words};
-use super::painter::Painter;
+use super::painter::{Controls, Painter};
 use crate::hand::Act;
 use crate::offer::Thing;
 use crate::scene::Flight;
@@ -58,8 +58,12 @@ impl Painter<'_> {
             let mut element = match has_label {
                 true => self.pill(own.flight, own.is_held),
                 false => {
-                    let class = ["flight packet ", when(label.is_empty(), "is-routine")].concat();
-                    tag("i", &class, Vec::new())
+                    let class = [
+                        "flight packet ",
+                        &self.hue_of(own.flight),
+                        when(label.is_empty(), "is-routine"),
+                    ];
+                    tag("i", &class.concat(), Vec::new())
                 }
             };
             let offer = self.options.offer.as_ref().filter(|_| has_label && !has_deed);
@@ -68,9 +72,18 @@ impl Painter<'_> {
                 has_deed = true;
             }
             let element = set(element, "style", &placed(own.place));
+            // The scissors that heal the wire stand at this place.
+            let side = if own.place[0] > WHOLE / 2 { "left" } else { "right" };
+            let is_stuck = self.scene.cuts.contains(wire) && self.way(own.flight).1;
+            let element = if is_stuck { set(element, "data-beside", side) } else { element };
             elements.push(set(element, "data-key", &format!("{} {has_label}", id.0)));
         }
         (elements, has_deed)
+    }
+
+    /// A message wears the hue of the client at either end.
+    fn hue_of(&self, flight: &Flight) -> String {
+        self.hue(flight.wire.0.min(flight.wire.1))
     }
 
     /// How far a message has come, and whether it waits there.
@@ -162,9 +175,11 @@ impl Painter<'_> {
             };
             let lose = choice(Act::Lose(id), &format!("loss {}", id.0), "Lose");
             vec![tag("span", &class, content), choice(Act::Deliver(id), &stop, "Deliver"), lose]
+        } else if self.options.controls == Controls::Few {
+            vec![tag("span", &class, content)]
         } else {
             vec![button(&class, Act::Hold(id), &stop, &format!("Hold back {what}"), content)]
         };
-        tag("div", "flight", parts)
+        tag("div", &["flight ", &self.hue_of(flight)].concat(), parts)
     }
 }

@@ -1,18 +1,23 @@
 //! Small pieces of HTML.
 
+use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::Micros;
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, hue_class};
 use lockscope_narrate::isolated;
 
 use crate::hand::Act;
+use crate::tiers::short_name;
 
 pub const PADLOCK: &str = "M5 9h10v8H5zM7 9V6a3 3 0 0 1 6 0v3";
 pub const PAUSE: &str = "M7 5v10M13 5v10";
 pub const PLAY: &str = "M6.5 4.5v11l9-5.5z";
-pub const POWER: &str = "M10 3v7M6.2 5.4a6 6 0 1 0 7.6 0";
+pub const RESTART: &str = "M15.5 8.5a5.8 5.8 0 1 0-.5 4.5M16 4v4.5h-4.5";
 pub const SERVER: &str = "M3.5 4h13v5h-13zM3.5 11h13v5h-13zM6.5 6.5h.1M6.5 13.5h.1";
 pub const DIAL: &str = "M10 2a8 8 0 1 0 .01 0z";
-pub const MORE: &str = "M4.5 10h.1M10 10h.1M15.5 10h.1";
+pub const MORE: &str = "M5.5 8 10 12.5 14.5 8";
+pub const MAIL: &str = "M2.5 4.5h15v11h-15zM2.5 5 10 11l7.5-6";
+pub const QUEUE: &str = "M2 6h16M2 14h16M7 6v8M11 6v8M15 6v8";
+pub const ARROW_UP: &str = "M3 12 10 3l7 9";
 pub const SCISSORS: &str =
     "M7.5 12.5 14 3M12.5 12.5 6 3M8 14.5a2.2 2.2 0 1 1-.1-.6M16.4 14.5a2.2 2.2 0 1 1-.1-.6";
 
@@ -75,4 +80,24 @@ pub fn percent(thousandths: u64) -> String {
 /// Class names with a space after them, if it applies.
 pub fn when(applies: bool, class: &'static str) -> &'static str {
     if applies { class } else { "" }
+}
+
+/// Words in which each client's letter has its hue.
+pub fn with_hues(run: &Run, text: &str) -> Vec<Element> {
+    let plain = |text: &str| Element { text: isolated(text), ..Element::new("") };
+    let (mut parts, mut rest) = (Vec::new(), String::new());
+    for piece in text.split_inclusive(|c: char| !c.is_alphanumeric()) {
+        let word = piece.trim_end_matches(|c: char| !c.is_alphanumeric());
+        let mut clients = run.names().of_kind(NodeKind::Client).filter(|_| word.len() == 1);
+        match clients.find(|client| short_name(run, *client) == word) {
+            Some(client) => {
+                let class = format!("letter {}", hue_class(run, client));
+                parts.extend([plain(&std::mem::take(&mut rest)), words(&class, word)]);
+                rest += &piece[word.len()..];
+            }
+            None => rest += piece,
+        }
+    }
+    parts.push(plain(&rest));
+    parts
 }

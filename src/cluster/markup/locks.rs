@@ -4,9 +4,9 @@ use lockscope_core::judge::LockId;
 use lockscope_core::run::NodeKind;
 use lockscope_diagram::Element;
 
-use super::html::{PADLOCK, aloud, icon, nothing, set, tag, when, words};
+use super::html::{ARROW_UP, PADLOCK, aloud, icon, nothing, set, tag, when, words};
 use super::painter::Painter;
-use crate::scene::{Entry, Key, Partition, Server};
+use crate::scene::{Entry, Key, OUT_OF_REACH, Partition, Server};
 
 /// A queue with more places has no room for words between its entries.
 const ROOMY: usize = 3;
@@ -21,7 +21,9 @@ impl Painter<'_> {
             let below = partition.map(messages).or(count).unwrap_or_else(nothing);
             tag("div", "lock", vec![self.key(key, server), below])
         });
-        keys.chain(server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries))).collect()
+        let empty = if server.is_out_of_reach { OUT_OF_REACH } else { "empty queue" };
+        let queues = server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries, empty));
+        keys.chain(queues).collect()
     }
 
     fn key(&self, key: &Key, server: &Server) -> Element {
@@ -62,7 +64,8 @@ impl Painter<'_> {
             version.unwrap_or_else(nothing),
             left,
         ];
-        tag("div", class, vec![tag("div", "key-line", line), bar])
+        let class = [&self.hue(key.holder.or(expired.map(|(holder, _)| holder))), class].concat();
+        tag("div", &class, vec![tag("div", "key-line", line), bar])
     }
 
     /// The entries of a queue that are on screen now.
@@ -76,16 +79,12 @@ impl Painter<'_> {
         entries.max(self.scene.clients.len()).max(2)
     }
 
-    fn queue(&self, lock: LockId, entries: &[Entry]) -> Element {
+    fn queue(&self, lock: LockId, entries: &[Entry], empty: &str) -> Element {
         let entries = self.entries(entries);
         let mut items =
             Vec::from_iter((0..entries.len()).map(|index| self.entry(lock, &entries, index)));
         if items.is_empty() {
-            items.push(tag(
-                "li",
-                "entry is-empty",
-                vec![self.lock_name(lock), words("", "empty queue")],
-            ));
+            items.push(tag("li", "entry is-empty", vec![self.lock_name(lock), words("", empty)]));
         }
         let class = ["queue ", when(self.places(entries.len()) > ROOMY, "is-tight")].concat();
         let queue = set(tag("ol", &class, items), "aria-label", "Queue");
@@ -95,8 +94,9 @@ impl Painter<'_> {
     fn entry(&self, lock: LockId, entries: &[&Entry], index: usize) -> Element {
         let entry = entries[index];
         let (names, who) = (self.run.names(), self.name(entry.client));
+        let hue = self.hue(entry.client);
         let class =
-            ["entry ", when(entry.holds, "is-held "), when(entry.gone.is_some(), "is-gone ")];
+            ["entry ", &hue, when(entry.holds, "is-held "), when(entry.gone.is_some(), "is-gone ")];
         if self.tiers.is_crowd {
             return tag("li", &class.concat(), vec![aloud(&who)]);
         }
@@ -114,21 +114,29 @@ impl Painter<'_> {
             Some(why) => [words("countdown", why), nothing()],
             None => self.countdown(entry.timer, &format!("{} ", names.wording.untimed_grant)),
         };
+        // A client watches an entry, and not its owner.
+        let watched = entry
+            .watches
+            .and_then(|of| entries[..index].iter().rposition(|other| other.client == of));
         let watch = entry.watches.map_or_else(nothing, |of| {
-            // A client watches an entry, and not its owner.
-            let watched = entries[..index].iter().rposition(|other| other.client == of);
-            let class =
-                if watched.is_some_and(|at| at + 1 == index) { "watch is-next" } else { "watch" };
             let whom = match (watched, names.node(of).kind) {
-                (Some(at), _) => entries[at].number.to_string(),
+                (Some(at), _) => format!("#{}", entries[at].number),
                 (None, NodeKind::Client) => self.name(of),
                 (None, _) => "all".into(),
             };
-            tag("span", class, vec![words("", "watches"), words("watched", &format!(" {whom}"))])
+            tag("span", "watch", vec![words("", "watches"), words("watched", &format!(" {whom}"))])
+        });
+        let arrow = watched.map_or_else(nothing, |at| {
+            let arrow = tag("i", "watch-arrow", vec![icon(ARROW_UP)]);
+            set(arrow, "style", &format!("--back:{}", index - at))
         });
         let name = if names.locks.len() > 1 { names.lock(lock) } else { &entry.name };
         let name = tag("span", "entry-name", vec![words("", name)]);
-        tag("li", &class.concat(), vec![name, tag("div", "key-line", title), left, bar, watch])
+        tag(
+            "li",
+            &class.concat(),
+            vec![name, tag("div", "key-line", title), left, bar, watch, arrow],
+        )
     }
 }
 

@@ -8,11 +8,15 @@ mod clients;
 mod flights;
 mod html;
 mod locks;
+mod machines;
+mod menu;
 mod nodes;
 mod painter;
 mod servers;
 mod storage;
 mod tiers;
 
-pub use painter::Options;
+pub(crate) use html::with_hues;
+pub(crate) use nodes::press;
+pub use painter::{Controls, Options};
 pub(crate) use tiers::cluster;

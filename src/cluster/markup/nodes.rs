@@ -1,38 +1,37 @@
 //! What the boxes of all nodes share: their faults, and the buttons that cause and end them.
 
-use lockscope_core::run::NodeKind;
+use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::Element;
 use lockscope_narrate as narrate;
 
 use super::html::{
-    DIAL, MORE, PAUSE, PLAY, POWER, aloud, button, icon, nothing, seconds, set, tag, when, words,
+    DIAL, MORE, PAUSE, PLAY, aloud, button, icon, nothing, seconds, set, tag, when, words,
 };
-use super::painter::Painter;
+use super::painter::{Controls, Painter};
 use crate::hand::Act;
 use crate::scene::Condition;
 
-/// What a press on a node does.
-pub(super) struct Press {
+/// What a node's main button does.
+pub(crate) struct Press {
     pub act: Act,
     pub verb: &'static str,
-    pub icon: &'static str,
+    pub icon: Option<&'static str>,
+}
+
+pub(crate) fn press(run: &Run, node: ProcId, condition: &Condition) -> Press {
+    let is_client = run.names().node(node).kind == NodeKind::Client;
+    let is_stopped = condition.halt.is_some() || condition.paused_task.is_some();
+    let (act, verb, icon) = match (condition.is_down, is_client) {
+        (true, _) => (Act::Restart(node), "Restart", None),
+        _ if is_stopped => (Act::Wake(node), "Wake", Some(PLAY)),
+        (false, true) => (Act::Pause(node), "Pause", Some(PAUSE)),
+        (false, false) => (Act::Crash(node), "Crash", None),
+    };
+    Press { act, verb, icon }
 }
 
 impl Painter<'_> {
-    pub fn press(&self, node: ProcId, condition: &Condition) -> Press {
-        let is_client = self.run.names().node(node).kind == NodeKind::Client;
-        let is_stopped = condition.halt.is_some() || condition.paused_task.is_some();
-        let (act, verb, icon) = match (condition.is_down, is_client) {
-            (true, true) => (Act::SwitchOn(node), "Restart", POWER),
-            (true, false) => (Act::SwitchOn(node), "Switch on", POWER),
-            _ if is_stopped => (Act::Wake(node), "Wake", PLAY),
-            (false, true) => (Act::Pause(node), "Pause", PAUSE),
-            (false, false) => (Act::SwitchOff(node), "Switch off", POWER),
-        };
-        Press { act, verb, icon }
-    }
-
     /// The main button of a node. The node's own words describe it.
     pub fn node_button(
         &self,
@@ -46,20 +45,27 @@ impl Painter<'_> {
         set(button, "aria-describedby", &format!("node-{}", self.tiers.place(node).0))
     }
 
-    pub fn menu_button(&self, node: ProcId, name: &str) -> Element {
-        if !self.options.menus {
-            return nothing();
+    /// A node's name, which opens its menu.
+    pub fn title(&self, node: ProcId, name: Element, has_menu: bool) -> Element {
+        if !has_menu || self.options.controls == Controls::Few || self.options.is_only_shown {
+            return tag("span", "node-title", vec![name]);
         }
-        let (stop, name) = (format!("menu {}", node.0), format!("More faults for {name}"));
-        let menu = button("node-menu", Act::Menu(node), &stop, &name, vec![icon(MORE)]);
-        set(menu, "aria-haspopup", "dialog")
+        let (stop, label) = (format!("menu {}", node.0), format!("Faults of {}", name.text));
+        let menu = button("node-title", Act::Menu(node), &stop, &label, vec![name, icon(MORE)]);
+        let is_open = if self.options.menu == Some(node) { "true" } else { "false" };
+        set(set(menu, "aria-haspopup", "menu"), "aria-expanded", is_open)
+    }
+
+    /// A button beside a node's main one.
+    pub fn second_button(&self, act: Act, node: ProcId, name: &str, content: Element) -> Element {
+        button("hand is-minor", act, &format!("second {}", node.0), name, vec![content])
     }
 
     /// A node's faults in words: `paused 3.1 s`.
     pub fn faults(&self, node: ProcId, condition: &Condition) -> Vec<String> {
         let is_client = self.run.names().node(node).kind == NodeKind::Client;
         let gone = if condition.is_shut_down { "shut down" } else { "crashed" };
-        let down = condition.is_down.then(|| if is_client { gone } else { "off" }.to_string());
+        let down = condition.is_down.then(|| if is_client { gone } else { "down" }.to_string());
         let halt = condition.halt.map(|(how, since)| {
             format!("{} {}", narrate::stopped(how), seconds(self.now.since(since)))
         });
@@ -93,11 +99,10 @@ impl Painter<'_> {
         tag("span", &class, vec![dial, aloud("Its clock shows "), words("", &time)])
     }
 
-    /// A node's box. A press anywhere on it does `act`.
+    /// A node's box.
     pub fn node_box(
         &self,
         (node, class): (ProcId, &str),
-        act: Option<Act>,
         [head, body]: [Vec<Element>; 2],
         (faults, condition): (&[String], &Condition),
     ) -> Element {
@@ -114,10 +119,6 @@ impl Painter<'_> {
         let state = set(state, "id", &format!("node-{}", node.0));
         let node_box =
             tag("li", &format!("node {class}"), vec![tag("div", "node-head", head), state]);
-        let node_box = set(node_box, "data-node", &node.0.to_string());
-        match act {
-            Some(act) => set(node_box, "data-act", &act.text()),
-            None => node_box,
-        }
+        set(node_box, "data-node", &node.0.to_string())
     }
 }

@@ -3,13 +3,25 @@
 use lockscope_core::judge::{LockId, Token};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Micros, ProcId};
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, hue_class};
 use lockscope_narrate as narrate;
 
 use super::html::{aloud, nothing, percent, seconds, set, tag, words};
 use crate::offer::Offer;
 use crate::scene::{News, Scene, Timer};
 use crate::tiers::{Tiers, token_name};
+
+/// Which buttons the picture has.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Controls {
+    /// Only *Pause* and *Wake*, so that a first visit stays calm.
+    Few,
+    /// Also a menu for each node, *Crash* on each server, and the wires.
+    #[default]
+    Usual,
+    /// Also *Crash* on each client, and a restart on each server of a quorum.
+    All,
+}
 
 /// What a page asks of the picture.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -20,8 +32,12 @@ pub struct Options {
     pub random_values: bool,
     /// A client does not show its own deadline, because the words have yet to explain it.
     pub hides_deadlines: bool,
-    /// Each node has a button for its rarer faults.
-    pub menus: bool,
+    /// Which buttons there are.
+    pub controls: Controls,
+    /// The place whose menu is open.
+    pub menu: Option<ProcId>,
+    /// A menu leads to the form with the rarer faults.
+    pub more_faults: bool,
     /// This node is ringed.
     pub marked: Option<ProcId>,
     /// This client's button stands out, because the run waits for it.
@@ -54,6 +70,11 @@ pub(super) struct Painter<'p> {
 impl Painter<'_> {
     pub fn name(&self, node: ProcId) -> String {
         self.tiers.name(self.run, node)
+    }
+
+    /// The class that gives an element a client's hue, with a space after it.
+    pub fn hue(&self, node: impl Into<Option<ProcId>>) -> String {
+        node.into().map_or_else(String::new, |node| format!("{} ", hue_class(self.run, node)))
     }
 
     /// A lock's name, where there are several.

@@ -1,28 +1,68 @@
 //! A server's box.
 
+use lockscope_core::run::NodeKind;
 use lockscope_diagram::{Element, Role};
 
-use super::html::{SERVER, icon, set, tag, when, words};
-use super::painter::Painter;
-use crate::scene::{Member, Server};
+use super::html::{MAIL, QUEUE, RESTART, SERVER, aloud, icon, nothing, set, tag, when, words};
+use super::nodes::press;
+use super::painter::{Controls, Painter};
+use crate::hand::Act;
+use crate::scene::{Member, OUT_OF_REACH, Server};
+use crate::tiers::has_word;
 
 impl Painter<'_> {
-    pub fn server(&self, server: &Server) -> Element {
-        let (node, name) = (server.node, server.name.as_str());
-        let mut head = vec![words("node-name", name), self.aside(server)];
-        let mut faults = self.faults(node, &server.condition);
-        let mut act = None;
-        if server.members.is_empty() {
-            let press = self.press(node, &server.condition);
-            head.push(self.menu_button(node, name));
-            head.push(self.node_button("node-power", (node, name), &press, vec![icon(press.icon)]));
-            act = Some(press.act);
-        } else {
-            let members = server.members.iter().map(|member| self.member(member, &mut faults));
-            head.push(tag("span", "members", members.collect()));
+    /// The class of a server's shape, and the symbol beside its name.
+    fn shape(&self, server: &Server) -> (&'static str, Element) {
+        let node = self.run.names().node(server.node);
+        let is_named = |words: &[&str]| words.iter().any(|word| has_word(&node.label, word));
+        let has_data = self.tiers.row(server.node) > Some(self.tiers.clients);
+        match node.kind {
+            _ if is_named(&["mail", "email"]) && has_data => ("is-mail ", icon(MAIL)),
+            _ if is_named(&["queue"]) || !server.partitions.is_empty() => {
+                ("is-queue ", icon(QUEUE))
+            }
+            NodeKind::Gateway => ("", nothing()),
+            _ if has_data => ("is-store ", nothing()),
+            _ => ("is-lock-server ", nothing()),
         }
+    }
+
+    fn server_buttons(&self, server: &Server, faults: &mut Vec<String>) -> Element {
+        let (node, name) = (server.node, server.name.as_str());
+        if !server.members.is_empty() {
+            let members = server.members.iter().map(|member| self.member(member, faults));
+            return tag("span", "members", members.collect());
+        }
+        if self.options.controls == Controls::Few {
+            return tag("span", "hands", Vec::new());
+        }
+        let press = press(self.run, node, &server.condition);
+        let main =
+            self.node_button("hand is-minor", (node, name), &press, vec![words("", press.verb)]);
+        let votes = self.run.names().member(node).is_some() && !server.condition.is_down;
+        let reboot = (votes && self.options.controls == Controls::All).then(|| {
+            let name = format!("Crash and restart {name}");
+            self.second_button(Act::Reboot(node), node, &name, icon(RESTART))
+        });
+        tag("span", "hands", [main].into_iter().chain(reboot).collect())
+    }
+
+    /// A server's box. With `machine`, it has only the mutex of that machine.
+    pub fn server(&self, server: &Server, machine: Option<usize>) -> Element {
+        let (node, (shape, symbol)) = (server.node, self.shape(server));
+        let mut faults = self.faults(node, &server.condition);
         let mut body = self.locks(server);
+        let head = if let Some(machine) = machine {
+            body = body.into_iter().skip(machine).take(1).collect();
+            vec![self.title(node, words("node-name", "Mutex"), false)]
+        } else {
+            let title = self.title(node, words("node-name", &server.name), true);
+            vec![symbol, title, self.aside(server), self.server_buttons(server, &mut faults)]
+        };
         body.extend(self.data(server));
+        if server.is_out_of_reach && body.is_empty() {
+            body.push(words("unknown", OUT_OF_REACH));
+        }
         body.extend(server.harm.as_ref().map(|harm| words("harm", harm)));
         let outcome = match server.writes.last().map(|write| write.role) {
             _ if server.values.iter().any(|value| value.expected.is_some()) => "is-harmed ",
@@ -38,6 +78,7 @@ impl Painter<'_> {
             || self.tiers.is_crowd;
         let class = [
             "server-box ",
+            shape,
             outcome,
             when(is_wide, "is-wide "),
             when(matches!(server.check, Some((_, true))), "has-check "),
@@ -47,7 +88,16 @@ impl Painter<'_> {
                 String::new()
             },
         ];
-        self.node_box((node, &class.concat()), act, [head, body], (&faults, &server.condition))
+        let mut element =
+            self.node_box((node, &class.concat()), [head, body], (&faults, &server.condition));
+        if machine > Some(0) {
+            element
+                .children
+                .iter_mut()
+                .for_each(|part| part.attributes.retain(|own| own.0 != "id"));
+        }
+        element.children.extend((shape == "is-store ").then(|| tag("i", "lid", Vec::new())));
+        element
     }
 
     /// The words beside the name: news, or else the rule that the server follows.
@@ -60,11 +110,11 @@ impl Painter<'_> {
         let running = server.members.iter().filter(|member| !member.condition.is_down).count();
         let (class, text) = match (news, &server.check, &waiting[..]) {
             _ if 2 * running <= server.members.len() && !server.members.is_empty() => {
-                ("node-aside is-news", "no majority".into())
+                ("node-aside is-news", "no quorum".into())
             }
             (Some(news), ..) => ("node-aside is-news", news.into()),
             _ if server.condition.is_down && server.check.is_some() => {
-                ("node-aside", String::new())
+                ("node-aside", when(!server.values.is_empty(), OUT_OF_REACH).into())
             }
             (_, Some((check, _)), _) => ("node-aside check-rule", check.clone()),
             (.., [one]) => ("node-aside", format!("{} waits", self.name(**one))),
@@ -82,11 +132,9 @@ impl Painter<'_> {
         faults.extend((!own.is_empty()).then(|| format!("{label} {}", own.join(", "))));
         let class =
             ["member ", when(member.leads, "leads "), &self.node_class(node, &member.condition)];
-        // A number here would read as a place in the queue.
-        let content = vec![icon(SERVER)];
         let name = if member.leads { format!("{label}, the leader") } else { label.clone() };
-        let press = self.press(node, &member.condition);
-        let button = self.node_button(&class.concat(), (node, &name), &press, content);
-        set(button, "title", &format!("{} {name}", press.verb))
+        // A number here would read as a place in the queue. The box's menu has each member's faults.
+        let content = vec![icon(SERVER), aloud(&format!("{name}. "))];
+        set(tag("span", &class.concat(), content), "title", &name)
     }
 }

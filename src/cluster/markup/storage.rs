@@ -33,7 +33,7 @@ impl Painter<'_> {
         let name = format!("{} ", names.cell(value.cell));
         let note = match (value.expected, value.uncommitted, value.locked_by) {
             (_, Some((writer, new)), _) => words(
-                "value-note is-open",
+                &(self.hue(writer) + "value-note is-open"),
                 &format!("{}: {} uncommitted", self.name(writer), amount(new)),
             ),
             _ if !value.snapshots.is_empty() => {
@@ -45,9 +45,10 @@ impl Painter<'_> {
                     &Vec::from_iter(value.snapshots.iter().map(seen)).join(", "),
                 )
             }
-            (.., Some(owner)) => {
-                words("value-note is-open", &format!("locked by {}", self.name(owner)))
-            }
+            (.., Some(owner)) => words(
+                &(self.hue(owner) + "value-note is-open"),
+                &format!("locked by {}", self.name(owner)),
+            ),
             (Some(right), ..) => words("value-note", &format!("should be {}", amount(right))),
             _ => nothing(),
         };
@@ -82,7 +83,8 @@ impl Painter<'_> {
             };
             let who = owner(row.uncommitted.or(row.locked_by)).unwrap_or_default();
             cells.push(tag("td", "", vec![words("", &who), aloud(state)]));
-            rows.push(tag("tr", class, cells));
+            let class = [&self.hue(row.uncommitted.or(row.locked_by)), class].concat();
+            rows.push(tag("tr", &class, cells));
         }
         let caption = match table.earlier + table.rows.len() {
             0 => format!("{}: empty", table.name),
@@ -94,7 +96,12 @@ impl Painter<'_> {
     }
 
     fn write(&self, write: &Write) -> Element {
-        let class = format!("is-{} {}", write.role.word(), when(write.is_erased, "is-erased"));
+        let class = format!(
+            "{}is-{} {}",
+            self.hue(write.client),
+            write.role.word(),
+            when(write.is_erased, "is-erased")
+        );
         let erased = if write.is_erased { words("erased", " erased") } else { nothing() };
         tag(
             "li",

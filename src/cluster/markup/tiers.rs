@@ -6,7 +6,7 @@ use lockscope_core::systems::is_unordered;
 use lockscope_diagram::Element;
 
 use super::html::{nothing, set, tag, when, words};
-use super::painter::{Options, Painter};
+use super::painter::{Controls, Options, Painter};
 use crate::scene::Scene;
 use crate::tiers::Tiers;
 use crate::traffic::usual_travel;
@@ -18,7 +18,7 @@ pub(crate) fn cluster(
     run: &Run,
     tiers: &Tiers,
     scene: &Scene,
-    (now, fast_forward): (Micros, Option<u32>),
+    now: Micros,
     options: &Options,
 ) -> Element {
     let check = run.setting_at("resource.check", now);
@@ -37,14 +37,13 @@ pub(crate) fn cluster(
         }
         parts.push(painter.tier(index));
     }
-    let speed =
-        fast_forward.map_or_else(nothing, |times| words("fast-forward", &format!("{times}×")));
-    parts.push(set(speed, "aria-hidden", "true"));
+    parts.extend(options.menu.and_then(|place| painter.menu(place)));
     let class = [
         "cluster ",
         when(tiers.is_crowd, "has-crowd "),
         when(run.names().deployment.is_independent(), "has-votes "),
         when(tiers.has_queue, "has-queue "),
+        when(options.controls == Controls::All, "has-all-controls "),
         when(!options.is_moving, "is-still "),
     ];
     let mut cluster = set(tag("div", &class.concat(), parts), "role", "group");
@@ -64,8 +63,8 @@ impl Painter<'_> {
         }
         let all = self.tiers.rows[0].len();
         let most = all / 2 + 1;
-        let why = format!("Any two sets of {most} overlap.");
-        let parts = vec![words("", &format!("It takes {most} of {all}. ")), words("", &why)];
+        let rule = format!("A quorum is {most} of {all}. ");
+        let parts = vec![words("", &rule), words("", "Any two quorums overlap.")];
         tag("p", "majority-rule", parts)
     }
 
@@ -76,8 +75,17 @@ impl Painter<'_> {
         }
         let servers = self.scene.servers.iter().filter(|server| row.contains(&server.node));
         let class = if index < self.tiers.clients { "tier lock-tier" } else { "tier data-tier" };
-        let tier = tag("ul", class, servers.map(|server| self.server(server)).collect());
-        set(tier, "style", &format!("--places:{}", row.len()))
+        let is_lock_tier = index < self.tiers.clients;
+        let boxes = match self.tiers.machines {
+            many @ 2.. if is_lock_tier => {
+                let own = |server| (0..many).map(move |index| self.server(server, Some(index)));
+                Vec::from_iter(servers.flat_map(own))
+            }
+            _ => Vec::from_iter(servers.map(|server| self.server(server, None))),
+        };
+        let style = format!("--places:{}", boxes.len());
+        let machines = if is_lock_tier { self.machines("top") } else { Vec::new() };
+        set(tag("ul", class, boxes), "style", &style).holding(machines)
     }
 }
 

@@ -1,8 +1,7 @@
 //! Remarks on writes: harm, rejections and near misses.
 
-use lockscope_core::judge::{Finding, Operation, Rejection, Testimony, Write};
+use lockscope_core::judge::{Finding, Operation, Rejection, Testimony, Unmet, Write};
 use lockscope_core::sim::EventId;
-use lockscope_core::systems::is_unordered;
 use lockscope_narrate::{self as narrate, Tone};
 
 use super::teller::{Progress, Teller};
@@ -15,7 +14,7 @@ impl Teller<'_> {
 
     pub fn accepts(&mut self, op: &Operation, write: &Write) {
         let (node, value) = (op.section.client, write.value);
-        let (who, noun) = (self.name(node), self.noun());
+        let who = self.name(node);
         let has_retried = std::mem::take(&mut self.client(node).was_rejected);
         let lost = self.findings.iter().find_map(|finding| match finding {
             Finding::LostUpdate { lost, .. } => Some(*lost),
@@ -24,21 +23,21 @@ impl Teller<'_> {
         let is_stale = self.findings.iter().any(|f| matches!(f, Finding::StaleAccepted { .. }));
         let sleeper =
             self.stale_other(node).filter(|(_, other)| other.progress == Progress::HasRead);
-        let title = format!("{who} writes {value}.");
+        let title = format!("{who} wrote {value}.");
         if let Some(lost) = lost {
             self.erases(op, write, lost);
         } else if is_stale {
-            let text = "This stale write is accepted. It erases nothing, because nobody else has written since its read.";
-            self.say(Tone::Near, format!("{who} writes {value} without the {noun}."), text.into());
+            let title = format!("{who}’s stale write of {value} was accepted.");
+            self.say(Tone::Near, title, "It erased nothing.".into());
         } else if let Some((other, _)) = sleeper {
             self.say(
                 Tone::Near,
                 title,
-                format!("{} has read the old value, and will build on it.", self.name(other)),
+                format!("{} had asked for the value before that.", self.name(other)),
             );
         } else if has_retried {
-            let text = format!("This time {who} has read the newest value, so no write is lost.");
-            self.say(Tone::Fenced, format!("{who} tries again and writes {value}."), text);
+            let text = "This time no write was lost.".into();
+            self.say(Tone::Fenced, format!("{who} tried again and wrote {value}."), text);
         } else {
             self.mention(title);
         }
@@ -49,18 +48,17 @@ impl Teller<'_> {
             return;
         };
         let (who, victim) = (self.name(op.section.client), self.name(old_op.section.client));
-        let worth = self.ledger.worth(lost, old_op, old).filter(|worth| *worth != 0);
-        // The write may erase several others: all that came after its client's read.
-        let read = self.ledger.change(op, write).and_then(|change| write.value.checked_sub(change));
-        let gone = read.and_then(|read| old.value.checked_sub(read)).filter(|gone| *gone > 0);
-        let what = match (worth, gone) {
-            (Some(worth), Some(gone)) if gone != worth => narrate::amount(self.run, gone),
-            (Some(worth), _) => format!("{victim}’s {}", narrate::amount(self.run, worth)),
-            (None, _) => format!("{victim}’s write"),
-        };
+        let what =
+            match self.run.record.event(self.id).note().and_then(|own| self.ledger.erased(own)) {
+                Some((sum, Some(owner))) => {
+                    format!("{}’s {}", self.name(owner), narrate::amount(self.run, sum))
+                }
+                Some((sum, None)) => narrate::amount(self.run, sum),
+                None => format!("{victim}’s write"),
+            };
         let (sum, storage) = (self.ledger.sum(op, write), self.storage());
         let mut text =
-            format!("{who} writes {sum} over {victim}’s {}, and {storage} accepts it.", old.value);
+            format!("{who} wrote {sum} over {victim}’s {}, and {storage} accepted it.", old.value);
         if self.client(op.section.client).ignores_loss {
             text += &format!(" {who}’s program did not check for a lost {}.", self.noun());
         }
@@ -75,26 +73,15 @@ impl Teller<'_> {
         let text = match (why, op.token) {
             (Rejection::Lower(seen), Some(own)) => {
                 let [seen, own] = [seen, own].map(|token| narrate::figure(names, token));
-                let called =
-                    if token == "token" { String::new() } else { format!(", its {token}") };
-                let noun = if self.tiers.has_queue { "entry" } else { self.noun() };
-                format!(
-                    "Each {noun} gets a rising token{called}. {who}’s {own} is older than the {seen} that {storage} has seen."
-                )
+                format!("{who} sent {token} {own}, but {storage} had already seen {seen}.")
             }
-            (Rejection::Version, _) if is_unordered(token) => {
-                let (noun, cell) = (self.noun(), names.cell(op.cell));
+            (Rejection::Version | Rejection::Unmet(Unmet::Version), _) => {
                 format!(
-                    "This {noun} has no rising token, so {storage} compares versions. The {cell} has changed since {who} read it."
-                )
-            }
-            (Rejection::Version | Rejection::Unmet(_), _) => {
-                format!(
-                    "the {} has a newer version than the one that {who} read. Nothing is erased.",
+                    "the {} had changed since {who} read it. Nothing was erased.",
                     names.cell(op.cell)
                 )
             }
-            _ => format!("{storage} changes nothing."),
+            _ => format!("{storage} changed nothing."),
         };
         let is_stale = op.grant.is_some_and(|grant| !self.truths.contains(&grant));
         let stale = if is_stale { "stale " } else { "" };
@@ -110,12 +97,12 @@ impl Teller<'_> {
         let title = match harm {
             _ if is_told(self.id.0) => return,
             Finding::InvariantBroken { .. } if is_told(0) => return,
-            Finding::Duplicate { .. } => "The same work is done twice.",
-            Finding::Torn { .. } => "An update is left half finished.",
+            Finding::Duplicate { .. } => "The same work was done twice.",
+            Finding::Torn { .. } => "One update was left half finished.",
             Finding::Missed { .. } => "Some work is never done.",
-            Finding::LostUpdate { .. } => "An update is lost.",
-            Finding::LostCommit { .. } => "A commit is lost.",
-            _ => "The data is wrong now.",
+            Finding::LostUpdate { .. } => "One update is lost.",
+            Finding::LostCommit { .. } => "One commit is lost.",
+            _ => "The data went wrong.",
         };
         self.say(Tone::Harm, title.into(), String::new());
     }

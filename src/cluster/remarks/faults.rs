@@ -1,129 +1,147 @@
 //! Remarks on faults, and on why one does no harm.
 
-use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{CrashKind, Halt, ProcId};
+use lockscope_core::run::{Edit, EditTarget};
+use lockscope_core::sim::{CrashKind, Halt, ProcId, What};
 use lockscope_narrate::{self as narrate, Tone};
 
 use super::teller::{Progress, Teller};
+use super::words::listed;
 
-impl Teller<'_> {
+impl<'r> Teller<'r> {
     pub fn halts(&mut self, node: ProcId, how: Halt) {
         let (who, noun, client) = (self.name(node), self.noun(), *self.client(node));
-        let is_granted = client.granted.is_some_and(|grant| self.truths.contains(&grant));
-        let advice = format!(
-            "For a stale write, wake it, and pause a client that says “I have the {noun}”."
-        );
-        let text = match (client.belief, client.progress) {
-            _ if !self.is_client(node) => "Its messages wait until it wakes.".into(),
-            (Some(_), Progress::HasRead) => {
-                format!("It has the {noun} and has read, but it has not written yet.")
-            }
-            (Some(_), Progress::Nothing) => format!("It has the {noun}, but it has read nothing yet."),
-            (_, Progress::HasWritten) => {
-                "It has already written, so this pause can lose nothing. The dangerous time is between a read and its write.".into()
-            }
-            _ if self.run.judgement.metrics.attempts == 0 => "The others go on.".into(),
-            _ if is_granted => format!("It has not heard yet that the {noun} is its own. {advice}"),
-            _ => format!("It does not have the {noun}. {advice}"),
+        let text = match client.progress {
+            _ if !self.is_client(node) => "It answers no message.",
+            Progress::HasRead => "It has sent its read, but not its write.",
+            Progress::HasWritten => "It has already sent its write.",
+            Progress::Nothing => "It has read nothing yet.",
         };
-        self.say(Tone::Calm, format!("{who} is {}.", narrate::stopped(how)), text);
+        self.say(Tone::Calm, format!("{who} is {}.", narrate::stopped(how)), text.into());
+        if client.progress == Progress::HasWritten {
+            self.advise("The dangerous time is between a read and its write.".into());
+        } else if client.belief.is_none() && client.granted.is_none() && self.is_client(node) {
+            self.advise(format!(
+                "For a stale write, pause a client that says “I have the {noun}”."
+            ));
+        }
     }
 
     pub fn resumes(&mut self, node: ProcId) {
         let (who, noun, client) = (self.name(node), self.noun(), *self.client(node));
-        let (tone, text) = match (client.belief, client.progress) {
+        let title = format!("{who} woke up.");
+        match (client.belief, client.progress) {
             _ if !self.is_client(node) || self.run.judgement.metrics.attempts == 0 => {
-                (Tone::Calm, String::new())
+                self.say(Tone::Calm, title, String::new());
             }
             (_, Progress::HasWritten) => {
-                (Tone::Calm, "It was paused after its write, so nothing is lost.".into())
+                self.say(Tone::Calm, title, "It had sent its write before the pause.".into());
             }
-            (None, _) => (
-                Tone::Calm,
-                format!("It had not begun to use the {noun}, so its pause cost only time."),
-            ),
+            (None, _) => {
+                self.say(Tone::Calm, title, format!("It had not begun to use the {noun}."))
+            }
             _ if self.is_stale(&client) => {
-                (Tone::Near, format!("It goes on as if it still had the {noun}."))
+                self.say(Tone::Near, title, format!("It had lost the {noun} by then."));
             }
-            _ => (
-                Tone::Calm,
-                format!("Its {noun} outlasted the pause, so nothing is lost. Try a longer pause."),
-            ),
-        };
-        self.say(tone, format!("{who} wakes up."), text);
+            _ => {
+                self.say(Tone::Calm, title, format!("Its {noun} had outlasted the pause."));
+                self.advise("Try a longer pause.".into());
+            }
+        }
     }
 
     pub fn crashes(&mut self, node: ProcId, how: CrashKind) {
         self.down.insert(node);
-        let (names, who, noun) = (self.run.names(), self.name(node), self.noun());
-        if self.is_client(node) && how == CrashKind::Clean {
-            let text = "Its program stops wherever it is.".into();
-            return self.say(Tone::Calm, format!("{who} shuts down."), text);
-        }
-        if self.is_client(node) {
-            let text =
-                format!("It sends nothing more: no stale write, and no release of a {noun}.");
-            return self.say(Tone::Calm, format!("{who} crashes."), text);
-        }
-        let text = match names.member(node) {
-            Some(_) => {
-                let all = names.of_kind(NodeKind::Service).count();
-                let up =
-                    names.of_kind(NodeKind::Service).filter(|s| !self.down.contains(s)).count();
-                let enough = if 2 * up > all {
-                    "still a majority"
-                } else {
-                    "no majority, so no further client gets the lock"
-                };
-                format!("That leaves {up} of {all} servers. That is {enough}.")
-            }
-            None => "It answers no message until it is switched on.".into(),
+        let (title, text) = match (self.is_client(node), how) {
+            (true, CrashKind::Clean) => ("has shut down", "Its program stopped where it was."),
+            (true, _) => ("has crashed", "It sends nothing, not even a release."),
+            (false, CrashKind::Clean) => ("has shut down", ""),
+            (false, _) => ("has crashed", ""),
         };
-        self.say(Tone::Calm, format!("{who} is switched off."), text);
+        self.say(Tone::Calm, format!("{} {title}.", self.name(node)), text.into());
     }
 
     pub fn restarts(&mut self, node: ProcId) {
         self.down.remove(&node);
-        self.say(Tone::Calm, format!("{} starts again.", self.name(node)), String::new());
+        let title = format!("{} restarted.", self.name(node));
+        match self.forgotten_by(node) {
+            Some(owner) => {
+                let noun = if self.is_independent() { "key" } else { self.noun() };
+                self.say(
+                    Tone::Near,
+                    title,
+                    format!("It had forgotten {}’s {noun}.", self.name(owner)),
+                );
+            }
+            None => self.say(Tone::Calm, title, String::new()),
+        }
     }
 
+    /// The edit whose first event is being told.
+    fn edit(&self) -> Option<&'r Edit> {
+        let mut edits = self.run.compiled.edits.iter().zip(&self.run.edit_events);
+        edits.find(|(_, began)| **began == Some(self.id)).map(|(edit, _)| edit)
+    }
+
+    /// Each direction of each link has an event. The first one of an edit tells them all.
     pub fn link_changes(&mut self, node: ProcId, other: ProcId, is_cut: bool) {
-        let [one, other] =
-            [node.min(other), node.max(other)].map(|end| match self.tiers.wire(node, other) {
-                Some(_) if self.tiers.group.contains(&end) => self.tiers.name(self.run, end),
-                _ => self.name(end),
-            });
-        let (state, text) = match is_cut {
-            true => ("cut", "Its messages wait until it is mended."),
-            false => ("mended", "The messages that waited arrive now."),
+        let (names, events) = (self.run.names(), &self.run.record.events);
+        let before = self.id.0.checked_sub(1).map(|before| &events[before as usize]);
+        let goes_on = before.is_some_and(|before| {
+            let is_alike =
+                matches!((&before.what, is_cut), (What::Cut(_), true) | (What::Heal(_), false));
+            is_alike && before.at == events[self.id.0 as usize].at
+        });
+        let pairs = match self.edit().map(|edit| &edit.target) {
+            Some(EditTarget::Links(ways)) => {
+                let find =
+                    |(one, other): (&str, &str)| Some((names.find(one)?, names.find(other)?));
+                Vec::from_iter(ways.pairs().into_iter().filter_map(find))
+            }
+            _ if goes_on => return,
+            _ => vec![(node, other)],
         };
-        let title = format!("The link between {one} and {other} is {state}.");
-        // Each direction has an event, and so has each server of a group.
-        if self.remarks.last().is_none_or(|last| last.title != title) {
-            self.say(Tone::Calm, title, text.into());
-        }
+        let ends = |of| Vec::from_iter(pairs.iter().filter(|pair| pair.0 == of).map(|pair| pair.1));
+        let is_everywhere = |n: &ProcId| pairs.iter().all(|pair| [pair.0, pair.1].contains(n));
+        let (state, first) = (if is_cut { "cut" } else { "healed" }, pairs.first().copied());
+        let center = first.and_then(|(one, other)| [one, other].into_iter().find(is_everywhere));
+        let title = match center.map(|center| (self.name(center), self.places(&ends(center)))) {
+            Some((one, others)) if others.len() == 1 => {
+                format!("The link between {one} and {} is {state}.", others[0])
+            }
+            Some((one, others)) if others.len() > 1 => {
+                format!("The links from {one} to {} are {state}.", listed(&others))
+            }
+            _ => format!("Several links are {state}."),
+        };
+        self.say(Tone::Calm, title, String::new());
+    }
+
+    /// The names of these nodes. All servers of a group have one name.
+    fn places(&self, nodes: &[ProcId]) -> Vec<String> {
+        let has_group = self.tiers.group.iter().all(|member| nodes.contains(member));
+        let mut names = Vec::from_iter(nodes.iter().map(|node| match has_group {
+            true if self.tiers.group.contains(node) => self.tiers.name(self.run, *node),
+            _ => self.name(*node),
+        }));
+        names.dedup();
+        names
     }
 
     /// Tells a fault that has no remark of its own, in the words of its edit.
     pub fn other_fault(&mut self) {
-        let run = self.run;
-        let mut edits = run.compiled.edits.iter().zip(&run.edit_events);
-        let Some((edit, _)) =
-            edits.find(|(edit, began)| edit.fault.is_fault && **began == Some(self.id))
-        else {
-            return;
-        };
-        let message = run.record.event(self.id).message().map(|id| run.record.message(id));
-        let title = match (message, edit.fault.word) {
+        let (run, event) = (self.run, self.run.record.event(self.id));
+        let Some(edit) = self.edit().filter(|edit| edit.fault.is_fault) else { return };
+        let title = match (event.message().map(|id| run.record.message(id)), edit.fault.word) {
             (Some(message), word @ ("delay" | "drop")) => {
                 let fate = if word == "drop" { "lost" } else { "held back" };
-                format!(
-                    "A message from {} to {} is {fate}.",
-                    self.name(message.from),
-                    self.name(message.to)
-                )
+                let [from, to] = [message.from, message.to].map(|node| self.name(node));
+                format!("One message from {from} to {to} was {fate}.")
             }
-            _ => format!("{}.", narrate::edit_sentence(run.names(), edit).trim_end_matches('.')),
+            // The edit's sentence is in the present tense, so it needs its time.
+            _ => {
+                let noun = narrate::edit_text(run.names(), edit, edit.fault.says);
+                format!("At {}: {}.", narrate::moment(event.at), noun.trim_end_matches('.'))
+            }
         };
         self.say(Tone::Calm, title, String::new());
     }

@@ -10,12 +10,15 @@ use super::teller::{Progress, Teller};
 impl Teller<'_> {
     pub fn believes(&mut self, node: ProcId) {
         let (who, noun) = (self.name(node), self.noun());
-        match self.stale_other(node) {
+        match self.stale_other(node).filter(|(_, other)| !other.was_paused) {
             Some((other, _)) => {
-                let text = format!("{} still thinks it has the {noun} too.", self.name(other));
-                self.say(Tone::Near, format!("{who} gets the {noun}."), text);
+                let title = format!(
+                    "{who} got the {noun}, although {} had not been paused.",
+                    self.name(other)
+                );
+                self.surprise(title, String::new());
             }
-            None => self.mention(format!("{who} has the {noun}.")),
+            None => self.mention(format!("{who} got the {noun}.")),
         }
     }
 
@@ -25,21 +28,33 @@ impl Teller<'_> {
         };
         let (who, noun, wording) = (self.name(node), self.noun(), self.run.names().wording);
         let title = match why {
+            _ if self.is_independent() => format!("{who}’s keys fell below a quorum."),
             TruthEnd::Expired(_) if wording.held_by_session || self.tiers.has_queue => {
-                format!("{who}’s {} expires.", wording.untimed_grant)
+                format!("{who}’s {} expired.", wording.untimed_grant)
             }
-            TruthEnd::Expired(_) => format!("{who}’s {noun} expires."),
-            _ => format!("{who} loses the {noun}."),
+            TruthEnd::Expired(_) => format!("{who}’s {noun} expired."),
+            _ => format!("{who} lost the {noun}."),
         };
         let client = *self.client(node);
         match (client.belief == Some(grant), client.is_paused) {
             (true, true) => {
-                self.say(Tone::Near, title, format!("{who} is paused, so it does not notice."))
+                self.say(Tone::Near, title, format!("{who} was paused, so it did not notice."))
             }
-            (true, false) => self.say(Tone::Near, title, format!("{who} does not know yet.")),
+            (true, false) => self.say(Tone::Near, title, String::new()),
             _ if why == TruthEnd::SessionEnded && !self.down.contains(&node) => {}
-            _ => self.say(Tone::Calm, title, format!("Now another client can get the {noun}.")),
+            _ => self.say(Tone::Calm, title, String::new()),
         }
+    }
+
+    /// A waiter whose predecessor has gone is not always the next holder.
+    pub fn watches(&mut self, node: ProcId, of: ProcId) {
+        let Some(before) = self.client(node).watched.replace(of).filter(|before| *before != of)
+        else {
+            return;
+        };
+        let [who, before, now] = [node, before, of].map(|client| self.name(client));
+        let text = format!("{before}’s entry was gone, but it was not {who}’s turn yet.");
+        self.surprise(format!("{who}’s watch moved from {before} to {now}."), text);
     }
 
     /// A library may report a loss while the program goes on. That needs a word, or the write that
@@ -59,9 +74,9 @@ impl Teller<'_> {
         self.client(node).ignores_loss = writes == Some(true);
         let (who, noun) = (self.name(node), self.noun());
         let text = match writes {
-            Some(true) => "Its program does not listen to that, and goes on to its write.",
-            _ => "Its program stops before it writes.",
+            Some(true) => "Its program did not listen to that.",
+            _ => "",
         };
-        self.say(Tone::Near, format!("{who}’s library reports the {noun} as lost."), text.into());
+        self.say(Tone::Near, format!("{who}’s library reported the {noun} as lost."), text.into());
     }
 }

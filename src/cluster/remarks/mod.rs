@@ -2,13 +2,18 @@
 //!
 //! A lesson's words fit only its own runs. These remarks tell the runs that learners make, and
 //! explain why a fault did no harm.
+//!
+//! A remark must stay true until the next one. So it uses the past tense, except for a state whose
+//! end has a remark of its own, such as a pause.
 
 mod data;
 mod faults;
 mod locks;
 mod teller;
+mod words;
 
 pub use teller::Remark;
+pub(crate) use words::{capital, listed, name_in_sentence};
 
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
@@ -28,6 +33,9 @@ pub(crate) fn tell(run: &Run, tiers: &Tiers, ledger: &Ledger) -> Vec<Remark> {
             (_, Some(Testimony::Believe(..))) => teller.believes(node),
             (_, Some(Testimony::Doubt(_, why))) if why.is_loss() => teller.doubts(node),
             (_, Some(Testimony::Free(grant, why))) => teller.frees(*grant, *why),
+            (_, Some(Testimony::Watched { watcher, of: Some(of), .. })) => {
+                teller.watches(*watcher, *of)
+            }
             (_, Some(Testimony::Accept(op, write, ..))) => teller.accepts(op, write),
             (_, Some(Testimony::Reject(op, write, why))) => {
                 teller.rejects(op, write.is_some(), *why)

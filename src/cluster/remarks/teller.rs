@@ -1,12 +1,14 @@
 //! What the remarks remember of each client. The file of each subject adds its own methods.
 
-use lockscope_core::judge::{Ask, Finding, Grant, Testimony};
+use lockscope_core::judge::{Ask, Finding, Grant, Testimony, TruthEnd};
 use lockscope_core::run::Run;
+use lockscope_core::run::event::grantee;
 use lockscope_core::sim::{Event, EventId, ProcId, Set, What};
 use lockscope_diagram::Ledger;
-use lockscope_narrate::{Tone, with_article};
+use lockscope_narrate::Tone;
 
-use crate::tiers::{Tiers, short_name};
+use super::words::{capital, name_in_sentence};
+use crate::tiers::Tiers;
 
 /// Something that has happened, in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,6 +21,10 @@ pub struct Remark {
     pub title: String,
     /// What follows from it, or why it does no harm. It may be empty.
     pub text: String,
+    /// What a lesson suggests to try next. It may be empty.
+    pub advice: String,
+    /// It is easy to miss, and no harm follows yet.
+    pub is_surprise: bool,
     /// It also happens in a run without faults.
     pub is_routine: bool,
 }
@@ -36,12 +42,16 @@ pub(super) enum Progress {
 pub(super) struct ClientState {
     /// The grant that the client acts under.
     pub belief: Option<Grant>,
-    /// Its newest grant, which it may not have heard of.
+    /// The grant that it holds, which it may not have heard of.
     pub granted: Option<Grant>,
     pub progress: Progress,
     pub is_paused: bool,
+    /// It has been paused since it got its lock.
+    pub was_paused: bool,
     /// Its library has reported the loss of the lock, and its program goes on.
     pub ignores_loss: bool,
+    /// The owner of the entry that it has watched last while it waits.
+    pub watched: Option<ProcId>,
     /// Its last operation was rejected.
     pub was_rejected: bool,
 }
@@ -77,21 +87,26 @@ impl<'r> Teller<'r> {
                 self.truths.insert(Grant(id));
                 self.client(*client).granted = Some(Grant(id));
             }
-            (_, Some(Testimony::Free(grant, _))) => _ = self.truths.remove(grant),
+            (_, Some(Testimony::Free(grant, _))) => {
+                self.truths.remove(grant);
+                let owner = self.clients.iter_mut().find(|own| own.granted == Some(*grant));
+                owner.into_iter().for_each(|owner| owner.granted = None);
+            }
             (_, Some(Testimony::Believe(_, grant, _))) => {
                 (client.belief, client.progress) = (Some(*grant), Progress::Nothing);
-                client.ignores_loss = false;
+                (client.ignores_loss, client.was_paused, client.watched) = (false, false, None);
             }
             (_, Some(Testimony::Doubt(..))) => client.belief = None,
             (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => {
-                client.progress = Progress::Nothing
+                (client.progress, client.watched) = (Progress::Nothing, None);
             }
             (_, Some(Testimony::Read(_))) => client.progress = Progress::HasRead,
             (_, Some(Testimony::Write(_, write))) if !write.more => {
                 client.progress = Progress::HasWritten
             }
-            (What::Halt(..), _) => client.is_paused = true,
-            (What::Resume | What::Crash(_), _) => client.is_paused = false,
+            (What::Halt(..), _) => (client.is_paused, client.was_paused) = (true, true),
+            (What::Resume, _) => client.is_paused = false,
+            (What::Crash(_), _) => *client = ClientState::default(),
             _ => {}
         }
     }
@@ -115,10 +130,32 @@ impl<'r> Teller<'r> {
         all.find(|(other, state)| *other != node && self.is_stale(state))
     }
 
-    /// A node's name within a sentence: `A`, `the storage`, `Client 7`.
+    /// The client whose lock or key this restart of a server has wiped out.
+    pub fn forgotten_by(&self, server: ProcId) -> Option<ProcId> {
+        let (record, restart) = (&self.run.record, self.run.record.event(self.id));
+        let (past, ahead) = record.events.split_at(self.id.0 as usize);
+        let step = ahead.iter().take_while(|event| event.at == restart.at).count();
+        let own = |event: &&Event<Testimony>| event.node == server;
+        let crash = past.iter().rposition(|e| own(&e) && matches!(e.what, What::Crash(_)))?;
+        let mut since = record.events[crash..past.len() + step].iter().filter(own);
+        since.find_map(|event| match event.note()? {
+            Testimony::Free(grant, TruthEnd::Forgotten) if !self.is_independent() => {
+                grantee(record, *grant)
+            }
+            Testimony::Keep { ended: Some(TruthEnd::Forgotten), .. } => {
+                let mut earlier = past[..crash].iter().rev().filter(own).filter_map(Event::note);
+                earlier.find(|note| matches!(note, Testimony::Keep { .. }))?.client()
+            }
+            _ => None,
+        })
+    }
+
+    pub fn is_independent(&self) -> bool {
+        self.run.names().deployment.is_independent()
+    }
+
     pub fn name(&self, node: ProcId) -> String {
-        let short = short_name(self.run, node);
-        if short.len() == 1 { short } else { with_article(&self.run.names().node(node).label) }
+        name_in_sentence(self.run, node)
     }
 
     pub fn noun(&self) -> &'static str {
@@ -126,17 +163,39 @@ impl<'r> Teller<'r> {
     }
 
     pub fn say(&mut self, tone: Tone, title: String, text: String) {
-        let (title, text) = (capital(&title), capital(&text));
-        self.remarks.push(Remark { event: self.id.0, tone, title, text, is_routine: false });
+        let (event, title, text, advice) =
+            (self.id.0, capital(&title), capital(&text), String::new());
+        self.remarks.push(Remark {
+            event,
+            tone,
+            title,
+            text,
+            advice,
+            is_surprise: false,
+            is_routine: false,
+        });
+    }
+
+    /// Adds advice to the last remark.
+    pub fn advise(&mut self, advice: String) {
+        if let Some(last) =
+            self.remarks.last_mut().filter(|_| self.run.judgement.metrics.attempts > 0)
+        {
+            last.advice = advice;
+        }
+    }
+
+    pub fn surprise(&mut self, title: String, text: String) {
+        self.say(Tone::Near, title, text);
+        if let Some(last) = self.remarks.last_mut() {
+            last.is_surprise = true;
+        }
     }
 
     pub fn mention(&mut self, title: String) {
-        let (event, tone, title, text) = (self.id.0, Tone::Calm, capital(&title), String::new());
-        self.remarks.push(Remark { event, tone, title, text, is_routine: true });
+        self.say(Tone::Calm, title, String::new());
+        if let Some(last) = self.remarks.last_mut() {
+            last.is_routine = true;
+        }
     }
-}
-
-/// Words that begin a sentence. Only an article changes, because a name keeps its spelling.
-fn capital(words: &str) -> String {
-    words.strip_prefix("the ").map_or_else(|| words.into(), |rest| format!("The {rest}"))
 }

@@ -1,14 +1,14 @@
 //! A client's card: what it thinks, its token, and the votes that it has counted.
 
-use lockscope_core::judge::{Ask, BeliefEnd, SessionState, Testimony, WaitFor};
+use lockscope_core::judge::{Ask, BeliefEnd, CellId, SessionState, Testimony, WaitFor};
 use lockscope_core::sim::{EventId, Micros, ProcId, TaskState, What, World};
 use lockscope_core::systems::{Fact, Locks};
 use lockscope_narrate as narrate;
 
 use super::model::{Belief, Client};
-use super::program::{other_tasks, steps};
+use super::program::{Steps, other_tasks, steps};
 use super::reading::{READ_COLUMN, Reading};
-use crate::tiers::{LOCK_WORDS, verb};
+use crate::tiers::LOCK_WORDS;
 
 /// From this many clients on, the picture counts what their waiting costs.
 const MANY: usize = 4;
@@ -27,15 +27,22 @@ impl Reading<'_> {
         let before_crash = self.before_crash(node);
         let world = before_crash.as_ref().unwrap_or(self.world);
         let read = (!self.tiers.is_crowd).then(|| self.cells_read(node));
-        let (steps, step) = steps(self.run, world, node, read.as_deref());
-        let belief = self.belief(node, step.map(|step| verb(&steps[step])));
+        let Steps { words: steps, current } = steps(self.run, world, node, read.as_deref());
+        let (step, doing) = current.unzip();
+        let belief = self.belief(node, doing);
+        let asks_again = matches!(belief, Belief::True | Belief::Stale) && doing == Some("acquire");
         let beliefs = self.beliefs.iter().filter(|belief| belief.client == node);
         let held = beliefs.clone().next_back();
         let (mut votes, mut deadline) = (Vec::new(), None::<Micros>);
+        // The votes of a new attempt say nothing about a lock that the client still has.
+        let shows_votes = match belief {
+            Belief::True => !asks_again,
+            _ => held.is_some() || belief == Belief::Waits,
+        };
         let mut tasks = other_tasks(self.run, self.world, node);
         for fact in self.facts(node).iter().filter(|_| !self.world.is_down(node)) {
             match fact {
-                Fact::Ticks { answers, .. } if held.is_some() || belief == Belief::Waits => {
+                Fact::Ticks { answers, .. } if shows_votes => {
                     votes.clone_from(answers);
                 }
                 Fact::Watchdog { period } if belief != Belief::Done => {
@@ -58,9 +65,13 @@ impl Reading<'_> {
             is_too_late: belief == Belief::Waits && !votes.is_empty() && self.is_too_late(node),
             lock: held.map(|belief| belief.lock).filter(|_| beliefs.count() == 1),
             skipped_write: belief == Belief::Done
-                && steps.iter().any(|step| verb(step) == "write")
+                && self.run.names().verbs[usize::from(node.0)]
+                    .iter()
+                    .flatten()
+                    .any(|v| *v == "write")
                 && !self.own_past(node).any(|e| matches!(e.note(), Some(Testimony::Write(..)))),
             belief,
+            asks_again,
             token: held.and_then(|belief| belief.token),
             version: (belief != Belief::Done && !self.tiers.is_crowd)
                 .then(|| self.version_read(node, None, EventId(self.moment.count() as u32)))
@@ -136,7 +147,7 @@ impl Reading<'_> {
         });
         let (how, length) = halts.last()?;
         let length =
-            Micros(length.0.next_multiple_of(if length.0 < 1_000_000 { 1_000 } else { 100_000 }));
+            Micros(length.0.next_multiple_of(if length.0 < 1_000_000 { 1_000 } else { 10_000 }));
         Some(format!("was {} {}", narrate::stopped(how), narrate::span(length)))
     }
 
@@ -151,12 +162,12 @@ impl Reading<'_> {
     }
 
     /// The cells that a client has read in its latest attempt.
-    fn cells_read(&self, node: ProcId) -> Vec<&str> {
+    fn cells_read(&self, node: ProcId) -> Vec<CellId> {
         let notes = self.own_past(node).filter_map(|event| event.note());
         let attempt = notes.take_while(|note| !matches!(note, Testimony::Begin(_)));
         let cells = attempt.filter_map(|note| {
             let Testimony::Learn(served) = note else { return None };
-            Some(self.run.names().cell(self.run.record.event(*served).note()?.operation()?.cell))
+            Some(self.run.record.event(*served).note()?.operation()?.cell)
         });
         cells.collect()
     }

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use lockscope_core::judge::{LockId, Testimony, TruthEnd};
+use lockscope_core::judge::{LockId, Seat, Testimony, TruthEnd};
 use lockscope_core::run::{NodeKind, event};
-use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::sim::{Event, Micros, ProcId};
 use lockscope_core::systems::Fact;
 
-use super::model::{Entry, Key, News, Partition, Server, Timer};
+use super::model::{Entry, Key, News, OUT_OF_REACH, Partition, Server, Timer};
 use super::reading::{LINGER, Reading};
 
 /// How long a released entry keeps its place: about as long as its watcher takes to hear of it.
@@ -31,7 +31,7 @@ impl Key {
     }
 }
 
-impl Reading<'_> {
+impl<'r> Reading<'r> {
     /// Fills in what the server `informed` knows of each lock. Without one, nothing is known.
     pub(super) fn read_locks(&self, server: &mut Server, informed: Option<ProcId>) {
         let facts = informed.map_or(&[][..], |node| self.facts(node));
@@ -115,6 +115,7 @@ impl Reading<'_> {
         });
         if keys.is_empty() {
             let vacancy = match facts {
+                [] if self.world.is_down(place) => OUT_OF_REACH,
                 [] => "",
                 _ if is_independent || self.is_replica(facts) => "no key",
                 _ => "free",
@@ -194,6 +195,7 @@ impl Reading<'_> {
             }
         }
         if !facts.is_empty() {
+            self.add_gone_waiter(lock, &mut entries);
             self.add_gone(lock, &mut entries);
         }
         entries
@@ -229,16 +231,37 @@ impl Reading<'_> {
                 _ => None,
             });
         let Some(seat) = before.flatten() else { return };
-        let gone = Some(match why {
+        let gone = match why {
             TruthEnd::Expired(_) => {
                 News::at(event, format!("{} expired", self.run.names().wording.untimed_grant))
             }
             _ => News { text: "deleted".into(), until: event.at.plus(RELEASED) },
-        });
-        let (number, name) = (seat.number, Rc::from(""));
-        let (token, timer, watches) = Default::default();
-        entries.retain(|entry| (entry.client, entry.number) != (client, number));
-        entries
-            .insert(0, Entry { client, number, name, holds: false, token, timer, watches, gone });
+        };
+        entries.retain(|entry| (entry.client, entry.number) != (client, seat.number));
+        entries.insert(0, Entry::gone(seat, gone));
+    }
+
+    /// The same for a waiter, whose successor must now watch another entry.
+    fn add_gone_waiter(&self, lock: LockId, entries: &mut Vec<Entry>) {
+        let line = |event: &'r Event<Testimony>| match event.note()? {
+            Testimony::Line(of, seats) if *of == lock => Some((event, seats)),
+            _ => None,
+        };
+        let Some((event, now)) = self.recent().find_map(line) else { return };
+        let before = self.past().filter_map(|(_, event)| line(event)).nth(1);
+        let seats = before.into_iter().flat_map(|(_, seats)| seats.iter());
+        for seat in seats.filter(|seat| now.iter().all(|other| other.number != seat.number)) {
+            if !seat.holds && entries.iter().all(|entry| entry.number != seat.number) {
+                let place = entries.partition_point(|entry| entry.number < seat.number);
+                entries.insert(place, Entry::gone(seat, News::at(event, "deleted".into())));
+            }
+        }
+    }
+}
+
+impl Entry {
+    fn gone(seat: &Seat, why: News) -> Entry {
+        let (client, number, name, gone) = (seat.client, seat.number, Rc::from(""), Some(why));
+        Entry { client, number, name, holds: false, token: None, timer: None, watches: None, gone }
     }
 }

@@ -13,7 +13,7 @@ mod servers;
 mod storage;
 
 pub use model::{
-    Belief, Client, Condition, Entry, Flight, Key, Member, News, Partition, Scene, Server, Table,
-    Timer, Value, Write,
+    Belief, Client, Condition, Entry, Flight, Key, Member, News, OUT_OF_REACH, Partition, Scene,
+    Server, Table, Timer, Value, Write,
 };
 pub(crate) use reading::Reading;

@@ -7,6 +7,9 @@ use lockscope_core::sim::{Clock, Halt, Micros, MsgId, ProcId};
 use lockscope_core::systems::TableRow;
 use lockscope_diagram::Role;
 
+/// What stands in place of the state of a server that is down.
+pub const OUT_OF_REACH: &str = "out of reach";
+
 /// How things stand at one event.
 #[derive(Default, Debug)]
 pub struct Scene {
@@ -25,10 +28,12 @@ pub struct Scene {
 /// The faults that a node suffers from.
 #[derive(Default, Debug)]
 pub struct Condition {
-    /// The node has crashed or is switched off.
+    /// The node has crashed.
     pub is_down: bool,
     /// The node is down because it was shut down.
     pub is_shut_down: bool,
+    /// All its links are cut.
+    pub is_isolated: bool,
     /// How the node is stopped, and since when.
     pub halt: Option<(Halt, Micros)>,
     /// The name of a task that is paused alone.
@@ -70,6 +75,8 @@ pub struct Server {
     pub name: String,
     /// The faults of a single server.
     pub condition: Condition,
+    /// No server of this place runs, so nobody knows what it keeps.
+    pub is_out_of_reach: bool,
     /// The servers of a group.
     pub members: Vec<Member>,
     /// The part that it plays beside other servers: `primary`.
@@ -199,6 +206,8 @@ pub struct Table {
 /// A write that has reached the storage, or another request that it has checked.
 #[derive(Debug)]
 pub struct Write {
+    /// The client, unless the request came by hand.
+    pub client: Option<ProcId>,
     /// `A: 100 + 10`.
     pub text: String,
     /// `Hold` if it was accepted, `Stale` or `Danger` if it should not have been, `Fenced` if it was rejected.
@@ -243,6 +252,8 @@ pub struct Client {
     pub condition: Condition,
     /// What it thinks.
     pub belief: Belief,
+    /// Its program asks for the lock again, and has not released it.
+    pub asks_again: bool,
     /// The lock that it thinks it holds, if that is exactly one.
     pub lock: Option<LockId>,
     /// Its program has a write, and has ended without sending any.

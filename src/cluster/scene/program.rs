@@ -1,67 +1,84 @@
-//! A client's steps: its program without labels and jumps, with the values that it has read.
+//! A client's steps: its compiled program without labels and jumps, with the values that it has read.
 
+use lockscope_core::judge::CellId;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Instr, ProcId, TaskState, World};
-use lockscope_core::systems::{Locks, Op};
+use lockscope_core::sim::{Instr, Line, ProcId, TaskState, World};
+use lockscope_core::systems::{Condition, Locks, Op};
 use lockscope_narrate::line_of;
 
-use crate::tiers::verb;
+use crate::program::{spelled, tokens};
 
-/// The steps of a client's main program, and the index of the current one. Without
-/// `cells_read`, there is only the current step.
+/// A client's main program at one moment.
+#[derive(Default)]
+pub(super) struct Steps {
+    pub words: Vec<String>,
+    /// The index of the current step, and the verb of its instruction.
+    pub current: Option<(usize, &'static str)>,
+}
+
+/// The steps of a client's main program. Without `cells_read`, there is only the current step.
 pub(super) fn steps(
     run: &Run,
     world: &World<Locks>,
     node: ProcId,
-    cells_read: Option<&[&str]>,
-) -> (Vec<String>, Option<usize>) {
-    let names = run.names();
-    let program = names.programs.get(usize::from(node.0)).and_then(|tasks| tasks.first());
-    let program = program.map_or(&[][..], Vec::as_slice);
-    let main = world.plan().procs[usize::from(node.0)].tasks.first();
-    let instructions = main.map_or(&[][..], |task| &task.lines);
+    cells_read: Option<&[CellId]>,
+) -> Steps {
+    let (names, index) = (run.names(), usize::from(node.0));
+    let (Some(main), Some(texts)) =
+        (world.plan().procs[index].tasks.first(), names.programs[index].first())
+    else {
+        return Steps::default();
+    };
     let now = current_line(world, node, 0);
-    let locals = names.locals.get(usize::from(node.0)).into_iter().flatten();
-    let locals = Vec::from_iter(locals.zip(world.locals(node)));
     // The locals that the steps before the current one have read.
     let mut known: Vec<(&str, i64)> = Vec::new();
-    let (mut steps, mut current) = (Vec::new(), None);
-    for (index, line) in program.iter().map(|line| line.trim()).enumerate() {
-        let word = verb(line);
-        let is_step =
-            instructions.iter().any(|own| own.source == index && is_shown(&own.instr, word));
-        let is_current = is_step && current.is_none() && now.is_some_and(|now| now <= index);
-        if !is_step || !(cells_read.is_some() || is_current) {
+    let (mut steps, mut last) = (Steps::default(), None);
+    for line in main.lines.iter().filter(|line| is_shown(line)) {
+        // A call of a given step is one written line with many instructions.
+        if last >= Some(line.source) {
             continue;
         }
-        if is_current {
-            current = Some(steps.len());
+        last = Some(line.source);
+        if steps.current.is_none() && now.is_some_and(|now| now <= line.source) {
+            steps.current = Some((steps.words.len(), verb(&line.instr)));
+        } else if cells_read.is_none() {
+            continue;
         }
-        let is_past = now.is_some_and(|now| index < now) || world.has_ended(node);
-        // A jump may have skipped the line.
-        let cell = line.split_whitespace().nth(1).unwrap_or_default();
-        let has_run = word == "poll" || cells_read.is_some_and(|cells| cells.contains(&cell));
-        let read = read_into(line).filter(|_| is_past && has_run);
-        let read = read.and_then(|local| locals.iter().find(|(name, _)| *name == local));
-        known.extend(read.map(|(name, value)| (name.as_str(), **value)));
-        steps.push(match (read, names.cells.len()) {
-            (Some((_, value)), _) if word == "poll" => format!("poll {value}"),
-            (Some((_, value)), 1) => format!("read {value}"),
-            (Some((name, value)), _) => format!("read {name} = {value}"),
-            (None, cells) => with_values(line, &known, cells == 1),
+        let is_past = now.is_some_and(|now| line.source < now) || world.has_ended(node);
+        let read = local_read(&line.instr, cells_read.unwrap_or(&[])).filter(|_| is_past);
+        let read =
+            read.and_then(|at| Some((&**names.locals[index].get(at)?, world.locals(node)[at])));
+        known.extend(read);
+        let words = tokens(texts.get(line.source).map_or("", String::as_str));
+        steps.words.push(match (&line.instr, read) {
+            (Instr::Call(Op::Own(verb, _)), Some((_, value))) => format!("{verb} {value}"),
+            (_, Some((_, value))) if names.cells.len() == 1 => format!("read {value}"),
+            (_, Some((name, value))) => format!("read {name} = {value}"),
+            (Instr::Call(write @ Op::Write { .. }), _) => with_values(run, write, &words, &known),
+            _ => spelled(&words),
         });
     }
-    (steps, current)
+    steps
+}
+
+fn verb(instr: &Instr<Op>) -> &'static str {
+    match instr {
+        Instr::Call(op) => op.verb(),
+        Instr::Sleep(_) => "sleep",
+        _ => "",
+    }
 }
 
 /// Other instructions only choose the next step, or tell the judge what the work is.
-fn is_shown(instr: &Instr<Op>, word: &str) -> bool {
-    match instr {
+fn is_shown(line: &Line<Op>) -> bool {
+    match line.instr {
         Instr::Call(Op::Job { .. }) => false,
         Instr::Call(_) | Instr::Work(_) | Instr::Sleep(_) | Instr::Spawn(_) | Instr::Given(_) => {
             true
         }
-        _ => word == "stop",
+        // `if lost stop` is a jump like any other.
+        Instr::Stop(_) => tokens(&line.text).first() == Some(&"stop"),
+        _ => false,
     }
 }
 
@@ -70,8 +87,8 @@ pub(super) fn other_tasks(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<
     let (names, index) = (run.names(), usize::from(node.0));
     let tasks = names.tasks.get(index).into_iter().flatten().enumerate().skip(1);
     let running = tasks.filter_map(|(task, name)| {
-        let program = names.programs.get(index)?.get(task)?;
-        Some(format!("{name}: {}", program.get(current_line(world, node, task)?)?.trim()))
+        let line = names.programs.get(index)?.get(task)?.get(current_line(world, node, task)?)?;
+        Some(format!("{name}: {}", spelled(&tokens(line))))
     });
     running.collect()
 }
@@ -84,30 +101,34 @@ fn current_line(world: &World<Locks>, node: ProcId, task: usize) -> Option<usize
     }
 }
 
-/// The local that a line reads into.
-fn read_into(line: &str) -> Option<&str> {
-    let mut words = line.strip_prefix("read ").or(line.strip_prefix("poll "))?.split_whitespace();
-    let cell = words.next()?;
-    if words.next() == Some("as") { words.next() } else { Some(cell) }
+/// The local that an instruction has read into. A jump may have skipped a read.
+fn local_read(instr: &Instr<Op>, cells_read: &[CellId]) -> Option<usize> {
+    match instr {
+        Instr::Call(Op::Read { cell, place, .. }) if cells_read.contains(cell) => Some(*place),
+        Instr::Call(Op::Own("poll", own)) => own.sets.first().copied(),
+        _ => None,
+    }
 }
 
 /// A write with the values that it builds on: `write 100 + 10`. The only cell needs no name.
-fn with_values(line: &str, known: &[(&str, i64)], has_one_cell: bool) -> String {
-    let Some((target, value)) = line.split_once(" = ").filter(|_| verb(line) == "write") else {
-        return line.into();
+fn with_values(run: &Run, write: &Op, words: &[&str], known: &[(&str, i64)]) -> String {
+    let (Op::Write { cell, condition, .. }, "write") = (write, write.verb()) else {
+        return spelled(words);
     };
+    let Some(equals) = words.iter().position(|word| *word == "=") else { return spelled(words) };
+    let (has_one_cell, cell) = (run.names().cells.len() == 1, run.names().cell(*cell));
+    let rest = &words[equals + 1..];
+    let (value, mut tail) = rest.split_at(rest.iter().take_while(|w| **w != "where").count());
     // The version rides on the message.
-    let value = value.trim_end_matches(" where version");
-    let mut text = if has_one_cell { "write".into() } else { format!("{target} =") };
-    let mut is_condition = false;
-    for word in value.split_whitespace() {
-        is_condition |= word == "where";
-        text.push(' ');
-        match known.iter().rfind(|(name, _)| *name == word).filter(|_| !is_condition) {
-            Some((_, value)) => text += &value.to_string(),
-            None if has_one_cell && !is_condition && target.ends_with(word) => text.push('…'),
-            None => text += word,
-        }
+    if matches!(condition.as_deref(), Some(Condition::Version)) {
+        tail = tail.get(2..).unwrap_or_default();
     }
-    text
+    let value = value.iter().map(|word| match known.iter().rfind(|(name, _)| name == word) {
+        Some((_, value)) => value.to_string(),
+        None if has_one_cell && *word == cell => "…".into(),
+        None => word.to_string(),
+    });
+    let head = &words[..if has_one_cell { 1 } else { equals + 1 }];
+    let [head, tail] = [head, tail].map(|words| words.iter().map(|word| word.to_string()));
+    spelled(&Vec::from_iter(head.chain(value).chain(tail)))
 }

@@ -11,6 +11,7 @@ use lockscope_narrate as narrate;
 
 use super::model::{Condition, News, Scene};
 use crate::moment::Moment;
+use crate::tiers::peers;
 use crate::tiers::{Tiers, short_name};
 use crate::traffic::Traffic;
 use crate::waiting_cost::WaitingCost;
@@ -18,8 +19,6 @@ use crate::waiting_cost::WaitingCost;
 /// How long the picture remembers an expiry or a refusal.
 pub(super) const LINGER: Micros = Micros::from_millis(1200);
 
-/// The kind of the event in which a table refuses a second row with one key.
-pub(super) const CONFLICT: &str = "conflict";
 /// The kind of the event in which a database undoes a transaction.
 pub(super) const ROLLBACK: &str = "rollback";
 /// The kind of the event in which a client takes a value from a row.
@@ -114,11 +113,13 @@ impl<'r> Reading<'r> {
 
     pub(super) fn condition(&self, node: ProcId) -> Condition {
         let world = self.world;
+        let has_cut = (0..self.facts.len() as u16).any(|other| self.is_apart(node, ProcId(other)));
+        let is_isolated = has_cut && peers(self.run, node).all(|other| self.is_apart(node, other));
         if world.is_down(node) {
             let crash = self.own_past(node).find(|event| matches!(event.what, What::Crash(_)));
             let is_shut_down =
                 crash.is_some_and(|e| matches!(e.what, What::Crash(CrashKind::Clean)));
-            return Condition { is_down: true, is_shut_down, ..Condition::default() };
+            return Condition { is_down: true, is_shut_down, is_isolated, ..Condition::default() };
         }
         let halt = world.halt(node).map(|(how, _)| {
             let own = self.past().filter(|(_, event)| event.node == node);
@@ -142,6 +143,7 @@ impl<'r> Reading<'r> {
         let shown = clocks.iter().skip(ignores_wall_clock.into()).find(is_wrong);
         let clock = Some(*shown.unwrap_or(&clocks[1]));
         Condition {
+            is_isolated,
             halt,
             paused_task: paused_task.cloned(),
             clock,

@@ -4,6 +4,7 @@ use lockscope_core::judge::{CellId, Testimony};
 use lockscope_core::sim::{EventId, MsgId, ProcId};
 
 use super::reading::Reading;
+use crate::program::tokens;
 
 fn named(version: u32) -> String {
     format!("version {version}")
@@ -70,7 +71,8 @@ impl Reading<'_> {
 
 /// The key that an `insert` gives its row.
 fn key_of(line: &str) -> Option<String> {
-    let (_, rest) = line.strip_prefix("insert ")?.split_once(" id = ")?;
-    let key: i64 = rest.split([' ', ',']).next()?.parse().ok()?;
+    let words = tokens(line);
+    let at = words.windows(2).position(|pair| pair == ["id", "="])?;
+    let key: i64 = words.get(at + 2).filter(|_| words[0] == "insert")?.parse().ok()?;
     Some(format!("key {key}"))
 }

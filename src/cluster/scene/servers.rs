@@ -5,9 +5,10 @@ use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, event};
 use lockscope_core::sim::{Micros, ProcId, What};
 use lockscope_core::systems::{Fact, Piece};
+use lockscope_diagram::CONFLICT;
 
 use super::model::{Member, News, Server};
-use super::reading::{CONFLICT, ROLLBACK, Reading};
+use super::reading::{ROLLBACK, Reading};
 
 impl Reading<'_> {
     pub(super) fn server(&self, place: ProcId) -> Server {
@@ -27,8 +28,10 @@ impl Reading<'_> {
         if is_service || !self.tiers.is_crowd {
             server.news = self.news(place).or_else(|| self.refusal(place));
         }
+        let informed = informed.filter(|node| !self.world.is_down(*node));
+        server.is_out_of_reach = informed.is_none();
         if is_service {
-            self.read_locks(&mut server, informed.filter(|node| !self.world.is_down(*node)));
+            self.read_locks(&mut server, informed);
         }
         self.read_data(&mut server);
         server

@@ -9,7 +9,8 @@ use lockscope_narrate as narrate;
 
 use super::model::{Server, Table, Value, Write};
 use super::reading::Reading;
-use crate::tiers::{token_name, verb};
+use crate::program::conditions;
+use crate::tiers::token_name;
 
 /// The storage lists this many writes.
 const LISTED: usize = 2;
@@ -127,13 +128,14 @@ impl Reading<'_> {
             if !is_gateway && self.tiers.names_versions {
                 return (ONLY_NEWEST.into(), true);
             }
-            let mut lines = names.programs.iter().flatten().flatten();
             let has_lock = self.run.judgement.metrics.attempts > 0;
             // Several services without a lock are about something else than their checks.
             if !has_lock && self.tiers.rows.last().is_some_and(|row| row.len() > 1) {
                 return (String::new(), false);
             }
-            if !is_gateway && lines.any(|line| line.contains(" where ") || verb(line) == "insert") {
+            if !is_gateway
+                && (conditions(self.run).next().is_some() || names.database == Some(node))
+            {
                 return (if has_lock { "checks no lock" } else { "" }.into(), false);
             }
             let verb = if is_gateway { "forwards" } else { "accepts" };
@@ -162,26 +164,28 @@ impl Reading<'_> {
             matches!(event.note(), Some(Testimony::Accept(..) | Testimony::Mark(_)))
                 || matches!(event.note(), Some(Testimony::Serve(op, ..)) if fences_reads || op.fenced)
         });
-        let checked =
-            |text, token, role| Some(Write { text, role, token, version: None, is_erased: false });
         let here = self.past().filter(|(_, event)| event.node == node);
+        let checked = |client, text, token, role| {
+            Some(Write { client, text, role, token, version: None, is_erased: false })
+        };
         let all = here.filter_map(|(id, event)| match event.note()? {
             Testimony::Accept(op, write, ..) => {
                 let erases =
                     |f: &Finding| matches!(f, Finding::LostUpdate { lost, .. } if *lost == id);
                 let (text, role) = (self.write_text(op, write), role_of_write(findings, id));
                 let token = op.token.filter(|_| compares_tokens || op.fenced);
-                Some(Write {
-                    text,
-                    role,
-                    token,
-                    version: None,
-                    is_erased: findings.iter().any(erases),
-                })
+                let write = checked(Some(op.section.client), text, token, role)?;
+                Some(Write { is_erased: findings.iter().any(erases), ..write })
             }
             Testimony::Serve(op, ..) | Testimony::Mark(op) if newest == Some(event) => {
                 let what = if op.claims { "claim" } else { "read" };
-                checked(format!("{}: {what}", self.name(op.section.client)), op.token, Role::Hold)
+                let client = op.section.client;
+                checked(
+                    Some(client),
+                    format!("{}: {what}", self.name(client)),
+                    op.token,
+                    Role::Hold,
+                )
             }
             Testimony::Reject(op, Some((write, _)), why) => {
                 let token =
@@ -191,20 +195,18 @@ impl Reading<'_> {
                 // A program's own condition may as well be the failure as the protection.
                 let is_own = matches!(why, Rejection::Unmet(Unmet::Cells));
                 let role = if is_own { Role::Ink } else { role_of_rejection(findings, id) };
-                Some(Write { text, role, token, version, is_erased: false })
+                Some(Write { version, ..checked(Some(op.section.client), text, token, role)? })
             }
             Testimony::Reject(op, None, _) if !op.claims => checked(
+                Some(op.section.client),
                 format!("{}: read rejected", self.name(op.section.client)),
                 op.token,
                 role_of_rejection(findings, id),
             ),
             Testimony::Hand(_, token, why) => {
-                let (fate, role) = if why.is_some() {
-                    ("rejected", Role::Fenced)
-                } else {
-                    ("accepted", Role::Hold)
-                };
-                checked(format!("by hand: {fate}"), Some(*token), role)
+                let (fate, role) =
+                    why.map_or(("accepted", Role::Hold), |_| ("rejected", Role::Fenced));
+                checked(None, format!("by hand: {fate}"), Some(*token), role)
             }
             _ => None,
         });

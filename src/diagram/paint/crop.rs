@@ -6,11 +6,15 @@ use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_narrate as narrate;
 
-use super::header::header;
-use super::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, filled, level, pen, upright};
+use super::arrows::message_arrow;
+use super::header::{header, heads};
+use super::primitives::{
+    Dash, Element, Fill, Ink, Pen, Primitive, filled, in_hue, level, pen, upright,
+};
 use super::shapes::paths;
+use crate::hue::mark_hue;
 use crate::palette::Role;
-use crate::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
+use crate::picture::{Anchor, Area, Fate, Mark, Picture, Point, Shape, Words};
 use crate::text_width::{SIZE, width};
 
 /// The margin above the first moment and below the last.
@@ -76,8 +80,10 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
         svg.with("viewBox", format!("0 {top} {wide} {high}"))
     };
     let passes = |m: &&&Mark| m.bounds.bottom >= top && m.bounds.top <= bottom;
-    let past = growing.iter().filter(passes).flat_map(|m| mark(m, lit(m), y));
-    let signs = whole.iter().filter(passes).filter(inside).flat_map(|m| mark(m, lit(m), y));
+    let drawn = |m: &&Mark| in_hue(mark_hue(run, picture, m), &mark(m, lit(m), y));
+    let past = growing.iter().filter(passes).flat_map(drawn);
+    let signs = whole.iter().filter(passes).filter(inside).flat_map(drawn);
+    let signs = signs.chain(travelling(run, picture, at, &(0..0)));
     let cursors = || head.iter().chain(&rule);
     let line = cursors().map(|h| h.line(picture).element());
     let dots = growing.iter().filter_map(|m| dot(m, at?, y, lit(m)));
@@ -91,7 +97,7 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
         .with("width", wide)
         .with("height", high)
         .holding([window(y).holding(past), window(bottom).holding(line.chain(signs).chain(front))])
-        .holding(header(picture, Some(at.unwrap_or(run.end))).iter().map(Primitive::element))
+        .holding(heads(picture, Some(at.unwrap_or(run.end))))
 }
 
 /// Renders the picture as the page shows it with the playhead at `at`, or before the first event.
@@ -107,8 +113,7 @@ pub fn uncovered(
     let (growing, whole): (Vec<&Mark>, Vec<&Mark>) =
         picture.marks.iter().filter(seen).partition(|m| m.grows());
     let high = whole.iter().map(|m| m.bounds.bottom).fold(y, i32::max) + MARGIN;
-    let drawn =
-        |marks: Vec<&Mark>| marks.into_iter().flat_map(|m| mark(m, false, 0)).collect::<Vec<_>>();
+    let drawn = |m: &Mark| in_hue(mark_hue(run, picture, m), &mark(m, false, 0));
     let window = |high: i32| {
         let svg = Element::new("svg").with("width", picture.width).with("height", high);
         svg.with("viewBox", format!("0 0 {} {high}", picture.width))
@@ -116,9 +121,30 @@ pub fn uncovered(
     window(high)
         .with("role", "img")
         .with("aria-label", name(run, picture, Some(at.unwrap_or_default())))
-        .holding([window(y).holding(drawn(growing))])
-        .holding(drawn(whole))
-        .holding(header(picture, at).iter().map(Primitive::element))
+        .holding([window(y).holding(growing.into_iter().flat_map(drawn))])
+        .holding(whole.into_iter().flat_map(drawn))
+        .holding(travelling(run, picture, at, pending))
+        .holding(heads(picture, at))
+}
+
+/// The level arrows that are under way, each as far as its message has come.
+fn travelling(
+    run: &Run,
+    picture: &Picture,
+    at: Option<Micros>,
+    pending: &Range<u32>,
+) -> Vec<Element> {
+    let part = |mark: &Mark| {
+        let arrow = message_arrow(&mark.shape.travelled(at?)?, Fate::Arrives, false, mark.role);
+        Some(in_hue(mark_hue(run, picture, mark), &arrow))
+    };
+    picture
+        .marks
+        .iter()
+        .filter(|m| !pending.contains(&m.event.0))
+        .filter_map(part)
+        .flatten()
+        .collect()
 }
 
 /// Renders the header and empty lifelines of that height, for learners to draw on.
@@ -190,8 +216,8 @@ impl Cursor {
     }
 }
 
-/// The elements of a mark, with an outline if the mark is highlighted.
-fn mark(mark: &Mark, lit: bool, head: i32) -> Vec<Element> {
+/// The primitives of a mark, with an outline if the mark is highlighted.
+fn mark(mark: &Mark, lit: bool, head: i32) -> Vec<Primitive> {
     // A span that has just begun is too short to outline.
     let lit = lit && !(mark.grows() && mark.bounds.top + OFF > head);
     let mut drawn = match &mark.shape {
@@ -216,7 +242,7 @@ fn mark(mark: &Mark, lit: bool, head: i32) -> Vec<Element> {
         }
         _ => {}
     }
-    drawn.iter().map(Primitive::element).collect()
+    drawn
 }
 
 /// Two lines along an arrow: a broad one with a narrower gap in it.
@@ -244,7 +270,7 @@ fn dot(mark: &Mark, now: Micros, y: i32, lit: bool) -> Option<Primitive> {
 /// The default accessible name: the time and each lane's status.
 fn name(run: &Run, picture: &Picture, at: Option<Micros>) -> String {
     let moment = at.unwrap_or(run.end);
-    let mut name = format!("Space-time diagram at {}.", narrate::moment(moment));
+    let mut name = format!("Sequence diagram at {}.", narrate::moment(moment));
     for lane in &picture.lanes {
         let status = lane.status(moment);
         if !status.is_empty() {

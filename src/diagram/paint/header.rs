@@ -4,10 +4,13 @@ use lockscope_core::judge::ServerRole;
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::Micros;
 
-use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, level, pen, text};
+use super::primitives::{
+    Dash, Element, Fill, Ink, Pen, Primitive, filled, in_hue, level, pen, text,
+};
+use crate::hue::lane_hue;
 use crate::layout::measures::{HEADER, name_font};
 use crate::palette::Role;
-use crate::picture::{Anchor, Area, GroupHeader, LaneStatus, Picture, Point, Style, Words};
+use crate::picture::{Anchor, Area, GroupHeader, Lane, LaneStatus, Picture, Point, Style, Words};
 use crate::text_width::{SIZE, width as width_of};
 
 /// The inset of a crowd's name from the edge of its first lane, which may have a frame.
@@ -17,7 +20,10 @@ const INSET: i32 = 24;
 /// Before the first event `at` is `None`, and the full picture shows no status.
 pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
     if picture.style != Style::Full {
-        return story_header(picture, at.unwrap_or_default());
+        return story_heads(picture, at.unwrap_or_default())
+            .into_iter()
+            .flat_map(|head| head.1)
+            .collect();
     }
     let mut drawn = Vec::new();
     for pair in picture.lanes.windows(2) {
@@ -49,40 +55,73 @@ pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
     drawn
 }
 
+/// The header as elements, in which each client has its hue.
+pub fn heads(picture: &Picture, at: Option<Micros>) -> Vec<Element> {
+    if picture.style == Style::Full {
+        return in_hue("", &header(picture, at));
+    }
+    let heads = story_heads(picture, at.unwrap_or_default());
+    heads.iter().flat_map(|(hue, head)| in_hue(hue, head)).collect()
+}
+
 /// The story's header: one box for each name, and the short names of a group's lanes under its box.
-fn story_header(picture: &Picture, at: Micros) -> Vec<Primitive> {
-    let mut drawn = Vec::new();
-    for group in &picture.groups {
-        drawn.extend(name_box(picture.style, &group.area, &group.label, group.status(at)));
-    }
-    for lane in picture.lanes.iter().filter(|lane| !lane.label.is_empty()) {
-        if lane.grouped {
-            let at = Point { x: lane.x, y: lane.header.bottom - 2 };
-            drawn.push(text(
-                &Words::new(lane.label.clone(), at, Anchor::Middle),
-                Ink::Role(Role::Ink),
-            ));
-        } else {
-            drawn.extend(name_box(picture.style, &lane.header, &lane.label, lane.status_line(at)));
+/// Each part comes with the class of its hue.
+fn story_heads(picture: &Picture, at: Micros) -> Vec<(&'static str, Vec<Primitive>)> {
+    let size = picture.style.text();
+    let groups = picture.groups.iter().map(|group| {
+        let inside = |lane: &&Lane| (group.area.left..=group.area.right).contains(&lane.x);
+        let kind = picture.lanes.iter().find(inside).map_or(NodeKind::Service, |lane| lane.kind);
+        ("", name_box((kind, size), &group.area, &group.label, group.status(at)))
+    });
+    let lanes = picture.lanes.iter().filter(|lane| !lane.label.is_empty()).map(|lane| {
+        if !lane.grouped {
+            return (
+                lane_hue(lane),
+                name_box((lane.kind, size), &lane.header, &lane.label, lane.status_line(at)),
+            );
         }
-    }
+        let at = Point { x: lane.x, y: lane.header.bottom - 2 };
+        let words = Words { size, ..Words::new(lane.label.clone(), at, Anchor::Middle) };
+        ("", vec![text(&words, Ink::Role(Role::Ink))])
+    });
+    groups.chain(lanes).collect()
+}
+
+/// A name and its status, in the shape that this kind of node has in the cluster.
+fn name_box(
+    (kind, size): (NodeKind, i32),
+    area: &Area,
+    name: &str,
+    status: Option<&LaneStatus>,
+) -> Vec<Primitive> {
+    let (x, middle) = ((area.left + area.right) / 2, (area.top + area.bottom) / 2);
+    let line = |words: &str, y: i32, role: Role| {
+        let fits = width_of(words, size, true, false) < area.right - area.left - 4;
+        let words = Words::new(words.into(), Point { x, y }, Anchor::Middle);
+        let ink = if kind == NodeKind::Service { Ink::Ground } else { Ink::Role(role) };
+        text(&Words { size, strong: fits && role != Role::Muted, ..words }, ink)
+    };
+    let is_stale = status.is_some_and(|status| status.role == Role::Stale);
+    let outline = pen(Role::Hold, 18, if is_stale { Dash::Dashed } else { Dash::Solid });
+    let (shape, role) = match kind {
+        NodeKind::Client => (filled(area, Some(outline), Fill::Ground, 14), Role::Hold),
+        NodeKind::Service => (filled(area, None, Fill::Solid(Role::Ink), 3), Role::Ink),
+        NodeKind::Gateway => {
+            (filled(area, Some(pen(Role::Muted, 13, Dash::Solid)), Fill::Ground, 3), Role::Ink)
+        }
+        NodeKind::Resource => (cylinder(area), Role::Ink),
+    };
+    let mut drawn = vec![shape, line(name, middle - 2, role)];
+    drawn.extend(status.map(|status| line(&status.text, middle + size, status.role)));
     drawn
 }
 
-fn name_box(style: Style, area: &Area, name: &str, status: Option<&LaneStatus>) -> Vec<Primitive> {
-    let hairline = Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid };
-    let (x, middle) = ((area.left + area.right) / 2, (area.top + area.bottom) / 2);
-    let line = |words: &str, y: i32, size: i32, role: Role| {
-        let fits = width_of(words, size, true, false) < area.right - area.left;
-        let words = Words::new(words.into(), Point { x, y }, Anchor::Middle);
-        text(&Words { size, strong: fits && role != Role::Muted, ..words }, Ink::Role(role))
-    };
-    let mut drawn = vec![
-        filled(area, Some(hairline), Fill::Ground, 8),
-        line(name, middle - 3, style.text(), Role::Ink),
-    ];
-    drawn.extend(status.map(|s| line(&s.text, middle + style.text(), style.status_text(), s.role)));
-    drawn
+fn cylinder(&Area { left, top, right, bottom }: &Area) -> Primitive {
+    let (radius, rim) = ((right - left) / 2, top - 1);
+    let arc = |sweep: u8, x: i32, y: i32| format!("A{radius} 3 0 0 {sweep} {x} {y}");
+    let (lid, foot) = (arc(0, right, rim) + &arc(0, left, rim), arc(0, right, bottom - 2));
+    let data = format!("M{left} {rim}{lid}V{}{foot}V{rim}", bottom - 2);
+    Primitive::Path { data, pen: Some(pen(Role::Muted, 13, Dash::Solid)), fill: Fill::None }
 }
 
 /// Draws a group header: the group's name above the short name of each lane.

@@ -3,6 +3,7 @@
 
 use lockscope_narrate as narrate;
 
+use crate::hue::HUES;
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Point, Words};
 
@@ -246,18 +247,29 @@ pub(super) const HATCHED: [Role; 3] = [Role::Muted, Role::Hold, Role::Stale];
 
 /// The patterns that hatched areas refer to.
 pub fn defs() -> Element {
-    let pattern = |role: Role| {
+    let pattern = |role: Role, name: &str| {
         let line = Element::new("line").with("class", format!("s-{}", role.word()));
         let line = line.with("x1", 0).with("y1", 0).with("x2", 0).with("y2", 5);
         let pattern = Element::new("pattern")
-            .with("id", format!("hatch-{}", role.word()))
+            .with("id", format!("hatch-{name}"))
             .with("width", 4)
             .with("height", 5)
             .with("patternUnits", "userSpaceOnUse")
             .with("patternTransform", "rotate(45)");
         Element { children: vec![line.with("stroke-width", 2)], ..pattern }
     };
-    Element { children: HATCHED.into_iter().map(pattern).collect(), ..Element::new("defs") }
+    Element::new("defs")
+        .holding(HATCHED.map(|role| pattern(role, role.word())))
+        .holding(HUES.map(|hue| pattern(Role::Stale, hue).with("class", hue)))
+}
+
+/// Primitives as elements in a client's hue. The class may be empty.
+pub(super) fn in_hue(hue: &str, primitives: &[Primitive]) -> Vec<Element> {
+    let elements = primitives.iter().map(Primitive::element);
+    match hue {
+        "" => elements.collect(),
+        hue => vec![Element::new("g").with("class", hue).holding(elements)],
+    }
 }
 
 pub(super) fn pen(role: Role, tenths: i32, dash: Dash) -> Pen {

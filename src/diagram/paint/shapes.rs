@@ -10,7 +10,7 @@ use crate::palette::Role;
 use crate::picture::{
     Anchor, Area, EMPTY_QUEUE, Point, SEAT, Shape, Words, more_words, seat_width,
 };
-use crate::text_width::FIGURES;
+use crate::text_width::{FIGURES, SIZE};
 
 /// The primitives that draw a shape in a role, from back to front.
 pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {
@@ -94,7 +94,9 @@ fn dots(xs: &[i32], y: i32, radius: i32, role: Role) -> Primitive {
 
 fn plaque(area: &Area, words: &str, role: Role) -> Vec<Primitive> {
     let at = Point { x: (area.left + area.right) / 2, y: area.top + 13 };
-    let words = Words { strong: true, ..Words::new(words.into(), at, Anchor::Middle) };
+    // A single letter has room for a larger size.
+    let size = if words.len() == 1 { SIZE + 1 } else { SIZE };
+    let words = Words { strong: true, size, ..Words::new(words.into(), at, Anchor::Middle) };
     vec![filled(area, None, Fill::Solid(role), 4), text(&words, Ink::Ground)]
 }
 

@@ -5,10 +5,11 @@ use std::fmt::Write;
 use lockscope_core::run::Run;
 use lockscope_narrate as narrate;
 
-use super::header::header;
+use super::header::heads;
 use super::legend::legend;
-use super::primitives::{Element, Fill, HATCHED, defs, filled};
+use super::primitives::{Element, Fill, HATCHED, defs, filled, in_hue};
 use super::shapes::paths;
+use crate::hue::{HUES, mark_hue};
 use crate::palette::{DARK, LIGHT, Palette, Role};
 use crate::picture::{Area, Picture, Scale};
 
@@ -44,10 +45,10 @@ pub fn svg(run: &Run, picture: &Picture) -> String {
     write(&mut out, &defs());
     let page = Area { left: 0, top: 0, right: picture.width, bottom: height };
     let page = filled(&page, None, Fill::Ground, 0);
-    let marks = picture.marks.iter().flat_map(|m| paths(&m.shape, m.role));
-    let all =
-        std::iter::once(page).chain(marks).chain(header(picture, Some(run.end))).chain(legend);
-    all.for_each(|primitive| write(&mut out, &primitive.element()));
+    let marks = picture.marks.iter();
+    let marks = marks.flat_map(|m| in_hue(mark_hue(run, picture, m), &paths(&m.shape, m.role)));
+    let all = [page.element()].into_iter().chain(marks).chain(heads(picture, Some(run.end)));
+    all.chain(in_hue("", &legend)).for_each(|element| write(&mut out, &element));
     out.push_str("</svg>\n");
     out
 }
@@ -64,7 +65,7 @@ pub fn still_svg(still: &Element) -> String {
 
 fn title(run: &Run) -> String {
     let names: Vec<&str> = run.names().nodes.iter().map(|n| n.label.as_str()).collect();
-    format!("Space-time diagram: {}", names.join(", "))
+    format!("Sequence diagram: {}", names.join(", "))
 }
 
 /// Colours as classes. The file cannot use the page's variables: many viewers do not know them.
@@ -84,6 +85,9 @@ fn style() -> String {
         let word = role.word();
         let _ = writeln!(out, ".h-{word}{{fill:url(#hatch-{word})}}");
     }
+    for hue in HUES {
+        let _ = writeln!(out, ".{hue} .h-stale{{fill:url(#hatch-{hue})}}");
+    }
     out.push_str(IF_DARK);
     colours(&mut out, &DARK);
     for role in Role::ALL {
@@ -99,6 +103,13 @@ fn colours(out: &mut String, palette: &Palette) {
         let _ = writeln!(
             out,
             ".s-{word}{{stroke:#{colour:06X}}}.f-{word},.t-{word}{{fill:#{colour:06X}}}"
+        );
+    }
+    for (hue, colour) in HUES.into_iter().zip(palette.clients()) {
+        let _ = writeln!(
+            out,
+            ".{hue} .s-hold,.{hue} .s-stale{{stroke:#{colour:06X}}}\
+             .{hue} .f-hold,.{hue} .f-stale{{fill:#{colour:06X}}}"
         );
     }
     for (word, colour) in [("ground", palette.ground), ("hairline", palette.hairline)] {

@@ -48,11 +48,6 @@ impl Style {
             Style::Story { text } => text,
         }
     }
-
-    /// The font size of the line under a name.
-    pub(super) fn status_text(self) -> i32 {
-        (self.text() - 1).max(SIZE)
-    }
 }
 
 /// The layout options.

@@ -274,6 +274,7 @@ impl Shape {
             Shape::Fold { .. } => background(whole(4)),
             Shape::Cut { .. } | Shape::Round { .. } | Shape::Fan { .. } => growing(5),
             Shape::Heal { .. } => whole(5),
+            Shape::Message { .. } if self.level_ends().is_some() => whole(6),
             Shape::Message { .. } => growing(6),
             Shape::Held { .. } | Shape::Hand { .. } => whole(6),
             Shape::Fog { .. } | Shape::Box { .. } | Shape::Link { .. } => background(whole(7)),
@@ -282,6 +283,23 @@ impl Shape {
             // Icons and small boxes lie above the arrows and below the text.
             _ => whole(7),
         }
+    }
+
+    /// The tail and the head of a level arrow, which only the story's picture has.
+    pub(crate) fn level_ends(&self) -> Option<[Point; 2]> {
+        let Shape::Message { track, fate: Fate::Arrives, .. } = self else { return None };
+        <[Point; 2]>::try_from(&track[..]).ok().filter(|[tail, head]| tail.y == head.y)
+    }
+
+    /// The tail and the tip of a level arrow whose message travels at this time.
+    #[doc(hidden)]
+    pub fn travelled(&self, at: Micros) -> Option<[Point; 2]> {
+        let Shape::Message { sent, arrives: Some(arrives), .. } = *self else { return None };
+        let [tail, head] = self.level_ends().filter(|_| (sent..arrives).contains(&at))?;
+        let length = u64::from(tail.x.abs_diff(head.x));
+        // A message that is just leaving already shows its direction.
+        let gone = (length * at.since(sent).0 / arrives.since(sent).0).max(length.min(20));
+        Some([tail, Point { x: tail.x + (head.x - tail.x).signum() * gone as i32, ..tail }])
     }
 
     /// The box of the eye of a watch.

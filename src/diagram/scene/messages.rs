@@ -74,7 +74,7 @@ pub(crate) fn flights(run: &Run, hidden: &Set<MsgId>) -> Vec<Flight> {
 }
 
 /// A message's label, the token on its plate, and whether it is a routine reply.
-pub fn message_label(
+pub(crate) fn message_label(
     run: &Run,
     id: MsgId,
     info: &MessageInfo<Body>,

@@ -1,167 +1,180 @@
-//! Places what runs across the lanes: messages with their tokens, watches and wake-ups.
+//! Places the messages, each with its words.
 
-use lockscope_core::judge::{Ask, Testimony, Token};
-use lockscope_core::sim::{EventId, ProcId, Table};
+use lockscope_core::sim::ProcId;
+use lockscope_core::systems::is_unordered;
 use lockscope_narrate as narrate;
 
 use super::canvas::Canvas;
+use super::labels::Label;
 use super::plot::model::{Arrow, Note};
-use crate::label_placer::height;
 use crate::palette::Role;
-use crate::picture::{Anchor, Area, Fate, Mark, Point, Shape, Words};
+use crate::picture::{Area, Fate, Mark, Point, Shape};
+use crate::scene::message_words::message_words;
 use crate::scene::model::{End, Flight};
-use crate::text_width::{FIGURES, width};
+
+/// How far an arrow's head reaches above and below its line.
+const HEAD: i32 = 4;
+/// A message that does not arrive ends this far before its receiver.
+const SHORT: i32 = 28;
 
 impl Canvas<'_> {
-    /// Draws a message. `sign` is the centre and radius of the sign that it causes.
-    pub(super) fn arrow(&mut self, flight: &Flight, arrow: Arrow, sign: Option<(Point, i32)>) {
-        let x = |node| match self.picture.lane(node) {
-            Some(lane) if arrow.whole_group && lane.grouped && !self.plot.is_client(node) => {
-                self.group_edge(node) + 12
+    fn arrow_of(&self, flight: &Flight) -> Arrow {
+        self.plot.arrows[flight.id.0 as usize].unwrap_or(Arrow::ROUTINE)
+    }
+
+    /// The places of an arrow's tail and head.
+    fn ends(&self, flight: &Flight) -> [i32; 2] {
+        let whole_group = self.arrow_of(flight).whole_group;
+        let x = |node: ProcId| match self.picture.lane(node) {
+            Some(lane) if whole_group && lane.grouped && !self.plot.is_client(node) => {
+                self.group_edge(node) + 10
             }
             _ => self.x(node),
         };
-        let (tail, far) = (Point { x: x(flight.from), y: self.y(flight.sent) }, x(flight.to));
-        if tail.x == far {
-            return;
-        }
-        let side = (far - tail.x).signum();
-        let mut track = vec![tail];
-        if let Some((from, until, _)) = flight.held {
-            let x = self.cut_x(flight.from, flight.to);
-            let ends = [from, until].map(|at| Point { x, y: self.y(at).max(tail.y + 1) });
-            track.extend(&ends[..if matches!(flight.end, End::Arrives(_)) { 2 } else { 1 }]);
-        }
-        let (fate, arrives, head) = match flight.end {
-            End::Arrives(at) => {
-                let sign = sign
-                    .filter(|(centre, _)| centre.x == far && self.picture.time_of(centre.y) <= at);
-                let edge = far - side * sign.map_or(0, |sign| sign.1);
-                (Fate::Arrives, Some(at), Point { x: edge, y: self.y(at).max(tail.y + 1) })
-            }
-            End::Lost(at, _) => {
-                (Fate::Lost, Some(at), Point { x: far - side * 28, y: self.y(at).max(tail.y + 8) })
-            }
-            End::Open => {
-                (Fate::Open, None, Point { x: far - side * 28, y: self.y(self.plot.run.end) + 1 })
-            }
+        let side = (x(flight.to) - x(flight.from)).signum();
+        let bar = if self.plot.is_client(flight.to) { self.half_bar() } else { 0 };
+        [x(flight.from), x(flight.to) - side * bar]
+    }
+
+    /// An arrow's words, on the client's side of the arrow if there is room. They end before a sign
+    /// at its head.
+    fn arrow_label(
+        &self,
+        flight: &Flight,
+        [tail, head]: [i32; 2],
+        has_sign: bool,
+    ) -> Option<Label> {
+        let (names, arrow) = (self.plot.run.names(), self.arrow_of(flight));
+        let mut wordings = match self.plot.arrow_words.get(&flight.id) {
+            Some(own) => own.wordings.clone(),
+            None => vec![message_words(self.plot.run, flight.id).0],
         };
-        track.extend((fate == Fate::Arrives || flight.held.is_none()).then_some(head));
-        let soft = arrow.role != Role::Ink;
-        for leg in track.windows(2) {
-            if soft { self.space.dot(leg[0], leg[1]) } else { self.space.draw(leg[0], leg[1]) }
+        if let Some(token) = arrow.token.filter(|_| self.shows_tokens) {
+            let name =
+                if is_unordered(names.wording.token) { "value" } else { names.wording.token };
+            let figure = narrate::figure(names, token);
+            wordings.iter_mut().for_each(|words| *words += &format!(", {name}\u{a0}{figure}"));
         }
-        if let [.., from, to] = track[..] {
-            if fate != Fate::Arrives {
-                self.space.block(Area::around(to, 7));
-            }
-            if let Some(token) = arrow.token {
-                self.plate(flight, token, [from, to]);
-            }
-        }
-        let shape = Shape::Message { id: flight.id, track, sent: flight.sent, arrives, fate, soft };
-        self.picture.marks.push(Mark::new(flight.event, arrow.role, flight.sent, arrives, shape));
+        let ends = if self.plot.is_client(flight.to) { [head, tail] } else { [tail, head] };
+        let room = match (has_sign, tail < head) {
+            (false, _) => [0, self.picture.width],
+            (true, true) => [0, head],
+            (true, false) => [head, self.picture.width],
+        };
+        self.label_above(&wordings, ends, room, arrow.role == Role::Fenced)
     }
 
-    /// Puts a token near the head of its arrow, so that the tokens of writes form a column.
-    fn plate(&mut self, flight: &Flight, token: Token, [from, to]: [Point; 2]) {
-        let text = narrate::figure(self.plot.run.names(), token);
-        let wide = width(&text, FIGURES, true, true) + 10;
-        let side = (to.x - from.x).signum();
-        let end = if (self.x(flight.to) - to.x).abs() <= 16 { self.x(flight.to) } else { to.x };
-        let length = (end - from.x).abs();
-        let nearest = (wide / 2 + 22).max(self.picture.width / 14).min(length / 2 + 8);
-        let places = (nearest..=nearest.max(length - wide / 2)).step_by(6).map(|back| {
-            let x = end - side * back;
-            Shape::Plate {
-                at: Point { x, y: height(from, to, x) },
-                text: text.clone(),
-                width: wide,
-            }
-        });
-        let free = places.filter(|plate| self.space.is_free(&plate.bounds()));
-        if let Some(plate) =
-            free.take(12).min_by_key(|plate| self.uprights.crossings(&plate.bounds()))
-        {
-            let area = plate.bounds();
-            self.space.block(area);
-            let passed = self.picture.time_of(((area.top + area.bottom) / 2).max(from.y + 1));
-            self.put(flight.event, Role::Ink, passed, plate);
-        }
-    }
-
-    /// An eye beside the watcher, and a dotted line to what it watches.
-    pub(super) fn watch(&mut self, note: &Note, target: ProcId, y: i32) {
-        let (own, far) = (self.x(note.node), self.group_edge(target));
-        let eye =
-            Point { x: if far < own { own - self.bar_measures().0 - 11 } else { own + 14 }, y };
-        let to = Point { x: far + 6 * (own - far).signum(), y };
-        self.space.draw(eye, to);
-        self.space.block(Shape::eye(eye));
-        self.put(note.event, note.role, note.at, Shape::Link { from: eye, to, dotted: true });
-        self.put(
-            note.event,
-            note.role,
-            note.at,
-            Shape::Watch { ends: vec![[eye, eye]], fired: true },
-        );
-    }
-
-    /// One row of dots for each change that wakes clients of a crowd.
-    pub(super) fn wake_ups(&mut self) {
-        let radius = self.bar_measures().0 + i32::from(self.bar_measures().0 > 4);
-        for row in &self.plot.woken {
-            let y = self.y(row.at);
-            let xs = row.clients.iter().map(|client| self.x(*client)).collect();
-            let dots = Shape::Dots { xs, y, radius };
-            let area = dots.bounds();
-            let from = Point { x: self.x(self.plot.run.record.event(row.event).node), y };
-            self.space.draw(Point { x: area.left, y }, Point { x: area.right, y });
-            self.put(
-                row.event,
-                Role::Muted,
-                row.at,
-                Shape::Guide { from, to: Point { x: area.right, y } },
+    fn put_arrow_label(&mut self, flight: &Flight, label: Option<Label>, y: i32) {
+        let run = self.plot.run;
+        let own = self.plot.arrow_words.get(&flight.id).and_then(|words| words.event);
+        let event = own.unwrap_or(flight.event);
+        if let Some(label) = label {
+            self.write(
+                &label,
+                y,
+                (event, run.record.event(event).at),
+                self.arrow_of(flight).role,
+                None,
             );
-            self.put(row.event, Role::Ink, row.at, dots);
         }
     }
 
-    /// One dot for each refused request of a crowd. Dots of one height share a mark.
-    pub(super) fn refusals(&mut self) {
-        let events = (0..).map(EventId).zip(&self.plot.run.record.events);
-        let mut rows: Table<i32, (EventId, Vec<i32>)> = Table::new();
-        for (id, event) in events.take_while(|_| self.plot.crowd) {
-            if let Some(Testimony::Refuse(_, client, Ask::Acquire, _)) = event.note() {
-                let row = rows.entry(self.y(event.at)).or_insert((id, Vec::new()));
-                row.0 = id;
-                row.1.push(self.x(*client));
-            }
-        }
-        for (y, (last, xs)) in rows {
-            let at = self.plot.run.record.event(last).at;
-            let dots = Shape::Dots { xs, y, radius: 2 };
-            let area = dots.bounds();
-            self.space.draw(Point { x: area.left, y }, Point { x: area.right, y });
-            self.put(last, Role::Stale, at, dots);
-        }
+    fn row_for_line(&self, line: Area, label: Option<&Label>) -> i32 {
+        let words = label.map(|label| self.skyline.row_for(label.claim()));
+        self.skyline.row_for(line).max(words.unwrap_or(0))
     }
 
-    /// The number of dots at the end of each row, where it fits.
-    pub(super) fn wake_up_counts(&mut self) {
-        let last = self.picture.lanes.iter().rfind(|lane| self.plot.is_client(lane.node));
-        let x = last.map_or(0, |lane| lane.x + 12);
-        for row in &self.plot.woken {
-            let at = Point { x, y: self.y(row.at) + 4 };
-            let words = Words {
-                strong: true,
-                ..Words::new(row.clients.len().to_string(), at, Anchor::Start)
-            };
-            let area = words.bounds();
-            if self.space.is_free(&area) {
-                self.space.block(Area { bottom: area.bottom + 12, ..area });
-                self.put(row.event, Role::Ink, row.at, Shape::Words(words));
-            }
+    /// Places a level arrow with the sign at its head. Returns its row.
+    pub(super) fn level_arrow(&mut self, flight: &Flight, sign: Option<&Note>, least: i32) -> i32 {
+        let [tail, head] = self.ends(flight);
+        if self.x(flight.from) == self.x(flight.to) {
+            return sign.map_or(least, |sign| self.note(sign, least));
         }
+        let side = (head - tail).signum();
+        let sign = sign.map(|sign| self.set_note(sign, least, Some(tail)));
+        // The words must not depend on the sign, which may be the answer to a question.
+        let before_sign = head - side * sign.as_ref().map_or(0, |_| 12);
+        let label = self.arrow_label(flight, [tail, before_sign], sign.is_some());
+        let line = strip([tail, head]);
+        let mut y = least.max(self.row_for_line(line, label.as_ref()));
+        let mut head = head;
+        if let Some(sign) = sign {
+            (y, head) = (y.max(self.row_for_note(&sign)), head - side * sign.radius());
+            self.put_note(sign, y);
+        }
+        self.skyline.take(line, y);
+        self.put_arrow_label(flight, label, y);
+        self.put_arrow(flight, vec![Point { x: tail, y }, Point { x: head, y }], Fate::Arrives);
+        y
     }
+
+    /// Places the words and the start of an arrow that slants. Returns its row.
+    pub(super) fn tail(&mut self, flight: &Flight, least: i32) -> i32 {
+        if self.x(flight.from) == self.x(flight.to) {
+            return least;
+        }
+        let ends = self.ends(flight);
+        let (label, line) = (self.arrow_label(flight, ends, false), strip(ends));
+        let y = least.max(self.row_for_line(line, label.as_ref()));
+        self.skyline.take(line, y);
+        self.put_arrow_label(flight, label, y);
+        y
+    }
+
+    /// Draws an arrow from the row of its tail to a new row, which it returns.
+    pub(super) fn slanted_arrow(
+        &mut self,
+        flight: &Flight,
+        from: i32,
+        sign: Option<&Note>,
+        least: i32,
+    ) -> i32 {
+        let [tail, far] = self.ends(flight);
+        let (side, least) = ((far - tail).signum(), least.max(from + 8));
+        let (fate, mut x) = match flight.end {
+            End::Arrives(_) => (Fate::Arrives, far),
+            End::Lost(..) => (Fate::Lost, far - side * SHORT),
+            End::Open => (Fate::Open, far - side * SHORT),
+        };
+        let end = Area::around(Point { x, y: 0 }, 2 * HEAD);
+        let mut y = least.max(self.skyline.row_for(end));
+        if let Some(sign) = sign.map(|sign| self.set_note(sign, least, Some(tail))) {
+            (y, x) = (least.max(self.row_for_note(&sign)), x - side * sign.radius());
+            self.put_note(sign, y);
+        }
+        if self.x(flight.from) == self.x(flight.to) {
+            return y;
+        }
+        self.skyline.take(end, y);
+        let mut track = vec![Point { x: tail, y: from }, Point { x, y }];
+        if let Some((since, until, _)) = flight.held {
+            let x = self.cut_x(flight.from, flight.to);
+            let waits = [since, until].map(|at| Point { x, y: self.y(at).clamp(from + 1, y) });
+            track.splice(1..1, waits);
+            // A message that never gets past the cut ends there.
+            track.truncate(if fate == Fate::Arrives { 4 } else { 2 });
+        }
+        self.put_arrow(flight, track, fate);
+        y
+    }
+
+    fn put_arrow(&mut self, flight: &Flight, track: Vec<Point>, fate: Fate) {
+        let (sent, role) = (flight.sent, self.arrow_of(flight).role);
+        let arrives = match flight.end {
+            End::Arrives(at) | End::Lost(at, _) => Some(at),
+            End::Open => None,
+        };
+        let shape = Shape::Message { id: flight.id, track, sent, arrives, fate, soft: false };
+        let mut mark = Mark::new(flight.event, role, sent, arrives, shape);
+        // A level arrow cannot be uncovered from above. It is drawn as it travels, and then appears.
+        if !mark.grows() {
+            mark.from = arrives.unwrap_or(sent);
+        }
+        self.picture.marks.push(mark);
+    }
+}
+
+/// The box of a level line on a row at height 0.
+fn strip([one, other]: [i32; 2]) -> Area {
+    Area { left: one.min(other) + 4, top: -HEAD, right: one.max(other) - 4, bottom: HEAD }
 }

@@ -1,41 +1,50 @@
-//! The state of one layout pass. `spans`, `arrows` and `labels` add their own methods.
+//! The picture while it is drawn. `rows`, `arrows`, `labels` and `spans` add their own methods.
 
-use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::sim::{EventId, Micros, ProcId, Table};
 
 use super::plot::Plot;
-use crate::label_placer::LabelSpace;
+use super::skyline::Skyline;
 use crate::palette::Role;
-use crate::picture::{Area, Knot, Mark, Picture, Point, Shape};
-use crate::text_width::SIZE;
+use crate::picture::{Mark, Picture, Shape};
 
-/// The room under the last row.
-const FOOT: i32 = 24;
+/// Half the width of a client's bar.
+const HALF_BAR: i32 = 5;
 
 /// A story's picture while it is drawn.
 pub(super) struct Canvas<'p> {
     pub plot: &'p Plot<'p>,
     pub picture: Picture,
-    /// Signs and words, which no label may cover, and arrows, which it should not.
-    pub space: LabelSpace,
-    /// Lifelines and bars. A label that must cross one hides it.
-    pub uprights: LabelSpace,
+    pub skyline: Skyline,
+    /// The height of the visible part, under the header.
+    pub visible: i32,
+    pub shows_tokens: bool,
+    /// The first row of each moment. The moment's knot has its last row.
+    pub first_rows: Table<Micros, i32>,
+    /// The heights at which idle time is left out, each with the time before it.
+    pub breaks: Vec<(i32, Micros)>,
 }
 
 impl<'p> Canvas<'p> {
-    /// An empty canvas. `foot` is more room under the last row.
-    pub fn new(plot: &'p Plot, frame: &Picture, knots: Vec<Knot>, foot: i32) -> Canvas<'p> {
-        let height = knots.last().map_or(0, |knot| knot.y) + FOOT + foot;
-        let limits = Area { left: 0, top: frame.header_height, right: frame.width, bottom: height };
-        let picture = Picture { height, knots, shared: plot.shared.clone(), ..frame.clone() };
-        Canvas { plot, picture, space: LabelSpace::new(limits), uprights: LabelSpace::new(limits) }
+    /// `frame` has the lanes. `height` is that of the box which shows the picture.
+    pub fn new(plot: &'p Plot, frame: Picture, height: i32, shows_tokens: bool) -> Canvas<'p> {
+        Canvas {
+            plot,
+            skyline: Skyline::new(frame.width, frame.header_height + 1),
+            visible: height - frame.header_height,
+            picture: Picture { shared: plot.shared.clone(), ..frame },
+            shows_tokens,
+            first_rows: Table::new(),
+            breaks: Vec::new(),
+        }
     }
 
     pub fn x(&self, node: ProcId) -> i32 {
         self.picture.lane(node).map_or(self.picture.width / 2, |lane| lane.x)
     }
 
+    /// The height at which something begins or ends at this time.
     pub fn y(&self, at: Micros) -> i32 {
-        self.picture.y_of(at)
+        self.first_rows.get(&at).copied().unwrap_or_else(|| self.picture.y_of(at))
     }
 
     /// The lane of a node. For a server of an unfolded group, the group's last lane.
@@ -45,16 +54,21 @@ impl<'p> Canvas<'p> {
         last.map_or(self.x(node), |lane| lane.x)
     }
 
-    /// How far a client's bar begins left of its lifeline, and how wide it is.
-    pub fn bar_measures(&self) -> (i32, i32) {
+    /// Half the width of a client's bar, which stands on its lifeline.
+    pub fn half_bar(&self) -> i32 {
         let crowded = self.picture.lanes.iter().find(|l| l.grouped && self.plot.is_client(l.node));
-        match crowded {
-            Some(lane) => {
-                let half = ((lane.header.right - lane.header.left) / 3).clamp(1, 5);
-                (half, 2 * half)
-            }
-            None if self.picture.style.text() > SIZE => (26, 14),
-            None => (19, 10),
+        crowded.map_or(HALF_BAR, |lane| {
+            ((lane.header.right - lane.header.left) / 3).clamp(1, HALF_BAR)
+        })
+    }
+
+    /// Where the link between two nodes is cut: beside the client, or else beside the left one.
+    pub fn cut_x(&self, a: ProcId, b: ProcId) -> i32 {
+        let client = [(a, b), (b, a)].into_iter().find(|pair| self.plot.is_client(pair.0));
+        match client.map(|(client, peer)| (self.x(client), self.x(peer))) {
+            Some((x, peer)) if peer < x => x - 26,
+            Some((x, _)) => x + 15,
+            None => self.x(a).min(self.x(b)) + 15,
         }
     }
 
@@ -63,12 +77,8 @@ impl<'p> Canvas<'p> {
         self.picture.marks.push(Mark::new(event, role, from, None, shape));
     }
 
-    /// Adds a bar or another upright mark that words should keep clear of.
+    /// Adds a mark that lasts for a while.
     pub fn stand(&mut self, event: EventId, role: Role, [from, to]: [Micros; 2], shape: Shape) {
-        let Area { left, top, right, bottom } = shape.bounds();
-        for x in [left, right] {
-            self.uprights.draw(Point { x, y: top }, Point { x, y: bottom });
-        }
         self.picture.marks.push(Mark::new(event, role, from, Some(to), shape));
     }
 }

@@ -1,223 +1,322 @@
-//! The labels of the story's picture: their wordings, line breaks and sides, and what each costs.
+//! Places a note: its sign, and its words on the side and in the wording that cost least.
 
 use lockscope_core::judge::Testimony;
-use lockscope_core::sim::{EventId, What};
+use lockscope_core::sim::{EventId, Micros, What};
 use lockscope_narrate as narrate;
 
 use super::canvas::Canvas;
 use super::plot::model::{Note, Subject};
-use super::rows::sign;
 use crate::label_placer::lines_in;
-use crate::picture::{Anchor, Area, DurationSlot, Mark, Point, Shape};
-use crate::text_width::{SIZE, fit, line_height, width, wrapped};
+use crate::layout::signs::icon_shape;
+use crate::palette::Role;
+use crate::picture::{Anchor, Area, DurationSlot, Mark, Point, Shape, TICK};
+use crate::text_width::{fit, line_height, width, wrapped};
 
 /// The least size of the field for a duration.
 const FIELD: (i32, i32) = (52, 24);
-/// How far under the start of a bar its words begin.
-const BAR_INSET: i32 = 4;
-/// Costs, in the unit of the penalties for crossing a line. Two pixels of distance cost one.
-const LINE_BREAK: i32 = 5;
-const OTHER_SIDE: i32 = 14;
-const ACROSS: i32 = 20;
-/// The cost of a shorter wording, in a narrow picture and in a wide one.
-const SHORTER: [i32; 2] = [4, 14];
-/// With this reach, words take any free place rather than be left out.
-pub(super) const LAST_RESORT: i32 = 240;
+/// The radius of the largest sign that a write can get. Each such sign takes that much room above
+/// its row, so that a rejection stands where the harm stood.
+const RESULT: i32 = 16;
+/// Costs, in pixels of height: for a shorter wording, the other side, and each lane under the words.
+pub(super) const SHORTER: i32 = 12;
+const OTHER_SIDE: i32 = 9;
+pub(super) const ACROSS: i32 = 11;
 
-/// One way to set a label.
-struct Setting {
-    lines: Vec<String>,
-    area: Area,
-    anchor: Anchor,
-    /// The top left corner of the duration's field, from that of the label.
-    field: Point,
-    cost: i32,
+/// Words that are broken into lines.
+pub(super) struct Label {
+    pub lines: Vec<String>,
+    /// Their box, on a row at height 0.
+    pub area: Area,
+    pub anchor: Anchor,
+    pub is_strong: bool,
+    /// The box of a duration that follows the words.
+    field: Option<Area>,
+}
+
+impl Label {
+    /// The same words with their box's top left corner at this point.
+    pub fn at(self, left: i32, top: i32) -> Label {
+        let by = Point { x: left - self.area.left, y: top - self.area.top };
+        Label {
+            area: moved(self.area, by),
+            field: self.field.map(|field| moved(field, by)),
+            ..self
+        }
+    }
+
+    pub fn width(&self) -> i32 {
+        self.area.right - self.area.left
+    }
+
+    pub fn height(&self) -> i32 {
+        self.area.bottom - self.area.top
+    }
+
+    /// The box that no other mark may reach into.
+    pub fn claim(&self) -> Area {
+        Area {
+            left: self.area.left - 3,
+            right: self.area.right + 3,
+            bottom: self.area.bottom + 1,
+            ..self.area
+        }
+    }
+}
+
+/// A note with its words set, before it has a row.
+pub(super) struct SetNote<'n> {
+    note: &'n Note,
+    /// The box of its sign or its watch, on a row at height 0.
+    sign: Area,
+    label: Option<Label>,
+}
+
+impl SetNote<'_> {
+    /// How far the sign reaches from its lane.
+    pub fn radius(&self) -> i32 {
+        sign(self.note, Point::default()).and_then(|sign| sign.icon()).map_or(0, |icon| icon.1)
+    }
+}
+
+fn moved(area: Area, by: Point) -> Area {
+    Area::sized(area.left + by.x, area.top + by.y, area.right - area.left, area.bottom - area.top)
+}
+
+/// The sign of a note, if it has one on its lane.
+fn sign(note: &Note, at: Point) -> Option<Shape> {
+    match note.subject {
+        Subject::Sign(kind) => icon_shape(kind, at),
+        Subject::Pause(how) => Some(Shape::PauseSign { at, how }),
+        Subject::Moment => Some(Shape::Dot { at, radius: 3 }),
+        Subject::Votes(ballot) => {
+            let at = Point { x: at.x - TICK * ballot.counts()[2] as i32 / 2, y: at.y - TICK / 2 };
+            Some(Shape::Ballot { at, ballot })
+        }
+        Subject::Watch(_) | Subject::Bar => None,
+    }
 }
 
 impl Canvas<'_> {
-    /// Places a note's words at most `reach` from their best height. Returns whether they fit.
-    pub(super) fn label(&mut self, note: &Note, y: i32, reach: i32) -> bool {
-        let mut best: Option<Setting> = None;
-        let server = self.server_name(note);
-        let lowest = self.lowest_top(note).filter(|_| reach < LAST_RESORT).unwrap_or(i32::MAX);
-        let shorter = SHORTER[usize::from(self.picture.style.text() > SIZE)];
-        for (anchor, x, side_cost) in self.sides(note, y) {
+    /// Places a note on the highest free row from `least` on. Returns that row.
+    pub(super) fn note(&mut self, note: &Note, least: i32) -> i32 {
+        let set = self.set_note(note, least, None);
+        let y = self.row_for_note(&set).max(least);
+        self.put_note(set, y);
+        y
+    }
+
+    /// `arrow_from` is the place of the tail of an arrow that ends at the sign. No words stand on it.
+    pub(super) fn set_note<'n>(
+        &self,
+        note: &'n Note,
+        least: i32,
+        arrow_from: Option<i32>,
+    ) -> SetNote<'n> {
+        let at = Point { x: self.x(note.node), y: 0 };
+        let mut area = sign(note, at).map_or(Area::around(at, 0), |sign| sign.bounds());
+        if note.message.is_some() {
+            area = area.union(&Area { bottom: 0, ..Area::around(at, RESULT) });
+        }
+        if self.is_by_hand(note) {
+            area.left -= 40;
+        }
+        if let Subject::Watch(target) = note.subject {
+            let far = Point { x: self.group_edge(target), y: 0 };
+            area = Area::around(at, 6).union(&Area::around(far, 6));
+        }
+        let least = least.max(self.skyline.row_for(area));
+        SetNote { note, sign: area, label: self.label(note, area, least, arrow_from) }
+    }
+
+    pub(super) fn row_for_note(&self, set: &SetNote) -> i32 {
+        let words = set.label.iter().map(|label| self.skyline.row_for(label.claim()));
+        words.fold(self.skyline.row_for(set.sign), i32::max)
+    }
+
+    pub(super) fn put_note(&mut self, SetNote { note, sign: area, label }: SetNote, y: i32) {
+        let at = Point { x: self.x(note.node), y };
+        self.skyline.take(area, y);
+        if self.is_by_hand(note) {
+            let (from, to) = (Point { x: at.x - 52, y }, Point { x: at.x - 13, y });
+            self.put(note.event, Role::Ink, note.at, Shape::Hand { from, to });
+        }
+        if let Subject::Watch(target) = note.subject {
+            self.watch(note, self.group_edge(target), y);
+        }
+        if let Some(sign) = sign(note, at) {
+            self.put(note.event, note.role, note.at, sign);
+        }
+        let Some(label) = label else { return };
+        if let Some(((edit, lasts), field)) = note.duration.zip(label.field) {
+            let area = moved(field, Point { x: 0, y });
+            self.picture.durations.push(DurationSlot { edit, event: note.event, area });
+            self.write(&label, y, (note.event, note.at), note.role, Some(lasts));
+        } else {
+            self.write(&label, y, (note.event, note.at), note.role, None);
+        }
+    }
+
+    fn is_by_hand(&self, note: &Note) -> bool {
+        matches!(self.plot.run.record.event(note.event).note(), Some(Testimony::Hand(..)))
+    }
+
+    /// An eye beside the watcher, and a dotted line to what it watches.
+    fn watch(&mut self, note: &Note, far: i32, y: i32) {
+        let side = (far - self.x(note.node)).signum();
+        let eye = Point { x: self.x(note.node) + side * (self.half_bar() + 11), y };
+        let line = Shape::Link { from: eye, to: Point { x: far - 6 * side, y }, dotted: true };
+        self.put(note.event, note.role, note.at, line);
+        self.put(
+            note.event,
+            note.role,
+            note.at,
+            Shape::Watch { ends: vec![[eye, eye]], fired: true },
+        );
+    }
+
+    /// The cheapest way to set a note's words beside its sign. If neither side has room, they stand
+    /// under the sign.
+    fn label(&self, note: &Note, sign: Area, least: i32, arrow_from: Option<i32>) -> Option<Label> {
+        let (x, server, whole) = (self.x(note.node), self.server_name(note), self.picture.width);
+        if matches!(note.subject, Subject::Watch(_)) {
+            let ends = [x, sign.left + sign.right - x];
+            return self.label_above(&note.wordings, ends, [0, whole], false);
+        }
+        let is_grouped = self.picture.lane(note.node).is_some_and(|lane| lane.grouped);
+        // A sign leaves room for a ring around it, and a client for its bar and its pause.
+        let clear = (sign.right - x + 5).max(self.half_bar() + 5);
+        let left_clear = if self.plot.is_client(note.node) { 22 } else { x - sign.left + 5 };
+        let right = if is_grouped { self.group_edge(note.node) + clear.max(13) } else { x + clear };
+        let sides = [(Anchor::Start, right, 0), (Anchor::End, x - left_clear, OTHER_SIDE)];
+        let mut best: Option<(i32, Label)> = None;
+        for (anchor, edge, side_cost) in sides {
+            if arrow_from.is_some_and(|tail| (tail < x) == (anchor == Anchor::End)) {
+                continue;
+            }
             for (rank, wording) in (0..).zip(&note.wordings) {
-                let (cost, mut tried) = (side_cost + shorter * rank, i32::MAX);
-                for most in self.line_widths(anchor, x) {
-                    let limit = best.as_ref().map_or(i32::MAX, |best| best.cost);
-                    if cost < limit && most < tried {
-                        let mut setting = self.set(
-                            note,
-                            &format!("{server}{wording}"),
-                            most,
-                            anchor,
-                            Point { x, y },
-                        );
-                        tried = setting.area.right - setting.area.left;
-                        setting.cost += cost;
-                        best = self.shifted(note, setting, reach, lowest, limit).or(best);
+                for most in self.widths_beside(anchor, edge) {
+                    let label = self.set(note, &format!("{server}{wording}"), most, anchor);
+                    let left = if anchor == Anchor::Start { edge } else { edge - label.width() };
+                    let top = label.field.map_or(-self.line() / 2, |_| -FIELD.1 / 2);
+                    let label = label.at(left, top);
+                    let bottom = self.skyline.row_for(label.claim()).max(least) + label.area.bottom;
+                    let cost =
+                        bottom + side_cost + SHORTER * rank + ACROSS * self.lanes_under(label.area);
+                    let is_inside = label.area.left >= 2 && label.area.right <= whole - 2;
+                    if is_inside && best.as_ref().is_none_or(|best| cost < best.0) {
+                        best = Some((cost, label));
                     }
                 }
             }
         }
-        best.map(|setting| self.write(note, setting)).is_some()
+        best.map(|best| best.1).or_else(|| {
+            let words = format!("{server}{}", note.wordings.first()?.replace('\n', " "));
+            let label = self.set(note, &words, whole - 8, Anchor::Middle);
+            let left = (x - label.width() / 2).min(whole - label.width() - 4).max(4);
+            Some(label.at(left, sign.bottom.max(4) + 1))
+        })
     }
 
-    /// How far down a note's words may begin. Lower words would tell events in the wrong order.
-    fn lowest_top(&self, note: &Note) -> Option<i32> {
-        match note.subject {
-            Subject::Bar => {
-                let own = (note.node, note.event, note.at);
-                let bar = self.plot.bars.iter().find(|b| (b.client, b.event, b.from) == own)?;
-                Some((self.y(bar.to) - self.line_height()).max(self.y(bar.from) + BAR_INSET))
-            }
-            Subject::Moment if note.duration.is_none() => {
-                let next = self.arrows_with(note).find(|arrow| *arrow > note.event)?;
-                let marks = self.picture.marks.iter().filter(|mark| mark.event == next);
-                let words = marks.filter(|mark| matches!(mark.shape, Shape::Words(_)));
-                words.map(|mark| mark.bounds.top).min()
-            }
-            _ => None,
-        }
-    }
-
-    /// The setting at the free height that costs least, if that is less than `limit`.
-    fn shifted(
-        &self,
-        note: &Note,
-        setting: Setting,
-        reach: i32,
-        lowest: i32,
-        limit: i32,
-    ) -> Option<Setting> {
-        // Words may follow their bar downwards. Across another lane they would seem to be about it.
-        let (up, down, gap_weight) = if note.subject == Subject::Bar {
-            (BAR_INSET, reach + 16, 3)
-        } else {
-            (reach, reach, 1)
-        };
-        // A line through words harms them more than a gap harms a lane.
-        let line_weight = if note.duration.is_some() { 20 } else { 2 };
-        let rise = setting.area.top.max(lowest) - lowest;
-        let (top, bottom) = (setting.area.top - rise, setting.area.bottom - rise);
-        let shifts = (0..=down).step_by(3).flat_map(|d| [d, -d]).skip(1);
-        let places = shifts.filter(|shift| *shift >= -up && top + shift <= lowest).map(|shift| {
-            let area = Area { top: top + shift, bottom: bottom + shift, ..setting.area };
-            (setting.cost + shift.abs() / 2, area)
-        });
-        let penalty = |claim: &Area| {
-            line_weight * self.space.crossings(claim) + gap_weight * self.uprights.crossings(claim)
-        };
-        let (cost, area) = self.space.cheapest(places, limit, |area| padded(*area), penalty)?;
-        Some(Setting { area, cost, ..setting })
-    }
-
-    fn line_height(&self) -> i32 {
+    fn line(&self) -> i32 {
         line_height(self.picture.style.text())
     }
 
-    /// The reads and writes on a note's lane in its instant.
-    fn arrows_with(&self, note: &Note) -> impl Iterator<Item = EventId> {
-        let notes = &self.plot.notes;
-        let from_then = notes[notes.partition_point(|other| other.at < note.at)..].iter();
-        from_then
-            .take_while(|other| other.at == note.at)
-            .filter(|other| other.node == note.node && matches!(other.subject, Subject::Arrow(_)))
-            .map(|other| other.event)
+    /// How many lifelines a box covers. Those of a crowd are too thin to count.
+    pub(super) fn lanes_under(&self, area: Area) -> i32 {
+        let lanes =
+            self.picture.lanes.iter().filter(|l| !(self.plot.crowd && self.plot.is_client(l.node)));
+        lanes.filter(|lane| area.left - 6 < lane.x && lane.x < area.right + 6).count() as i32
     }
 
-    /// The sides of a note: where its words begin or end, and what that side costs.
-    fn sides(&self, note: &Note, y: i32) -> [(Anchor, i32, i32); 3] {
-        let x = self.x(note.node);
-        // A sign leaves room for a ring around it.
-        let clear = sign(note, Point::default()).map_or(9, |sign| sign.bounds().right + 6);
-        let mut left = x - clear;
-        if self.plot.is_client(note.node) {
-            let gap = if self.picture.style.text() > SIZE { 7 } else { 3 };
-            let taken = |left: i32| {
-                self.uprights.crossings(&Area::sized(left - 13, y - 4, 13 + gap, 24)) > 0
-            };
-            left = (0..12).map(|n| left - 4 * n).find(|left| !taken(*left)).unwrap_or(left);
-        }
-        let prefers_left = match note.subject {
-            Subject::Bar => !self.plot.crowd,
-            Subject::Arrow(other) | Subject::Watch(other) => self.x(other) < x,
-            // The right side belongs to the read or write of the same instant.
-            Subject::Moment => note.duration.is_none() && self.arrows_with(note).next().is_some(),
-            _ => false,
-        };
-        let [right_cost, left_cost] =
-            if prefers_left { [2 * OTHER_SIDE, 0] } else { [0, OTHER_SIDE] };
-        let grouped = self.picture.lane(note.node).is_some_and(|lane| lane.grouped);
-        // On its left, a server's label would lie across the other servers.
-        let left_cost =
-            left_cost + if grouped && !self.plot.is_client(note.node) { ACROSS } else { 0 };
-        let right = self.group_edge(note.node) + if grouped { clear.max(13) } else { clear };
-        [
-            (Anchor::Start, right, right_cost),
-            (Anchor::End, left, left_cost),
-            (Anchor::Middle, x, ACROSS),
-        ]
-    }
-
-    /// The widths at which to break lines: up to the next bar, the next lane and the edge.
-    fn line_widths(&self, anchor: Anchor, x: i32) -> [i32; 3] {
+    /// The widths at which to break lines: up to the edge of the picture, and up to the next lane.
+    fn widths_beside(&self, anchor: Anchor, x: i32) -> impl Iterator<Item = i32> + use<> {
         let (picture, plot) = (&self.picture, self.plot);
         let mut lanes = picture.lanes.iter().filter(|l| !(plot.crowd && plot.is_client(l.node)));
         let (lane, edge) = match anchor {
-            Anchor::Start => (lanes.find(|l| l.x > x).map(|l| l.x - x), picture.width - x),
             Anchor::End => (lanes.rfind(|l| l.x < x).map(|l| x - l.x), x),
-            Anchor::Middle => (Some(picture.width / 3), picture.width - 4),
+            _ => (lanes.find(|l| l.x > x).map(|l| l.x - x), picture.width - x),
         };
-        let lane = lane.unwrap_or(edge);
-        [edge - 2, lane - 3, lane - 3 - self.bar_measures().0]
+        [edge - 2].into_iter().chain(lane.map(|lane| lane - 8))
     }
 
-    /// Sets a wording in lines of at most this width, at its best height beside a point.
-    fn set(
+    /// Breaks words into lines of at most this width, where their spaces allow that.
+    pub(super) fn set_words(
         &self,
-        note: &Note,
-        wording: &str,
+        words: &str,
         most: i32,
+        is_strong: bool,
         anchor: Anchor,
-        Point { x, y }: Point,
-    ) -> Setting {
-        let (size, line) = (self.picture.style.text(), self.line_height());
-        let measure = |text: &str| width(text, size, note.strong, false);
+    ) -> Label {
+        let size = self.picture.style.text();
         // A unit stays with its number, and a letter with the name before it.
         let clings = |word: &str| word == "ms" || word.trim_end_matches([':', ',']).len() == 1;
-        let lines = wrapped(wording, most, size, note.strong, clings);
-        let cut = |text: &String| fit(text, self.picture.width - 8, size, note.strong);
-        let lines: Vec<String> = lines.iter().map(cut).collect();
-        let mut breaks = (lines.len() - wording.lines().count()) as i32;
-        let mut wide = lines.iter().map(|text| measure(text)).max().unwrap_or(0);
-        let mut high = line * lines.len() as i32;
-        let mut field = Point::default();
-        match self.field_width(note) {
-            Some(more) if lines.len() == 1 && wide + 3 + more <= most => {
-                field.x = wide + 3;
-                (wide, high) = (field.x + more, FIELD.1);
+        let mut lines = wrapped(words, most, size, is_strong, clings);
+        let mut wide = 0;
+        for line in &mut lines {
+            let mut own = width(line, size, is_strong, false);
+            if own > self.picture.width - 8 {
+                *line = fit(line, self.picture.width - 8, size, is_strong);
+                own = width(line, size, is_strong, false);
             }
-            Some(more) => {
-                field.y = high;
-                (wide, high, breaks) = (wide.max(more), high + FIELD.1, breaks + 1);
-            }
-            None => {}
+            wide = wide.max(own);
         }
-        let left = match anchor {
-            Anchor::Start => x,
-            Anchor::End => x - wide,
-            Anchor::Middle => (x - wide / 2).min(self.picture.width - wide - 2).max(2),
+        let area = Area::sized(0, 0, wide, self.line() * lines.len() as i32);
+        Label { lines, area, anchor, is_strong, field: None }
+    }
+
+    /// A note's words, with room for its duration after them or under them.
+    fn set(&self, note: &Note, words: &str, most: i32, anchor: Anchor) -> Label {
+        let Some((_, lasts)) = note.duration else {
+            return self.set_words(words, most, note.strong, anchor);
         };
-        let top = match note.subject {
-            Subject::Bar => y + BAR_INSET,
-            Subject::Arrow(_) if self.arrows_with(note).any(|other| other < note.event) => y + 10,
-            Subject::Arrow(_) | Subject::Watch(_) => y - high - 2,
-            _ => y - high / 2,
+        let label = self.set_words(words, most, note.strong, Anchor::Start);
+        let wide = width(&narrate::span(lasts), self.picture.style.text(), true, false) + 8;
+        let field = match label.width() + 3 {
+            left if label.lines.len() == 1 && left + wide.max(FIELD.0) <= most => {
+                Point { x: left, y: 0 }
+            }
+            _ => Point { x: 0, y: label.height() + (FIELD.1 - self.line()) / 2 },
         };
-        let cost = LINE_BREAK * breaks * (breaks + 1) / 2;
-        Setting { lines, area: Area::sized(left, top, wide, high), anchor, field, cost }
+        let field = Area::sized(field.x, field.y, wide.max(FIELD.0), FIELD.1);
+        Label { area: label.area.union(&field), field: Some(field), ..label }
+    }
+
+    /// Words above a line between two places: between two lanes if they fit there, and else across.
+    /// They stay within `room`.
+    pub(super) fn label_above(
+        &self,
+        wordings: &[String],
+        [near, far]: [i32; 2],
+        room: [i32; 2],
+        is_strong: bool,
+    ) -> Option<Label> {
+        let (left, right) = (near.min(far), near.max(far));
+        let crossed = self.picture.lanes.iter().filter(|l| !l.grouped && left < l.x && l.x < right);
+        let edges = Vec::from_iter([left].into_iter().chain(crossed.map(|l| l.x)).chain([right]));
+        let mut places = Vec::from_iter(edges.windows(2).map(|pair| (pair[0], pair[1])));
+        if near > far {
+            places.reverse();
+        }
+        places.extend([(left, right), (room[0], room[1])]);
+        let mut best: Option<(i32, Label)> = None;
+        for (rank, words) in (0..).zip(wordings) {
+            for &(from, to) in &places {
+                if best.as_ref().is_some_and(|best| best.0 <= self.line() + SHORTER * rank) {
+                    break;
+                }
+                let label = self.set_words(words, to - from - 14, is_strong, Anchor::Middle);
+                let middle = (from.max(left) + to.min(right)) / 2;
+                let start = (middle - label.width() / 2).max(room[0] + 4);
+                let start = start.min(room[1] - label.width() - 4).max(4);
+                let top = -label.height() - 2;
+                let label = label.at(start, top);
+                let cost = label.height() + SHORTER * rank + ACROSS * self.lanes_under(label.area);
+                if best.as_ref().is_none_or(|best| cost < best.0) {
+                    best = Some((cost, label));
+                }
+            }
+        }
+        best.map(|best| best.1)
     }
 
     /// `Redis C: `, if a sign concerns one server and its words cannot stand at a lane of its own.
@@ -238,43 +337,39 @@ impl Canvas<'_> {
         }
     }
 
-    fn field_width(&self, note: &Note) -> Option<i32> {
-        let words = narrate::span(note.duration?.1);
-        Some(FIELD.0.max(width(&words, self.picture.style.text(), true, false) + 8))
-    }
-
-    fn write(&mut self, note: &Note, Setting { lines, area, anchor, field, .. }: Setting) {
-        let (size, line, claim) = (self.picture.style.text(), self.line_height(), padded(area));
-        if self.uprights.crossings(&claim) > 0 || self.plot.crowd {
-            self.put(note.event, note.role, note.at, Shape::Backing { area: claim });
+    /// Puts words on a row. They appear with an event, and hide the lanes behind them.
+    pub(super) fn write(
+        &mut self,
+        label: &Label,
+        y: i32,
+        (event, at): (EventId, Micros),
+        role: Role,
+        lasts: Option<Micros>,
+    ) {
+        let (size, down) = (self.picture.style.text(), Point { x: 0, y });
+        self.skyline.take(label.claim(), y);
+        let area = moved(label.area, down);
+        if self.lanes_under(area) > 0 || self.plot.crowd || !self.plot.spans.cuts.is_empty() {
+            let padded = Area { left: area.left - 2, right: area.right + 2, ..area };
+            self.put(event, role, at, Shape::Backing { area: padded });
         }
-        let halo = self.space.crossings(&claim) > 0;
-        self.space.block(Area { top: claim.top - 2, bottom: claim.bottom + 2, ..claim });
-        let anchor = if note.duration.is_some() { Anchor::Start } else { anchor };
-        let centred = (FIELD.1 - line + 1) / 2;
-        let top = area.top + if field.x > 0 { centred } else { 0 };
-        let lines = lines.iter().map(|text| (text.as_str(), note.strong));
-        let mut shapes = Vec::from_iter(lines_in(Area { top, ..area }, anchor, size, halo, lines));
-        if let Some(((edit, lasts), wide)) = note.duration.zip(self.field_width(note)) {
-            let area = Area::sized(area.left + field.x, area.top + field.y, wide, FIELD.1);
-            let inner = Area { left: area.left + 2, top: area.top + centred, ..area };
+        let inset = label.field.map_or(0, |_| (FIELD.1 - self.line()) / 2);
+        let lines = label.lines.iter().map(|text| (text.as_str(), label.is_strong));
+        let words = Area { top: area.top + inset, ..area };
+        // An arrow that slants may pass behind the words.
+        let mut shapes = Vec::from_iter(lines_in(words, label.anchor, size, true, lines));
+        if let Some((field, lasts)) = label.field.map(|field| moved(field, down)).zip(lasts) {
+            let inner = Area { left: field.left + 2, top: field.top + inset, ..field };
             shapes.extend(lines_in(
                 inner,
-                anchor,
+                Anchor::Start,
                 size,
-                halo,
-                [(&*narrate::span(lasts), note.strong)],
+                true,
+                [(&*narrate::span(lasts), true)],
             ));
-            self.picture.durations.push(DurationSlot { edit, event: note.event, area });
         }
         let first = self.picture.marks.len();
-        for shape in shapes {
-            self.put(note.event, note.role, note.at, shape);
-        }
+        shapes.into_iter().for_each(|shape| self.put(event, role, at, shape));
         Mark::join(&mut self.picture.marks[first..]);
     }
-}
-
-fn padded(area: Area) -> Area {
-    Area { left: area.left - 2, right: area.right + 2, ..area }
 }

@@ -8,17 +8,18 @@ use super::plot::Plot;
 use crate::layout::short_names::cut_short;
 use crate::picture::{Area, GroupHeader, Lane, LaneStatus, Picture, Style};
 use crate::scene::names::lane_order;
-use crate::text_width::{SIZE, fit, width};
+use crate::text_width::{fit, width};
 
-/// From this width on, text is larger and servers can have lanes of their own.
-const WIDE: i32 = 640;
-const WIDE_TEXT: i32 = 14;
-/// More clients than this share one name and get thin lanes.
-const FEW: usize = 4;
+/// From this width on, servers can have lanes of their own.
+const WIDE: i32 = 520;
+/// From this width on, text is larger.
+const LARGE: i32 = 720;
+/// The size of the text in a narrow picture, and in a wide one.
+const TEXT: [i32; 2] = [13, 14];
 /// The least and the greatest width of a column.
-const COLUMN: [i32; 2] = [52, 250];
+const COLUMN: [i32; 2] = [44, 250];
 /// The distance between the servers of a group.
-const SERVER: i32 = 30;
+const SERVER: i32 = 24;
 /// The greatest width of the box around a name.
 const NAME_BOX: i32 = 156;
 /// The height of the row that names the lanes of a group.
@@ -32,17 +33,12 @@ struct Column {
     unfolded: bool,
 }
 
-/// Whether the clients get thin lanes.
-pub(super) fn is_crowd(run: &Run) -> bool {
-    run.names().of_kind(NodeKind::Client).count() > FEW
-}
-
 /// A picture with lanes and headers, and no marks yet.
 pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
-    let size = if room >= WIDE { WIDE_TEXT } else { SIZE };
+    let size = TEXT[usize::from(room >= LARGE)];
     let columns = columns(plot, room);
     let (left, widths) = widths(&columns, room);
-    let bottom = 4 * size - 4;
+    let bottom = 4 * size - 8;
     let members = if columns.iter().any(|column| column.unfolded) { MEMBERS } else { 0 };
     let mut picture = Picture {
         width: room.max(left + widths.iter().sum::<i32>()),
@@ -58,7 +54,7 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
             (true, _) => (wide - NAME_BOX.max(SERVER * column.nodes.len() as i32 + 12)) / 2,
             (false, _) => (wide - NAME_BOX) / 2,
         };
-        let inset = inset.max(1);
+        let inset = inset.max(if wide > 64 { 2 } else { 1 });
         add(
             plot,
             column,
@@ -85,7 +81,7 @@ fn columns(plot: &Plot, room: i32) -> Vec<Column> {
         NodeKind::Service => uses_service,
         NodeKind::Client | NodeKind::Gateway => true,
     });
-    let cramped = order.len() as i32 * (COLUMN[0] + 10) > room;
+    let cramped = order.len() as i32 * (COLUMN[0] + 18) > room;
     let mut columns: Vec<Column> = Vec::new();
     for node in order {
         let kind = names.node(node).kind;
@@ -103,7 +99,7 @@ fn columns(plot: &Plot, room: i32) -> Vec<Column> {
             }),
         }
     }
-    let others = 2 * COLUMN[0] * columns.len() as i32;
+    let others = (COLUMN[0] + 18) * columns.len() as i32;
     if let Some(servers) = columns.first_mut().filter(|_| names.group.is_some() && uses_service) {
         let fits = room >= WIDE.max(others + SERVER * servers.nodes.len() as i32);
         servers.unfolded =
@@ -141,7 +137,13 @@ fn widths(columns: &[Column], room: i32) -> (i32, Vec<i32>) {
         );
     }
     // Results stand right of the last lane, if the other lanes can spare the room.
-    let results = if room >= WIDE { 164 } else { 86 };
+    let results = if room >= LARGE {
+        164
+    } else if room >= WIDE {
+        116
+    } else {
+        90
+    };
     let each = (2 * (free - results) / (2 * count - 1)).max(72).min(free / count);
     let each = each.clamp(COLUMN[0], COLUMN[1]);
     let left = (free - each * count - (results - each / 2).max(0)).max(0) / 2;
@@ -153,7 +155,7 @@ fn add(plot: &Plot, column: &Column, area: Area, picture: &mut Picture) {
     let (run, size) = (plot.run, picture.style.text());
     let wide = area.right - area.left;
     let label = name(run, column, wide - 2, size);
-    let statuses = statuses(plot, column, wide - 2, picture.style.status_text());
+    let statuses = statuses(plot, column, wide - 2, size);
     let lane = |node, x, header, label| Lane {
         node,
         folded: Vec::new(),
@@ -172,13 +174,13 @@ fn add(plot: &Plot, column: &Column, area: Area, picture: &mut Picture) {
     let count = column.nodes.len() as i32;
     let span = if column.kind == NodeKind::Client { wide } else { SERVER * count };
     let pitch = (span / count).max(1);
-    let every = [1, 5, 10].into_iter().find(|n| n * pitch >= 20).unwrap_or(25);
+    let every = [1, 5, 10].into_iter().find(|n| n * pitch >= 24).unwrap_or(25);
     for (index, node) in (0..).zip(&column.nodes) {
         let x = area.left + (wide - span) / 2 + span * (2 * index + 1) / (2 * count);
         let label = match run.names().member(*node) {
             Some(name) => name.into(),
             None if index == 0 || (index + 1) % every == 0 => {
-                cut_short(run, *node, every * pitch, SIZE, false)
+                cut_short(run, *node, every * pitch, size, false)
             }
             None => String::new(),
         };

@@ -1,154 +1,213 @@
-//! Gives each moment that the plot shows a row.
+//! Puts arrows and notes in order, and gives each its row.
 //!
-//! A row's height depends only on the rows above it. Two runs that begin alike therefore begin in
-//! the same places, and a rejection stands where the harm stood.
+//! A usual message is a level arrow, on the row of its server's end. That keeps the order of events
+//! on both lanes, unless something else happens to its client meanwhile. Such a message slants, and
+//! so does a slow one.
 
-use lockscope_core::sim::{Micros, Table, sort};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Table, sort, sort_by_key};
 
+use super::canvas::Canvas;
 use super::plot::Plot;
 use super::plot::model::{Note, Subject};
-use crate::layout::signs::icon_shape;
-use crate::picture::{Knot, Picture, Point, Shape, TICK};
+use crate::picture::{Area, Knot};
+use crate::scene::messages::slow;
 use crate::scene::model::{End, Flight};
-use crate::text_width::SIZE;
 
 /// A gap of this length is drawn as a break in the lanes.
-pub(super) const IDLE: Micros = Micros::from_millis(4_000);
-/// Shorter gaps get less than the usual room, and longer ones more.
-const USUAL: [Micros; 2] = [Micros::from_millis(10), Micros::from_millis(500)];
+const IDLE: Micros = Micros::from_millis(4_000);
+/// A gap of this length gets more room, so that a client's work shows as a bar.
+const NOTABLE: Micros = Micros::from_millis(500);
 /// A polling client's turn of this length gets all the room of a turn.
 const LONGEST_TURN: Micros = Micros::from_millis(1_300);
-/// The visible height holds two clients' turns and one fault. They take this many usual rows, and
-/// a fixed height for signs, a break and the margins.
-const VISIBLE_ROWS: i32 = 16;
-const FIXED_HEIGHT: i32 = 104;
-/// The least and the greatest usual distance between rows.
-const STEP: [i32; 2] = [16, 32];
-/// The same in a narrow picture, where steeper arrows would leave no room for their words.
-const NARROW_STEP: [i32; 2] = [16, 20];
-/// With more lanes than this, labels need more lines, and runs have more rows.
-const DENSE: (usize, [i32; 2]) = (4, [23, 26]);
-/// Words of more letters than this are likely to take several lines.
-const ONE_LINE: usize = 12;
-/// The radius of the largest sign that a write can get.
-const RESULT: i32 = 16;
+/// The least distance between two rows, so that one sees which came first.
+const STEP: i32 = 7;
+/// Two clients' turns and one fault have this many rows, and need this height.
+const USUAL_RUN: (i32, i32) = (16, 370);
+/// The most room that a tall stage adds to each row.
+const MOST_SPARE: i32 = 8;
+/// The room under the last row.
+const FOOT: i32 = 24;
 
-/// The heights of a plot.
-pub(super) struct Rows {
-    pub knots: Vec<Knot>,
-    /// The height of each note. Signs of one lane and moment stand under each other.
-    pub notes: Vec<i32>,
+/// Something that needs a row. Those of one moment and one event keep this order.
+#[derive(Clone, Copy)]
+enum Row<'r> {
+    /// A moment without a mark of its own, such as the end of a bar.
+    Silent,
+    Level(&'r Flight),
+    /// The two ends of an arrow that slants.
+    Tail(&'r Flight),
+    Head(&'r Flight),
+    Note(&'r Note),
 }
 
-/// The moments at which something is drawn, in order.
-pub(super) fn moments(plot: &Plot, flights: &[Flight]) -> Vec<Micros> {
-    let mut moments = vec![Micros::ZERO, plot.run.end];
-    moments.extend(plot.notes.iter().map(|note| note.at));
+impl<'p> Canvas<'p> {
+    /// Places all arrows and notes, and sets the picture's knots and its height.
+    pub(super) fn rows(&mut self, flights: &[Flight]) {
+        let plot = self.plot;
+        let signs = signs_at_heads(plot, flights);
+        let (mut tails, mut silent) = (Table::new(), 0);
+        for (at, _, row) in ordered(plot, flights, &signs) {
+            let least = self.least_row(at, matches!(row, Row::Silent));
+            let sign = |flight: &Flight| signs.get(&flight.id).copied();
+            let y = match row {
+                Row::Silent => least,
+                Row::Note(note) => self.note(note, least),
+                Row::Level(flight) => self.level_arrow(flight, sign(flight), least),
+                Row::Tail(flight) => *tails.entry(flight.id).or_insert(self.tail(flight, least)),
+                Row::Head(flight) => {
+                    let tail = tails.get(&flight.id).copied().unwrap_or(least);
+                    self.slanted_arrow(flight, tail, sign(flight), least)
+                }
+            };
+            if let Row::Level(flight) = row {
+                self.pull_down(silent, flight.sent, y);
+            }
+            let knots = &mut self.picture.knots;
+            let is_new = knots.pop_if(|last| last.at == at).is_none();
+            knots.push(Knot { at, y });
+            silent = if is_new && matches!(row, Row::Silent) { silent + 1 } else { 0 };
+            self.first_rows.entry(at).or_insert(y);
+        }
+        let last = self.picture.knots.last().map_or(0, |knot| knot.y);
+        self.picture.height = self.skyline.bottom().max(last) + FOOT;
+    }
+
+    /// Brings the moment at which a request leaves down to its arrow, if no mark stands between
+    /// them. A bar then ends at its release. `silent` counts the last knots that have no mark.
+    fn pull_down(&mut self, silent: usize, sent: Micros, y: i32) {
+        let knots = self.picture.knots.iter_mut().rev().take(silent);
+        for (above, knot) in (1..).zip(knots.take_while(|knot| knot.at >= sent)) {
+            knot.y = knot.y.max(y - above);
+            self.first_rows.insert(knot.at, knot.y);
+        }
+    }
+
+    /// The highest row that the passing of time allows for something at this time.
+    fn least_row(&mut self, at: Micros, is_silent: bool) -> i32 {
+        let Some(&last) = self.picture.knots.last() else { return self.picture.header_height + 4 };
+        let gap = at.since(last.at);
+        if gap >= IDLE {
+            let y = self.skyline.bottom().max(last.y) + 11;
+            self.skyline.take(Area { left: 0, top: 0, right: self.picture.width, bottom: 7 }, y);
+            self.breaks.push((y, last.at));
+            return y + 12;
+        }
+        let spare = ((self.visible - USUAL_RUN.1) / USUAL_RUN.0).clamp(0, MOST_SPARE);
+        let step = match (is_silent, gap) {
+            (_, Micros::ZERO) => 0,
+            (true, _) if self.plot.crowd => self.crowd_step(gap),
+            (_, gap) if gap >= NOTABLE => 2 * STEP + spare,
+            (true, _) => 1,
+            (false, _) => STEP + spare,
+        };
+        if !is_silent && spare > 0 && gap > Micros::ZERO {
+            self.skyline.lower(spare);
+        }
+        last.y + step
+    }
+
+    /// Each turn of a crowd has three rows, and all turns should be in sight together.
+    fn crowd_step(&self, gap: Micros) -> i32 {
+        let thin = (self.visible / (3 * self.picture.lanes.len() as i32)).clamp(2, 12);
+        if self.plot.run.judgement.metrics.failed_attempts == 0 {
+            return if gap < Micros::from_millis(10) { thin / 3 + 1 } else { thin };
+        }
+        // Rows in proportion to time keep the dots of polling clients apart.
+        (gap.0.min(LONGEST_TURN.0) * 3 * thin as u64 / LONGEST_TURN.0).max(1) as i32
+    }
+}
+
+/// The signs that stand where the arrow of their message ends.
+fn signs_at_heads<'r>(plot: &'r Plot, flights: &[Flight]) -> Table<MsgId, &'r Note> {
+    let at_head = |note: &'r Note| {
+        let flight = &flights[flights.binary_search_by_key(&note.message?, |f| f.id).ok()?];
+        (flight.to == note.node && flight.end == End::Arrives(note.at)).then_some((flight.id, note))
+    };
+    let mut signs = Table::new();
+    for (id, note) in plot.notes.iter().filter_map(at_head) {
+        signs.entry(id).or_insert(note);
+    }
+    signs
+}
+
+/// All rows, each with its time and its event.
+fn ordered<'r>(
+    plot: &'r Plot,
+    flights: &'r [Flight],
+    signs: &Table<MsgId, &Note>,
+) -> Vec<(Micros, Option<EventId>, Row<'r>)> {
+    let (run, lanes, slow) = (plot.run, Lanes::of(plot, flights), slow(plot.run));
+    let mut moments = vec![Micros::ZERO, run.end];
     moments.extend(plot.bars.iter().flat_map(|bar| [bar.from, bar.to]));
     moments.extend(plot.spans.pauses.iter().map(|pause| pause.to));
     moments.extend(plot.woken.iter().map(|row| row.at));
+    let mut rows = Vec::new();
     for flight in flights {
-        moments.push(flight.sent);
-        if let End::Arrives(at) | End::Lost(at, _) = flight.end {
-            moments.push(at);
+        let info = run.record.message(flight.id);
+        let (sent, ended) = (Some(flight.event), info.delivered.or(info.lost));
+        match flight.end {
+            End::Arrives(at) if at <= flight.sent.plus(slow) && lanes.is_calm(flight, at) => {
+                let has_sign = signs.contains_key(&flight.id);
+                let is_at_head = plot.is_client(flight.from) || has_sign;
+                let (own, other) = if is_at_head { (at, flight.sent) } else { (flight.sent, at) };
+                rows.push((own, if is_at_head { ended } else { sent }, Row::Level(flight)));
+                moments.push(other);
+            }
+            End::Arrives(at) | End::Lost(at, _) => {
+                rows.extend([
+                    (flight.sent, sent, Row::Tail(flight)),
+                    (at, ended, Row::Head(flight)),
+                ]);
+            }
+            End::Open => {
+                let last = Some(EventId(u32::MAX));
+                rows.extend([
+                    (flight.sent, sent, Row::Tail(flight)),
+                    (run.end, last, Row::Head(flight)),
+                ]);
+            }
         }
     }
+    let is_placed = |note: &Note| {
+        note.message.and_then(|id| signs.get(&id)).is_some_and(|sign| std::ptr::eq(*sign, note))
+    };
+    let notes = plot.notes.iter().filter(|note| !is_placed(note));
+    let (of_bars, others): (Vec<_>, Vec<_>) = notes.partition(|note| note.subject == Subject::Bar);
+    rows.extend(others.into_iter().map(|note| (note.at, Some(note.event), Row::Note(note))));
+    let mut marked = Vec::from_iter(rows.iter().map(|row| row.0));
+    sort(&mut marked);
     sort(&mut moments);
     moments.dedup();
-    moments
-}
-
-/// The sign of a note, if it has one on its lane.
-pub(super) fn sign(note: &Note, at: Point) -> Option<Shape> {
-    match note.subject {
-        Subject::Sign(kind) => icon_shape(kind, at),
-        Subject::Pause(how) => Some(Shape::PauseSign { at, how }),
-        Subject::WakeUp => Some(Shape::Dot { at, radius: 6 }),
-        Subject::Votes(ballot) => {
-            let at = Point { x: at.x - TICK * ballot.counts()[2] as i32 / 2, y: at.y - TICK / 2 };
-            Some(Shape::Ballot { at, ballot })
-        }
-        Subject::Watch(_) | Subject::Moment | Subject::Bar | Subject::Arrow(_) => None,
-    }
-}
-
-/// Lays out the rows for a visible height. `extra` is the room that words need above each row.
-pub(super) fn rows(
-    plot: &Plot,
-    frame: &Picture,
-    height: i32,
-    moments: &[Micros],
-    extra: &[i32],
-) -> Rows {
-    let visible = height - frame.header_height;
-    let [least, most] = if plot.run.names().nodes.len() > DENSE.0 {
-        DENSE.1
-    } else if frame.style.text() > SIZE {
-        STEP
-    } else {
-        NARROW_STEP
-    };
-    let step = ((visible - FIXED_HEIGHT) / VISIBLE_ROWS).clamp(least, most);
-    // Each turn of a crowd has three rows, and all turns should be in sight together.
-    let thin = if plot.crowd {
-        (visible / (3 * frame.lanes.len() as i32)).clamp(2, step / 2)
-    } else {
-        step
-    };
-    let polls = plot.crowd && plot.run.judgement.metrics.failed_attempts > 0;
-    let mut rows = Rows { knots: Vec::new(), notes: Vec::new() };
-    let mut free: Table<i32, i32> = Table::new();
-    let mut y = frame.header_height + 12;
-    for (&at, extra) in moments.iter().zip(extra) {
-        let rest = &plot.notes[rows.notes.len()..];
-        let notes = &rest[..rest.partition_point(|note| note.at <= at)];
-        let usual = if notes.is_empty() { thin } else { step };
-        y += extra;
-        // A delay's words stand between a message and its own words.
-        if notes.iter().any(|note| note.subject == Subject::Moment && note.duration.is_some()) {
-            y += STEP[0];
-        }
-        y += match rows.knots.last().map(|last| at.since(last.at)) {
-            None if notes.iter().any(|note| note.strong) => step,
-            None => 0,
-            Some(gap) if gap >= IDLE => step + 36,
-            // Rows in proportion to time keep the dots of polling clients apart.
-            Some(gap) if polls && notes.is_empty() => {
-                (gap.0.min(LONGEST_TURN.0) * 3 * thin as u64 / LONGEST_TURN.0).max(1) as i32
-            }
-            Some(gap) if gap >= USUAL[1] => usual * 5 / 4,
-            Some(gap) if notes.is_empty() && (gap < USUAL[0] || at == plot.run.end) => {
-                usual / 3 + 1
-            }
-            Some(_) => (usual * 7 / 8).max(2),
-        };
-        let claim = |note: &Note| {
-            let radius = sign(note, Point::default())?.bounds().bottom;
-            Some((
-                frame.lane(note.node)?.x,
-                radius,
-                if note.message.is_some() { RESULT } else { radius },
-            ))
-        };
-        for (x, _, above) in notes.iter().filter_map(claim) {
-            y = y.max(free.get(&x).unwrap_or(&frame.header_height) + above);
-        }
-        rows.knots.push(Knot { at, y });
-        let row = y;
-        for note in notes {
-            let own = claim(note).map_or(row, |(x, radius, _)| {
-                let free = free.entry(x).or_default();
-                let own = row.max(*free + radius);
-                let long = note.wordings.first().is_some_and(|words| words.len() > ONE_LINE);
-                *free = own + radius + if long { 20 } else { 2 };
-                own
-            });
-            rows.notes.push(own);
-            y = y.max(own);
-        }
-        // Several faults at one moment need room for their words.
-        let worded = notes.iter().filter(|note| note.strong);
-        y += step * (worded.count() as i32 - 1).max(0);
-    }
+    moments.retain(|at| marked.binary_search(at).is_err());
+    rows.extend(moments.into_iter().map(|at| (at, None, Row::Silent)));
+    // A bar's words follow what has started the bar.
+    rows.extend(of_bars.into_iter().map(|note| (note.at, Some(note.event), Row::Note(note))));
+    sort_by_key(&mut rows, |row| (row.0, row.1));
     rows
+}
+
+/// The times at which each lane has a note or the end of an arrow.
+struct Lanes(Vec<Vec<Micros>>);
+
+impl Lanes {
+    fn of(plot: &Plot, flights: &[Flight]) -> Lanes {
+        let mut lanes = vec![Vec::new(); plot.run.names().nodes.len()];
+        let mut add = |node: ProcId, at| lanes[usize::from(node.0)].push(at);
+        plot.notes.iter().for_each(|note| add(note.node, note.at));
+        for flight in flights {
+            add(flight.from, flight.sent);
+            if let End::Arrives(at) = flight.end {
+                add(flight.to, at);
+            }
+        }
+        lanes.iter_mut().for_each(|times| sort(times));
+        Lanes(lanes)
+    }
+
+    /// Whether nothing happens to a message's client while the message travels.
+    fn is_calm(&self, flight: &Flight, arrives: Micros) -> bool {
+        let times = &self.0[usize::from(flight.from.min(flight.to).0)];
+        let next = times.get(times.partition_point(|at| *at <= flight.sent));
+        flight.held.is_none() && next.is_none_or(|next| *next >= arrives)
+    }
 }

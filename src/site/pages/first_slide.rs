@@ -2,7 +2,8 @@
 
 use lockscope_diagram::{Element, still_svg, uncovered};
 use lockscope_lesson::Lesson;
-use lockscope_state::action::PageAction;
+use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
+use lockscope_state::model::View;
 use lockscope_state::race::OpenRace;
 use lockscope_state::script::Content;
 use lockscope_state::{Action, Destination, State};
@@ -45,7 +46,9 @@ pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
 pub fn preview_svg(lesson: &Lesson) -> Option<String> {
     let mut state = State::open(lesson.clone(), &Destination::default()).ok()?;
     if state.head.event.is_none() || state.cluster().is_some() {
-        state.head = state.show.end();
+        state = state.after(Action::Playback(PlaybackAction::End));
+        // A crowd has no diagram while the cluster is in front.
+        state = state.after(Action::Select(SelectAction::View(View::Diagram)));
     }
     let picture = picture(&state, PREVIEW);
     let (_, drawn) = picture.attributes.iter().find(|(name, _)| *name == "height")?;

@@ -1,6 +1,6 @@
 //! Texts for the stage, the time line and the verdict.
 
-pub const NO_DIAGRAM_NAME: &str = "Space-time diagram";
+pub const NO_DIAGRAM_NAME: &str = "Sequence diagram";
 pub const AT_START: &str = "The run has not started yet.";
 pub const ONE_EVENT_BACK: &str = "One event back";
 pub const ONE_EVENT_FORWARD: &str = "One event forward";
@@ -8,7 +8,13 @@ pub const VERDICT_DETAILS: &str = "The verdict in full";
 pub const SELECTED: &str = "selected";
 pub const DIAGRAM: &str = "Diagram";
 pub const CLUSTER: &str = "Cluster";
-pub const HISTORY: &str = "History";
+pub const SEQUENCE_DIAGRAM: &str = "Sequence diagram";
+/// The name of releases up to 0.3.0.
+pub const HISTORY: &str = SEQUENCE_DIAGRAM;
+pub const BOTH_PICTURES: &str = "Side by side";
+pub const ENLARGE: &str = "Enlarge";
+pub const REPLAY: &str = "Replay";
+pub const WAITS_RUN_FASTER: &str = "Waits run faster";
 #[doc(hidden)]
 pub const LOSE_MESSAGE: &str = "Lose this message";
 #[doc(hidden)]
@@ -17,7 +23,7 @@ pub const EVERY_MESSAGE: &str = "Show every message";
 pub const LEGEND: &str = "Legend";
 #[doc(hidden)]
 pub const ENLARGE_TOOLS: &str = "More room for the tools";
-pub const SHOWS_DIAGRAM: &str = "The page now shows the history. Time runs downward.";
+pub const SHOWS_DIAGRAM: &str = "The page now shows the sequence diagram. Time runs downward.";
 pub const SHOWS_CLUSTER: &str =
     "The page now shows the cluster: all nodes and links at this moment.";
 // The names of release 0.2.0.
@@ -44,7 +50,7 @@ pub fn break_node(label: &str) -> String {
 
 pub fn diagram_name(step: usize, all: usize) -> String {
     format!(
-        "Space-time diagram, step {step} of {all}. The “What happened” list describes the same \
+        "Sequence diagram, step {step} of {all}. The “What happened” list describes the same \
          events."
     )
 }
@@ -61,4 +67,8 @@ pub fn show_picture(name: &str) -> String {
 /// The name of the story's picture, with the sentence of its newest event.
 pub fn story_picture_name(newest: Option<&str>) -> String {
     format!("{NO_DIAGRAM_NAME}. {}", newest.unwrap_or(AT_START))
+}
+
+pub fn enlarge(picture: &str) -> String {
+    format!("{ENLARGE} the {}", picture.to_lowercase())
 }

@@ -6,7 +6,7 @@ pub const COPY_MOMENT: &str = "Copy link to this moment";
 pub const WHOLE_RUN: &str = "The whole run";
 pub const FOR_A_CLASS: &str = "For a class";
 pub const COPY_MERMAID: &str = "Copy as Mermaid";
-pub const SAVE_SVG: &str = "Download picture (SVG)";
+pub const SAVE_SVG: &str = "Download the diagram of all messages (SVG)";
 pub const SAVE_JSON: &str = "Download run (JSON)";
 pub const SAVE_MARKDOWN: &str = "Download report (Markdown)";
 pub const PRINT: &str = "Print the long form";
@@ -30,3 +30,9 @@ pub const LINK_NOT_COPIED: &str = "The browser blocked copying. Press â€œShareâ€
 pub fn saved_as(name: &str) -> String {
     format!("Saved as {name}.")
 }
+pub const THIS_PICTURE: &str = "The picture on screen";
+pub const SAVE_STAGE_PNG: &str = "Download this picture (PNG)";
+pub const SAVE_STAGE_SVG: &str = "Download this picture (SVG)";
+pub const PICTURE_NOT_SAVED: &str =
+    "The browser could not make the picture. Check the connection, and try again.";
+pub const COPY_STAGE_FRAME: &str = "Copy HTML that embeds the stage";

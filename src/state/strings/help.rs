@@ -2,12 +2,12 @@
 
 pub const HELP: &str = "Keys and help";
 #[doc(hidden)]
-pub const PRESSES_TITLE: &str = "In the cluster, press";
+pub const PRESSES_TITLE: &str = "On the stage, press";
 #[doc(hidden)]
 pub const PRESSES: &[(&str, &str)] = &[
-    ("A client", "to pause it, or to wake it"),
-    ("A server", "to switch it off or on"),
-    ("A wire", "to cut it, or to mend it"),
+    ("Pause or Wake", "on a client’s card, or its head in the sequence diagram"),
+    ("A node’s name", "to crash it, cut its links, or let its clock jump"),
+    ("The scissors on a wire", "to cut that link, or to heal it"),
     ("A message", "to hold it back, and then deliver or lose it"),
 ];
 /// The keyboard shortcuts and their descriptions.
@@ -33,7 +33,7 @@ pub const LETTER_KEYS: &[(&str, &str)] = &[
     ("E", "change the duration of the first pause"),
     ("P, C, X, T", "pause, kill or cut the selected lane, or set its clock"),
     ("F", "switch the first fix on or off"),
-    ("V", "switch between the cluster and the history"),
+    ("V", "switch between the cluster and the sequence diagram"),
     ("L", "copy the link to this moment"),
     ("?", "this help"),
 ];

@@ -27,8 +27,9 @@ mod log;
 mod own_file;
 mod perspective;
 mod playback;
-mod prediction;
 #[doc(hidden)]
+pub mod playground;
+mod prediction;
 pub mod problem;
 mod program;
 mod race;

@@ -6,6 +6,7 @@ pub const LADDER: &str = "Problems";
 pub const THE_PROBLEM: &str = "The problem";
 pub const WRITE_IT: &str = "Write the program yourself";
 pub const COPY_LINK: &str = "Copy a link to my program";
+pub const COPY_RUN_LINK: &str = "Copy a link to this run";
 pub const COPY_BY_HAND: &str = "The browser refused to copy. Copy this link:";
 pub const TO_MODEL_ANSWER: &str = "Next: Model answer";
 pub const FROM_LINK: &str = "This program came with the link.";
@@ -31,7 +32,7 @@ pub const BOUNDS: &str = "What the adversary tried, and what it left out";
 
 pub const PLAY: &str = "Play";
 pub const ENDED: &str = "The run has ended.";
-pub const REPLAY: &str = "Replay";
+pub use super::REPLAY;
 pub const BEFORE_PLAYING: &str = "Play the program, and pause a client yourself.";
 pub const UNDO_MY_FAULTS: &str = "Undo my faults";
 

@@ -7,11 +7,12 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use lockscope_core::sim::Micros;
-use lockscope_diagram::{Picture, Shape};
+use lockscope_diagram::{Mark, Shape, mark_hue};
 use lockscope_narrate as narrate;
 use lockscope_state::action::{DragAction, PlaybackAction};
 use lockscope_state::model::Number;
 use lockscope_state::progress::{Progress, time_at, y_at};
+use lockscope_state::shown_run::ShownRun;
 use lockscope_state::time_scale::percent;
 use lockscope_state::{Action, State};
 use web_sys::{Element, HtmlElement};
@@ -30,7 +31,7 @@ const CLOSE: i32 = 28;
 /// How many messages in flight are drawn at once.
 pub const DOTS: usize = 24;
 
-/// The nodes that the player writes to.
+/// The nodes that the animation writes to.
 #[derive(Clone, PartialEq, Default)]
 pub struct Nodes {
     /// The rectangle that the past is clipped to.
@@ -51,6 +52,8 @@ pub struct Nodes {
     pub clock: NodeRef,
     /// The playhead's drag handle.
     pub plate: NodeRef,
+    /// Says how much faster than real time a wait runs.
+    pub haste: NodeRef,
 }
 
 /// The target of a drag.
@@ -84,14 +87,24 @@ struct PointerDrag {
 struct MovingMessage {
     sent: f64,
     arrives: f64,
-    track: Vec<(f64, f64)>,
+    event: u32,
+    shape: Shape,
+    /// The classes of its colour.
+    class: String,
 }
 
 impl MovingMessage {
-    fn x(&self, y: f64) -> Option<f64> {
-        let pair = self.track.windows(2).find(|p| p[0].1 <= y && y <= p[1].1)?;
-        let (from, to) = (pair[0], pair[1]);
-        Some(from.0 + (to.0 - from.0) * (y - from.1) / (to.1 - from.1).max(1.0))
+    /// The place of the dot, and the length of a level arrow behind it.
+    fn place(&self, at: f64, y: f64) -> Option<(f64, f64, i32)> {
+        if let Some([tail, tip]) = self.shape.travelled(Micros(at as u64)) {
+            return Some((f64::from(tip.x), f64::from(tip.y), tail.x - tip.x));
+        }
+        let Shape::Message { track, .. } = &self.shape else { return None };
+        let legs =
+            track.windows(2).map(|leg| [leg[0], leg[1]].map(|p| (f64::from(p.x), f64::from(p.y))));
+        let [from, to] =
+            legs.filter(|_| self.sent < at).find(|[from, to]| from.1 <= y && y <= to.1)?;
+        Some((from.0 + (to.0 - from.0) * (y - from.1) / (to.1 - from.1).max(1.0), y, 0))
     }
 }
 
@@ -103,7 +116,7 @@ struct Inner {
 }
 
 /// The animation loop. Each open lesson has one.
-pub struct Player {
+pub struct Animation {
     nodes: Nodes,
     to: Dispatcher,
     inner: RefCell<Inner>,
@@ -115,29 +128,34 @@ pub struct Player {
     frames: Frames,
 }
 
-/// A player that follows the state, and the nodes that it writes to.
+/// An animation that follows the state, and the nodes that it writes to. `stop` is an event at which
+/// the page wants time to wait. Time stands while the stage is not `in_sight`.
 #[hook]
-pub fn use_player(props: &StateProps) -> (Rc<Nodes>, Shared<Player>) {
+pub fn use_animation(
+    props: &StateProps,
+    stop: Option<u32>,
+    in_sight: bool,
+) -> (Rc<Nodes>, Shared<Animation>) {
     let StateProps { state, to } = props;
     let nodes = use_memo((), |()| Nodes::default());
-    let player = use_state(|| Player::new((*nodes).clone(), to.clone(), state.clone()));
-    let (synced, latest) = ((*player).clone(), state.clone());
-    use_effect(move || synced.sync(&latest));
-    (nodes, Shared((*player).clone()))
+    let animation = use_state(|| Animation::new((*nodes).clone(), to.clone(), state.clone()));
+    let (synced, latest) = ((*animation).clone(), state.clone());
+    use_effect(move || synced.sync(&latest, stop, in_sight));
+    (nodes, Shared((*animation).clone()))
 }
 
-impl Player {
-    /// Creates a paused player.
-    pub fn new(nodes: Nodes, to: Dispatcher, state: Shared<State>) -> Rc<Player> {
+impl Animation {
+    /// Creates a paused animation.
+    pub fn new(nodes: Nodes, to: Dispatcher, state: Shared<State>) -> Rc<Animation> {
         let inner = Inner {
             state: state.clone(),
-            flights: flights(&state.show.picture),
+            flights: flights(&state.show),
             progress: Progress::new(&state),
             pull: None,
         };
-        Rc::new_cyclic(|player: &Weak<Player>| {
-            let player = player.clone();
-            Player {
+        Rc::new_cyclic(|animation: &Weak<Animation>| {
+            let animation = animation.clone();
+            Animation {
                 nodes,
                 to,
                 inner: RefCell::new(inner),
@@ -145,32 +163,38 @@ impl Player {
                 side: PanelFeed::new(state),
                 on_frame: RefCell::default(),
                 frames: Frames::new(move |millis| {
-                    if let Some(player) = player.upgrade() {
-                        player.frame(millis);
+                    if let Some(animation) = animation.upgrade() {
+                        animation.frame(millis);
                     }
                 }),
             }
         })
     }
 
-    /// Syncs the player with the state. Called after every render.
-    pub fn sync(&self, state: &Shared<State>) {
+    /// Syncs the animation with the state. Called after every render.
+    fn sync(&self, state: &Shared<State>, stop: Option<u32>, in_sight: bool) {
         self.side.put(state);
         let mut inner = self.inner.borrow_mut();
         let before = std::mem::replace(&mut inner.state, state.clone());
         if !Rc::ptr_eq(&before.show.picture, &state.show.picture) {
-            inner.flights = flights(&state.show.picture);
+            inner.flights = flights(&state.show);
         }
         let way = |s: &State| (s.playback.playing, s.playback.jumps, s.is_travelling());
-        let progress = Progress::new(state);
+        let mut progress = Progress::with_stop(state, stop);
+        let is_same_run = Rc::ptr_eq(&before.show.run, &state.show.run);
         // Stopping settles on the last event, because the state's playhead stands there. The
         // cluster's countdowns would jump back, so there the playhead moves up to the last frame.
         let is_stop = way(&before).0 && !way(state).0 && way(&before).1 == way(state).1;
-        if is_stop && state.cluster().is_some() && inner.progress.at > progress.at {
+        if is_stop && is_same_run && state.takes_presses() && inner.progress.at > progress.at {
             self.to
                 .dispatch(Action::Playback(PlaybackAction::Seek(Micros(inner.progress.at as u64))));
         }
+        // A change between two events, such as a switch, must not send the clock back to the last one.
+        if way(&before).0 && state.playback.playing && before.head.at == state.head.at {
+            progress.at = progress.at.max(inner.progress.at);
+        }
         if !state.playback.playing
+            || !is_same_run
             || way(&before) != way(state)
             || progress.halt != inner.progress.halt
         {
@@ -178,7 +202,7 @@ impl Player {
             self.frames.restart();
         }
         self.draw(&inner);
-        self.frames.want(state.playback.playing || inner.pull.is_some_and(|p| p.due));
+        self.frames.want(state.playback.playing && in_sight || inner.pull.is_some_and(|p| p.due));
     }
 
     fn frame(&self, millis: f64) {
@@ -199,7 +223,7 @@ impl Player {
         self.draw(&inner);
         self.frames.want(true);
         let at = Micros(inner.progress.at as u64);
-        // Release the borrow: the action triggers a render, which may re-enter this player.
+        // Release the borrow: the action triggers a render, which may re-enter this animation.
         drop(inner);
         self.on_frame.borrow().emit((state.playback.jumps, at));
         self.side.frame(action.is_some());
@@ -211,6 +235,13 @@ impl Player {
     /// The time on screen. While the run plays, it is ahead of the state's playhead.
     pub fn now(&self) -> Micros {
         Micros(self.inner.borrow().progress.at as u64)
+    }
+
+    /// Draws the moving parts again, after a diagram has joined the stage.
+    pub fn redraw(&self) {
+        if let Ok(inner) = self.inner.try_borrow() {
+            self.draw(&inner);
+        }
     }
 
     /// Starts dragging a target at diagram coordinate `y`.
@@ -315,7 +346,10 @@ impl Player {
     fn draw(&self, inner: &Inner) {
         let show = &inner.state.show;
         let picture = &show.picture;
-        let y = y_at(picture, inner.progress.at);
+        // Without motion, the diagram grows event by event.
+        let is_stepwise = inner.state.playback.playing && browser::reduced_motion();
+        let at = if is_stepwise { inner.state.head.at.0 as f64 } else { inner.progress.at };
+        let y = y_at(picture, at);
         let from_top = y - f64::from(picture.header_height);
         if let Some(clip) = self.nodes.clip.cast::<Element>() {
             let _ = clip.set_attribute("height", &pixels(from_top.max(0.0)));
@@ -336,25 +370,44 @@ impl Player {
             }
         }
         if let Some(thumb) = self.nodes.thumb.cast::<Element>() {
-            let place = percent(Micros(inner.progress.at as u64), show.timeline_end);
+            let place = percent(Micros(inner.progress.at as u64), inner.state.timeline_end());
             let _ = thumb.set_attribute("style", &format!("left:{place}"));
         }
-        self.draw_dots(inner, y);
+        if let Some(haste) = self.nodes.haste.cast::<Element>() {
+            let runs = inner.state.playback.playing && inner.state.takes_presses();
+            let times =
+                runs.then(|| show.cluster().tempo().fast_forward(Micros(at as u64))).flatten();
+            let times = times.map_or_else(String::new, |times| format!("{times}×"));
+            if haste.text_content().unwrap_or_default() != times {
+                haste.set_text_content(Some(&times));
+            }
+        }
+        self.draw_dots(inner, at, y);
     }
 
-    fn draw_dots(&self, inner: &Inner, y: f64) {
-        let under_way =
-            |f: &&MovingMessage| f.sent < inner.progress.at && inner.progress.at < f.arrives;
-        let mut flying = inner.flights.iter().filter(under_way).filter_map(|f| f.x(y));
-        for dot in &self.nodes.dots {
-            let Some(dot) = dot.cast::<Element>() else { continue };
-            let x = flying.next();
-            if let Some(x) = x {
-                let place = format!("translate({} {})", pixels(x), pixels(y));
-                let _ = dot.set_attribute("transform", &place);
+    fn draw_dots(&self, inner: &Inner, at: f64, y: f64) {
+        let pending = inner.state.pending_events();
+        let under_way = inner
+            .flights
+            .iter()
+            .filter(|f| f.sent <= at && at < f.arrives && !pending.contains(&f.event));
+        let mut flying = under_way.filter_map(|f| Some((f.place(at, y)?, &f.class)));
+        for dot in self.nodes.dots.iter().filter_map(NodeRef::cast::<Element>) {
+            let Some(((x, y, behind), class)) = flying.next() else {
+                // The dots in use come first.
+                if dot.get_attribute("visibility").is_some_and(|seen| seen == "hidden") {
+                    break;
+                }
+                let _ = dot.set_attribute("visibility", "hidden");
+                continue;
+            };
+            let _ =
+                dot.set_attribute("transform", &format!("translate({} {})", pixels(x), pixels(y)));
+            let _ = dot.set_attribute("class", class);
+            let _ = dot.set_attribute("visibility", "visible");
+            if let Some(line) = dot.first_element_child() {
+                let _ = line.set_attribute("x2", &behind.to_string());
             }
-            let seen = if x.is_some() { "visible" } else { "hidden" };
-            let _ = dot.set_attribute("visibility", seen);
         }
     }
 
@@ -375,14 +428,20 @@ fn pixels(length: f64) -> String {
     format!("{}{}.{}", if tenths < 0 { "-" } else { "" }, tenths.abs() / 10, tenths.abs() % 10)
 }
 
-fn flights(picture: &Picture) -> Vec<MovingMessage> {
-    let flight = |shape: &Shape| match shape {
-        Shape::Message { track, sent, arrives: Some(arrives), .. } => Some(MovingMessage {
+fn flights(show: &ShownRun) -> Vec<MovingMessage> {
+    let flight = |mark: &Mark| match mark.shape {
+        Shape::Message { sent, arrives: Some(arrives), .. } => Some(MovingMessage {
             sent: sent.0 as f64,
             arrives: arrives.0 as f64,
-            track: track.iter().map(|p| (f64::from(p.x), f64::from(p.y))).collect(),
+            event: mark.event.0,
+            shape: mark.shape.clone(),
+            class: format!(
+                "dot s-{} {}",
+                mark.role.word(),
+                mark_hue(&show.run, &show.picture, mark)
+            ),
         }),
         _ => None,
     };
-    picture.marks.iter().filter_map(|m| flight(&m.shape)).collect()
+    show.picture.marks.iter().filter_map(flight).collect()
 }

@@ -63,6 +63,13 @@ pub fn is_narrow() -> bool {
     media("(max-width: 68rem)").is_some_and(|m| m.matches())
 }
 
+/// The window's width in pixels.
+pub fn window_width() -> i32 {
+    document()
+        .and_then(|document| document.document_element())
+        .map_or(0, |root| root.client_width())
+}
+
 /// A time since 1970 as the reader's language writes it.
 pub fn date_and_time(ms: u64) -> String {
     js_sys::Date::new(&(ms as f64).into())

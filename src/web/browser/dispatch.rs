@@ -18,11 +18,11 @@ thread_local! {
 }
 
 /// The state, wrapped for Yew's reducer.
-pub struct PageStore {
+struct PageStore {
     /// The state.
-    pub state: Rc<State>,
+    state: Rc<State>,
     /// The actions that wait for the workbench's chunk. The story goes on meanwhile.
-    pub waiting: Vec<Action>,
+    waiting: Vec<Action>,
 }
 
 impl PageStore {
@@ -58,7 +58,24 @@ impl Reducible for PageStore {
 }
 
 /// Sends actions to the reducer.
-pub type Dispatcher = UseReducerDispatcher<PageStore>;
+#[derive(Clone, PartialEq)]
+pub struct Dispatcher(pub Callback<Action>);
+
+impl ImplicitClone for Dispatcher {}
+
+impl Dispatcher {
+    pub fn dispatch(&self, action: Action) {
+        self.0.emit(action);
+    }
+}
+
+/// A page's state from its first one on, and the number of actions that wait for the workbench.
+#[hook]
+pub fn use_page(opened: &Shared<State>) -> (StateProps, usize) {
+    let store = use_reducer(|| PageStore { state: opened.0.clone(), waiting: Vec::new() });
+    let to = use_callback(store.dispatcher(), |action, store| store.dispatch(action));
+    (StateProps { state: Shared(store.state.clone()), to: Dispatcher(to) }, store.waiting.len())
+}
 
 /// A shared value that compares by pointer, which makes equality cheap.
 pub struct Shared<T>(pub Rc<T>);

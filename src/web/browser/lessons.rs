@@ -61,8 +61,8 @@ pub async fn catalogue() -> Result<Catalogue, String> {
 }
 
 /// Fetches the scenario of the start page's playground.
-pub async fn playground() -> Option<Lesson> {
-    lesson::unpack(&text_of(site::fetch_playground()).await.ok()?).ok()
+pub async fn playground(edition: Option<u32>) -> Option<Lesson> {
+    lesson::unpack(&text_of(site::fetch_playground(edition)).await.ok()?).ok()
 }
 
 /// Loads each system that the lesson simulates.

@@ -28,9 +28,13 @@ extern "C" {
     #[wasm_bindgen(js_name = fetchLesson)]
     pub(super) fn fetch_lesson(stem: &str) -> Promise;
 
-    /// Requests the packed playground of the start page.
+    /// Requests the packed playground of the start page: the newest, or an earlier edition.
     #[wasm_bindgen(js_name = fetchPlayground)]
-    pub(super) fn fetch_playground() -> Promise;
+    pub(super) fn fetch_playground(edition: Option<u32>) -> Promise;
+
+    /// Offers the stage as a download. The name's ending chooses PNG or SVG.
+    #[wasm_bindgen(js_name = savePicture)]
+    pub fn save_picture(name: &str) -> Promise;
 
     /// Adds the style sheet of the workbench's chunk. The promise fails if the download does.
     #[wasm_bindgen(js_name = loadWorkbenchStyle)]

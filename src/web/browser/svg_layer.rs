@@ -8,8 +8,9 @@ use std::mem::{discriminant, take};
 use std::ops::Range;
 use std::rc::Rc;
 
+use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
-use lockscope_diagram::{Element, Mark, Picture};
+use lockscope_diagram::{Element, Mark, Picture, mark_hue};
 use web_sys::Document;
 use yew::prelude::*;
 
@@ -21,6 +22,7 @@ const SVG: &str = "http://www.w3.org/2000/svg";
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct LayerProps {
+    pub run: Shared<Run>,
     pub picture: Shared<Picture>,
     /// Whether the layer holds marks that grow over time, rather than marks that appear whole.
     #[prop_or_default]
@@ -65,6 +67,7 @@ pub fn Layer(props: &LayerProps) -> Html {
 /// The current contents of a layer.
 #[derive(Default)]
 struct Drawn {
+    run: Option<Shared<Run>>,
     picture: Option<Shared<Picture>>,
     marks: Vec<DrawnMark>,
 }
@@ -82,6 +85,8 @@ impl Drawn {
         let picture = &props.picture;
         let before = self.picture.replace(picture.clone());
         let was = |index: usize| before.as_ref().and_then(|b| b.marks.get(index));
+        // In another run, the same event may be another client's.
+        let is_same_run = self.run.replace(props.run.clone()).as_ref() == Some(&props.run);
         let same = before.as_ref() == Some(picture);
         let wanted: Vec<_> =
             picture.marks.iter().enumerate().filter(|(_, mark)| props.holds(mark)).collect();
@@ -95,12 +100,13 @@ impl Drawn {
                 was(s.index).is_some_and(|w| discriminant(&w.shape) == discriminant(&mark.shape))
             };
             let found = kept.next_if(|s| s.index == index);
-            let as_it_was = |s: &DrawnMark| s.lit == lit && (same || was(index) == Some(mark));
+            let as_it_was =
+                |s: &DrawnMark| s.lit == lit && (same || is_same_run && was(index) == Some(mark));
             if found.as_ref().is_some_and(as_it_was) {
                 self.marks.extend(found);
                 continue;
             }
-            let element = group(mark, lit);
+            let element = group(mark, mark_hue(&props.run, picture, mark), lit);
             moved |= found.is_none();
             let found = found.or_else(|| spare.iter().position(like).map(|i| spare.remove(i)));
             let node = match found {

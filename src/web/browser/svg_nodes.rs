@@ -35,11 +35,11 @@ pub fn nodes(primitives: &[Primitive]) -> Html {
 }
 
 /// Converts a mark to an SVG group. A highlighted mark gets a thicker line or a frame.
-pub fn group(mark: &Mark, lit: bool) -> Element {
+pub fn group(mark: &Mark, hue: &str, lit: bool) -> Element {
     let group = Element::new("g").with("data-event", mark.event.0);
     let group = group.holding(paths(&mark.shape, mark.role).iter().map(Primitive::element));
     if !lit {
-        return group;
+        return if hue.is_empty() { group } else { group.with("class", hue) };
     }
     // The CSS class underlines text. A sign gets a frame.
     let framed = !matches!(
@@ -47,12 +47,12 @@ pub fn group(mark: &Mark, lit: bool) -> Element {
         Shape::Words(_) | Shape::Tick { .. } | Shape::Cap { .. } | Shape::PromiseEnd { .. }
     );
     let frame = (framed && !mark.grows()).then(|| frame(mark.bounds));
-    group.with("class", "lit").holding(frame)
+    group.with("class", format!("lit {hue}").trim_end()).holding(frame)
 }
 
 /// Converts a mark to a keyed virtual DOM node.
 pub fn drawn(mark: &Mark, index: usize, lit: bool) -> VNode {
-    let mut group = tag(&group(mark, lit));
+    let mut group = tag(&group(mark, "", lit));
     group.key = Some(Key::from(index));
     group.into()
 }

@@ -12,7 +12,6 @@ use lockscope_state::{Destination, State, strings};
 use yew::prelude::*;
 
 use super::header::header;
-use super::playground::playground;
 use super::story::edition::newest_link;
 use super::story_chunk::{self, StoryChunk};
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
@@ -56,10 +55,36 @@ fn App() -> Html {
     let (visit, route) = (*route).clone();
     match route {
         // The rest of the start page is static HTML.
-        Route::Home | Route::Unknown(_) => playground(visit),
+        Route::Home | Route::Unknown(_) => html! { <StartPage {visit} /> },
         // The key opens the lesson again at each visit.
         Route::Lesson { id, place } => html! { <Loader key={visit} {id} {place} /> },
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct StartPageProps {
+    visit: u32,
+}
+
+/// Puts the playground in its place on the start page, if the page has one.
+#[component]
+fn StartPage(props: &StartPageProps) -> Html {
+    let host = browser::document().and_then(|document| document.get_element_by_id("playground"));
+    let chunk = use_state(|| None::<&'static StoryChunk>);
+    let loaded = chunk.setter();
+    use_effect_with(host.clone(), move |host| {
+        let Some(host) = host.clone() else { return };
+        wasm_bindgen_futures::spawn_local(async move {
+            match story_chunk::load().await {
+                Some(chunk) => loaded.set(Some(chunk)),
+                None => _ = host.set_attribute("data-failed", ""),
+            }
+        });
+    });
+    let draw = |(host, chunk): (web_sys::Element, &StoryChunk)| {
+        create_portal((chunk.playground)(host.clone(), props.visit), host)
+    };
+    host.zip(*chunk).map(draw).unwrap_or_default()
 }
 
 /// Why a lesson did not open.
@@ -163,7 +188,7 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     tab_memory::recall_hands(&mut state);
     let state = Shared(Rc::new(storage::recall(state)));
     let story = story_chunk::load().await;
-    Ok(story.ok_or_else(|| Failure::Broken(strings::PAGE_NOT_LOADED.into()))?.0(state))
+    Ok((story.ok_or_else(|| Failure::Broken(strings::PAGE_NOT_LOADED.into()))?.lesson)(state))
 }
 
 async fn chunk() -> Result<&'static WorkbenchChunk, Failure> {

@@ -1,6 +1,7 @@
 //! The cluster, and the learner's presses and keys on it.
 
 use lockscope_cluster::{Act, Cluster, Moment, Options};
+use lockscope_core::sim::ProcId;
 use lockscope_diagram::Element as Markup;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -25,23 +26,59 @@ pub struct ClusterProps {
 #[component]
 pub fn ClusterView(props: &ClusterProps) -> Html {
     let (root, focus) = (use_node_ref(), use_state_eq(|| None::<String>));
-    let options = Options { focus: (*focus).clone(), ..props.options.clone() };
+    let (menu, on_act) = use_menu(&root, &props.on_act);
+    let options = Options { focus: (*focus).clone(), menu, ..props.options.clone() };
     let picture = in_parts(props.cluster.picture(props.moment, &options), PART_DEPTH);
-    let (onclick, onpointerdown) = use_presses(&props.on_act);
+    let (onclick, onpointerdown) = use_presses(&on_act);
     let onfocusin = use_callback(focus.setter(), |event: FocusEvent, focus| {
         focus.set(event.target_unchecked_into::<Element>().get_attribute("data-stop"));
     });
-    let onkeydown = use_callback(root.clone(), |event: KeyboardEvent, root| {
-        if root.cast().and_then(|root| move_focus(&root, &event)).is_some() {
-            event.prevent_default();
-        }
-    });
+    let onkeydown =
+        use_callback((root.clone(), menu, on_act), |event: KeyboardEvent, (root, menu, on_act)| {
+            let closes = menu.filter(|_| ["Escape", "Tab"].contains(&event.key().as_str()));
+            if let Some(node) = closes {
+                on_act.emit(Act::Menu(node));
+            }
+            if closes.is_some() || root.cast().and_then(|root| move_focus(&root, &event)).is_some()
+            {
+                event.prevent_default();
+            }
+        });
     use_kept_focus(&root);
     html! {
         <div class="cluster-box" ref={root} {onclick} {onpointerdown} {onfocusin} {onkeydown}>
             { picture }
         </div>
     }
+}
+
+/// The node whose menu is open, and the handler for all presses. Any press closes the menu. The
+/// focus moves into the menu, and back to its button.
+#[hook]
+fn use_menu(root: &NodeRef, on_act: &Callback<Act>) -> (Option<ProcId>, Callback<Act>) {
+    let (menu, last) = (use_state_eq(|| None::<ProcId>), use_mut_ref(|| None::<ProcId>));
+    let root = root.clone();
+    use_effect_with(*menu, move |open| {
+        let selector = match (open, last.replace(*open)) {
+            (Some(_), _) => "[role=menuitem]".into(),
+            (None, Some(node)) => format!("[data-stop='menu {}']", node.0),
+            (None, None) => return,
+        };
+        if let Some(Ok(Some(button))) =
+            root.cast::<Element>().map(|root| root.query_selector(&selector))
+        {
+            let _ = button.unchecked_into::<HtmlElement>().focus();
+        }
+    });
+    let on_act =
+        use_callback((*menu, menu.setter(), on_act.clone()), |act, (open, menu, on_act)| {
+            if let Act::Menu(node) = act {
+                return menu.set(Some(node).filter(|node| Some(*node) != *open));
+            }
+            menu.set(None);
+            on_act.emit(act);
+        });
+    (*menu, on_act)
 }
 
 /// Makes a component of each element at this depth. A frame changes few of them, and Yew skips the others.
@@ -115,7 +152,8 @@ fn move_focus(root: &Element, event: &KeyboardEvent) -> Option<()> {
     if event.ctrl_key() || event.alt_key() || event.meta_key() || event.shift_key() {
         return None;
     }
-    let found = root.query_selector_all("button").ok()?;
+    let menu = root.query_selector("[role=menu]").ok()?;
+    let found = menu.as_ref().unwrap_or(root).query_selector_all("button").ok()?;
     let buttons = (0..found.length()).filter_map(|index| found.item(index));
     let mut buttons = Vec::from_iter(buttons.map(JsCast::unchecked_into::<HtmlElement>));
     buttons.retain(|button| button.offset_width() > 0);
@@ -129,7 +167,7 @@ fn move_focus(root: &Element, event: &KeyboardEvent) -> Option<()> {
     let row = |button: &HtmlElement| button.closest(".cluster > *").ok().flatten();
     let mut ahead = buttons.iter().skip_while(|button| **button != here).skip(1);
     let next = match key.as_str() {
-        "ArrowDown" | "ArrowUp" => ahead.find(|button| row(button) != row(&here)),
+        "ArrowDown" | "ArrowUp" if menu.is_none() => ahead.find(|button| row(button) != row(&here)),
         "Home" | "End" => ahead.last(),
         _ => ahead.next(),
     };

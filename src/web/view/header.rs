@@ -6,7 +6,6 @@ use lockscope_state::model::DialogKind;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
-use super::stage::picture_button::picture_button;
 use super::widgets::{logo, toggle};
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::is_framed;
@@ -42,9 +41,8 @@ pub fn lesson_header(props: &StateProps) -> Html {
                     { isolated(&state.lesson.title) }
                 }
             </span>
-            { picture_button(props) }
             { share_button("quietly", props) }
-            <button type="button" class="quietly" onclick={present}>{ strings::PRESENT }</button>
+            <button type="button" class="quietly" data-fullscreen="enter" onclick={present}>{ strings::PRESENT }</button>
             { toggle(strings::WORKBENCH_SWITCH, state.workbench, workbench) }
         </>
     })

@@ -12,15 +12,15 @@ use super::page_effects::{
     use_address, use_focus, use_handout, use_live_region, use_preferences, use_question_guard,
 };
 use super::shortcuts::use_shortcuts;
-use super::stage::current::stage;
+use super::stage::pictures::stage;
 use super::stage::timeline::timeline;
 use super::stage::verdict::verdict;
 use super::story::controls::story_controls;
 use super::story::words::words;
 use super::widgets::toggle_with_subtitle;
 use super::workbench_chunk::{self, use_workbench_chunk};
-use crate::browser::animation::{Nodes, use_player};
-use crate::browser::dispatch::{PageStore, Shared, StateProps, on_click};
+use crate::browser::animation::{Nodes, use_animation};
+use crate::browser::dispatch::{Shared, StateProps, on_click, use_page};
 use crate::browser::storage::{has_work, keeping, use_store};
 
 #[derive(Properties, PartialEq)]
@@ -30,20 +30,15 @@ pub struct LessonPageProps {
 
 #[component]
 pub fn LessonPage(opened: &LessonPageProps) -> Html {
-    let store = use_reducer(|| PageStore { state: opened.state.0.clone(), waiting: Vec::new() });
-    let props = &StateProps { state: Shared(store.state.clone()), to: store.dispatcher() };
-    let StateProps { state, to } = props;
-    let (nodes, player) = use_player(props);
+    let (page, waiting) = use_page(&opened.state);
+    let (props, StateProps { state, to }) = (&page, &page);
+    let (nodes, animation) = use_animation(props, None, true);
     use_store(state, to);
     let is_returning = *use_memo((), |()| has_work());
     let has_begun = use_address(state) || is_returning;
     let is_unkept = keeping().is_some();
-    use_workbench_chunk(
-        has_begun || is_unkept || state.shown_sweep().is_some(),
-        store.waiting.len(),
-        to,
-    );
-    let (chunk, waits) = (workbench_chunk::loaded(), !store.waiting.is_empty());
+    use_workbench_chunk(has_begun || is_unkept || state.shown_sweep().is_some(), waiting, to);
+    let (chunk, waits) = (workbench_chunk::loaded(), waiting > 0);
     use_focus(state);
     use_preferences(props);
     use_question_guard(props);
@@ -67,6 +62,7 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
             <main
                 id="lesson"
                 tabindex="-1"
+                data-stage=""
                 data-slide={state.slide().content.id(&state.lesson)}
                 data-playing={state.playback.playing.then_some("")}
             >
@@ -75,10 +71,10 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
                 if let Some(chunk) = chunk.filter(|_| layout == Some("with-goal")) {
                     { (chunk.goal)(state) }
                 }
-                { stage(props, &nodes, player.clone()) }
+                { stage(props, &nodes, animation.clone()) }
                 { news(props, &nodes) }
                 if let Some(chunk) = chunk {
-                    { (chunk.workbench)(props, player) }
+                    { (chunk.workbench)(props, animation) }
                 }
             </main>
             <p
@@ -115,6 +111,8 @@ fn news(props: &StateProps, nodes: &Nodes) -> Html {
     let StateProps { state, to } = props;
     let offered =
         state.offered_defence().filter(|_| !state.workbench && state.tasks.level.is_none());
+    // A task has its own *Undo*, and the story has *Back*.
+    let is_own_run = !state.shows_slide() && state.tasks.level.is_none();
     let switch = |index, defence: &Defence| {
         let onclick = on_click(to, Action::Edit(EditAction::Defend(index)));
         let check = defence.edit.text.strip_prefix("set resource.check ");
@@ -136,7 +134,7 @@ fn news(props: &StateProps, nodes: &Nodes) -> Html {
                     { switch(index, defence) }
                 }
             </div>
-            { timeline(props, nodes) }
+            { timeline(props, nodes, is_own_run) }
         </section>
     }
 }

@@ -1,242 +1,321 @@
-//! The playground on the start page. `lockscope_playground` has its rules, and this file gives it
-//! presses, time and its systems. `static/playground.js` stands in until this view has drawn.
+//! The playground on the start page. `lockscope_playground` has its stops and words, and the stage
+//! is that of every page. `static/playground.js` stands in until this view has drawn.
 
 use std::rc::Rc;
 
-use lockscope_cluster::Act;
+use lockscope_cluster::{Act, Caption};
+use lockscope_core::sim::Micros;
 use lockscope_core::systems::Registry;
 use lockscope_lesson::Lesson;
-use lockscope_playground::{Notice, Play, Press, ROUTE, STAGE, markup, system_of, tab_of_link};
+use lockscope_narrate::Tone;
+use lockscope_playground::{Experiment, Linked, Play, Press, Words, markup, system_of, words};
+use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
+use lockscope_state::model::{Field, View};
+use lockscope_state::{Action, strings};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::cluster::ClusterView;
-use crate::browser::dispatch::Shared;
-use crate::browser::frames::Frames;
-use crate::browser::svg_nodes::{node, tag};
+use super::live_number::number_field;
+use super::stage::classroom::Classroom;
+use super::stage::pictures::Pictures;
+use super::stage::timeline::{play_button, timeline};
+use crate::browser::animation::use_animation;
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
+use crate::browser::svg_nodes::node;
 use crate::browser::{self, Listener, lessons, site};
 
-/// The playground in its place on the start page, if the page has one.
-pub fn playground(visit: u32) -> Html {
-    match browser::document().and_then(|document| document.get_element_by_id("playground")) {
-        Some(host) => create_portal(html! { <Playground host={host.clone()} {visit} /> }, host),
-        None => html! {},
+#[derive(Properties, PartialEq)]
+pub struct PlaygroundProps {
+    /// The element of the start page that holds the playground.
+    pub host: Element,
+    /// It changes with the address, which may then be a link to a moment.
+    pub visit: u32,
+}
+
+/// The plays of the tabs. Each keeps its own, so that a look at another tab loses nothing.
+#[derive(Clone, Default)]
+struct Tabs {
+    file: Option<Rc<Lesson>>,
+    plays: Vec<Option<Play>>,
+    shown: usize,
+    /// The tab whose system is on its way, and whether that download has failed.
+    wanted: Option<(usize, bool)>,
+    /// Counts the plays that have come on stage.
+    opened: u32,
+}
+
+enum Change {
+    Wanted(usize, bool),
+    Show(Rc<Lesson>, usize, Option<Play>),
+    /// A tab's system has arrived. The learner may want another tab by now.
+    Loaded(Rc<Lesson>, usize),
+    Stage(Action),
+    Press(Press, Micros),
+}
+
+impl Tabs {
+    fn play(&self) -> Option<&Play> {
+        self.plays.get(self.shown)?.as_ref()
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct Props {
-    host: Element,
-    /// It changes with the address, which may then be a link to a round.
-    visit: u32,
+impl Reducible for Tabs {
+    type Action = Change;
+
+    fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
+        let mut next = (*self).clone();
+        let play = match change {
+            Change::Wanted(tab, has_failed) => {
+                return Rc::new(Tabs { wanted: Some((tab, has_failed)), ..next });
+            }
+            Change::Loaded(file, tab) if self.wanted == Some((tab, false)) => {
+                return self.reduce(Change::Show(file, tab, None));
+            }
+            Change::Loaded(..) => return self,
+            Change::Show(file, tab, linked) => {
+                let is_free = self.play().is_some_and(|play| play.is_free);
+                next.plays.resize(file.variants.len().max(tab + 1), None);
+                let kept = next.plays[tab]
+                    .take()
+                    .map(|own| if is_free { own.press(Press::Free, Micros::ZERO) } else { own });
+                let play = linked.or(kept).or_else(|| Play::open(&file, tab, is_free));
+                (next.file, next.shown, next.wanted, next.opened) =
+                    (Some(file), tab, None, self.opened + 1);
+                play
+            }
+            Change::Stage(action) => self.play().map(|play| play.after(action)),
+            Change::Press(press, now) => self.play().map(|play| pressed(play, press, now)),
+        };
+        next.wanted.take_if(|(_, has_failed)| *has_failed);
+        if let Some(place) = next.plays.get_mut(next.shown) {
+            *place = play;
+        }
+        Rc::new(next)
+    }
 }
 
-enum Message {
-    Fetched(Option<Rc<Lesson>>),
-    /// A tab's system has arrived, or has not.
-    Loaded(usize, bool),
-    /// A click on this button.
-    Press(Element),
-    Act(Act),
-    /// So many milliseconds have passed.
-    Frame(f64),
-    /// The playground has come into sight, or has left it.
-    Sight,
-    Copied(bool),
-}
-
-/// What the learner has asked to see.
-enum Wanted {
-    Tab(usize),
-    Link(String),
-}
-
-struct Playground {
-    lesson: Option<Rc<Lesson>>,
-    play: Option<Play>,
-    /// It waits for the file, or for its system.
-    wanted: Option<Wanted>,
-    notice: Option<Notice>,
-    frames: Frames,
-    _listeners: [Listener; 2],
-}
-
-fn link_in_address() -> Option<Wanted> {
-    let route = site::route();
-    route.starts_with(ROUTE).then_some(Wanted::Link(route))
+fn pressed(play: &Play, press: Press, now: Micros) -> Play {
+    let next = play.press(press, now);
+    if press != Press::Experiment || !browser::is_narrow() {
+        return next;
+    }
+    // Only one picture fits, so it must be the one that has the experiment's controls.
+    let view = if play.proposal() == Some(Experiment::ShortestPause) {
+        View::Diagram
+    } else {
+        View::Cluster
+    };
+    next.after(Action::Select(SelectAction::View(view)))
 }
 
 fn tab_of(element: &Element) -> usize {
     element.get_attribute("data-tab").and_then(|tab| tab.parse().ok()).unwrap_or(0)
 }
 
-impl Component for Playground {
-    type Message = Message;
-    type Properties = Props;
-
-    fn create(context: &Context<Self>) -> Self {
-        let (host, link) = (&context.props().host, context.link());
-        let [fetched, pressed, seen, framed] = [(); 4].map(|()| link.clone());
-        spawn_local(async move {
-            fetched.send_message(Message::Fetched(lessons::playground().await.map(Rc::new)));
-        });
-        let on_click = Listener::new(host, "click", move |event| {
-            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            if let Some(button) = target.and_then(|target| target.closest("[data-press]").ok()?) {
-                pressed.send_message(Message::Press(button));
-            }
-        });
-        let on_sight = Listener::new(host, "sight", move |_| seen.send_message(Message::Sight));
-        Playground {
-            lesson: None,
-            play: None,
-            wanted: link_in_address(),
-            notice: None,
-            frames: Frames::new(move |millis| framed.send_message(Message::Frame(millis))),
-            _listeners: [on_click, on_sight],
-        }
-    }
-
-    fn changed(&mut self, context: &Context<Self>, _: &Props) -> bool {
-        if let Some(link) = link_in_address() {
-            self.wanted = Some(link);
-            self.open(context);
-        }
-        self.keep_time(context);
-        true
-    }
-
-    fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
-        let mut has_changed = true;
-        match (message, &mut self.play) {
-            (Message::Fetched(None) | Message::Loaded(_, false), None) => {
-                let _ = context.props().host.set_attribute("data-failed", "");
-            }
-            (Message::Fetched(lesson), _) => {
-                self.lesson = lesson;
-                self.open(context);
-            }
-            (Message::Loaded(_, true), None) => self.open(context),
-            (Message::Loaded(tab, has_arrived), _) if self.notice == Some(Notice::Loading(tab)) => {
-                self.notice = Some(Notice::NotLoaded);
-                if has_arrived {
-                    self.open(context);
-                }
-            }
-            (Message::Press(button), Some(_)) => self.press(context, &button),
-            (Message::Act(act), Some(play)) => {
-                play.act(act);
-                self.notice = None;
-            }
-            (Message::Frame(millis), Some(play)) => {
-                let cue = play.cue();
-                has_changed = play.advance(millis);
-                self.notice = self.notice.filter(|_| cue == play.cue());
-            }
-            (Message::Copied(true), _) => self.notice = Some(Notice::Copied),
-            (Message::Copied(false), Some(play)) => {
-                browser::replace_route_soon(play.link());
-                self.notice = Some(Notice::NotCopied);
-            }
-            _ => has_changed = false,
-        }
-        self.keep_time(context);
-        has_changed
-    }
-
-    fn view(&self, context: &Context<Self>) -> Html {
-        let Some(play) = &self.play else { return html! {} };
-        let mut whole = markup(play, self.notice);
-        let parts = std::mem::take(&mut whole.children);
-        let mut whole = tag(&whole);
-        for (index, part) in parts.iter().enumerate() {
-            if index != STAGE || play.shows_history() {
-                whole.add_child(node(part));
-                continue;
-            }
-            let mut stage = tag(part);
-            stage.add_child(html! {
-                <ClusterView
-                    cluster={Shared(play.cluster().clone())}
-                    moment={play.moment()}
-                    options={play.options(browser::reduced_motion())}
-                    on_act={context.link().callback(Message::Act)}
-                />
-            });
-            whole.add_child(stage.into());
-        }
-        whole.into()
-    }
+/// Opens the link in the address. Without one, opens the tab that the still picture had, with the
+/// presses that `static/playground.js` has noted.
+async fn first_play(host: &Element, linked: Option<Linked>) -> Option<Change> {
+    let newest = Rc::new(lessons::playground(None).await?);
+    let edition = linked.as_ref().and_then(Linked::edition).filter(|own| *own < newest.edition);
+    let earlier = match edition {
+        Some(_) => lessons::playground(edition).await,
+        None => None,
+    };
+    let file = earlier.as_ref().unwrap_or(&newest);
+    let tab = linked.as_ref().map_or_else(|| tab_of(host), |linked| linked.tab(file));
+    Registry::load(system_of(file, tab)).await.ok()?;
+    let play = match &linked {
+        Some(linked) => Play::of_link(file, linked)?,
+        // The learner may have pressed another tab during the download.
+        None if tab != tab_of(host) => return Box::pin(first_play(host, None)).await,
+        None => with_early_presses(Play::open(file, tab, false)?, host),
+    };
+    Some(Change::Show(newest, tab, Some(play)))
 }
 
-impl Playground {
-    /// Opens what is wanted, or first loads its system.
-    fn open(&mut self, context: &Context<Self>) {
-        let (Some(lesson), host) = (self.lesson.clone(), &context.props().host) else { return };
-        let tab = match &self.wanted {
-            Some(Wanted::Link(route)) => tab_of_link(&lesson, route),
-            Some(Wanted::Tab(tab)) => *tab,
-            None => tab_of(host),
-        };
-        if Registry::standard().find(system_of(&lesson, tab)).is_none() {
-            self.notice = Some(Notice::Loading(tab));
-            let link = context.link().clone();
-            return spawn_local(async move {
-                let has_arrived = Registry::load(system_of(&lesson, tab)).await.is_ok();
-                link.send_message(Message::Loaded(tab, has_arrived));
-            });
-        }
-        self.notice = None;
-        self.play = match self.wanted.take() {
-            Some(Wanted::Link(route)) => Play::of_link(&lesson, &route),
-            Some(Wanted::Tab(_)) => Play::open(&lesson, tab),
-            None => Play::open(&lesson, tab).map(|play| with_early_presses(play, host)),
-        };
-    }
-
-    fn press(&mut self, context: &Context<Self>, button: &Element) {
-        let Some(play) = &mut self.play else { return };
-        (self.notice, self.wanted) = (None, None);
-        match button.get_attribute("data-press").unwrap_or_default().as_str() {
-            "tab" => self.wanted = Some(Wanted::Tab(tab_of(button))),
-            "again" => self.wanted = Some(Wanted::Tab(play.tab())),
-            "switch" => play.press(Press::Switch),
-            "time" => play.press(Press::Time),
-            "why" => {
-                if let Ok(Some(stage)) = context.props().host.query_selector(".play-stage") {
-                    play.press(Press::Why([stage.client_width(), stage.client_height()]));
-                }
-            }
-            "link" => {
-                let (url, link) = (site::url_of(&play.link()), context.link().clone());
-                spawn_local(async move {
-                    link.send_message(Message::Copied(browser::copy(url).await));
-                });
-            }
-            _ => {}
-        }
-        if self.wanted.is_some() {
-            self.open(context);
-        }
-    }
-
-    /// Asks for animation frames only while time runs in sight.
-    fn keep_time(&self, context: &Context<Self>) {
-        let is_loading = matches!(self.notice, Some(Notice::Loading(_)));
-        let is_running = self.play.as_ref().is_some_and(Play::is_running) && !is_loading;
-        self.frames.want(is_running && !context.props().host.has_attribute("data-unseen"));
-    }
-}
-
-/// Applies the presses that `static/playground.js` has noted.
 fn with_early_presses(mut play: Play, host: &Element) -> Play {
     if host.has_attribute("data-switched") {
-        play.press(Press::Switch);
+        play = play.press(Press::Switch, Micros::ZERO);
     }
     for act in host.get_attribute("data-acts").unwrap_or_default().lines().filter_map(Act::parse) {
-        play.act(act);
+        play = play.after(Action::Hand(act, play.state.head.at));
     }
     play
+}
+
+#[component]
+pub fn Playground(PlaygroundProps { host, visit }: &PlaygroundProps) -> Html {
+    let tabs = use_reducer(Tabs::default);
+    let (to, place, is_first) = (tabs.dispatcher(), host.clone(), tabs.file.is_none());
+    use_effect_with(*visit, move |_| {
+        let linked = Linked::read(&site::route());
+        if is_first || linked.is_some() {
+            spawn_local(async move {
+                match first_play(&place, linked).await {
+                    Some(change) => to.dispatch(change),
+                    None => _ = place.set_attribute("data-failed", ""),
+                }
+            });
+        }
+    });
+    let to = use_memo(tabs.dispatcher(), |to| {
+        let to = to.clone();
+        Dispatcher(Callback::from(move |action| to.dispatch(Change::Stage(action))))
+    });
+    html! {
+        if tabs.play().is_some() {
+            <PlayStage host={host.clone()} tabs={Shared(Rc::new((*tabs).clone()))} change={tabs.dispatcher()} to={(*to).clone()} />
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct StageProps {
+    host: Element,
+    tabs: Shared<Tabs>,
+    change: UseReducerDispatcher<Tabs>,
+    to: Dispatcher,
+}
+
+#[component]
+fn PlayStage(props: &StageProps) -> Html {
+    let StageProps { host, tabs, change, to } = props;
+    let (file, play) = tabs.file.as_ref().zip(tabs.play()).expect("a play has opened");
+    let page = &StateProps { state: Shared(play.state.clone()), to: to.clone() };
+    let is_loading = matches!(tabs.wanted, Some((_, false)));
+    let is_in_sight = use_sight(host);
+    let (nodes, animation) = use_animation(page, play.stop(), is_in_sight && !is_loading);
+    // A new play has not heard the size of the diagram's box yet.
+    let (size, stage) = (use_mut_ref(|| None), play.state.stage);
+    let (last, resized) = (size.replace(Some(stage)), to.clone());
+    use_effect_with(tabs.opened, move |_| {
+        if let Some(last) = last {
+            resized.dispatch(Action::Page(PageAction::Resize {
+                width: last.width,
+                height: last.height,
+            }));
+        }
+    });
+    let (pressed, known, clock) = (change.clone(), file.clone(), animation.clone());
+    let onclick = move |event: MouseEvent| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        if let Some(button) = target.and_then(|target| target.closest("[data-press]").ok()?) {
+            press(&button, &known, &pressed, clock.now());
+        }
+    };
+    let words = loading_words(tabs).unwrap_or_else(|| words(play));
+    let (linked, tone) = (play.clone(), words.caption.tone);
+    let tab = tabs.wanted.filter(|_| is_loading).map_or(tabs.shown, |wanted| wanted.0);
+    let stopped = to.clone();
+    html! {
+        <div
+            class={classes!("play", is_loading.then_some("play-loading"))}
+            data-stage=""
+            data-playing={play.state.playback.playing.then_some("")}
+            {onclick}
+        >
+            <div class="play-bar">
+                { node(&markup::tabs(file, tab)) }
+                { setup(play, page) }
+                { node(&markup::switch(play, tone)) }
+            </div>
+            <Pictures {page} nodes={(*nodes).clone()} {animation} options={play.options()} opens_with_both=true />
+            <div class="play-words">
+                <div aria-live="polite" aria-atomic="true">{ node(&markup::caption(play, &words)) }</div>
+                if let Some(experiment) = play.proposal().filter(|_| play.is_free) {
+                    <button type="button" class="play-next" data-press="experiment">
+                        <small>{ strings::playground::TRY_NEXT }</small>{ " " }{ experiment.title() }
+                    </button>
+                }
+            </div>
+            <div class="play-tools">
+                { play_button(page) }
+                { timeline(page, &nodes, play.is_free) }
+                <div class="play-ways">
+                    { node(&match play.is_free {
+                        true => markup::button("quietly", "again", strings::playground::START_AGAIN),
+                        false => markup::button("plain", "free", strings::playground::PLAY_FREELY),
+                    }) }
+                    <Classroom
+                        id="playground"
+                        title={file.title.clone()}
+                        link_words={strings::COPY_MOMENT}
+                        route={move |()| linked.link()}
+                        on_open={move |()| stopped.dispatch(Action::Playback(PlaybackAction::Pause))}
+                    />
+                </div>
+            </div>
+        </div>
+    }
+}
+
+/// The TTL and *Add a client*, which appear after the guided round.
+fn setup(play: &Play, StateProps { state, to }: &StateProps) -> Html {
+    let is_exact = |key: &str| key.ends_with(".ttl");
+    html! {
+        if play.is_free {
+            <div class="play-setup">
+                if let Some((key, _)) = state.ttl() {
+                    <label title={(!is_exact(key)).then_some(strings::playground::ENDS_AT_A_TICK)}>
+                        { if is_exact(key) { strings::playground::TTL } else { strings::playground::TIMEOUT } }
+                        <span>
+                            { if is_exact(key) { " " } else { " ≥ " } }
+                            { number_field(state, to, Field::Live(key.into()), "play-ttl".into()) }
+                        </span>
+                    </label>
+                }
+                <button type="button" class="plain" data-press="client" aria-disabled={(!play.has_room_for_client()).then_some("true")}>
+                    { strings::ADD_CLIENT }
+                </button>
+            </div>
+        }
+    }
+}
+
+fn loading_words(tabs: &Tabs) -> Option<Words> {
+    let (title, text) = match tabs.wanted? {
+        (_, false) => (strings::playground::LOADING, ""),
+        (_, true) => (strings::playground::NOT_LOADED, strings::playground::PRESS_AGAIN),
+    };
+    let caption = Caption { tone: Tone::Calm, title: title.into(), text: text.into() };
+    Some(Words { caption, prompt: String::new() })
+}
+
+fn press(button: &Element, file: &Rc<Lesson>, to: &UseReducerDispatcher<Tabs>, now: Micros) {
+    let press = match button.get_attribute("data-press").unwrap_or_default().as_str() {
+        "switch" => Press::Switch,
+        "free" => Press::Free,
+        "client" => Press::AddClient,
+        "again" => Press::Again,
+        "experiment" => Press::Experiment,
+        _ => return open_tab(tab_of(button), file.clone(), to.clone()),
+    };
+    to.dispatch(Change::Press(press, now));
+}
+
+/// Shows a tab, or first loads its system.
+fn open_tab(tab: usize, file: Rc<Lesson>, to: UseReducerDispatcher<Tabs>) {
+    if Registry::standard().find(system_of(&file, tab)).is_some() {
+        return to.dispatch(Change::Show(file, tab, None));
+    }
+    to.dispatch(Change::Wanted(tab, false));
+    spawn_local(async move {
+        to.dispatch(match Registry::load(system_of(&file, tab)).await {
+            Ok(_) => Change::Loaded(file, tab),
+            Err(_) => Change::Wanted(tab, true),
+        });
+    });
+}
+
+/// Whether the playground is in sight. `static/playground.js` watches that.
+#[hook]
+fn use_sight(host: &Element) -> bool {
+    let redraw = use_force_update();
+    use_effect_with(host.clone(), move |host| {
+        let listener = Listener::new(host, "sight", move |_| redraw.force_update());
+        move || drop(listener)
+    });
+    !host.has_attribute("data-unseen")
 }

@@ -13,7 +13,7 @@ use lockscope_state::{Action, Destination, State};
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
-use crate::browser::animation::Player;
+use crate::browser::animation::Animation;
 use crate::browser::dispatch::{Dispatcher, FULL_REDUCER, Reducer, Shared, StateProps};
 use crate::browser::site;
 
@@ -31,7 +31,7 @@ pub struct WorkbenchChunk {
     /// Opens a page that is no lesson. It gets the page's kind and its id.
     pub(super) other_page: fn(&str, String) -> Opening,
     pub(super) ask_for_file: fn(&str) -> Html,
-    pub(super) workbench: fn(&StateProps, Shared<Player>) -> Html,
+    pub(super) workbench: fn(&StateProps, Shared<Animation>) -> Html,
     pub(super) dialogs: fn(&StateProps) -> Html,
     pub(super) storage_warning: fn(&StateProps) -> Html,
     pub(super) handout: fn(&State) -> Html,
@@ -44,7 +44,7 @@ pub struct WorkbenchChunk {
     pub(super) perspective: fn(&StateProps) -> Html,
     /// A part's sweep, in place of the diagram.
     pub(super) sweep: fn(&StateProps) -> Html,
-    pub(super) drag_handles: fn(&StateProps, &Shared<Player>, &OpenNumber) -> Html,
+    pub(super) drag_handles: fn(&StateProps, &Shared<Animation>, &OpenNumber) -> Html,
     /// The controls over the diagram.
     pub(super) selection: fn(&StateProps) -> Html,
     pub(super) on_diagram: fn(&Shared<State>, &Dispatcher, i32) -> Callback<MouseEvent>,

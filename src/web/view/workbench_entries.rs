@@ -38,8 +38,8 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     ask_for_file: |id| {
         html! { <OpenFile needed={id.to_owned()} /> }
     },
-    workbench: |page, player| {
-        html! { <Workbench {page} {player} /> }
+    workbench: |page, animation| {
+        html! { <Workbench {page} {animation} /> }
     },
     dialogs,
     storage_warning: |props| {
@@ -55,7 +55,9 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     sweep: |props| {
         html! { <SweepStage ..props.clone() /> }
     },
-    drag_handles: |props, player, open| drag::drag_handles(&props.state, &props.to, player, open),
+    drag_handles: |props, animation, open| {
+        drag::drag_handles(&props.state, &props.to, animation, open)
+    },
     selection: |StateProps { state, to }| selection::chosen(state, to),
     on_diagram: selection::on_diagram,
     lit: State::lit,

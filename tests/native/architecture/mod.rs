@@ -11,11 +11,11 @@ const LAYERS: [(&str, &str); 4] = [
     ("src/core", "sim judge systems run search lib"),
     (
         "src/diagram",
-        "palette text_width picture hit_test label_placer scene layout story paint chart perspective lib",
+        "palette text_width picture hue hit_test label_placer scene layout story paint chart perspective lib",
     ),
     (
         "src/cluster",
-        "moment tiers traffic waiting_cost hand offer tempo fix scene markup remarks cluster topology lib",
+        "moment program tiers traffic waiting_cost hand offer tempo fix scene markup remarks caption cluster topology lib",
     ),
     ("src/web", "browser view lib"),
 ];
@@ -71,6 +71,15 @@ fn each_package_is_native_by_default_or_for_the_browser() {
     for (folder, manifest) in packages() {
         let is_default = defaults.contains(&format!("\"{folder}\""));
         assert_ne!(is_default, manifest.contains("wasm-bindgen"), "{folder}");
+    }
+}
+
+/// The fields stay public, because they are released. So the compiler cannot check this.
+#[test]
+fn only_the_player_starts_and_stops_time_and_moves_the_playhead() {
+    let writes = ["self.head = ", "state.head = ", ".playback.playing = ", ".playback.speed = "];
+    for (file, text) in files("src").into_iter().filter(|own| !own.0.starts_with("src/player/")) {
+        assert_eq!(writes.iter().find(|write| text.contains(**write)), None, "{file}");
     }
 }
 

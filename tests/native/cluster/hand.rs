@@ -38,9 +38,9 @@ fn a_press_keeps_the_past_and_turns_its_button_into_the_opposite() {
             let after = Cluster::of(Rc::new(case.run()));
             let opposite = match *act {
                 Act::Pause(node) => Act::Wake(node),
-                Act::SwitchOff(node) => Act::SwitchOn(node),
-                Act::Cut(one, other) => Act::Mend(one, other),
-                Act::Mend(one, other) => Act::Cut(one, other),
+                Act::Crash(node) => Act::Restart(node),
+                Act::Cut(one, other) => Act::Heal(one, other),
+                Act::Heal(one, other) => Act::Cut(one, other),
                 _ => continue,
             };
             let past = |cluster: &Cluster| {

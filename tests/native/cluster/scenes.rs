@@ -32,7 +32,7 @@ fn seats(facts: &[Fact]) -> Vec<(ProcId, i64)> {
     facts.iter().filter_map(seat).collect()
 }
 
-fn check_server(server: &Server, world: &World<Locks>) {
+pub fn check_server(server: &Server, world: &World<Locks>) {
     let cell = |fact: &Fact| match *fact {
         Fact::Cell { cell, value } => Some((cell, value)),
         _ => None,
@@ -62,7 +62,7 @@ fn check_server(server: &Server, world: &World<Locks>) {
     assert!(known.iter().any(agrees), "{server:#?}\n{known:#?}");
 }
 
-fn check_clients(scene: &Scene, run: &Run, world: &World<Locks>) {
+pub fn check_clients(scene: &Scene, run: &Run, world: &World<Locks>) {
     assert_eq!(scene.clients.len(), run.names().of_kind(NodeKind::Client).count());
     // A program that ignores a refusal goes on believing, although its library knows better.
     let mut notes = run.record.events.iter().filter_map(|event| event.note());
@@ -151,7 +151,7 @@ fn its_words_tell_who_holds_who_watches_and_why_majorities_meet() {
             "zookeeper-recipe",
             "base",
             "1.6s",
-            &["Lowest number holds", "Number 0 A holds", "watches 0", "watches 1"],
+            &["Lowest number holds", "Number 0 A holds", "watches #0", "watches #1"],
         ),
         ("zookeeper-recipe", "crash", "12.12s", &["Number 0 A . session expired"]),
         (
@@ -159,7 +159,7 @@ fn its_words_tell_who_holds_who_watches_and_why_majorities_meet() {
             "partition",
             "0.8s",
             &[
-                "Any two sets of 3 overlap",
+                "Any two quorums overlap",
                 "Redis 3 refused B",
                 "3 of 5 valid",
                 "needs 3 . × ✓ ✓ 2 of 5",
@@ -195,9 +195,9 @@ fn it_shows_the_cause_beside_an_outcome() {
         ("outbox", "keyed", "reject mail", "rejected: exists already"),
         ("what-a-fence-does-not-do", "fixed", "reject client-a", "token 42 B: read"),
         ("redlock-debate", "held", "release client-a", "too late"),
-        ("redlock-under-fire", "delayed", "accept client-a", "Redis 3 offline no key"),
+        ("redlock-under-fire", "delayed", "accept client-a", "Redis 3 offline Crash no key"),
         ("zookeeper-in-production", "cut-off", "accept client-a", "talks to ZooKeeper 1"),
-        ("get-then-delete", "base", "remove client-b", "A deleted B’s lock free"),
+        ("get-then-delete", "base", "remove client-b", "A deleted B’s lock Crash free"),
     ] {
         let lesson = all.iter().find(|lesson| lesson.id == id).expect(id);
         let words = told_at(Run::of(lesson.compile(variant, &[]).expect("a run")), event);

@@ -51,16 +51,18 @@ fn a_still_picture_says_what_was_so_at_its_moment_and_nothing_later() {
     }
     let whole = said(&still(&run, &picture, &Still::default()));
     assert!(whole.iter().any(|w| w == "stale 41") && whole.iter().any(|w| w == "2 holders"));
-    assert!(attribute(&early, "aria-label").starts_with(
-        "Space-time diagram at 1.20 s. Lock service: 41 → A. Client A: has token 41."
-    ));
+    assert!(
+        attribute(&early, "aria-label").starts_with(
+            "Sequence diagram at 1.20 s. Lock service: 41 → A. Client A: has token 41."
+        )
+    );
 }
 
 /// Without its first line, "still thinks it / has the lock" would say that the client has the lock.
 #[test]
 fn a_crop_shows_a_label_whole_or_not_at_all() {
     let (run, _) = race();
-    let size = StoryLayout { width: 640, height: 630, tokens: true, told: Vec::new() };
+    let size = StoryLayout { width: 480, height: 630, tokens: true, told: Vec::new() };
     let picture = layout_story(&run, &size);
     let shown = |top| said(&still(&run, &picture, &Still { top: Some(top), ..Still::default() }));
     let thinks = |words: &[String]| words.iter().position(|w| w == "still thinks it");

@@ -24,7 +24,9 @@ fn every_lesson_is_a_short_story_with_a_deed_and_an_answer_to_say() {
         lessons().iter().filter(|lesson| lesson.debate.is_empty() && lesson.race.is_none())
     {
         let (id, story) = (&lesson.id, lesson.story());
-        assert!((5..=8).contains(&story.len()), "{id}");
+        // This lesson first draws the classic figure, in two parts.
+        let figure = if id == "lease-expiration" { 2 } else { 0 };
+        assert!((5..=8).contains(&(story.len() - figure)), "{id}");
         assert!(story.iter().any(|part| part.deed.is_some()), "{id}");
         assert!(story.len() < lesson.beats.len(), "{id} needs `# Go deeper`");
         assert!((1..=2).contains(&lesson.predictions.len()), "{id}");

@@ -32,7 +32,7 @@ const EXPECTED: &[[&str; 4]] = &[
     ["without-a-lock", "zombie", "has the partition", "0 is gone"],
     ["without-a-lock", "zombie", "no partition", "no lock"],
     ["without-a-lock", "fixed", "reads result = 110", "without a token"],
-    ["without-a-lock", "fixed", "inserts row 7 into payments", "No client got a lock"],
+    ["without-a-lock", "fixed", "inserts row 7", "No client got a lock"],
     ["slow-message-comes-back", "base", "has left the group", "expires"],
     ["postgresql", "failover", "old primary", "wrongly"],
     ["postgresql", "pool", "B's session still holds", "frees the lock because Client A"],

@@ -110,7 +110,8 @@ impl Plot<'_> {
         if let Some((_, last)) = beliefs.filter(|(_, last)| last.to.plus(slow) < truth.to) {
             let bar =
                 ClientBar { event: last.ended.unwrap_or(last.began), from: last.to, ..held(truth) };
-            self.bar(bar, &[&format!("still {has}"), "still has\u{a0}it"]);
+            let noun = self.run.names().wording.lock;
+            self.bar(bar, &[&format!("{noun} still in its\u{a0}name"), "still in its\u{a0}name"]);
         }
     }
 

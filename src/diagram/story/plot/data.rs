@@ -2,7 +2,8 @@
 
 use lockscope_core::judge::{CellId, Finding, Operation, Testimony, Write};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, Outcome};
+use lockscope_core::sim::{EventId, Instr, Line, Outcome};
+use lockscope_core::systems::Op;
 use lockscope_narrate as narrate;
 
 use super::draft::Plot;
@@ -47,10 +48,9 @@ impl Plot<'_> {
     /// `X: `, where there are several cells, or where an `insert` makes the cell's name a key.
     fn cell_prefix(&self, cell: CellId) -> String {
         let names = self.run.names();
-        let mut lines = names.programs.iter().flatten().flatten();
-        let is_key =
-            |line: &String| line.split_whitespace().take(2).eq(["insert", names.cell(cell)]);
-        if names.cells.len() > 1 || lines.any(is_key) {
+        let tasks = self.run.compiled.plan.procs.iter().flat_map(|node| node.tasks.iter());
+        let is_key = |line: &Line<Op>| matches!(&line.instr, Instr::Call(op @ Op::Write { .. }) if op.verb() == "insert");
+        if names.cells.len() > 1 || tasks.flat_map(|task| &task.lines).any(is_key) {
             format!("{}: ", names.cell(cell))
         } else {
             String::new()
@@ -67,7 +67,12 @@ impl Plot<'_> {
         self.draw(self.reply(served), Arrow::ROUTINE);
         self.draw(self.trigger(id), Arrow::ROUTINE);
         let full = format!("reads\u{a0}{}{read}", self.cell_prefix(op.cell));
-        self.say(id, Subject::Arrow(answer.node), &[&full, &format!("reads\u{a0}{read}")]);
+        let brief = format!("reads\u{a0}{read}");
+        let wordings = [full.as_str(), &brief];
+        match self.trigger(id) {
+            Some(reply) => self.word(Some(reply), Some(id), &wordings),
+            None => _ = self.say(id, Subject::Moment, &wordings),
+        }
     }
 
     /// Whether the first request after this read is rejected because of the read's token.
@@ -84,11 +89,11 @@ impl Plot<'_> {
     fn write(&mut self, id: EventId, op: &Operation, write: &Write) {
         let record = &self.run.record;
         let Some(message) = record.event(id).message() else { return };
-        let sum = self.ledger.sum(op, write);
+        let sum = self.ledger.sum(op, write).replace(' ', "\u{a0}");
         let full = format!("writes {}{sum}", self.cell_prefix(op.cell));
         let brief =
             if self.ledger.change(op, write).is_some() { sum } else { format!("writes {sum}") };
-        self.say(id, Subject::Arrow(record.message(message).to), &[&full, &brief]);
+        self.word(Some(message), Some(id), &[&full, &brief]);
     }
 
     /// Marks accepted writes and harm. Harm stands at the event at which the judge finds it.
@@ -161,19 +166,23 @@ impl Plot<'_> {
         };
         Some(match finding {
             Finding::LostUpdate { lost, .. } => {
-                let Testimony::Accept(op, write, ..) = run.record.event(*lost).note()? else {
+                let Testimony::Accept(op, ..) = run.record.event(*lost).note()? else {
                     return Some((0, sign(SignKind::Corruption, &["lost update"])));
                 };
-                let change = self.ledger.worth(*lost, op, write).filter(|change| *change != 0);
-                let what = change.map_or("write".into(), |n| narrate::amount(run, n));
-                let client = op.section.client;
                 // The short name of a client in a crowd is a number, which would read as an amount.
-                let who = if self.crowd {
-                    run.names().node(client).label.clone()
-                } else {
-                    short(run, client)
+                let who = |client| match self.crowd {
+                    true => run.names().node(client).label.clone(),
+                    false => short(run, client),
                 };
-                let full = format!("{who}’s\u{a0}{what} is\u{a0}gone");
+                let what = match run.record.event(id).note().and_then(|own| self.ledger.erased(own))
+                {
+                    Some((sum, Some(victim))) => {
+                        format!("{}’s\u{a0}{}", who(victim), narrate::amount(run, sum))
+                    }
+                    Some((sum, None)) => narrate::amount(run, sum),
+                    None => format!("{}’s\u{a0}write", who(op.section.client)),
+                };
+                let full = format!("{what} is\u{a0}gone");
                 (0, sign(SignKind::Corruption, &[&full]))
             }
             Finding::Corruption { .. } => {

@@ -1,10 +1,10 @@
 //! The plot while it is collected. The file of each topic adds its own methods.
 
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, MsgId, ProcId, Set, What};
+use lockscope_core::sim::{EventId, MsgId, ProcId, Set, Table, What};
 
 use super::ledger::Ledger;
-use super::model::{Arrow, ClientBar, Note, Subject};
+use super::model::{Arrow, ArrowWords, ClientBar, Note, Subject};
 use crate::scene::queue::Woken;
 use crate::scene::spans::LaneSpans;
 
@@ -22,6 +22,7 @@ pub(crate) struct Plot<'r> {
     pub notes: Vec<Note>,
     /// One entry for each message of the run.
     pub arrows: Vec<Option<Arrow>>,
+    pub arrow_words: Table<MsgId, ArrowWords>,
     pub bars: Vec<ClientBar>,
     /// The wake-ups of a crowd.
     pub woken: Vec<Woken>,
@@ -50,6 +51,19 @@ impl Plot<'_> {
     pub(super) fn draw(&mut self, message: Option<MsgId>, arrow: Arrow) {
         if let Some(message) = message {
             self.arrows[message.0 as usize].get_or_insert(arrow);
+        }
+    }
+
+    /// Gives an arrow words of its own. With an `event`, they appear at that event, and show it.
+    pub(super) fn word(
+        &mut self,
+        message: Option<MsgId>,
+        event: Option<EventId>,
+        wordings: &[&str],
+    ) {
+        if let Some(message) = message {
+            let wordings = wordings.iter().map(|words| words.to_string()).collect();
+            self.arrow_words.insert(message, ArrowWords { wordings, event });
         }
     }
 

@@ -37,8 +37,11 @@ impl Plot<'_> {
                 }
                 _ => continue,
             };
-            let note = self.say(id, subject, &[&format!("{what} {preposition}"), &what]);
-            (note.strong, note.duration) = (true, edit.lasts.map(|lasts| (index, lasts)));
+            // A fault that lasts until the learner ends it has no length yet.
+            let lasts = edit.lasts.filter(|lasts| *lasts != run.compiled.plan.until);
+            let in_full = lasts.map_or_else(String::new, |_| format!("{what} {preposition}"));
+            let note = self.say(id, subject, &[&in_full, &what]);
+            (note.strong, note.duration) = (true, lasts.map(|lasts| (index, lasts)));
         }
         self.stray_messages();
         for cuts in self.spans.cuts.clone().chunk_by(|a, b| (a.at, a.until) == (b.at, b.until)) {
@@ -110,7 +113,7 @@ impl Plot<'_> {
         (note.node, note.strong) = (near[0], true);
         self.shared.extend(cuts[1..].iter().map(|cut| (cut.event, first.event)));
         if let Some(healed) = first.healed {
-            self.say(healed, Subject::Moment, &["reconnected"]).node = near[0];
+            self.say(healed, Subject::Moment, &["healed"]).node = near[0];
         }
     }
 }

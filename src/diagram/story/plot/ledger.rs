@@ -8,13 +8,23 @@ use lockscope_core::sim::{Binary, EventId, Expr, ProcId, Set, Table};
 /// The arithmetic of a run's writes.
 #[derive(Default)]
 pub struct Ledger {
-    /// For each write that was computed from its own cell: the value that its client had read.
-    bases: Table<(Section, u32), i64>,
+    /// For each write that was computed from its own cell: the version and the value that its client had read.
+    bases: Table<(Section, u32), (u32, i64)>,
+    /// The write that made each version of a cell, if it was computed from an earlier one.
+    updates: Table<(CellId, u32), Update>,
     first_redelivery: Option<EventId>,
     /// The events after which a cell holds another value than it should, with the right value.
     pub expected: Table<EventId, (CellId, i64)>,
     /// What is wrong at each event that breaks the invariant.
     pub breaches: Table<EventId, String>,
+}
+
+/// An accepted write that adds something to a version of its cell.
+#[derive(Clone, Copy)]
+struct Update {
+    client: ProcId,
+    worth: i64,
+    builds_on: u32,
 }
 
 impl Ledger {
@@ -29,13 +39,34 @@ impl Ledger {
 
     /// How much a write adds to the value that its client had read.
     pub fn change(&self, op: &Operation, write: &Write) -> Option<i64> {
-        write.value.checked_sub(*self.bases.get(&(op.section, write.number))?)
+        write.value.checked_sub(self.bases.get(&(op.section, write.number))?.1)
     }
 
     /// How much an accepted write should count. Unknown if it may repeat another client's update.
-    pub fn worth(&self, accepted: EventId, op: &Operation, write: &Write) -> Option<i64> {
+    fn worth(&self, accepted: EventId, op: &Operation, write: &Write) -> Option<i64> {
         self.change(op, write)
             .filter(|_| self.first_redelivery.is_none_or(|first| accepted < first))
+    }
+
+    /// The sum that an accepted write has erased, and whose it was if it was one client's. That is
+    /// each update which the version before it has, and the version that its client read lacks.
+    pub fn erased(&self, accepted: &Testimony) -> Option<(i64, Option<ProcId>)> {
+        let Testimony::Accept(op, _, version, _) = accepted else { return None };
+        let update =
+            |version| self.updates.get(&(op.cell, version)).filter(|u| u.builds_on < version);
+        let (mut had, mut kept) = (version.checked_sub(1)?, update(*version)?.builds_on);
+        let mut lost = Vec::new();
+        while had != kept {
+            if had > kept {
+                lost.push(update(had)?);
+                had = update(had)?.builds_on;
+            } else {
+                kept = update(kept)?.builds_on;
+            }
+        }
+        let sum = lost.iter().try_fold(0, |sum: i64, own| sum.checked_add(own.worth))?;
+        let victim = Some(lost.first()?.client).filter(|one| lost.iter().all(|u| u.client == *one));
+        (sum != 0).then_some((sum, victim))
     }
 
     /// `100 + 20`, or the bare value if the write does not build on a read.
@@ -55,14 +86,16 @@ impl Ledger {
         let lost =
             run.judgement.findings.iter().filter(|f| matches!(f, Finding::LostUpdate { .. }));
         let first_loss = lost.map(Finding::event).next();
-        let mut read: Table<(ProcId, CellId), i64> = Table::new();
+        let mut read: Table<(ProcId, CellId), (u32, i64)> = Table::new();
         let mut totals: Vec<_> = run.compiled.setup.cells.iter().copied().map(Some).collect();
         let mut counted = Set::new();
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             match event.note() {
                 Some(Testimony::Learn(served)) => {
-                    if let Some(Testimony::Serve(op, _, value)) = run.record.event(*served).note() {
-                        read.insert((event.node, op.cell), *value);
+                    if let Some(Testimony::Serve(op, version, value)) =
+                        run.record.event(*served).note()
+                    {
+                        read.insert((event.node, op.cell), (*version, *value));
                     }
                 }
                 Some(Testimony::Write(op, write)) if write.from == Cells::one(op.cell) => {
@@ -71,7 +104,12 @@ impl Ledger {
                         self.bases.entry((op.section, write.number)).or_insert(base);
                     }
                 }
-                Some(Testimony::Accept(op, write, ..)) => {
+                Some(Testimony::Accept(op, write, version, _)) => {
+                    let base = self.bases.get(&(op.section, write.number)).map(|base| base.0);
+                    if let Some((builds_on, worth)) = base.zip(self.worth(id, op, write)) {
+                        let update = Update { client: op.section.client, worth, builds_on };
+                        self.updates.insert((op.cell, *version), update);
+                    }
                     let Some(total) = totals.get_mut(usize::from(op.cell.0)) else { continue };
                     let repeats =
                         |f: &Finding| matches!(f, Finding::Duplicate { event, .. } if *event == id);

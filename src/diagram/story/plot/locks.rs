@@ -3,7 +3,7 @@
 use lockscope_core::judge::{Ask, Grant, OwnEvent, ServerRole, SessionState, Testimony, TruthEnd};
 use lockscope_core::run::event;
 use lockscope_core::run::why::{forgotten, is_deleted_by_hand};
-use lockscope_core::sim::{EventId, ProcId, Set, Table, What};
+use lockscope_core::sim::{EventId, MsgId, ProcId, Set, Table, What};
 use lockscope_narrate as narrate;
 
 use super::draft::Plot;
@@ -41,6 +41,14 @@ impl Plot<'_> {
                 lines.extend(highest.map(|token| {
                     format!("forgets token\u{a0}{}", narrate::figure(self.run.names(), token))
                 }));
+            }
+            if let [key, value] = &lines[..]
+                && key == "resource.check"
+            {
+                lines = vec![
+                    if value == "none" { "accepts every write" } else { "checks each write" }
+                        .into(),
+                ];
             }
             let words = lines.join(between);
             let mut note = Note::new(self.run, sign.event, subject, &[&words]);
@@ -129,14 +137,17 @@ impl Plot<'_> {
             {
                 return;
             }
-            _ if deployment.is_independent() => vec![format!("{holder}’s majority is\u{a0}gone")],
+            _ if deployment.is_independent() => vec![format!("{holder}’s quorum is\u{a0}gone")],
             TruthEnd::Expired(_) if !deployment.beats().is_empty() => {
                 let noun = run.names().wording.untimed_grant;
                 vec![format!("{holder}’s {noun} expires"), format!("{noun} expires")]
             }
             TruthEnd::Expired(at) if *term == Some(at.since(granted.at)) => {
                 let ttl = narrate::span(at.since(granted.at));
-                vec![format!("after {ttl}\nthe lock expires"), "lock expires".into()]
+                vec![
+                    format!("{holder}’s lock expires after {ttl}"),
+                    format!("{holder}’s lock expires"),
+                ]
             }
             TruthEnd::Expired(_) => vec![format!("{holder}’s lock expires"), "lock expires".into()],
             _ => vec![format!("{holder}’s lock is\u{a0}gone")],
@@ -147,16 +158,31 @@ impl Plot<'_> {
         let run = self.run;
         let mut refused: Set<(ProcId, Ask)> = Set::new();
         let mut checked = Table::new();
-        let mut to_release = Set::new();
+        let (mut to_release, mut seats) = (Set::new(), Vec::new());
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             let Some(note) = event.note().filter(|_| self.has_room_for(id)) else { continue };
             match *note {
                 Testimony::Grant { client, .. } if run.names().group.is_none() => {
                     self.draw(self.request(id, client), Arrow::ROUTINE);
                 }
+                Testimony::Line(_, ref now) => {
+                    seats = now.iter().map(|seat| seat.client).collect();
+                }
+                Testimony::Ask { ask: Ask::Acquire | Ask::Enter, first: true, .. }
+                    if run.names().deployment.is_consensus() =>
+                {
+                    self.draw(event.message(), Arrow::ROUTINE);
+                }
                 Testimony::Believe(lock, grant, _) => {
                     let token = run.record.event(grant.0).note().and_then(Testimony::token);
                     self.draw(self.trigger(id), Arrow { token, ..Arrow::ROUTINE });
+                    // A waiter in a queue gets no grant. It finds that nobody is ahead of it.
+                    match seats.contains(&event.node) {
+                        true => {
+                            self.word(self.trigger(id), Some(id), &["first in the queue", "first"])
+                        }
+                        false => self.word(self.trigger(id), None, &["granted"]),
+                    }
                     refused.retain(|refusal| refusal.0 != event.node);
                     to_release.insert((event.node, lock));
                 }
@@ -174,6 +200,7 @@ impl Plot<'_> {
                     self.draw(self.trigger(id), Arrow::ROUTINE);
                 }
                 Testimony::Queue(_, client, _) if !run.names().deployment.is_consensus() => {
+                    self.draw(self.request(id, client), Arrow::ROUTINE);
                     let note = self.say(id, Subject::Moment, &["waits"]);
                     (note.node, note.role) = (client, Role::Muted);
                 }
@@ -251,21 +278,32 @@ impl Plot<'_> {
             if *seen <= REPEATS && !self.crowd || told {
                 let (request, reply) = requests.get(&count.asked).copied().unzip();
                 self.draw(request, Arrow::ROUTINE);
+                let verb = if renews { "renew" } else { "acquire" };
+                let all = format!("{verb} on all\u{a0}{}", count.ballot.counts()[2]);
+                self.word(request, None, &[&all, verb]);
                 // If a timeout ends the round, the first reply stands for those that were counted.
-                self.draw(self.trigger(count.event).or(reply.flatten()), Arrow::ROUTINE);
-                self.vote_count(&count, renews);
+                let reply = self.trigger(count.event).or(reply.flatten());
+                self.draw(reply, Arrow::ROUTINE);
+                self.vote_count(&count, renews, reply);
             }
         }
     }
 
-    fn vote_count(&mut self, count: &VoteCount, renews: bool) {
+    fn vote_count(&mut self, count: &VoteCount, renews: bool, reply: Option<MsgId>) {
         let record = &self.run.record;
         let [yes, _, of] = count.ballot.counts();
         let late = if count.ballot.carried() && count.left.is_none() { ",\ntoo late" } else { "" };
         let verb = if renews { "extended" } else { "granted" };
         let share = format!("{yes}\u{a0}of\u{a0}{of}");
         let wordings = [format!("{share} {verb}{late}"), format!("{share}{late}")];
-        self.say(count.event, Subject::Moment, &[&wordings[0], &wordings[1]]).strong = true;
+        let wordings = wordings.each_ref().map(String::as_str);
+        let arrived = reply.and_then(|reply| record.message(reply).delivered);
+        if arrived.is_some_and(|id| record.event(id).at == record.event(count.event).at) {
+            self.word(reply, Some(count.event), &wordings);
+        } else {
+            self.word(reply, None, &["votes"]);
+            self.say(count.event, Subject::Moment, &wordings).strong = true;
+        }
         if let Some(request) = record.event(count.asked).message() {
             self.say(count.event, Subject::Votes(count.ballot), &[]).node =
                 record.message(request).to;

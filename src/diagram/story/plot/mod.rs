@@ -14,7 +14,7 @@ mod told;
 pub(super) use draft::Plot;
 pub use ledger::Ledger;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, sort, sort_by_key};
+use lockscope_core::sim::{EventId, Table, sort, sort_by_key};
 use model::Standing;
 
 use crate::scene::bars::bars;
@@ -30,6 +30,7 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], crowd: bool) -> Plot<'r> 
         spans: LaneSpans::of(run, &bars(run)),
         notes: Vec::new(),
         arrows: vec![None; run.record.messages.len()],
+        arrow_words: Table::new(),
         bars: Vec::new(),
         woken: Vec::new(),
         shared: Vec::new(),

@@ -12,8 +12,6 @@ use crate::scene::signs::SignKind;
 pub(crate) enum Subject {
     Sign(SignKind),
     Pause(Halt),
-    /// A client wakes up.
-    WakeUp,
     /// The answers of a group of servers.
     Votes(Ballot),
     /// A watch on this node.
@@ -22,8 +20,6 @@ pub(crate) enum Subject {
     Moment,
     /// The start of a bar.
     Bar,
-    /// One end of an arrow. The other end is at this node.
-    Arrow(ProcId),
 }
 
 /// Something that the picture says about one event.
@@ -76,8 +72,17 @@ pub(crate) struct Arrow {
 }
 
 impl Arrow {
-    pub const ROUTINE: Arrow = Arrow { role: Role::Muted, token: None, whole_group: true };
-    pub const NEWS: Arrow = Arrow { role: Role::Ink, token: None, whole_group: false };
+    pub const ROUTINE: Arrow = Arrow { role: Role::Hold, token: None, whole_group: true };
+    pub const NEWS: Arrow = Arrow { role: Role::Hold, token: None, whole_group: false };
+}
+
+/// What an arrow says in place of its message's usual words.
+#[derive(Clone, Debug)]
+pub(crate) struct ArrowWords {
+    /// The words, then shorter ones for less room.
+    pub wordings: Vec<String>,
+    /// The event that they tell, if that comes after the message has left.
+    pub event: Option<EventId>,
 }
 
 /// What a stretch of a client's bar means.

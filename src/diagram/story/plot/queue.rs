@@ -1,7 +1,7 @@
 //! A queue that the clients keep: their numbers, watches and wake-ups.
 
 use lockscope_core::judge::{LockId, Testimony};
-use lockscope_core::sim::{EventId, Set};
+use lockscope_core::sim::{EventId, Table};
 
 use super::draft::Plot;
 use super::model::{Arrow, ClientBar, Standing, Subject};
@@ -21,21 +21,24 @@ impl Plot<'_> {
         if self.crowd {
             self.woken = woken(run);
         }
-        let mut seen = Set::new();
+        // The entry that each client has watched last.
+        let mut seen = Table::new();
         for watch in watches(run) {
             let worded = self.has_room_for(watch.event) || few && seen.is_empty();
-            if few && seen.insert((watch.watcher, watch.of)) || self.told.contains(&watch.event) {
+            let is_new = seen.insert(watch.watcher, watch.of) != Some(watch.of);
+            if few && (is_new || watch.of.is_some() && !self.crowd)
+                || self.told.contains(&watch.event)
+            {
                 let whom = watch.of.map_or("the queue".into(), |client| short(run, client));
                 let words = if worded { format!("watches {whom}") } else { String::new() };
                 let subject = Subject::Watch(watch.of.unwrap_or(watch.server));
                 let note = self.say(watch.event, subject, &[&words]);
                 (note.node, note.role) = (watch.watcher, Role::Hold);
             }
-            if let Some((event, _, arrived)) = watch.fired.filter(|_| !self.crowd) {
+            if let Some((event, ..)) = watch.fired.filter(|_| !self.crowd) {
                 let message = run.record.event(event).message();
                 self.draw(message, Arrow::NEWS);
-                let note = self.say(event, Subject::WakeUp, &["is notified", "notified"]);
-                (note.node, note.at, note.message) = (watch.watcher, arrived, message);
+                self.word(message, Some(event), &["notification", "notified"]);
             }
         }
     }

@@ -26,6 +26,7 @@ enum Change<'r> {
     Begins(&'r Interval),
     Ends(&'r Interval),
     Down(bool),
+    Paused(bool),
     /// What a node without a lock says.
     Idle(&'static str),
     Stores(CellId, i64),
@@ -37,6 +38,7 @@ enum Change<'r> {
 struct State<'r> {
     open: Vec<&'r Interval>,
     down: usize,
+    is_paused: bool,
     idle: &'static str,
     /// The value of each cell, and the value that it should have instead.
     cells: Vec<(i64, Option<i64>)>,
@@ -122,6 +124,8 @@ impl<'r> Plot<'r> {
                 _ if !own => continue,
                 (What::Crash(_), _) => Change::Down(true),
                 (What::Restart, _) => Change::Down(false),
+                (What::Halt(..), _) => Change::Paused(true),
+                (What::Resume, _) => Change::Paused(false),
                 (What::End(0), _) => Change::Idle(last),
                 (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => Change::Idle("waits"),
                 (_, Some(Testimony::Answer(_, Ask::Acquire, _))) => Change::Idle(first),
@@ -200,7 +204,8 @@ impl<'r> State<'r> {
         match change {
             Change::Begins(interval) => self.open.push(interval),
             Change::Ends(interval) => self.open.retain(|open| *open != interval),
-            Change::Down(true) => self.down += 1,
+            Change::Down(true) => (self.down, self.is_paused) = (self.down + 1, false),
+            Change::Paused(is_paused) => self.is_paused = is_paused,
             Change::Down(false) => self.down = self.down.saturating_sub(1),
             Change::Idle(words) => self.idle = words,
             Change::Stores(cell, value) => {
@@ -215,6 +220,7 @@ impl<'r> State<'r> {
         let grants = |kind| self.open.iter().filter(move |i| i.kind == kind).map(|i| i.grant);
         if grants(IntervalKind::Belief).next().is_none() {
             let wordings = match self.idle {
+                _ if self.is_paused => vec!["paused".into()],
                 NO_LOCK => vec![format!("no {noun}"), "none".into()],
                 idle => vec![idle.into()],
             };

@@ -44,7 +44,9 @@ impl Plot<'_> {
     }
 
     pub(super) fn has_note(&self, id: EventId) -> bool {
-        self.notes.iter().any(|note| note.event == id) || self.shared.iter().any(|s| s.0 == id)
+        self.notes.iter().any(|note| note.event == id)
+            || self.arrow_words.values().any(|words| words.event == Some(id))
+            || self.shared.iter().any(|s| s.0 == id)
     }
 
     /// Shows an event with its message or the request that it answers.
@@ -60,6 +62,10 @@ impl Plot<'_> {
             }
             (What::Note(_), Some(client)) if run.names().group.is_none() => {
                 self.draw(self.request(id, client), Arrow::ROUTINE);
+            }
+            // The arrow says what it is.
+            (What::Send(message, _), _) if self.is_client(node) => {
+                return self.draw(Some(*message), Arrow::ROUTINE);
             }
             _ => self.draw(event.message(), Arrow::ROUTINE),
         }

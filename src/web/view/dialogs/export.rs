@@ -2,7 +2,7 @@
 
 use lockscope_diagram as diagram;
 use lockscope_narrate as narrate;
-use lockscope_state::address::{Route, is_local};
+use lockscope_state::address::Route;
 use lockscope_state::{State, strings};
 use yew::prelude::*;
 
@@ -10,7 +10,8 @@ use super::frame::Dialog;
 use crate::browser;
 use crate::browser::dispatch::Shared;
 use crate::browser::site;
-use crate::view::course_frame::course_frame;
+use crate::view::course_frame::{course_frame, stage_frame};
+use crate::view::stage::classroom::{link_to, picture_buttons, use_clipboard};
 
 #[derive(Properties, PartialEq)]
 pub struct ExportProps {
@@ -22,33 +23,20 @@ pub struct ExportProps {
 #[component]
 pub fn ExportDialog(props: &ExportProps) -> Html {
     let state = &props.state;
-    let told = use_state_eq(String::new);
-    // Text that the clipboard refused, shown for manual copying.
-    let left = use_state_eq(|| None::<String>);
+    let clipboard = use_clipboard();
     let copy = |text: fn(&State) -> (String, &'static str)| {
-        let (state, told, left) = (state.clone(), told.setter(), left.setter());
-        Callback::from(move |_: MouseEvent| {
-            let ((text, copied), told, left) = (text(&state), told.clone(), left.clone());
-            wasm_bindgen_futures::spawn_local(async move {
-                if browser::copy(text.clone()).await {
-                    told.set(copied.into());
-                    left.set(None);
-                } else {
-                    told.set(strings::NOT_COPIED.into());
-                    left.set(Some(text));
-                }
-            });
-        })
+        let state = state.clone();
+        clipboard.copy(move || text(&state))
     };
     let save = |word: &'static str,
                 ending: &'static str,
                 kind: &'static str,
                 text: fn(&State) -> String| {
-        let (state, told) = (state.clone(), told.setter());
+        let (state, clipboard) = (state.clone(), clipboard.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             let name = format!("lockscope-{}.{ending}", state.lesson.id);
             if browser::save(&name, kind, &text(&state)) {
-                told.set(strings::saved_as(&name));
+                clipboard.tell(strings::saved_as(&name));
             }
         });
         html! { <button type="button" class="plain" {onclick}>{ word }</button> }
@@ -57,7 +45,7 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
     html! {
         <Dialog title={strings::EXPORT} on_close={&props.on_close}>
             <div class="acts column">
-                <button type="button" class="plain suggested" autofocus=true onclick={copy(link)}>
+                <button type="button" class="plain suggested" autofocus=true onclick={copy(|state| link_to(&Route::of(state)))}>
                     { strings::COPY_MOMENT }
                 </button>
                 if state.own_file.is_none() {
@@ -66,15 +54,16 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
                     </button>
                 }
             </div>
-            <p role="status" class="quiet share-status">{ &*told }</p>
-            if let Some(text) = &*left {
-                <textarea
-                    readonly=true
-                    rows="4"
-                    aria-label={strings::EXPORT}
-                    value={text.clone()}
-                />
-            }
+            { clipboard.status() }
+            <h3>{ strings::THIS_PICTURE }</h3>
+            <div class="acts column">
+                { picture_buttons(&state.lesson.id, &clipboard) }
+                if state.own_file.is_none() {
+                    <button type="button" class="plain" onclick={copy(|state| stage_frame(&state.lesson.title, &Route::of(state)))}>
+                        { strings::COPY_STAGE_FRAME }
+                    </button>
+                }
+            </div>
             <h3>
                 { strings::WHOLE_RUN }
             </h3>
@@ -108,13 +97,6 @@ fn class_links(state: &State) -> Html {
             { link(format!("lessons/{stem}.html#read"), strings::READ_AS_TEXT) }
         }
     }
-}
-
-/// The link, and the confirmation after copying it.
-fn link(state: &State) -> (String, &'static str) {
-    let url = site::url_of(&Route::of(state));
-    let copied = if is_local(&url) { strings::LINK_IS_LOCAL } else { strings::COPIED };
-    (url, copied)
 }
 
 /// The frame for a course page, and the confirmation. The story starts at its beginning.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use lockscope_editor::MarkKind;
 use lockscope_problem::{RoleMark, ShownRun};
-use lockscope_state::problem::{PackedProblem, stage_of};
+use lockscope_state::problem::{PackedProblem, ProblemLink, stage_of};
 use yew::prelude::*;
 
 use super::attempt::Attempt;
@@ -60,21 +60,17 @@ pub fn use_stage(
             move || drop(timer)
         },
     );
-    let (resets, stages, plays) = (use_state(|| 0), use_mut_ref(|| 0), use_mut_ref(|| false));
-    let opened = use_memo((staged.clone(), *resets), |_| {
-        let mut state = stage_of(problem, &staged.programs, staged.run.as_ref())?;
-        state.playback.playing |= plays.take();
-        Some((stages.replace_with(|count| *count + 1), Shared(Rc::new(state))))
+    let (stages, plays) = (use_mut_ref(|| 0), use_mut_ref(|| false));
+    let opened = use_memo(staged.clone(), |_| {
+        let state = stage_of(problem, &staged.programs, staged.run.as_ref())?;
+        Some((stages.replace_with(|count| *count + 1), Shared(Rc::new(state)), plays.take()))
     });
     let clients = use_state_eq(Vec::new);
     let faults =
         staged.run.iter().flat_map(|run| &run.marks).filter(|one| one.mark.kind == MarkKind::Fault);
     let marks = faults.chain(&*clients).filter(|_| !is_old).cloned().collect();
     let on_move = move |marks| clients.set(marks);
-    let on_reset = move |()| {
-        resets.set(*resets + 1);
-        browser::focus_soon("play");
-    };
+    let route = ProblemLink::route(&problem.id, &staged.programs, staged.run.is_some());
     let on_renew = is_old.then(|| {
         programs.if_they_compile(move |texts| {
             plays.replace(true);
@@ -83,8 +79,8 @@ pub fn use_stage(
         })
     });
     let stage = html! {
-        if let Some((key, opened)) = (*opened).clone() {
-            <ProblemStage {key} {packed} {opened} {on_move} {on_reset} {on_renew} />
+        if let Some((key, opened, plays_at_once)) = (*opened).clone() {
+            <ProblemStage {key} {packed} {opened} {plays_at_once} {route} {on_move} {on_renew} />
         }
     };
     (stage, marks)

@@ -1,14 +1,13 @@
-//! The history: a space-time diagram.
+//! The sequence diagram.
 //!
 //! The diagram has three layers. A clip rectangle uncovers the growing marks of the first. Signs
 //! appear one by one in the second. Only the animation loop writes to the moving layer.
 
-use std::ops::Range;
 use std::rc::Rc;
 
 use lockscope_core::run::EditNumber;
 use lockscope_core::sim::{Micros, ProcId};
-use lockscope_diagram::{Area, LaneStatus, Picture, defs, header};
+use lockscope_diagram::{Area, Picture, defs};
 use lockscope_narrate as narrate;
 use lockscope_state::action::{PageAction, SelectAction};
 use lockscope_state::model::{DialogKind, Drag, Explanation, Field, Number};
@@ -16,7 +15,8 @@ use lockscope_state::{Action, State, strings};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::browser::animation::{Nodes, Player};
+use super::heads::{Heads, client_buttons};
+use crate::browser::animation::{Animation, Nodes};
 use crate::browser::diagram_scroll::in_sight;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::svg_layer::Layer;
@@ -48,10 +48,12 @@ pub struct DiagramProps {
     pub state: Shared<State>,
     pub to: Dispatcher,
     pub nodes: Nodes,
-    pub player: Shared<Player>,
+    pub animation: Shared<Animation>,
     /// Set while the diagram stands beside the cluster, which then is the stage.
     #[prop_or_default]
     pub beside: Option<Pointed>,
+    /// The client whose button time waits for.
+    pub invited: Option<ProcId>,
 }
 
 #[component]
@@ -70,14 +72,12 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let tabindex = if fields.is_empty() { "0" } else { "-1" };
     let style = format!("--scale:{};--width:{}", props.nodes.viewport.scale.get(), picture.width);
     let is_stage = props.beside.is_none();
+    let (sent, clock) = (to.clone(), props.animation.clone());
+    let on_act = Callback::from(move |act| sent.dispatch(Action::Hand(act, clock.now())));
+    // The diagram may join the stage without any change of the state.
+    use_effect_with(props.animation.clone(), |animation| animation.redraw());
     html! {
-        <div
-            class={if is_stage { "stage" } else { "history-beside" }}
-            {style}
-            data-run-hash={is_stage.then(|| format!("{:016x}", state.show.hash()))}
-            data-step={is_stage.then(|| state.show.step(state.head).to_string())}
-            data-event={state.head.event.filter(|_| is_stage).map(|e| e.to_string())}
-        >
+        <div class="diagram-pane" {style}>
             <div class="stage-ruler" ref={ruler} />
             <section
                 class="stage-scroll scaled"
@@ -88,20 +88,23 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 {onscroll}
             >
                 <div class="stage-head">
-                    <Headers
+                    <Heads
                         picture={Shared(picture.clone())}
                         {at}
                         pending={state.pending_events()}
-                        selected={(is_stage && state.shows_tools()).then_some(state.program)}
+                        selected={is_full.then_some(state.program)}
                         {on_lane}
                     />
                     if let Some(pointed) = props.beside {
                         { pointable_lanes(picture, pointed) }
                     }
+                    if !is_full {
+                        { client_buttons(state, props.invited, !is_stage, &on_act) }
+                    }
                 </div>
                 <div class="durations">{ for fields }</div>
                 if let Some(chunk) = tools(state).filter(|_| is_full) {
-                    { (chunk.drag_handles)(&page, &props.player, &open) }
+                    { (chunk.drag_handles)(&page, &props.animation, &open) }
                 }
                 { layers(props, stretch, news) }
             </section>
@@ -128,7 +131,7 @@ fn pointable_lanes(picture: &Picture, pointed: Pointed) -> Html {
 /// The picture under the header.
 fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html {
     let (state, is_full) = (&props.state, props.state.shows_full_picture());
-    let picture = Shared(state.show.picture.clone());
+    let (run, picture) = (Shared(state.show.run.clone()), Shared(state.show.picture.clone()));
     let (width, top) = (picture.width, picture.header_height);
     let held = state.editing.drag.as_ref().map_or(0, Drag::height);
     let height = state.picture_bottom(news).max(held) - top;
@@ -165,8 +168,8 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
                     height="0"
                 />
             </clipPath>
-            <Layer picture={&picture} grows=true {stretch} lit={&lit} />
-            <Layer picture={&picture} {at} pending={state.pending_events()} {stretch} {lit} />
+            <Layer run={&run} picture={&picture} grows=true {stretch} lit={&lit} />
+            <Layer {run} picture={&picture} {at} pending={state.pending_events()} {stretch} {lit} />
             <g class="question-mark">{ nodes(&state.question_mark()) }</g>
             <g class="ring">{ nodes(&state.ring()) }</g>
             <MovingLayer {picture} nodes={props.nodes.clone()} has_playhead={is_full} />
@@ -271,74 +274,13 @@ fn use_news_in_sight(
 }
 
 #[derive(Properties, PartialEq)]
-struct HeadersProps {
-    picture: Shared<Picture>,
-    /// The current time, or `None` before the first event.
-    at: Option<Micros>,
-    /// The events at the current time that have not happened yet.
-    pending: Range<u32>,
-    /// The selected lane. Without the workbench there is none, and there are no buttons.
-    selected: Option<ProcId>,
-    on_lane: Callback<ProcId>,
-}
-
-/// The lane headers. In the workbench a button overlays each one and opens the fault menu.
-#[component]
-fn Headers(props: &HeadersProps) -> Html {
-    let picture = header_without(&props.picture, &props.pending);
-    let buttons = picture.lanes.iter().filter(|_| props.selected.is_some()).map(|lane| {
-        let node = lane.node;
-        let onclick = props.on_lane.reform(move |_: MouseEvent| node);
-        let name = strings::break_node(&lane.label);
-        let label = match props.at {
-            Some(at) => format!("{name}, {}", lane.status(at)),
-            None => name,
-        };
-        let selected = Some(node) == props.selected;
-        let label = if selected { format!("{label}, {}", strings::SELECTED) } else { label };
-        let class = classes!("lane", selected.then_some("selected"));
-        html! {
-            <button
-                type="button"
-                {class}
-                style={placed(lane.header, 0)}
-                {onclick}
-                aria-haspopup="dialog"
-                aria-label={label}
-            />
-        }
-    });
-    html! {
-        <>
-            <svg
-                aria-hidden="true"
-                viewBox={format!("0 0 {} {}", picture.width, picture.header_height)}
-            >
-                { nodes(&header(&picture, props.at)) }
-            </svg>
-            { buttons.collect::<Html>() }
-        </>
-    }
-}
-
-/// A picture's header alone, without the statuses that these events set.
-fn header_without(picture: &Picture, events: &Range<u32>) -> Picture {
-    let (mut lanes, mut groups) = (picture.lanes.clone(), picture.groups.clone());
-    let stays = |status: &LaneStatus| !events.contains(&status.event.0);
-    lanes.iter_mut().for_each(|lane| lane.statuses.retain(stays));
-    groups.iter_mut().for_each(|group| group.statuses.retain(stays));
-    let (marks, shared, knots, durations) = Default::default();
-    Picture { lanes, groups, marks, shared, knots, durations, ..*picture }
-}
-
-#[derive(Properties, PartialEq)]
 struct MovingProps {
     picture: Shared<Picture>,
     nodes: Nodes,
     has_playhead: bool,
 }
 
-/// The playhead and the messages in flight. Only the player changes this layer's attributes.
+/// The playhead and the messages in flight. Only the animation changes this layer's attributes.
 #[component]
 fn MovingLayer(props: &MovingProps) -> Html {
     let width = props.picture.width;
@@ -362,7 +304,8 @@ fn MovingLayer(props: &MovingProps) -> Html {
             <g>
                 for dot in &props.nodes.dots {
                     <g ref={dot} class="dot" visibility="hidden">
-                        <circle r="5" />
+                        <line />
+                        <circle r="4" />
                     </g>
                 }
             </g>

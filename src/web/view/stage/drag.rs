@@ -10,7 +10,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::browser::animation::{DragTarget, Player};
+use crate::browser::animation::{Animation, DragTarget};
 use crate::browser::dispatch::{Dispatcher, Shared};
 use crate::browser::svg_nodes::placed_at;
 use crate::view::live_number::step;
@@ -29,15 +29,15 @@ const HINT: (i32, i32) = (88, 16);
 pub fn drag_handles(
     state: &Shared<State>,
     to: &Dispatcher,
-    player: &Shared<Player>,
+    animation: &Shared<Animation>,
     open: &OpenNumber,
 ) -> Html {
     let all = state.drag_handles();
     html! {
         <div class="grips">
-            { playhead_handle(player) }
+            { playhead_handle(animation) }
             for handle in &all {
-                { drag_handle(state, to, player, handle, open) }
+                { drag_handle(state, to, animation, handle, open) }
             }
             if let Some(handle) = all.iter().find(|handle| Some(handle.number) == **open) {
                 { handle_field(state, to, handle, open) }
@@ -47,8 +47,8 @@ pub fn drag_handles(
 }
 
 /// The drag handle on the playhead.
-fn playhead_handle(player: &Shared<Player>) -> Html {
-    let (down, over, up) = (player.clone(), player.clone(), player.clone());
+fn playhead_handle(animation: &Shared<Animation>) -> Html {
+    let (down, over, up) = (animation.clone(), animation.clone(), animation.clone());
     let onpointerdown = Callback::from(move |event: PointerEvent| {
         if capture(&event) {
             down.take_hold(DragTarget::Now, 0, event.client_y());
@@ -65,7 +65,7 @@ fn playhead_handle(player: &Shared<Player>) -> Html {
         <div
             class="now-grip"
             aria-hidden="true"
-            ref={player.plate()}
+            ref={animation.plate()}
             {onpointerdown}
             {onpointermove}
             {onlostpointercapture}
@@ -121,8 +121,12 @@ fn handle_id(number: Number) -> String {
 }
 
 /// Opens a handle's field on a click without a drag.
-fn opens_field(number: Number, player: &Shared<Player>, open: &OpenNumber) -> Callback<MouseEvent> {
-    let (pressed, setter) = (player.clone(), open.setter());
+fn opens_field(
+    number: Number,
+    animation: &Shared<Animation>,
+    open: &OpenNumber,
+) -> Callback<MouseEvent> {
+    let (pressed, setter) = (animation.clone(), open.setter());
     Callback::from(move |_: MouseEvent| {
         // Ignore the click that ends a drag.
         if !pressed.has_moved() {
@@ -133,8 +137,12 @@ fn opens_field(number: Number, player: &Shared<Player>, open: &OpenNumber) -> Ca
 }
 
 /// Moves an edge with the arrow keys. Escape cancels a drag.
-fn on_key(number: Number, to: &Dispatcher, player: &Shared<Player>) -> Callback<KeyboardEvent> {
-    let (to, player) = (to.clone(), player.clone());
+fn on_key(
+    number: Number,
+    to: &Dispatcher,
+    animation: &Shared<Animation>,
+) -> Callback<KeyboardEvent> {
+    let (to, animation) = (to.clone(), animation.clone());
     Callback::from(move |event: KeyboardEvent| {
         let action = match (event.key().as_str(), step(&event)) {
             ("ArrowDown" | "ArrowRight", step) => {
@@ -144,7 +152,7 @@ fn on_key(number: Number, to: &Dispatcher, player: &Shared<Player>) -> Callback<
                 Action::Drag(DragAction::Nudge(Field::Edit(number), -step))
             }
             ("Escape", _) => {
-                player.forget();
+                animation.forget();
                 Action::Drag(DragAction::Cancel)
             }
             _ => return,
@@ -158,7 +166,7 @@ fn on_key(number: Number, to: &Dispatcher, player: &Shared<Player>) -> Callback<
 fn drag_handle(
     state: &Shared<State>,
     to: &Dispatcher,
-    player: &Shared<Player>,
+    animation: &Shared<Animation>,
     handle: &DragHandle,
     open: &OpenNumber,
 ) -> Html {
@@ -166,7 +174,7 @@ fn drag_handle(
     let header = state.show.picture.header_height;
     let held = state.editing.drag.as_ref().is_some_and(|h| h.number == number);
     let ends = number.span == EditNumber::Length;
-    let (down, over, up) = (player.clone(), player.clone(), player.clone());
+    let (down, over, up) = (animation.clone(), animation.clone(), animation.clone());
     let onpointerdown = Callback::from(move |event: PointerEvent| {
         if capture(&event) {
             down.take_hold(DragTarget::Edge(number), point.y, event.client_y());
@@ -180,14 +188,14 @@ fn drag_handle(
     });
     let onpointercancel = {
         // The system cancelled the pointer, so abort the drag instead of committing it.
-        let (to, player) = (to.clone(), player.clone());
+        let (to, animation) = (to.clone(), animation.clone());
         Callback::from(move |_: PointerEvent| {
-            player.forget();
+            animation.forget();
             to.dispatch(Action::Drag(DragAction::Cancel));
         })
     };
-    let onclick = opens_field(number, player, open);
-    let onkeydown = on_key(number, to, player);
+    let onclick = opens_field(number, animation, open);
+    let onkeydown = on_key(number, to, animation);
     let value = state.show.number(number).unwrap_or_default();
     let class = classes!("grip", ends.then_some("grip-end"), held.then_some("held"));
     let style = placed_at(point.x, point.y - header);

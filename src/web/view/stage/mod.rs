@@ -1,12 +1,14 @@
 //! The picture of the run, with the verdict and the time line under it.
 
+pub mod classroom;
 mod cluster;
-pub(super) mod current;
 pub(super) mod diagram;
 pub(super) mod drag;
+mod heads;
 pub(super) mod perspective;
 pub(super) mod perspective_stage;
-pub(super) mod picture_button;
+mod picture_tabs;
+pub mod pictures;
 pub(super) mod selection;
 pub(super) mod timeline;
 pub(super) mod verdict;

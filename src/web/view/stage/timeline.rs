@@ -1,13 +1,13 @@
-//! The time line under the picture: a slider over the run's seconds, and two step buttons.
+//! The time line under the picture: a slider over the run's seconds, steps, speed and *Undo*.
 
 use lockscope_core::sim::Micros;
 use lockscope_diagram::{TimelineSign, timeline_pauses, timeline_signs};
 use lockscope_narrate as narrate;
-use lockscope_state::action::PlaybackAction;
+use lockscope_state::action::{EditAction, PlaybackAction};
 use lockscope_state::number_field::in_seconds;
 use lockscope_state::playhead::StepSize;
 use lockscope_state::time_scale::{TimeScale, percent};
-use lockscope_state::{Action, strings};
+use lockscope_state::{Action, SPEEDS, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -15,13 +15,50 @@ use crate::browser::animation::Nodes;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::browser::svg_nodes::nodes;
 use crate::browser::{self, use_width};
-use crate::view::widgets::icon;
+use crate::view::widgets::{Choice, icon};
 
+const STOP: &str = "M7 5v10M13 5v10";
+const PLAY: &str = "M6.5 4.5v11l9-5.5z";
 const EVENT_BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
 const EVENT_FORWARD: &str = "M7.5 4.5 13 10l-5.5 5.5";
 
-/// The time line with its buttons.
-pub fn timeline(props: &StateProps, nodes: &Nodes) -> Html {
+/// Starts and stops time on a stage that has no main button.
+pub fn play_button(StateProps { state, to }: &StateProps) -> Html {
+    let (path, words, action) = match state.playback.playing {
+        true => (STOP, strings::STOP_PLAYING, PlaybackAction::Pause),
+        false if state.at_end() => (PLAY, strings::REPLAY, PlaybackAction::Play),
+        false => (PLAY, strings::PLAY_STORY, PlaybackAction::Play),
+    };
+    html! {
+        <button type="button" class="plain play-button" onclick={on_click(to, Action::Playback(action))}>
+            { icon(path) }
+            { words }
+        </button>
+    }
+}
+
+/// The speed, and how much faster a wait runs just now.
+fn speed(StateProps { state, to }: &StateProps, nodes: &Nodes) -> Html {
+    let options = Vec::from(SPEEDS.map(|speed| (speed.to_string(), strings::speed(speed))));
+    let on_choice = to.0.filter_reform(|speed: String| {
+        Some(Action::Playback(PlaybackAction::Speed(speed.parse().ok()?)))
+    });
+    html! {
+        <div class="speed">
+            <span class="haste" title={strings::WAITS_RUN_FASTER} aria-hidden="true" ref={&nodes.haste} />
+            <Choice
+                label={strings::PLAY_SPEED}
+                unseen=true
+                {options}
+                value={state.playback.speed.to_string()}
+                on_choice={move |speed| _ = on_choice.emit(speed)}
+            />
+        </div>
+    }
+}
+
+/// The time line with its steps, the speed and *Undo*. The workbench has the last two itself.
+pub fn timeline(props: &StateProps, nodes: &Nodes, has_undo: bool) -> Html {
     let state = &props.state;
     let button = |name: &'static str, path: &'static str, forward: bool| {
         let limit = if forward { state.show.last() } else { None };
@@ -43,6 +80,19 @@ pub fn timeline(props: &StateProps, nodes: &Nodes) -> Html {
             { button(strings::ONE_EVENT_BACK, EVENT_BACK, false) }
             <Slider page={props} nodes={nodes.clone()} />
             { button(strings::ONE_EVENT_FORWARD, EVENT_FORWARD, true) }
+            if !state.workbench {
+                { speed(props, nodes) }
+            }
+            if has_undo && !state.workbench {
+                <button
+                    type="button"
+                    class="undo"
+                    aria-disabled={state.editing.past.is_empty().then_some("true")}
+                    onclick={on_click(&props.to, Action::Edit(EditAction::Undo))}
+                >
+                    { strings::UNDO }
+                </button>
+            }
         </div>
     }
 }
@@ -57,10 +107,10 @@ struct SliderProps {
 fn Slider(props: &SliderProps) -> Html {
     let (state, to) = (&props.page.state, &props.page.to);
     let (slider, preview) = (use_node_ref(), use_node_ref());
-    let end = state.show.timeline_end;
+    let end = state.timeline_end();
     let scale = TimeScale { end, width: props.nodes.viewport.to_picture(use_width(&slider)) };
-    let marks = use_memo(Shared(state.show.run.clone()), |run| {
-        (timeline_pauses(run), timeline_signs(run, end))
+    let marks = use_memo((Shared(state.show.run.clone()), end), |(run, end)| {
+        (timeline_pauses(run), timeline_signs(run, *end))
     });
     // A mark that the learner has not seen yet would give the outcome away.
     let (seen, furthest) = (state.playback.seen, state.stage.furthest_event.max(state.head.event));
@@ -108,7 +158,7 @@ fn Slider(props: &SliderProps) -> Html {
                 <span class="timeline-preview" ref={preview} />
             }
             <span class="timeline-head" ref={&props.nodes.thumb}>
-                // The player writes into the global clock. The keys keep that text out of the other.
+                // The animation writes into the global clock. The keys keep that text out of the other.
                 if is_global {
                     <b key="global" ref={&props.nodes.clock} />
                 } else {

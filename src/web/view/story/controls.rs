@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::view::stage::picture_button::picture_button;
 use crate::view::widgets::icon;
 
 const BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
@@ -36,7 +35,7 @@ pub fn story_controls(props: &StateProps) -> Html {
     let state = &props.state;
     let small = |class: &'static str, path, words: &'static str, action| {
         html! {
-            <button type="button" {class} title={words} onclick={on_click(&props.to, action)}>
+            <button type="button" {class} title={words} data-fullscreen={(class == "leave").then_some(class)} onclick={on_click(&props.to, action)}>
                 { icon(path) }
                 <span>{ words }</span>
             </button>
@@ -50,7 +49,6 @@ pub fn story_controls(props: &StateProps) -> Html {
         <div class="story-controls">
             if state.presenter.present {
                 { small("leave", LEAVE, strings::LEAVE, Action::Present(PresentAction::Leave)) }
-                { picture_button(props) }
             }
             if state.can_go_back() {
                 { small("back", BACK, strings::PART_BACK, Action::Story(StoryAction::Back)) }

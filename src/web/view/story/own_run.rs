@@ -2,14 +2,16 @@
 
 use lockscope_cluster::Remark;
 use lockscope_core::run::{Edit, Run};
+use lockscope_core::sim::Micros;
 use lockscope_lesson::live;
 use lockscope_narrate::{self as narrate, isolated};
-use lockscope_state::action::{EditAction, StoryAction};
+use lockscope_state::action::StoryAction;
 use lockscope_state::main_button::MainEffect;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::svg_nodes::node;
 use crate::view::dialogs::adversary::break_button;
 use crate::view::live_number::live_number;
 use crate::view::stage::verdict::tone_class;
@@ -24,8 +26,8 @@ pub fn own_run(props: &StateProps) -> Html {
     let is_from_race = state.lesson.race.is_some() && state.editing.past.is_empty();
     let is_told = variant.is_none() && !is_from_race;
     let remarks = is_told.then(|| state.remarks());
-    if let Some((now, earlier)) = remarks.as_deref().and_then(<[_]>::split_last) {
-        return told(props, now, earlier);
+    if let Some(remarks) = remarks.filter(|remarks| !remarks.is_empty()) {
+        return told(props, &remarks);
     }
     // A learner who comes from the race needs to see which design this is.
     let design = state.lesson.race.as_ref().and(state.lesson.variants.get(state.variant));
@@ -48,8 +50,18 @@ pub fn own_run(props: &StateProps) -> Html {
 }
 
 /// Tells the run as it plays: what has just happened, what follows from it, and what led to it.
-fn told(props: &StateProps, now: &Remark, earlier: &[Remark]) -> Html {
+fn told(props: &StateProps, remarks: &[Remark]) -> Html {
     let StateProps { state, to } = props;
+    let cluster = state.show.cluster();
+    let now = cluster.caption(state.head.moment());
+    let in_hues = |words: &str| Html::from_iter(cluster.with_hues(words).iter().map(node));
+    let earlier = match remarks.split_last() {
+        Some((last, earlier)) if now.title == last.title => earlier,
+        _ => remarks,
+    };
+    let time = |remark: &Remark| {
+        narrate::moment(Micros(state.show.time(remark.event).0 / 10_000 * 10_000))
+    };
     let link = |words: &'static str, action| {
         html! { <button type="button" class="link" onclick={on_click(to, action)}>{ words }</button> }
     };
@@ -58,8 +70,8 @@ fn told(props: &StateProps, now: &Remark, earlier: &[Remark]) -> Html {
     html! {
         <>
             <p class="own-title">{ strings::YOUR_OWN_RUN }</p>
-            <h1 class={tone_class(now.tone)}>{ isolated(now.title.trim_end_matches('.')) }</h1>
-            <p class="prose">{ isolated(&now.text) }</p>
+            <h1 class={tone_class(now.tone)}>{ in_hues(now.title.trim_end_matches('.')) }</h1>
+            <p class="prose">{ in_hues(&now.text) }</p>
             if let Some(hint) = state.hint_for_hand() {
                 <p class="prose own-hint">{ isolated(&hint) }</p>
             }
@@ -69,16 +81,13 @@ fn told(props: &StateProps, now: &Remark, earlier: &[Remark]) -> Html {
             if !earlier.is_empty() {
                 <ol class="own-remarks" aria-label={strings::EARLIER_REMARKS}>
                     for remark in earlier.iter().rev().take(LISTED + 1).rev() {
-                        <li>{ isolated(&remark.title) }</li>
+                        <li>{ time(remark) }{ ": " }{ in_hues(&remark.title) }</li>
                     }
                 </ol>
             }
             <p class="own-ways">
                 if state.can_go_back() && !leads_back {
                     { link(strings::RESUME_STORY, resume) }
-                }
-                if !state.editing.past.is_empty() {
-                    { link(strings::UNDO_CHANGE, Action::Edit(EditAction::Undo)) }
                 }
                 if state.at_end() {
                     { break_button(props) }
@@ -97,7 +106,7 @@ fn numbers(props: &StateProps) -> Html {
     html! { <ul class="own-numbers">{ for fields }</ul> }
 }
 
-fn changes(StateProps { state, to }: &StateProps) -> Html {
+fn changes(StateProps { state, .. }: &StateProps) -> Html {
     let run = &*state.show.run;
     let written = state.written[state.slide().variant].as_deref();
     let before = written.map_or(&[][..], |written| &written.compiled.edits);
@@ -110,17 +119,6 @@ fn changes(StateProps { state, to }: &StateProps) -> Html {
         <ul class="own-changes">
             { for added.rev().take(LISTED).map(|edit| line(true, run, edit)) }
             { for removed.take(LISTED).map(|edit| line(false, written.unwrap_or(run), edit)) }
-            if !state.editing.past.is_empty() {
-                <li>
-                    <button
-                        type="button"
-                        class="link"
-                        onclick={on_click(to, Action::Edit(EditAction::Undo))}
-                    >
-                        { strings::UNDO_CHANGE }
-                    </button>
-                </li>
-            }
         </ul>
     }
 }

@@ -9,24 +9,25 @@ use yew::prelude::*;
 use super::inspector;
 use super::log::Log;
 use super::program::Program;
-use crate::browser::animation::Player;
+use crate::browser::animation::Animation;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 
 #[derive(Properties, PartialEq)]
 pub struct SidePanelsProps {
-    /// The state to render while paused. During playback, the player supplies the state.
+    /// The state to render while paused. During playback, the animation supplies the state.
     pub at_rest: Option<Shared<State>>,
-    pub player: Shared<Player>,
+    pub animation: Shared<Animation>,
     pub to: Dispatcher,
 }
 
 #[component]
 pub fn SidePanels(props: &SidePanelsProps) -> Html {
-    let (again, player) = (use_force_update(), props.player.clone());
+    let (again, animation) = (use_force_update(), props.animation.clone());
     use_effect_with((), move |()| {
-        player.side.again.replace(Some(again));
+        animation.side.again.replace(Some(again));
     });
-    let state = props.at_rest.clone().unwrap_or_else(|| props.player.side.latest.borrow().clone());
+    let state =
+        props.at_rest.clone().unwrap_or_else(|| props.animation.side.latest.borrow().clone());
     let class = classes!("side", state.selection.asked.is_some().then_some("asking"));
     let beside = StateProps { state, to: props.to.clone() };
     html! {

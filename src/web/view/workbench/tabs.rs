@@ -18,7 +18,7 @@ use super::side_panels::SidePanels;
 use super::tasks::{by_hand, task_in_brief, task_links};
 use super::typed_edits::TypedEdits;
 use crate::browser;
-use crate::browser::animation::Player;
+use crate::browser::animation::Animation;
 use crate::browser::dispatch::{Shared, StateProps, on_click};
 use crate::browser::svg_nodes::node;
 use crate::view::dialogs::adversary::break_button;
@@ -41,7 +41,7 @@ const TABS: [(Tab, &str, &str); 4] = [
 #[derive(Properties, PartialEq)]
 pub struct WorkbenchProps {
     pub page: StateProps,
-    pub player: Shared<Player>,
+    pub animation: Shared<Animation>,
 }
 
 /// The workbench. It stays mounted while closed, so that a file import goes on.
@@ -221,7 +221,7 @@ fn history(StateProps { state, to }: &StateProps) -> Html {
 }
 
 /// The tools of the tab in front.
-fn contents(WorkbenchProps { page, player }: &WorkbenchProps) -> Html {
+fn contents(WorkbenchProps { page, animation }: &WorkbenchProps) -> Html {
     let StateProps { state, to } = page;
     // The keys keep one tab from reusing the elements of another.
     match state.tools.tab {
@@ -251,7 +251,7 @@ fn contents(WorkbenchProps { page, player }: &WorkbenchProps) -> Html {
         },
         Tab::Inspect => {
             let at_rest = (!state.playback.playing).then(|| state.clone());
-            html! { <SidePanels {at_rest} {player} {to} /> }
+            html! { <SidePanels {at_rest} {animation} {to} /> }
         }
         Tab::Runs => lesson_runs(page),
         Tab::More => html! {

@@ -1,0 +1,46 @@
+//! Says whose something is. A class `hue-N` gives the roles `hold` and `stale` the colour of client N.
+
+use lockscope_core::run::{NodeKind, Run, event};
+use lockscope_core::sim::ProcId;
+
+use crate::picture::{Lane, Mark, Picture, Shape, Style};
+
+/// One class for each of [`Palette::clients`](crate::palette::Palette::clients).
+pub(crate) const HUES: [&str; 5] = ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4"];
+/// More clients than this are a crowd, which stays neutral.
+pub const MOST_HUES: usize = HUES.len();
+
+/// Whether the clients are too many for a hue, a card and a lane each.
+pub fn is_crowd(run: &Run) -> bool {
+    // The clients are the first nodes.
+    run.names().nodes.get(MOST_HUES).is_some_and(|node| node.kind == NodeKind::Client)
+}
+
+/// The class of a node's hue. Empty for a server, and in a crowd.
+pub fn hue_class(run: &Run, node: ProcId) -> &'static str {
+    let has_hue = run.names().node(node).kind == NodeKind::Client && !is_crowd(run);
+    if has_hue { HUES[usize::from(node.0)] } else { "" }
+}
+
+pub(crate) fn lane_hue(lane: &Lane) -> &'static str {
+    let has_hue = lane.kind == NodeKind::Client && !lane.grouped;
+    HUES.get(usize::from(lane.node.0)).filter(|_| has_hue).unwrap_or(&"")
+}
+
+/// The class of the client that a mark is about. The dense diagram has none, because it needs its
+/// colours to tell true beliefs from stale ones.
+pub fn mark_hue(run: &Run, picture: &Picture, mark: &Mark) -> &'static str {
+    let record = &run.record;
+    let Some(event) =
+        record.events.get(mark.event.0 as usize).filter(|_| picture.style != Style::Full)
+    else {
+        return "";
+    };
+    let on_lane = || {
+        let (Shape::Valid { area } | Shape::Belief { area }) = mark.shape else { return None };
+        picture.lanes.iter().min_by_key(|lane| (lane.x - area.left).abs()).map(|lane| lane.node)
+    };
+    let on_wire = || event.message().map(|id| record.message(id)).map(|m| m.from.min(m.to));
+    let client = on_lane().or_else(on_wire).or_else(|| event::client(record, event));
+    hue_class(run, client.unwrap_or(event.node))
+}

@@ -1,0 +1,12 @@
+//! The words on the controls of the start page's stage. Its captions are in `src/playground/`.
+#![allow(missing_docs, reason = "the texts say it")]
+
+pub const PLAY_FREELY: &str = "Play freely";
+pub const START_AGAIN: &str = "Start again";
+pub const TRY_NEXT: &str = "New run:";
+pub const LOADING: &str = "This lock service is loading…";
+pub const NOT_LOADED: &str = "That lock service has not loaded.";
+pub const PRESS_AGAIN: &str = "Check the connection, and press its tab again.";
+pub const TTL: &str = "TTL";
+pub const TIMEOUT: &str = "Session timeout";
+pub const ENDS_AT_A_TICK: &str = "The server ends a session at its first tick after the timeout.";

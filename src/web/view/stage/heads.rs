@@ -1,0 +1,119 @@
+//! The heads of the sequence diagram's lanes, and the buttons on them.
+
+use std::ops::Range;
+
+use lockscope_cluster::Act;
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_diagram::{LaneStatus, Picture, heads};
+use lockscope_narrate::isolated;
+use lockscope_state::{State, strings};
+use yew::prelude::*;
+
+use crate::browser::dispatch::Shared;
+use crate::browser::svg_nodes::{node, placed};
+use crate::view::widgets::icon;
+
+const PAUSE: &str = "M7 5v10M13 5v10";
+const WAKE: &str = "M6.5 4.5v11l9-5.5z";
+const RESTART: &str = "M15.5 8.5a5.8 5.8 0 1 0-.5 4.5M16 4v4.5h-4.5";
+
+#[derive(Properties, PartialEq)]
+pub struct HeadsProps {
+    pub picture: Shared<Picture>,
+    /// The current time, or `None` before the first event.
+    pub at: Option<Micros>,
+    /// The events at the current time that have not happened yet.
+    pub pending: Range<u32>,
+    /// The selected lane of the dense diagram. Only there does each head open the form for faults.
+    pub selected: Option<ProcId>,
+    pub on_lane: Callback<ProcId>,
+}
+
+#[component]
+pub fn Heads(props: &HeadsProps) -> Html {
+    let picture = header_without(&props.picture, &props.pending);
+    let buttons = picture.lanes.iter().filter(|_| props.selected.is_some()).map(|lane| {
+        let node = lane.node;
+        let onclick = props.on_lane.reform(move |_: MouseEvent| node);
+        let name = strings::break_node(&lane.label);
+        let label = match props.at {
+            Some(at) => format!("{name}, {}", lane.status(at)),
+            None => name,
+        };
+        let selected = Some(node) == props.selected;
+        let label = if selected { format!("{label}, {}", strings::SELECTED) } else { label };
+        let class = classes!("lane", selected.then_some("selected"));
+        html! {
+            <button
+                type="button"
+                {class}
+                style={placed(lane.header, 0)}
+                {onclick}
+                aria-haspopup="dialog"
+                aria-label={label}
+            />
+        }
+    });
+    html! {
+        <>
+            <svg
+                aria-hidden="true"
+                viewBox={format!("0 0 {} {}", picture.width, picture.header_height)}
+            >
+                { for heads(&picture, props.at).iter().map(node) }
+            </svg>
+            { buttons.collect::<Html>() }
+        </>
+    }
+}
+
+/// A picture's header alone, without the statuses that these events set.
+fn header_without(picture: &Picture, events: &Range<u32>) -> Picture {
+    let (mut lanes, mut groups) = (picture.lanes.clone(), picture.groups.clone());
+    let stays = |status: &LaneStatus| !events.contains(&status.event.0);
+    lanes.iter_mut().for_each(|lane| lane.statuses.retain(stays));
+    groups.iter_mut().for_each(|group| group.statuses.retain(stays));
+    let (marks, shared, knots, durations) = Default::default();
+    Picture { lanes, groups, marks, shared, knots, durations, ..*picture }
+}
+
+/// A button on each client's head, which does what the button on its card does. Beside the cluster,
+/// the keyboard reaches only the card's.
+pub fn client_buttons(
+    state: &State,
+    invited: Option<ProcId>,
+    is_beside: bool,
+    on_act: &Callback<Act>,
+) -> Html {
+    let (cluster, lanes) = (state.show.cluster(), state.show.picture.lanes.iter());
+    let buttons =
+        lanes.filter(|lane| lane.kind == NodeKind::Client && !lane.grouped).filter_map(|lane| {
+            let (act, verb) = cluster.main_press(state.head.moment(), lane.node)?;
+            let path = match act {
+                Act::Pause(_) => PAUSE,
+                Act::Wake(_) => WAKE,
+                _ => RESTART,
+            };
+            let name =
+                isolated(&format!("{verb} {}", state.show.run.names().node(lane.node).label));
+            let stands_out =
+                !matches!(act, Act::Pause(_)) || invited == Some(lane.node) && !is_beside;
+            Some(html! {
+                <button
+                    type="button"
+                    key={lane.node.0}
+                    class={classes!("head-button", stands_out.then_some("stands-out"))}
+                    style={placed(lane.header, 0)}
+                    data-node={lane.node.0.to_string()}
+                    tabindex={is_beside.then_some("-1")}
+                    title={name.clone()}
+                    aria-label={name}
+                    onclick={on_act.reform(move |_| act)}
+                >
+                    { icon(path) }
+                </button>
+            })
+        });
+    buttons.collect()
+}

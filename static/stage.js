@@ -1,0 +1,46 @@
+// Shows the stage alone: in a frame of a course page, or on the whole screen.
+//
+// `style/stage_alone.css` has the look. A page marks its stage with `data-stage`.
+
+const { classList } = document.documentElement;
+
+/** A frame around a link to the start page's stage has no use for the rest of that page. */
+const isEmbedded = () => new URLSearchParams(location.search).get("stage") === "1"
+  || (window !== window.top && location.hash.startsWith("#/play"));
+
+/** @param {boolean} isOn */
+function present(isOn) {
+  if (classList.contains("presenting") === isOn) return;
+  classList.toggle("presenting", isOn);
+  classList.toggle("stage-alone", isOn || isEmbedded());
+  // The pressed button is hidden now.
+  const next = document.querySelector(`[data-present="${isOn ? "leave" : "enter"}"]`);
+  if (next instanceof HTMLElement) next.focus({ preventScroll: true });
+}
+
+/**
+ * An iPhone has no full screen for pages, and a frame may lack the permission. The stage then fills the window.
+ * @param {boolean} isOn
+ */
+function fillScreen(isOn) {
+  const change = isOn ? document.documentElement.requestFullscreen?.() : document.fullscreenElement && document.exitFullscreen();
+  change?.catch(() => {});
+}
+
+/** Lets a button with `data-present` present the stage. One with `data-fullscreen` only fills the screen. */
+export function followStageButtons() {
+  classList.toggle("stage-alone", isEmbedded());
+  addEventListener("click", ({ target }) => {
+    const button = target instanceof Element ? target.closest("[data-present], [data-fullscreen]") : null;
+    if (!(button instanceof HTMLElement)) return;
+    const isOn = (button.dataset.present ?? button.dataset.fullscreen) === "enter";
+    if (button.dataset.present) present(isOn);
+    fillScreen(isOn);
+  }, true);
+  addEventListener("fullscreenchange", () => document.fullscreenElement || present(false));
+  addEventListener("keydown", (event) => {
+    if (event.key !== "Escape" || event.defaultPrevented || !classList.contains("presenting") || document.querySelector(":popover-open")) return;
+    present(false);
+    fillScreen(false);
+  });
+}

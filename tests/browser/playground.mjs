@@ -1,0 +1,24 @@
+// Finds and presses the parts of the start page's playground.
+
+import { openToday } from "./story.mjs";
+
+export const WINDOW = { viewport: { width: 1280, height: 720 } };
+
+export const playground = (tab) => tab.locator("#playground");
+export const button = (tab, name) => playground(tab).getByRole("button", { name, exact: true });
+export const fix = (tab) => tab.getByRole("switch", { name: "Reject stale writes" });
+export const says = (tab, words) => playground(tab).locator("[aria-live] p:visible", { hasText: words }).waitFor({ timeout: 60_000 });
+export const live = (tab) => tab.locator("#playground:not(:has([data-still])) > .play").waitFor();
+
+export async function openLive(open, options, address = "") {
+  const tab = await openToday(open, address, options);
+  await live(tab);
+  return tab;
+}
+
+export async function loseMoney(tab) {
+  await button(tab, "Pause A").click();
+  await says(tab, "Now wake A");
+  await button(tab, "Wake A").click();
+  await says(tab, /\$20/);
+}

@@ -1,0 +1,61 @@
+// What makes a stage hard to read. Each function runs in the page.
+
+/** Runs in the page. Names each flaw of the cluster on screen. */
+export function flaws() {
+  const all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+  const box = (element) => element.getBoundingClientRect();
+  const name = (element) => `${element.className} “${element.textContent.slice(0, 30)}”`;
+  const within = (inner, outer) => inner.left >= outer.left - 1 && inner.right <= outer.right + 1
+    && inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
+  const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 2
+    && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 3;
+  const [stage] = all(".cluster-scroll");
+  // On a phone, the summary takes the cluster's place.
+  if (!stage && innerWidth < 512 && document.querySelector(".story-end")) return [];
+  if (!stage) return document.querySelector(".sweep") ? [] : ["there is no cluster"];
+  const found = all(".node, .flight, .majority-rule, .node-faults, .node-clock, .harm, .deed").filter((part) => !within(box(part), box(stage)))
+    .map((part) => `${name(part)} leaves the stage`);
+  // A long step or record name may end in an ellipsis.
+  const texts = all(".cluster span:not(.aloud, .watched, .entry-name *, .client-steps *, :has(*))")
+    .filter((text) => text.textContent.trim() && getComputedStyle(text).clipPath === "none");
+  for (const text of texts) {
+    const frame = text.closest(".key, .entry, .belief, .hand, .rows, .node");
+    const isOutside = frame && !text.closest(".node-faults, .node-clock, .harm, .watch") && !within(box(text), box(frame));
+    if (isOutside || text.scrollWidth > text.clientWidth + 1 && text.clientWidth > 0) found.push(`${name(text)} is cut off`);
+  }
+  for (const parts of [texts, all(".node")]) {
+    parts.forEach((one, index) => {
+      const other = parts.slice(index + 1).find((later) => meet(box(one), box(later)));
+      if (other) found.push(`${name(one)} overlaps ${name(other)}`);
+    });
+  }
+  return found;
+}
+
+/** Names each label of the stage whose letters have fewer pixels than this. */
+export function smallLabels(least) {
+  const walker = document.createTreeWalker(document.querySelector("[data-stage]"), NodeFilter.SHOW_TEXT);
+  const found = new Set();
+  while (walker.nextNode()) {
+    const { data, parentElement: element } = walker.currentNode;
+    if (!data.trim() || !element.checkVisibility({ visibilityProperty: true }) || element.closest(".aloud, .unseen, [hidden]")) continue;
+    const size = parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.().a ?? 1);
+    if (size < least - 0.05) found.add(`“${data}” has ${size.toFixed(1)} px`);
+  }
+  return [...found];
+}
+
+/** Names each control or caption of the playground that leaves its box, or covers another one. */
+export function crowdedControls() {
+  const parts = [...document.querySelectorAll(".play-tabs, .play-setup > *, .play-switch, .play-caption, .play-next, .play-tools :is(button, select), .timeline-label")]
+    .filter((part) => part.checkVisibility());
+  const [box, frame] = [(part) => part.getBoundingClientRect(), document.querySelector(".play").getBoundingClientRect()];
+  const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1
+    && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
+  const words = document.querySelector(".play-words > div");
+  return parts.flatMap((part, index) => {
+    const other = parts.slice(index + 1).find((later) => meet(box(part), box(later)));
+    if (other) return [`“${part.textContent}” overlaps “${other.textContent}”`];
+    return box(part).right > frame.right || box(part).left < frame.left || box(part).bottom > frame.bottom ? [`“${part.textContent}” leaves the stage`] : [];
+  }).concat(words.scrollHeight > words.clientHeight + 1 ? [`“${words.textContent}” is cut off`] : []);
+}

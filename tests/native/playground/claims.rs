@@ -1,0 +1,519 @@
+//! Holds each sentence of a caption against the world and the events so far.
+//!
+//! It uses neither the cluster's scene nor the judge's intervals. A sentence that it does not know
+//! fails the test, so a new sentence needs its check here.
+
+use lockscope::judge::{Ask, Operation, Rejection, Testimony, TruthEnd, Write};
+use lockscope::run::{NodeKind, Run};
+use lockscope::sim::{Event, Micros, ProcId, What, World};
+use lockscope::systems::{Fact, Locks};
+use lockscope_cluster::{Moment, short_name};
+
+type Past<'r> = &'r [Event<Testimony>];
+/// Its place among the accepted writes, its client and its sum.
+type Deposit = (usize, ProcId, i64);
+/// A sentence with `{}` for its names and numbers, and whether it is true with these.
+type Claim = (&'static str, fn(&Reality, &[&str]) -> bool);
+
+/// One moment of a run.
+pub struct Reality<'r> {
+    pub run: &'r Run,
+    pub past: Past<'r>,
+    pub now: Micros,
+    pub world: World<Locks>,
+    /// Time stands still on the stage.
+    pub is_stopped: bool,
+    pub is_checking: bool,
+}
+
+/// Questions and advice that claim nothing.
+const NO_CLAIM: [&str; 8] = [
+    "Rewind it, or start again",
+    "Drag the pause’s length in the sequence diagram",
+    "How short can it be?",
+    "Crash two servers",
+    "Now press “Play”",
+    "Does the lock still work?",
+    "Crash and restart (↻) three servers",
+    "Time waits for you to deliver the message",
+];
+
+const ON_LOCKS: &[Claim] = &[
+    ("Nobody has the {}", |r, _| grants_at(r.past, r.now).is_empty()),
+    ("{} has the {}", |r, w| holders(r.past) == [r.node(w[0])] && believes(r.past, r.node(w[0]))),
+    ("The {} is in {}’s name", |r, w| holders(r.past) == [r.node(w[1])]),
+    ("{} clients think that they have the {}", |r, w| {
+        let count = r.clients().filter(|client| believes(r.past, *client)).count();
+        w[0] == ["", "", "Two", "Three", "Four", "Five"][count]
+    }),
+    ("{} has lost it, and does not know", |r, w| is_stale(r.past, r.node(w[0]))),
+    ("{} still thinks that it has the {}", |r, w| is_stale(r.past, r.node(w[0]))),
+    ("{} waits", |r, w| r.all(w[0], Reality::waits)),
+    ("{} wait", |r, w| r.all(w[0], Reality::waits)),
+    ("{} got the {}, although {} had not been paused", |r, w| {
+        let got = r.last_of(r.node(w[0]), |e| matches!(e.note(), Some(Testimony::Believe(..))));
+        let (then, other) = (&r.past[..got], r.node(w[2]));
+        let own = then.iter().rev().filter(|event| event.node == other);
+        let mut since = own.take_while(|e| !matches!(e.note(), Some(Testimony::Believe(..))));
+        is_stale(then, other) && !since.any(|event| matches!(event.what, What::Halt(..)))
+    }),
+    ("{}’s keys fell below a quorum", |r, w| r.lost_lock(w[0]).is_some()),
+    ("{}’s {} expired", |r, w| matches!(r.lost_lock(w[0]), Some((_, TruthEnd::Expired(_))))),
+    ("{} lost the {}", |r, w| r.lost_lock(w[0]).is_some()),
+    ("{} was paused, so it did not notice", |r, w| {
+        r.lost_lock(w[0]).is_some_and(|(at, _)| is_paused(&r.past[..at], r.node(w[0])))
+    }),
+    ("{}’s library reported the {} as lost", |r, w| {
+        r.past.iter().any(|event| event.node == r.node(w[0]) && is_loss(event))
+    }),
+    ("Its program did not listen to that", |r, _| {
+        let (at, node) = r.latest(is_loss);
+        let own = r.run.record.events[at..].iter().filter(|event| event.node == node);
+        let mut attempt = own.take_while(|e| !matches!(e.note(), Some(Testimony::Ask { .. })));
+        attempt.any(|event| matches!(event.note(), Some(Testimony::Write(..))))
+    }),
+    ("{}’s watch moved from {} to {}", |r, w| {
+        let watched = r.past.iter().filter_map(|event| match event.note()? {
+            Testimony::Watched { watcher, of, .. } if *watcher == r.node(w[0]) => *of,
+            _ => None,
+        });
+        let mut watched = Vec::from_iter(watched);
+        watched.dedup();
+        watched.ends_with(&[r.node(w[1]), r.node(w[2])])
+    }),
+    ("{}’s entry was gone, but it was not {}’s turn yet", |r, w| {
+        let is_watch = |e: &Event<_>| matches!(e.note(), Some(Testimony::Watched { watcher, of: Some(_), .. }) if *watcher == r.node(w[1]));
+        let moved = r.past.iter().rposition(is_watch).unwrap();
+        !holders(&r.past[..moved]).contains(&r.node(w[1]))
+    }),
+];
+
+const ON_FAULTS: &[Claim] = &[
+    ("{} is paused", |r, w| r.all(w[0], Reality::is_paused)),
+    ("{} are paused", |r, w| r.all(w[0], Reality::is_paused)),
+    ("All lock servers are down", |r, _| r.servers_up() == 0),
+    ("{} is down", |r, w| r.all(w[0], |r, node| r.world.is_down(node))),
+    ("{} are down", |r, w| r.all(w[0], |r, node| r.world.is_down(node))),
+    ("{} has crashed", |r, w| r.world.is_down(r.node(w[0]))),
+    ("It sends nothing, not even a release", |r, _| r.world.is_down(r.latest(is_crash).1)),
+    ("{} of {} servers {} up, which is {} quorum", |r, w| {
+        let (up, all) = (r.servers_up(), r.run.names().of_kind(NodeKind::Service).count());
+        [w[0], w[1], w[3]]
+            == [&*up.to_string(), &all.to_string(), ["no", "still a"][usize::from(2 * up > all)]]
+    }),
+    ("It has sent its read, but not its write", |r, _| r.progress_at_pause() == "read"),
+    ("It has already sent its write", |r, _| r.progress_at_pause() == "write"),
+    ("It has read nothing yet", |r, _| r.progress_at_pause().is_empty()),
+    ("{} woke up", |r, w| r.latest(is_resume).1 == r.node(w[0]) && !r.is_paused(r.node(w[0]))),
+    ("It had sent its write before the pause", |r, _| {
+        let (at, node) = r.latest(is_resume);
+        progress(&r.past[..at], node) == "write"
+    }),
+    ("It had not begun to use the {}", |r, _| {
+        let (at, node) = r.latest(is_resume);
+        !believes(&r.past[..at], node)
+    }),
+    ("It had lost the {} by then", |r, _| {
+        let (at, node) = r.latest(is_resume);
+        is_stale(&r.past[..at], node)
+    }),
+    ("Its {} had outlasted the pause", |r, _| {
+        let (at, node) = r.latest(is_resume);
+        holders(&r.past[..at]).contains(&node)
+    }),
+    ("{} restarted", |r, w| r.latest(is_restart).1 == r.node(w[0])),
+    ("It had forgotten {}’s {}", |r, w| {
+        let (at, server) = r.latest(is_restart);
+        let crash = r.past[..at].iter().rposition(|e| e.node == server && is_crash(e)).unwrap();
+        let keeps = |event: usize| {
+            let facts = r.run.world_at(lockscope::sim::EventId(event as u32)).facts(server);
+            facts
+                .iter()
+                .any(|f| matches!(f, Fact::Holder { client, .. } if *client == r.node(w[0])))
+        };
+        keeps(crash - 1) && !keeps(at)
+    }),
+    ("The link between {} and {} is {}", |r, w| r.links_are(w[0], w[1], w[2])),
+    ("The links from {} to {} are {}", |r, w| r.links_are(w[0], w[1], w[2])),
+    ("One link is cut", |r, _| r.cut_wires() == 1),
+    ("{} links are cut", |r, w| w[0].parse() == Ok(r.cut_wires())),
+    ("One message from {} to {} was {}", |r, w| {
+        let mut edits = r.run.compiled.edits.iter().zip(&r.run.edit_events);
+        edits.any(|(edit, event)| {
+            let sent = event.and_then(|event| r.past.get(event.0 as usize)?.message());
+            let ends = sent.map(|id| r.run.record.message(id)).map(|own| (own.from, own.to));
+            let word = if w[2] == "lost" { "drop" } else { "delay" };
+            edit.fault.word == word && ends == Some((r.node(w[0]), r.node(w[1])))
+        })
+    }),
+    ("At {}: {}", |r, w| {
+        let jump = r.past.iter().rfind(|event| matches!(event.what, What::Fault(..))).unwrap();
+        w[0] == lockscope_narrate::moment(jump.at) && w[1].contains("clock")
+    }),
+];
+
+const ON_DATA: &[Claim] = &[
+    ("{} wrote {} over {}’s {}, and the storage accepted it", |r, w| {
+        let mut writes = r.writes().rev().skip_while(|(op, _)| op.section.client != r.node(w[0]));
+        let value =
+            |sum: &str| sum.split_whitespace().filter_map(|part| part.parse::<i64>().ok()).sum();
+        let is_pair =
+            |((new_op, new), (old_op, old)): ((&Operation, &Write), (&Operation, &Write))| {
+                (new_op.section.client, new.value) == (r.node(w[0]), value(w[1]))
+                    && (old_op.section.client, Ok(old.value)) == (r.node(w[2]), w[3].parse())
+            };
+        writes.clone().zip(writes.by_ref().skip(1)).any(is_pair)
+    }),
+    ("{}’s ${} is gone", |r, w| r.has_lost(w[1], Some(w[0]))),
+    ("${} is gone", |r, w| r.has_lost(w[0], None)),
+    ("{}’s write is gone", |r, w| r.writes().any(|(op, _)| op.section.client == r.node(w[0]))),
+    ("{}’s program did not check for a lost {}", |r, w| {
+        r.past.iter().any(|event| event.node == r.node(w[0]) && is_loss(event))
+    }),
+    ("{} tried again and wrote {}", |r, w| {
+        r.rejection_of(w[0]).is_some() && r.wrote(w[0], w[1]).is_some()
+    }),
+    ("{}’s stale write of {} was accepted", |r, w| {
+        r.wrote(w[0], w[1]).is_some_and(|at| r.is_late(at))
+    }),
+    ("{} wrote {}", |r, w| r.wrote(w[0], w[1]).is_some()),
+    ("This time no write was lost", |r, _| r.has_harmless_write()),
+    ("It erased nothing", |r, _| r.has_harmless_write()),
+    ("{} had asked for the value before that", |r, w| {
+        r.past
+            .iter()
+            .any(|e| e.node == r.node(w[0]) && matches!(e.note(), Some(Testimony::Read(_))))
+    }),
+    ("{}’s stale {} is rejected", |r, w| {
+        r.rejection_of(w[0])
+            .is_some_and(|(at, _, is_write, _)| is_write == (w[1] == "write") && r.is_late(at))
+    }),
+    ("{}’s {} is rejected", |r, w| {
+        r.rejection_of(w[0]).is_some_and(|(_, _, is_write, _)| is_write == (w[1] == "write"))
+    }),
+    ("{} sent {} {}, but the storage had already seen {}", |r, w| {
+        r.rejection_of(w[0]).is_some_and(|(_, op, _, why)| {
+            let (Some(own), Rejection::Lower(seen)) = (op.token, why) else { return false };
+            let figures = [own, seen].map(|token| lockscope_narrate::figure(r.run.names(), token));
+            own < seen && figures == [w[2], w[3]]
+        })
+    }),
+    ("The balance had changed since {} read it", |r, w| {
+        r.rejection_of(w[0]).is_some_and(|own| own.2)
+    }),
+    ("Nothing was erased", |r, _| r.is_checking),
+];
+
+const ON_WHAT_IS_NEXT: &[Claim] = &[
+    ("Now pause {}", |r, w| r.is_stopped && !r.is_paused(r.node(w[0]))),
+    ("{} has read the balance, and has not written yet", |r, w| {
+        progress(r.past, r.node(w[0])) == "read"
+    }),
+    ("Pause {} before it writes", |r, w| {
+        progress(r.past, r.node(w[0])) == "read" && !r.is_paused(r.node(w[0]))
+    }),
+    ("Now wake {}", |r, w| r.is_stopped && r.is_paused(r.node(w[0]))),
+    ("Time waits for you to wake {}", |r, w| r.is_stopped && r.is_paused(r.node(w[0]))),
+    ("Time stands until you press “Play”", |r, _| r.is_stopped && !r.future().is_empty()),
+    ("This is the same run again, with the switch {}", |r, w| r.is_checking == (w[0] == "on")),
+    ("Time waits for you", |r, _| r.is_stopped),
+    ("Now switch on “Reject stale writes”", |r, _| !r.is_checking),
+    ("Crash {}, and see where the watch goes", |r, w| {
+        w[0] == "a waiter" || !r.world.is_down(r.node(w[0]))
+    }),
+    ("No further deposit arrives unless you change something", |r, _| {
+        !r.future().iter().any(|event| matches!(event.note(), Some(Testimony::Accept(..))))
+    }),
+    ("Nothing more happens unless you change something", |r, _| r.future().is_empty()),
+    ("The run ends at 120 s", |r, _| {
+        r.future().is_empty() && r.run.compiled.plan.until == Micros::from_secs(120)
+    }),
+    ("The servers allow only a timeout of {}", |r, w| {
+        let mut facts =
+            r.run.names().of_kind(NodeKind::Service).flat_map(|node| r.world.facts(node));
+        facts.any(
+            |f| matches!(f, Fact::Session { span, .. } if lockscope_narrate::span(span) == w[0]),
+        )
+    }),
+];
+
+impl<'r> Reality<'r> {
+    pub fn at(run: &'r Run, moment: Moment) -> Reality<'r> {
+        let past = &run.record.events[..moment.event.map_or(0, |event| event as usize + 1)];
+        let world = crate::support::world_at(run, moment.at);
+        Reality { run, past, now: moment.at, world, is_stopped: false, is_checking: false }
+    }
+
+    /// The pattern that a sentence has, and whether the sentence is true. `None` if it is unknown.
+    pub fn judge(&self, sentence: &str) -> Option<(&'static str, bool)> {
+        if let Some(known) = NO_CLAIM.iter().find(|known| **known == sentence) {
+            return Some((known, true));
+        }
+        let claims = [ON_WHAT_IS_NEXT, ON_DATA, ON_FAULTS, ON_LOCKS].into_iter().flatten();
+        let fitting = claims.filter_map(|claim| Some((claim, filled(claim.0, sentence)?)));
+        // `{} is paused` also fits a longer sentence, so the pattern with the most words wins.
+        let ((pattern, holds), words) = fitting.max_by_key(|(claim, _)| claim.0.len())?;
+        Some((pattern, holds(self, &words)))
+    }
+
+    fn future(&self) -> Past<'r> {
+        &self.run.record.events[self.past.len()..]
+    }
+
+    fn clients(&self) -> impl Iterator<Item = ProcId> {
+        self.run.names().of_kind(NodeKind::Client)
+    }
+
+    /// The nodes of `A`, `the storage`, `ZooKeeper` or `A, B and Redis 1`.
+    fn nodes(&self, list: &str) -> Vec<ProcId> {
+        let all = || (0..self.run.names().nodes.len() as u16).map(ProcId);
+        let named = |name: &str| {
+            let name = name.to_lowercase();
+            let name = name.trim_start_matches("the ");
+            let own = Vec::from_iter(all().filter(|node| {
+                let own = short_name(self.run, *node).to_lowercase();
+                own == name || own.starts_with(&format!("{name} "))
+            }));
+            assert!(!own.is_empty(), "nobody is called {name}");
+            own
+        };
+        list.replace(" and ", ", ").split(", ").flat_map(named).collect()
+    }
+
+    fn node(&self, name: &str) -> ProcId {
+        self.nodes(name)[0]
+    }
+
+    /// Whether each of the listed nodes is so. A long list is only a count.
+    fn all(&self, list: &str, is: impl Fn(&Self, ProcId) -> bool) -> bool {
+        let all = (0..self.run.names().nodes.len() as u16).map(ProcId);
+        match list.strip_suffix(" nodes") {
+            // The caption's first sentence may have named one more.
+            Some(count) => {
+                let real = all.filter(|node| is(self, *node)).count();
+                count.parse().is_ok_and(|count: usize| count == real || count + 1 == real)
+            }
+            None => self.nodes(list).into_iter().all(|node| is(self, node)),
+        }
+    }
+
+    fn is_paused(&self, node: ProcId) -> bool {
+        self.world.halt(node).is_some() && !self.world.is_down(node)
+    }
+
+    fn waits(&self, node: ProcId) -> bool {
+        let program = &self.run.names().programs[usize::from(node.0)][0];
+        let line = self.world.source_line(node, 0).map(|(_, line)| program[line].trim());
+        let runs = !self.is_paused(node) && !self.world.is_down(node);
+        let holds = grants_at(self.past, self.now).iter().any(|grant| grant.1 == node);
+        runs && !holds && line == Some("acquire")
+    }
+
+    fn servers_up(&self) -> usize {
+        let servers = self.run.names().of_kind(NodeKind::Service);
+        servers.filter(|server| !self.world.is_down(*server)).count()
+    }
+
+    fn links_are(&self, one: &str, others: &str, state: &str) -> bool {
+        let is = |r: &Self, other| {
+            let ends = r.nodes(one).into_iter().filter(|end| *end != other);
+            ends.clone().count() > 0
+                && ends.into_iter().all(|end| r.world.is_cut(end, other) == (state == "cut"))
+        };
+        self.all(others, is)
+    }
+
+    /// The cut wires of the picture. Each has a client at one end, and ZooKeeper is one place.
+    fn cut_wires(&self) -> usize {
+        let names = self.run.names();
+        let mut places = Vec::from_iter(names.of_kind(NodeKind::Service).map(|node| vec![node]));
+        if !names.deployment.is_independent() {
+            places = vec![places.concat()];
+        }
+        places.push(self.nodes("storage"));
+        let is_cut =
+            |client, place: &Vec<ProcId>| place.iter().all(|n| self.world.is_cut(client, *n));
+        self.clients().map(|client| places.iter().filter(|p| is_cut(client, p)).count()).sum()
+    }
+
+    /// The index and the node of the latest such event.
+    fn latest(&self, is: fn(&Event<Testimony>) -> bool) -> (usize, ProcId) {
+        let index = self.past.iter().rposition(is).expect("it has happened");
+        (index, self.past[index].node)
+    }
+
+    fn last_of(&self, node: ProcId, is: fn(&Event<Testimony>) -> bool) -> usize {
+        self.past
+            .iter()
+            .rposition(|event| event.node == node && is(event))
+            .expect("it has happened")
+    }
+
+    fn progress_at_pause(&self) -> &'static str {
+        progress(self.past, self.latest(|event| matches!(event.what, What::Halt(..))).1)
+    }
+
+    /// When and why a client last lost a lock that it had not released.
+    fn lost_lock(&self, name: &str) -> Option<(usize, TruthEnd)> {
+        self.past.iter().enumerate().rev().find_map(|(at, event)| match event.note()? {
+            Testimony::Free(grant, why) if !why.is_routine() => {
+                let grantee = self.run.record.event(grant.0).note()?.client()?;
+                (grantee == self.node(name)).then_some((at, *why))
+            }
+            _ => None,
+        })
+    }
+
+    fn writes(&self) -> impl DoubleEndedIterator<Item = (&'r Operation, &'r Write)> + Clone {
+        self.past.iter().filter_map(|event| match event.note()? {
+            Testimony::Accept(op, write, ..) => Some((op, write)),
+            _ => None,
+        })
+    }
+
+    fn wrote(&self, name: &str, value: &str) -> Option<usize> {
+        self.past.iter().rposition(|event| {
+            matches!(event.note(), Some(Testimony::Accept(op, write, ..))
+                if op.section.client == self.node(name) && Ok(write.value) == value.parse())
+        })
+    }
+
+    /// For each accepted write, the deposits that the balance had before it and lacks after it.
+    fn losses(&self) -> Vec<Vec<Deposit>> {
+        let (mut balance, mut reads, mut losses) = (Vec::<Deposit>::new(), Vec::new(), Vec::new());
+        for note in self.past.iter().filter_map(Event::note) {
+            match note {
+                Testimony::Serve(op, _, value) => reads.push((op.section, *value, balance.clone())),
+                Testimony::Accept(op, write, ..) => {
+                    let (_, read, had) = reads.iter().rfind(|own| own.0 == op.section).unwrap();
+                    let own = (losses.len(), op.section.client, write.value - read);
+                    let before = std::mem::replace(&mut balance, [&had[..], &[own]].concat());
+                    losses.push(Vec::from_iter(before.into_iter().filter(|d| !had.contains(d))));
+                }
+                _ => {}
+            }
+        }
+        losses
+    }
+
+    /// Whether the last harmful write has erased this sum, and only of this client if one is named.
+    fn has_lost(&self, sum: &str, victim: Option<&str>) -> bool {
+        let lost = self.losses().into_iter().rfind(|lost| !lost.is_empty()).unwrap_or_default();
+        sum.parse() == Ok(lost.iter().map(|deposit| deposit.2).sum::<i64>())
+            && victim.is_none_or(|name| lost.iter().all(|deposit| deposit.1 == self.node(name)))
+    }
+
+    fn has_harmless_write(&self) -> bool {
+        self.losses().last().is_some_and(Vec::is_empty)
+    }
+
+    /// Whether the operation that the storage decides at this event comes from a grant that has ended.
+    fn is_late(&self, at: usize) -> bool {
+        let own = self.past[at].note().and_then(Testimony::operation).and_then(|op| op.grant);
+        own.is_some_and(|own| {
+            grants(&self.past[..at]).iter().all(|open| open.0 != own.0.0 as usize)
+        })
+    }
+
+    fn rejection_of(&self, name: &str) -> Option<(usize, &'r Operation, bool, Rejection)> {
+        self.past.iter().enumerate().rev().find_map(|(at, event)| match event.note()? {
+            Testimony::Reject(op, write, why) if op.section.client == self.node(name) => {
+                Some((at, op, write.is_some(), *why))
+            }
+            _ => None,
+        })
+    }
+}
+
+/// The words in the places of a pattern's `{}`, if the sentence has that pattern.
+fn filled<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>> {
+    let Some((head, rest)) = pattern.split_once("{}") else {
+        return (pattern == sentence).then(Vec::new);
+    };
+    let sentence = sentence.strip_prefix(head)?;
+    let mut ends = (1..=sentence.len()).filter(|end| sentence.is_char_boundary(*end));
+    ends.find_map(|end| Some([vec![&sentence[..end]], filled(rest, &sentence[end..])?].concat()))
+}
+
+fn is_crash(event: &Event<Testimony>) -> bool {
+    matches!(event.what, What::Crash(_))
+}
+
+fn is_loss(event: &Event<Testimony>) -> bool {
+    matches!(event.note(), Some(Testimony::Doubt(_, why)) if why.is_loss())
+}
+
+fn is_restart(event: &Event<Testimony>) -> bool {
+    matches!(event.what, What::Restart)
+}
+
+fn is_resume(event: &Event<Testimony>) -> bool {
+    matches!(event.what, What::Resume)
+}
+
+/// The grants that have not ended, each as its event and its client. A server that is down tells
+/// of no expiry, but its lease runs out all the same.
+fn grants_at(past: Past, now: Micros) -> Vec<(usize, ProcId)> {
+    let mut open = Vec::new();
+    for (index, event) in past.iter().enumerate() {
+        match event.note() {
+            Some(Testimony::Grant { client, .. }) => open.push((index, *client)),
+            Some(Testimony::Free(grant, _)) => open.retain(|own| own.0 != grant.0.0 as usize),
+            _ => {}
+        }
+    }
+    open.retain(|(index, _)| {
+        let Some(Testimony::Grant { expires: Some(end), .. }) = past[*index].note() else {
+            return true;
+        };
+        let has_crashed = past[*index..].iter().any(|e| e.node == past[*index].node && is_crash(e));
+        !has_crashed || now < *end
+    });
+    open
+}
+
+fn grants(past: Past) -> Vec<(usize, ProcId)> {
+    grants_at(past, past.last().map_or(Micros::ZERO, |last| last.at))
+}
+
+pub fn holders(past: Past) -> Vec<ProcId> {
+    grants(past).into_iter().map(|(_, client)| client).collect()
+}
+
+/// The event of the grant that a client thinks it has.
+fn belief(past: Past, client: ProcId) -> Option<usize> {
+    let mut own = past.iter().rev().filter(|event| event.node == client);
+    own.find_map(|event| match event.note() {
+        Some(Testimony::Believe(_, grant, _)) => Some(Some(grant.0.0 as usize)),
+        Some(Testimony::Doubt(_, why)) if *why != lockscope::judge::BeliefEnd::Ignored => {
+            Some(None)
+        }
+        _ => is_crash(event).then_some(None),
+    })?
+}
+
+fn believes(past: Past, client: ProcId) -> bool {
+    belief(past, client).is_some()
+}
+
+pub fn is_stale(past: Past, client: ProcId) -> bool {
+    belief(past, client).is_some_and(|own| grants(past).iter().all(|grant| grant.0 != own))
+}
+
+fn is_paused(past: Past, node: ProcId) -> bool {
+    let mut own = past.iter().rev().filter(|event| event.node == node);
+    let last = own.find(|e| is_crash(e) || is_resume(e) || matches!(e.what, What::Halt(..)));
+    last.is_some_and(|event| matches!(event.what, What::Halt(..)))
+}
+
+/// The last thing that a client has sent to the storage since it asked for the lock.
+fn progress(past: Past, client: ProcId) -> &'static str {
+    let mut own = past.iter().rev().filter(|event| event.node == client);
+    let last = own.find_map(|event| match event.note() {
+        Some(Testimony::Read(_)) => Some("read"),
+        Some(Testimony::Write(..)) => Some("write"),
+        Some(Testimony::Ask { ask: Ask::Acquire, .. }) => Some(""),
+        _ => is_crash(event).then_some(""),
+    });
+    last.unwrap_or_default()
+}

@@ -1,0 +1,146 @@
+//! Plays the start page's playground as the browser does, frame by frame.
+
+use std::rc::Rc;
+
+use lockscope::judge::Testimony;
+use lockscope::lesson::{self, Lesson};
+use lockscope::run::Run;
+use lockscope::sim::{Micros, ProcId};
+use lockscope_cluster::Act;
+use lockscope_playground::{Play, Press, words};
+use lockscope_state::Action;
+use lockscope_state::action::PlaybackAction;
+use lockscope_state::progress::Progress;
+
+use crate::cluster::support::buttons;
+
+pub const FILE: &str = include_str!("../../../lessons/playground.toml");
+pub const TABS: [usize; 3] = [LEASE, ZOOKEEPER, REDLOCK];
+pub const LEASE: usize = 0;
+pub const ZOOKEEPER: usize = 1;
+pub const REDLOCK: usize = 2;
+pub const A: ProcId = ProcId(0);
+pub const B: ProcId = ProcId(1);
+const FRAME_MILLIS: f64 = 50.0;
+
+pub fn parsed(text: &str) -> Lesson {
+    lesson::draft_of_bytes("playground.toml", text.as_bytes()).runnable().unwrap()
+}
+
+#[derive(Clone)]
+pub struct Learner {
+    pub play: Play,
+    /// The time on screen. Between two events it is ahead of the playhead.
+    pub now: Micros,
+}
+
+impl Learner {
+    pub fn of(play: Play) -> Learner {
+        Learner { now: play.state.head.at, play }
+    }
+
+    pub fn guided(tab: usize) -> Learner {
+        Learner::of(Play::open(&parsed(FILE), tab, false).unwrap())
+    }
+
+    pub fn free(tab: usize) -> Learner {
+        Learner::of(Play::open(&parsed(FILE), tab, true).unwrap())
+    }
+
+    pub fn run(&self) -> Rc<Run> {
+        self.play.state.show.run.clone()
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.play.state.playback.playing
+    }
+
+    pub fn send(&mut self, action: Action) {
+        *self = Learner::of(self.play.after(action));
+    }
+
+    pub fn playback(&mut self, action: PlaybackAction) {
+        self.send(Action::Playback(action));
+    }
+
+    pub fn act(&mut self, act: Act) {
+        self.send(Action::Hand(act, self.now));
+    }
+
+    pub fn press(&mut self, press: Press) {
+        *self = Learner::of(self.play.press(press, self.now));
+    }
+
+    /// The buttons of the cluster, with the menu of this node open.
+    pub fn buttons(&self, menu: Option<ProcId>) -> Vec<(String, Act)> {
+        let (state, options) = (&self.play.state, self.play.options());
+        let options = lockscope_cluster::Options { menu, ..options };
+        buttons(&state.show.cluster().picture(state.head.moment(), &options))
+    }
+
+    /// Presses the button with this name.
+    pub fn click(&mut self, name: &str) {
+        let all = self.buttons(None);
+        let button = all.iter().find(|(own, _)| own == name);
+        self.act(button.unwrap_or_else(|| panic!("no button {name} among {all:?}")).1);
+    }
+
+    /// Watches for at most this long. Returns the real time that has passed, in milliseconds.
+    pub fn watch(&mut self, most: f64) -> f64 {
+        let from_here = |own: &Learner| {
+            let mut progress = Progress::with_stop(&own.play.state, own.play.stop());
+            progress.at = progress.at.max(own.now.0 as f64);
+            progress
+        };
+        let (mut progress, mut millis) = (from_here(self), 0.0);
+        while self.is_playing() && millis < most {
+            if let Some(action) = progress.advance(&self.play.state, FRAME_MILLIS, false) {
+                let stop = self.play.stop();
+                self.playback(action);
+                if self.play.stop() != stop {
+                    progress = from_here(self);
+                }
+            }
+            if self.is_playing() {
+                self.now = self.now.max(Micros(progress.at as u64));
+            }
+            millis += FRAME_MILLIS;
+        }
+        millis
+    }
+
+    /// Watches until time stops by itself.
+    pub fn watch_to_stop(&mut self) -> f64 {
+        assert!(self.is_playing(), "time stands: {}", self.words());
+        let millis = self.watch(600_000.0);
+        assert!(!self.is_playing());
+        millis
+    }
+
+    /// All words under the stage.
+    pub fn words(&self) -> String {
+        let words = words(&self.play);
+        let parts = [words.caption.title, words.caption.text, words.prompt];
+        Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(" ")
+    }
+
+    /// What the balance lacks of the deposits that the storage has accepted so far.
+    pub fn missing_money(&self) -> i64 {
+        let (run, mut missing, mut balance) = (self.run(), 0, 100);
+        let count = self.play.state.head.event.map_or(0, |event| event as usize + 1);
+        let mut read = vec![0; run.names().nodes.len()];
+        for event in &run.record.events[..count] {
+            match event.note() {
+                Some(Testimony::Serve(op, _, value)) => {
+                    read[usize::from(op.section.client.0)] = *value;
+                }
+                Some(Testimony::Accept(op, write, ..)) => {
+                    missing += balance - read[usize::from(op.section.client.0)];
+                    balance = write.value;
+                }
+                _ => {}
+            }
+        }
+        missing
+    }
+}

@@ -1,0 +1,176 @@
+//! Thousands of random presses give no untrue word and no reset.
+
+use std::collections::BTreeMap;
+
+use lockscope::run::Run;
+use lockscope::sim::{Micros, ProcId};
+use lockscope_cluster::scene::{Belief, Server};
+use lockscope_cluster::{Act, Moment};
+use lockscope_playground::Press;
+use lockscope_state::Action;
+use lockscope_state::action::{EditAction, PlaybackAction};
+
+use super::claims::{Reality, holders, is_stale};
+use super::free_play::type_ttl;
+use super::learner::{FILE, Learner, TABS, parsed};
+use super::links::opened;
+use crate::cluster::scenes::{check_clients, check_server};
+use crate::support::{replaying, seeds, stream};
+
+const PRESSES: usize = 30;
+/// A phone has room for this many letters under the stage.
+const MOST_LETTERS: usize = 200;
+
+type Draw<'d> = &'d mut dyn FnMut(u64) -> u64;
+/// How often each kind of sentence was held against the world.
+type Seen = BTreeMap<&'static str, usize>;
+
+/// What has happened before a time.
+fn history(run: &Run, before: Micros) -> Vec<(Micros, String)> {
+    let events = run.record.events.iter().take_while(|event| event.at < before);
+    let decided = events.filter(|event| event.note().is_some());
+    Vec::from_iter(decided.map(|event| (event.at, run.names().node(event.node).id.clone())))
+}
+
+/// Presses one of the cluster's buttons, or one in a node's menu.
+fn press_a_button(learner: &mut Learner, draw: Draw) -> String {
+    let node = ProcId(draw(learner.run().names().nodes.len() as u64 - 1) as u16);
+    let mut buttons = learner.buttons((draw(3) == 0).then_some(node));
+    buttons.retain(|(_, act)| !matches!(act, Act::Menu(_)));
+    // Most presses would be on wires, and would soon bring each run to a standstill.
+    let is_lively = |act: Act| {
+        matches!(
+            act,
+            Act::Pause(_) | Act::Wake(_) | Act::Restart(_) | Act::Heal(..) | Act::Deliver(_)
+        )
+    };
+    if draw(1) == 0 && buttons.iter().any(|(_, act)| is_lively(*act)) {
+        buttons.retain(|(_, act)| is_lively(*act));
+    }
+    let (name, act) = buttons.swap_remove(draw(buttons.len() as u64 - 1) as usize);
+    let (before, is_asked) = (learner.clone(), learner.play.asked_act().is_some());
+    learner.act(act);
+    assert!(before.is_playing() || is_asked || !learner.is_playing(), "{name} starts time");
+    if !matches!(act, Act::Hold(_) | Act::Lose(_)) {
+        assert!(learner.now >= before.play.state.head.at, "{name} goes back in time");
+        let since = before.play.state.head.at;
+        assert!(
+            history(&learner.run(), since) == history(&before.run(), since),
+            "{name} changes the past"
+        );
+    }
+    name
+}
+
+fn press_at_random(learner: &mut Learner, draw: Draw) -> String {
+    let is_free = learner.play.is_free;
+    if let Some(asked) = learner.play.asked_act().filter(|_| draw(1) == 0) {
+        learner.act(asked);
+        return format!("{asked:?}");
+    }
+    let press = match draw(29) {
+        0 => Press::Switch,
+        1 | 2 if !is_free => Press::Free,
+        1 if draw(2) == 0 => Press::Experiment,
+        2 => Press::AddClient,
+        3 if is_free => {
+            let ttl = ["500ms", "2s", "4s", "7s", "30s"][draw(4) as usize];
+            type_ttl(learner, ttl);
+            return format!("TTL {ttl}");
+        }
+        4 => {
+            learner.playback(PlaybackAction::Seek(Micros(draw(learner.now.0 + 5_000_000))));
+            return format!("seek {}", learner.now);
+        }
+        5 => {
+            learner.send(Action::Edit(EditAction::Undo));
+            return "undo".into();
+        }
+        6 => {
+            learner.playback(PlaybackAction::Pause);
+            return "stop".into();
+        }
+        7..15 if !learner.is_playing() && !learner.play.state.at_end() => {
+            learner.playback(PlaybackAction::Play);
+            return "play".into();
+        }
+        _ => return press_a_button(learner, draw),
+    };
+    learner.press(press);
+    format!("{press:?}")
+}
+
+fn check_words(learner: &Learner, seen: &mut Seen) -> Result<(), String> {
+    let (run, state, words) = (learner.run(), &learner.play.state, learner.words());
+    // Within one instant the world has no state to compare with.
+    if Moment::at(&run, state.head.at).event != state.head.event {
+        return Ok(());
+    }
+    let reality = Reality {
+        is_stopped: !learner.is_playing(),
+        is_checking: learner.play.is_checking(),
+        ..Reality::at(&run, state.head.moment())
+    };
+    if words.is_empty() || words.chars().count() > MOST_LETTERS {
+        return Err(format!("the caption does not fit: {words}"));
+    }
+    let said = state.notices.notice.map_or(words.as_str(), |notice| words.trim_end_matches(notice));
+    for sentence in said.replace("? ", "?. ").split(". ").map(|own| own.trim_end_matches('.')) {
+        match reality.judge(sentence) {
+            _ if sentence.is_empty() => {}
+            Some((pattern, true)) => *seen.entry(pattern).or_default() += 1,
+            Some(_) => return Err(format!("untrue: {sentence}\nin: {words}")),
+            None => return Err(format!("unknown: {sentence}\nin: {words}")),
+        }
+    }
+    let scene = state.show.cluster().scene(state.head.moment());
+    // A leader may crash before its followers have its last change.
+    let is_whole = |server: &&Server| server.members.iter().all(|own| !own.condition.is_down);
+    scene.servers.iter().filter(is_whole).for_each(|server| check_server(server, &reality.world));
+    check_clients(&scene, &run, &reality.world);
+    for client in &scene.clients {
+        let holds = holders(reality.past).contains(&client.node);
+        assert!(client.belief != Belief::True || holds, "{client:?}");
+        assert_eq!(
+            client.belief == Belief::Stale,
+            is_stale(reality.past, client.node),
+            "{client:?}"
+        );
+    }
+    Ok(())
+}
+
+fn play_at_random(seed: u64, seen: &mut Seen) -> Result<(), String> {
+    let (mut draw, mut presses) = (stream(seed, 0), Vec::new());
+    let mut learner = Learner::guided(seed as usize % TABS.len());
+    for _ in 0..PRESSES {
+        presses.push(press_at_random(&mut learner, &mut draw));
+        let pressed = (learner.run().hash(), learner.play.state.head.at);
+        for _ in 0..3 {
+            let state = &learner.play.state;
+            let place = format!(
+                "SEED={seed}, at {} with {:?}, after {:?}",
+                state.head.at,
+                state.edits,
+                presses.last()
+            );
+            check_words(&learner, seen).map_err(|fault| format!("{fault}\n{place}"))?;
+            learner.watch(draw(2500) as f64);
+        }
+        assert!(learner.run().hash() == pressed.0 && learner.now >= pressed.1, "it has reset");
+    }
+    let (link, state) = (learner.play.link(), &learner.play.state);
+    let opened = opened(&parsed(FILE), &link);
+    assert_eq!(opened.play.state.notices.notes, [""; 0], "{link}");
+    assert_eq!((opened.run().hash(), opened.now), (learner.run().hash(), state.head.at), "{link}");
+    assert!(!opened.is_playing());
+    Ok(())
+}
+
+#[test]
+fn random_presses_give_only_true_words_and_no_reset_and_a_link_to_the_same_moment() {
+    let mut seen = Seen::new();
+    let faults = Vec::from_iter(seeds(90).filter_map(|seed| play_at_random(seed, &mut seen).err()));
+    assert!(faults.is_empty(), "{} series fail:\n{}", faults.len(), faults.join("\n\n"));
+    assert!(replaying() || seen.len() >= 50, "only these sentences came up: {seen:#?}");
+}
