@@ -78,7 +78,7 @@ function follow() {
   const chunks = listed(built.chunks);
   if (!lesson) {
     showStaticPart();
-    if (built.playground) startProgram([built.playground, ...chunks], listed(built.story));
+    if (built.playground) startProgram([built.playground, ...chunks], listed(built.stageChunks));
   } else if (lesson.id === built.lesson && !lesson.isOwnFile) {
     // The static part stays until the program has opened the lesson.
     startProgram([lessonFile(lesson.id), ...chunks], listed(built.story));

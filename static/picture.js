@@ -5,7 +5,7 @@
 
 const SVG = "http://www.w3.org/2000/svg";
 /** Nobody can press a slide. */
-const LEFT_OUT = ".aloud, .hands, .wire:not(.is-cut) .scissors, .wire-ends, .node-title > .symbol, .menu-layer, .offer, .pill-choice, "
+const LEFT_OUT = ".aloud, .node-buttons, .wire:not(.is-cut) .scissors, .wire-ends, .node-title > .symbol, .menu-layer, .offer, .pill-choice, "
   + ".head-button, .picture-tabs, .picture-titles button, .play-caption > b, .play-next, .stage-ruler, .news-area, .durations, .reach";
 /** What a copy of an SVG element needs from the page's style sheet. */
 const PAINT = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "paint-order",
@@ -132,10 +132,12 @@ function redraw(element, lifted) {
   const clips = style.overflowY !== "visible";
   /** @type {Element[]} */
   const above = clips ? [] : lifted;
-  const inside = [...element.childNodes].flatMap((child) => {
+  /** @type {(child: Node) => Element[]} */
+  const shapesOf = (child) => {
     if (child instanceof Text) return lines(child, style);
     return child instanceof Element ? redraw(child, above) : [];
-  });
+  };
+  const inside = [...element.childNodes].flatMap(shapesOf);
   const group = shape(clips ? "svg" : "g", clips ? { x, y, width, height, viewBox: `${x} ${y} ${width} ${height}` } : {});
   group.append(...frames(style, box), ...inside, ...(clips ? above : []));
   if (!(Number(style.zIndex) > 0)) return group.children.length > 0 ? [group] : [];

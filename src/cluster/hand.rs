@@ -226,7 +226,9 @@ fn end(run: &Run, edits: &mut [String], at: Micros, chosen: &dyn Fn(usize, &Edit
 /// The roundest time from a moment on that leaves all that has happened as it is.
 pub fn just_after(run: &Run, moment: Moment) -> Micros {
     let (past, ahead) = run.record.events.split_at(moment.count());
+    // The playhead at time 0 stands before all events, so a fault at that time would not show.
     let least = moment.at.0 + u64::from(past.last().is_some_and(|event| event.at == moment.at));
+    let least = least.max(1);
     let next = ahead.iter().find(|event| event.at > moment.at).map_or(u64::MAX, |event| event.at.0);
     let mut round = [10_000, 1_000, 100, 10].into_iter().map(|grain| least.div_ceil(grain) * grain);
     Micros(round.find(|at| *at < next).unwrap_or(least))

@@ -89,7 +89,7 @@ fn prompt(play: &Play, tone: Tone) -> String {
             format!("Pause {} before it writes.", name(client))
         }
         _ if let Some(words) = granted_timeout(play) => words,
-        _ if !state.playback.playing => "Time stands until you press “Play”.".into(),
+        _ if !state.playback.playing => "Press “Play” to go on.".into(),
         _ => String::new(),
     }
 }

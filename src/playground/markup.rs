@@ -84,10 +84,14 @@ pub fn still(file: &Lesson, play: &Play) -> Element {
     });
     let spoken =
         tag("div", "", [caption(play, &words(play))]).holding(notes).with("aria-live", "polite");
+    // These wait for the program, in the places that they will have.
+    let ways = [strings::PRESENT, strings::OPEN_SHARE]
+        .map(|words| said("button", "quietly", words).with("type", "button").with("disabled", ""));
     let parts = [
         tag("div", "play-bar", [tabs(file, 0), switch(play, Tone::Calm)]),
         tag("div", "stage cluster-stage has-both", stage),
         tag("div", "play-words", [spoken, button("play-next", "reload", "Try again")]),
+        tag("div", "play-tools", [tag("div", "play-ways", ways)]),
     ];
     tag("div", "play", parts).with("data-still", "").with("data-stage", "")
 }

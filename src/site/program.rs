@@ -50,6 +50,11 @@ impl Program {
         self.chunks.get("story").map_or(&[], Vec::as_slice)
     }
 
+    /// The files with the start page's stage.
+    pub(crate) fn playground_files(&self) -> &[String] {
+        self.chunks.get("playground").map_or(&[], Vec::as_slice)
+    }
+
     /// Notes the paths in a base.
     pub fn store(&self, base: &mut Files) {
         // This cannot fail: the paths are text under text keys.

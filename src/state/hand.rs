@@ -43,7 +43,9 @@ impl State {
             Ok(pressed) => pressed,
             Err(refusal) => return self.refuse(refusal),
         };
-        let is_invited = self.has_story() && self.is_at_slide();
+        // A task opens with time standing, which the learner has not asked for.
+        let opens_task = self.tasks.level.is_some() && self.edits == own;
+        let is_invited = self.has_story() && self.is_at_slide() || opens_task;
         let plays = self.is_moving() || player::starts_time(act, self.asked_act(), is_invited);
         self.hold_story();
         self.player().reach(head);

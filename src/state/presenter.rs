@@ -10,7 +10,7 @@ impl State {
             PresentAction::Enter => {
                 self.presenter.present = true;
                 self.workbench = false;
-                self.selection = Selection::default();
+                self.selection = Selection { view: self.selection.view, ..Selection::default() };
             }
             PresentAction::Leave => self.presenter.present = false,
             PresentAction::Blank(blank) => self.presenter.blank = blank,

@@ -6,4 +6,7 @@
 mod browser;
 mod view;
 
-pub use view::{STORY_CHUNK, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk, start};
+pub use view::{
+    PLAYGROUND_CHUNK, PlaygroundChunk, STORY_CHUNK, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk,
+    start, start_in_chunks,
+};

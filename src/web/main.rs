@@ -1,6 +1,8 @@
 //! Starts the page.
 
-use lockscope_web::{STORY_CHUNK, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk};
+use lockscope_web::{
+    PLAYGROUND_CHUNK, PlaygroundChunk, STORY_CHUNK, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk,
+};
 
 /// Defines the function that downloads a chunk. A release moves all code that only it reaches there.
 macro_rules! chunk {
@@ -19,11 +21,13 @@ macro_rules! chunk {
 }
 
 chunk!(story, StoryChunk, STORY_CHUNK);
+chunk!(playground, PlaygroundChunk, PLAYGROUND_CHUNK);
 chunk!(workbench, WorkbenchChunk, WORKBENCH_CHUNK);
 
 fn main() {
-    lockscope_web::start(
+    lockscope_web::start_in_chunks(
         || Box::pin(async { story().await.ok() }),
         || Box::pin(async { workbench().await.ok() }),
+        || Box::pin(async { playground().await.ok() }),
     );
 }

@@ -358,7 +358,7 @@ const WITH_TOOLS = [
       await tab.waitForFunction(([source]) => navigator.clipboard.readText().then((text) => new RegExp(source).test(text)), [wanted.source]);
       assert.match(await copied(), wanted);
     }
-    for (const [name, ending] of [["Download picture (SVG)", "svg"], ["Download run (JSON)", "json"], ["Download report (Markdown)", "md"]]) {
+    for (const [name, ending] of [["Download the diagram of all messages (SVG)", "svg"], ["Download run (JSON)", "json"], ["Download report (Markdown)", "md"]]) {
       const saved = tab.waitForEvent("download");
       await device.press(button(dialog(tab), name));
       assert.equal((await saved).suggestedFilename(), `lockscope-lease-expiration.${ending}`);

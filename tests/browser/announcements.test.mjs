@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, dialog, pressKeys } from "./lesson_page.mjs";
 import { page, painted, passes } from "./lib.mjs";
-import { changeSettings, openTools, tool } from "./workbench.mjs";
+import { changeSettings, openTools, showEveryMessage, tool } from "./workbench.mjs";
 
 /** Records each text of the live region with its time. A MutationObserver would report too late. */
 async function listen(tab) {
@@ -87,6 +87,7 @@ test("a step is said once, moving is silent until it is still, an injection is s
 
 test("while it plays only decisions are said, and never two within a second and a half", page(async ({ open }) => {
   const tab = await openTools(open, RACE, "Inspect");
+  await showEveryMessage(tab);
   await tab.getByRole("combobox", { name: "Speed" }).selectOption({ label: "0.5×" });
   await listen(tab);
   await tool(tab, "Play the run").click();

@@ -57,7 +57,7 @@ for (const [address, options, press] of [["zookeeper-recipe?part=queue", {}, "cl
 
 test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({ open }) => {
   const tab = await openFast(open, "redlock", { reducedMotion: "reduce" });
-  await main(tab).focus();
+  await tab.locator(".picture-tabs button").last().focus();
   await tab.keyboard.press("Tab");
   assert.equal(await focused(tab), "Crash two nodes", "the deed comes first");
   await tab.keyboard.press("ArrowDown");
@@ -74,12 +74,12 @@ test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({
   await hand(tab, "Pause A").press("Enter");
   await hand(tab, "Wake A").waitFor();
   await main(tab).getByText("Wake A").waitFor(PLAYING);
-  await hears(tab, /B writes 120\..*Time waits for you: Wake A\./);
+  await hears(tab, /B wrote 120\..*Time waits for you: Wake A\./);
   assert.match(await cluster(tab).ariaSnapshot(), /I have the lock.*but that is no longer true/s);
   assert.equal(await focused(tab), "Wake A");
   await tab.keyboard.press("Space");
   await told(tab, "B’s $20 is gone");
-  await hears(tab, /^B’s \$20 is gone\. A writes 100\s\+\s10 over B’s 120/);
+  await hears(tab, /^B’s \$20 is gone\. A wrote 100\s\+\s10 over B’s 120/);
 }));
 
 test("servers, wires and messages react to a press, and Undo takes it back", page(async ({ open }) => {
@@ -87,16 +87,17 @@ test("servers, wires and messages react to a press, and Undo takes it back", pag
   const before = await hash(tab);
   await hand(tab, "Faults of ZooKeeper").click();
   await tab.getByRole("menuitem", { name: "Crash ZooKeeper 2" }).click();
-  await cluster(tab).getByText("ZooKeeper 2 off").waitFor();
-  assert.match(await words(tab).innerText(), /That leaves 2 of 3 servers/);
+  await cluster(tab).getByText("ZooKeeper 2 down").waitFor();
+  assert.match(await words(tab).innerText(), /2 of 3 servers are up/);
 
   const { x, y, width, height } = await tab.locator(".band").last().locator(".reach").nth(1).boundingBox();
   await tab.mouse.click(x + width / 2, y + height / 2);
   await hand(tab, "Heal the link between B and Storage").waitFor();
+  assert.equal(await tab.locator("#lesson[data-playing]").count(), 0, "faults do not start time");
 
   await cluster(tab).getByRole("button", { name: "Hold back the message “read” from A to Storage" }).click();
   await cluster(tab).getByRole("button", { name: /^Lose the message “read”/ }).click();
-  await words(tab).getByText("A message from A to the storage is lost").waitFor();
+  await words(tab).getByText("One message from A to the storage was lost").first().waitFor();
   for (let undone = 0; undone < 4; undone += 1) await tab.keyboard.press("Control+z");
   await reaches(tab, "lowest");
   assert.equal(await hash(tab), before);
@@ -119,19 +120,19 @@ test("stopping keeps the moment, and a cluster that stands draws no frames", pag
   assert.match(shown, /paused [2-9]\./);
 }));
 
-test("the history joins at a harm, marks the same node, and is one press away", page(async ({ open }) => {
+test("the sequence diagram joins at a harm, marks the same node, and is one press away", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/break-it?part=lost");
   await tab.locator(".has-both .diagram-pane .picture").waitFor();
   await tab.locator(".cluster [data-node='1']").hover();
   await tab.locator(".lane-mark.is-marked[data-node='1']").waitFor();
-  await tab.locator(".lane-mark[data-node='0']").hover();
+  await tab.locator(".head-button[data-node='0']").hover();
   await tab.locator(".cluster .is-marked[data-node='0']").waitFor();
   await accessible(tab);
-  await button(tab, "Show the history").click();
+  await button(tab, "Enlarge the sequence diagram").click();
   await tab.waitForFunction(() => location.hash.includes("view=diagram"));
   assert.equal(await cluster(tab).count(), 0);
   await tab.reload();
-  await button(tab, "Show the cluster").click();
+  await button(tab, "Cluster").click();
   await cluster(tab).waitFor();
 }));
 
@@ -142,7 +143,7 @@ test("two presses lose the very arrow that the learner points at", page(async ({
   const arrow = await tab.locator("#stage [data-event]", { hasText: /100\s\+\s20/ }).first().locator("text").first().boundingBox();
   await tab.mouse.click(arrow.x + arrow.width / 2, arrow.y + arrow.height / 2);
   await button(tab, "Lose this message").click();
-  await words(tab).getByText("A message from B to the storage is lost").first().waitFor(PLAYING);
+  await words(tab).getByText("One message from B to the storage was lost").first().waitFor(PLAYING);
 }));
 
 test("a tap holds a reply back, and does nothing to the server beside it", page(async ({ open }) => {

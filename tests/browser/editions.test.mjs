@@ -14,7 +14,7 @@ const { url } = TODAY;
 const LESSON = "#/lesson/lease-expiration";
 const KEPT = join(ROOT, "tests/released/kept/lockscope-branches.json");
 const first = await lockscope(["run", `${LESSONS}/05-lease-expiration.md`]);
-const newest = await lockscope(["run", "lessons/05-lease-expiration.md"]);
+const newest = await lockscope(["run", "lessons/05-lease-expiration.md", "--variant", "calm"]);
 
 const shows = (tab, run) => tab.locator(`.stage[data-run-hash="${run.hash}"]`).waitFor();
 const toNewest = (tab) => tab.getByRole("link", { name: "Open the newest edition" });

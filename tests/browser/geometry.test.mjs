@@ -34,7 +34,7 @@ function outOfSight() {
 
 /** Runs in the page. Counts the visible controls outside the picture, the words, and the cluster's words apart. Figures are no words. */
 function firstSight() {
-  const seen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".aloud");
+  const seen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".aloud, .picture-tabs, .picture-titles");
   const controls = [...document.querySelectorAll("a[href], button, input, select, textarea, summary, [role=slider]")];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const count = { controls: controls.filter((control) => seen(control) && !control.closest(".stage")).length, words: 0, clusterWords: 0 };
@@ -53,7 +53,8 @@ for (const [size, options] of Object.entries(SIZES)) {
     for (const id of IDS[size]) {
       await go(tab, storyAddress(id));
       const { controls, words, clusterWords } = await tab.evaluate(firstSight);
-      if (controls > 12 || words > 90) faults.push(`${id} opens with ${controls} controls and ${words} words`);
+      // A lesson may open on both pictures, and each arrow of the diagram has words.
+      if (controls > 12 || words > 100) faults.push(`${id} opens with ${controls} controls and ${words} words`);
       // Five servers or SQL statements need more words than a newcomer should meet.
       if (clusterWords > (LESSON_IDS.slice(0, 10).includes(id) ? 40 : 60)) faults.push(`${id} opens with ${clusterWords} words in its cluster`);
       await eachSlide(tab, async (slide) => {

@@ -56,14 +56,15 @@ test("bad input gets a message, Escape restores, and leaving the field applies i
   await focusIs(tab, "live-pause");
 }));
 
-test("the duration in the picture is the stage's first tab stop, and keeps the focus", page(async ({ open }) => {
+test("the duration in the picture is a tab stop in the diagram's place, and keeps the focus", page(async ({ open }) => {
   const tab = await part(open, "lost");
   await tab.locator("#duration-0").focus();
   await enter(tab, "9.5");
   assert.equal(await result(tab), "Lost update: $10 is gone");
   await focusIs(tab, "duration-0");
   await tab.keyboard.press("Shift+Tab");
-  assert.equal(await tab.locator(".stage:focus-within").count(), 0);
+  assert.equal(await tab.locator(".durations:focus-within").count(), 0);
+  assert.equal(await tab.locator(".stage-scroll:focus").count(), 0);
 }));
 
 test("the mouse drags a number, and one undo takes the whole drag back", page(async ({ open }) => {
@@ -101,8 +102,8 @@ test("a finger drags a number in the words, and a tap selects it", page(async ({
 
 test("a finger finds 11 s on the time line, and the page says who holds the lock", page(async ({ open }) => {
   const tab = await part(open, "lost", PHONE);
-  const [x, y] = await middle(tab.locator(".timeline-label", { hasText: /^11/ }));
-  await tab.touchscreen.tap(x + 6, y - 8);
+  const [[zero], [ten, y]] = await Promise.all([/^0/, /^10/].map((hasText) => middle(tab.locator(".timeline-label", { hasText }))));
+  await tab.touchscreen.tap(ten + (ten - zero) / 10 + 2, y - 8);
   assert.equal(await tab.locator(".timeline-head").innerText(), "11.00 s");
   assert.equal(await result(tab), "A thinks it holds the lock, but B has it.");
   const before = await step(tab);

@@ -97,10 +97,10 @@ for (const viewport of sample(VIEWPORTS, 2, 1)) {
       await button(chosen, "Clear").click();
 
       // The other pictures.
-      await button(tab, "Show the cluster").click();
+      await button(tab, "Cluster").click();
       await tab.getByRole("group", { name: /^Cluster/ }).waitFor();
       counts.push(await small(tab, "in the cluster"));
-      await button(tab, "Show the history").click();
+      await button(tab, "Sequence diagram").click();
       await tab.locator("#lesson").focus();
       await tab.keyboard.press("s");
       await tab.getByRole("img", { name: /^What .+ has seen/ }).waitFor();
@@ -120,7 +120,7 @@ for (const viewport of sample(VIEWPORTS, 2, 1)) {
       const json = JSON.parse(await saved(tab, "Download run (JSON)"));
       assert.ok(json.events.length >= 10_000, `${json.events.length} events`);
       assert.equal(json.hash, run);
-      assert.match(await saved(tab, "Download picture (SVG)"), /^<svg[^]*<\/svg>\s*$/);
+      assert.match(await saved(tab, "Download the diagram of all messages (SVG)"), /^<svg[^]*<\/svg>\s*$/);
       assert.match(await saved(tab, "Download report (Markdown)"), /^# /);
       await tab.keyboard.press("Escape");
       await tab.getByRole("dialog").waitFor({ state: "detached" });
@@ -152,7 +152,7 @@ for (const viewport of sample(VIEWPORTS, 2, 0)) {
       counts.push(await small(tab, `at ${place} of 12`));
     }
     await seek(tab, 0.5);
-    await button(tab, "Show the cluster").click();
+    await button(tab, "Cluster").click();
     await tab.getByRole("group", { name: /^Cluster/ }).waitFor();
     counts.push(await small(tab, "in the cluster"));
     t.diagnostic(`at most ${Math.max(...counts)} elements`);

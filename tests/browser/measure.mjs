@@ -361,7 +361,7 @@ const parts = {
     await many(eleven, "selecting an event", 40, SELECT);
 
     await tab.getByRole("button", { name: "Share" }).click();
-    for (const name of ["Download picture (SVG)", "Copy as Mermaid", "Download report (Markdown)", "Download run (JSON)"]) {
+    for (const name of ["Download the diagram of all messages (SVG)", "Copy as Mermaid", "Download report (Markdown)", "Download run (JSON)"]) {
       const [time, size] = await tab.getByRole("button", { name }).evaluate(async (button) => {
         let size = 0;
         const saved = URL.createObjectURL.bind(URL);

@@ -71,7 +71,7 @@ test("Present shows the stage alone, and Escape brings the page back", page(asyn
 
 /** Opens a page with a run on its stage, and then its *Share*. */
 async function openShare(open, address) {
-  const tab = await openToday(open, address, { ...WINDOW, reducedMotion: "reduce", permissions: ["clipboard-read", "clipboard-write"] });
+  const tab = await openToday(open, address, { ...WINDOW, reducedMotion: "reduce", started: false, permissions: ["clipboard-read", "clipboard-write"] });
   if (address.includes("problem")) {
     await tab.getByRole("button", { name: /^Attack/ }).click();
     await tab.locator("#report p").first().waitFor({ timeout: 60_000 });

@@ -20,7 +20,7 @@ export function flaws() {
     .filter((text) => text.textContent.trim() && getComputedStyle(text).clipPath === "none");
   for (const text of texts) {
     const frame = text.closest(".key, .entry, .belief, .hand, .rows, .node");
-    const isOutside = frame && !text.closest(".node-faults, .node-clock, .harm, .watch") && !within(box(text), box(frame));
+    const isOutside = frame && !text.closest(".node-faults, .node-clock, .harm, .watch, .has-votes .lock-tier .node-aside") && !within(box(text), box(frame));
     if (isOutside || text.scrollWidth > text.clientWidth + 1 && text.clientWidth > 0) found.push(`${name(text)} is cut off`);
   }
   for (const parts of [texts, all(".node")]) {

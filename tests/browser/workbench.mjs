@@ -20,7 +20,7 @@ export async function openTools(open, address, name, options) {
   return tab;
 }
 
-/** Turns the history into the dense diagram. The workbench must be open. */
+/** Turns the sequence diagram into the dense diagram. The workbench must be open. */
 export async function showEveryMessage(tab) {
   const off = tab.getByRole("switch", { name: "Show every message", checked: false });
   if (await off.count()) await off.click();

@@ -174,7 +174,7 @@ test("Share starts at the link, and saves the full picture in the page's colours
   await dialog(tab).getByText("Copied.").waitFor();
   assert.match(await tab.evaluate(() => navigator.clipboard.readText()), /event=40/);
   const download = tab.waitForEvent("download");
-  await button(tab, "Download picture (SVG)").click();
+  await button(tab, "Download the diagram of all messages (SVG)").click();
   const svg = await readFile(await (await download).path(), "utf8");
   assert.match(svg, /release/);
   assert.doesNotMatch(svg, /prefers-color-scheme/);

@@ -25,7 +25,7 @@ const SWEEPER: &str = "lockscope-sweeper";
 
 /// The packages that are compiled for the browser.
 const PACKAGES: [&str; 3] = ["lockscope-web", READER, SWEEPER];
-/// Makes the story, the workbench and each system a chunk.
+/// Makes the story, the playground, the workbench and each system a chunk.
 pub const CHUNKS: &str = "--features=lockscope-web/chunks";
 
 /// The compiler's flags for the page of a release. docs/internals.md has the effect of each.

@@ -79,8 +79,8 @@ impl Painter<'_> {
             Belief::Waits => "waits".into(),
             Belief::GaveUp => format!("gave the {noun} up"),
             Belief::Lost => format!("{noun} lost"),
-            Belief::None if let Some(version) = &client.version => format!("has read {version}"),
             Belief::None if needs_lock(self.run, client.node) => format!("no {noun}"),
+            Belief::None if let Some(version) = &client.version => format!("has read {version}"),
             Belief::None if let Some(column) = &client.column => format!("saw {column}"),
             Belief::None if client.condition.halt.is_some() => "stands still".into(),
             Belief::None => "runs".into(),
@@ -103,7 +103,7 @@ impl Painter<'_> {
             buttons.push(self.second_button(Act::Crash(node), node, &label, words("", "Crash")));
         }
         buttons.retain(|_| client.belief != Belief::Done);
-        tag("span", "hands", buttons)
+        tag("span", "node-buttons", buttons)
     }
 
     fn card(&self, client: &Client) -> Element {

@@ -12,7 +12,7 @@ impl Painter<'_> {
         let outline = |index: u64| {
             let name = (part == "middle").then(|| words("", &format!("Machine {}", index + 1)));
             let element = if part == "middle" { "div" } else { "li" };
-            let outline = tag(element, &format!("machine is-{part}"), Vec::from_iter(name));
+            let outline = tag(element, &format!("machine-outline is-{part}"), Vec::from_iter(name));
             let [left, width] = [index, 1].map(|share| percent(1_000 * share / count));
             let outline = set(outline, "style", &format!("--left:{left};--width:{width}"));
             if part == "middle" { outline } else { set(outline, "aria-hidden", "true") }

@@ -34,9 +34,15 @@ impl Painter<'_> {
             return tag("span", "members", members.collect());
         }
         if self.options.controls == Controls::Few {
-            return tag("span", "hands", Vec::new());
+            return tag("span", "node-buttons", Vec::new());
         }
         let press = press(self.run, node, &server.condition);
+        // A lesson's picture stays calm. The menu crashes a server there, unless it is one of a quorum.
+        let is_plain =
+            self.options.controls == Controls::Usual && self.run.names().member(node).is_none();
+        if is_plain && press.act == Act::Crash(node) {
+            return tag("span", "node-buttons", Vec::new());
+        }
         let main =
             self.node_button("hand is-minor", (node, name), &press, vec![words("", press.verb)]);
         let votes = self.run.names().member(node).is_some() && !server.condition.is_down;
@@ -44,7 +50,7 @@ impl Painter<'_> {
             let name = format!("Crash and restart {name}");
             self.second_button(Act::Reboot(node), node, &name, icon(RESTART))
         });
-        tag("span", "hands", [main].into_iter().chain(reboot).collect())
+        tag("span", "node-buttons", [main].into_iter().chain(reboot).collect())
     }
 
     /// A server's box. With `machine`, it has only the mutex of that machine.

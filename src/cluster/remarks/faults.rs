@@ -14,7 +14,7 @@ impl<'r> Teller<'r> {
             _ if !self.is_client(node) => "It answers no message.",
             Progress::HasRead => "It has sent its read, but not its write.",
             Progress::HasWritten => "It has already sent its write.",
-            Progress::Nothing => "It has read nothing yet.",
+            Progress::Nothing => "It is not between a read and a write.",
         };
         self.say(Tone::Calm, format!("{who} is {}.", narrate::stopped(how)), text.into());
         if client.progress == Progress::HasWritten {
@@ -36,9 +36,7 @@ impl<'r> Teller<'r> {
             (_, Progress::HasWritten) => {
                 self.say(Tone::Calm, title, "It had sent its write before the pause.".into());
             }
-            (None, _) => {
-                self.say(Tone::Calm, title, format!("It had not begun to use the {noun}."))
-            }
+            (None, _) => self.say(Tone::Calm, title, format!("It was not using the {noun}.")),
             _ if self.is_stale(&client) => {
                 self.say(Tone::Near, title, format!("It had lost the {noun} by then."));
             }

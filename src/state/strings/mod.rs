@@ -30,6 +30,7 @@ mod playback;
 #[doc(hidden)]
 pub mod playground;
 mod prediction;
+#[doc(hidden)]
 pub mod problem;
 mod program;
 mod race;

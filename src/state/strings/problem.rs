@@ -34,6 +34,7 @@ pub const PLAY: &str = "Play";
 pub const ENDED: &str = "The run has ended.";
 pub use super::REPLAY;
 pub const BEFORE_PLAYING: &str = "Play the program, and pause a client yourself.";
+// A name of release 0.3.0.
 pub const UNDO_MY_FAULTS: &str = "Undo my faults";
 
 pub fn link_refused(why: &str) -> String {

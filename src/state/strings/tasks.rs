@@ -14,7 +14,8 @@ pub const GOAL_TITLE: &str = "Goal";
 #[doc(hidden)]
 pub const SOLVED: &str = "Solved";
 #[doc(hidden)]
-pub const USE_YOUR_HAND: &str = "Play the run, and press a client, a server, a wire or a message.";
+pub const USE_YOUR_HAND: &str =
+    "Play the run, and pause a client, cut a wire, or press a name or a message.";
 #[doc(hidden)]
 pub const START_TASK_AGAIN: &str = "Start again";
 pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";

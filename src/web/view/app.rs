@@ -12,6 +12,7 @@ use lockscope_state::{Destination, State, strings};
 use yew::prelude::*;
 
 use super::header::header;
+use super::playground_chunk::{self, PLAYGROUND_CHUNK, PlaygroundChunk};
 use super::story::edition::newest_link;
 use super::story_chunk::{self, StoryChunk};
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
@@ -21,6 +22,16 @@ use crate::browser::{self, Listener, lessons, own_file, storage, tab_memory};
 
 /// Mounts the page. The static part stays on screen until a lesson has opened.
 pub fn start(story: Download<StoryChunk>, workbench: Download<WorkbenchChunk>) {
+    start_in_chunks(story, workbench, || Box::pin(async { Some(&PLAYGROUND_CHUNK) }));
+}
+
+/// The same for a build in which the start page's stage is a chunk too.
+pub fn start_in_chunks(
+    story: Download<StoryChunk>,
+    workbench: Download<WorkbenchChunk>,
+    playground: Download<PlaygroundChunk>,
+) {
+    playground_chunk::DOWNLOAD.set(Some(playground));
     story_chunk::DOWNLOAD.set(Some(story));
     workbench_chunk::DOWNLOAD.set(Some(workbench));
     yew::set_custom_panic_hook(Box::new(|info| show_panic(&info.to_string())));
@@ -70,19 +81,19 @@ struct StartPageProps {
 #[component]
 fn StartPage(props: &StartPageProps) -> Html {
     let host = browser::document().and_then(|document| document.get_element_by_id("playground"));
-    let chunk = use_state(|| None::<&'static StoryChunk>);
+    let chunk = use_state(|| None::<&'static PlaygroundChunk>);
     let loaded = chunk.setter();
     use_effect_with(host.clone(), move |host| {
         let Some(host) = host.clone() else { return };
         wasm_bindgen_futures::spawn_local(async move {
-            match story_chunk::load().await {
+            match playground_chunk::load().await {
                 Some(chunk) => loaded.set(Some(chunk)),
                 None => _ = host.set_attribute("data-failed", ""),
             }
         });
     });
-    let draw = |(host, chunk): (web_sys::Element, &StoryChunk)| {
-        create_portal((chunk.playground)(host.clone(), props.visit), host)
+    let draw = |(host, chunk): (web_sys::Element, &PlaygroundChunk)| {
+        create_portal((chunk.stage)(host.clone(), props.visit), host)
     };
     host.zip(*chunk).map(draw).unwrap_or_default()
 }

@@ -17,6 +17,7 @@ mod live_number;
 mod open_file;
 mod page_effects;
 mod playground;
+mod playground_chunk;
 mod problem;
 mod race_page;
 mod race_track;
@@ -31,7 +32,8 @@ mod workbench;
 mod workbench_chunk;
 mod workbench_entries;
 
-pub use app::start;
+pub use app::{start, start_in_chunks};
+pub use playground_chunk::{PLAYGROUND_CHUNK, PlaygroundChunk};
 pub use story_chunk::{STORY_CHUNK, StoryChunk};
 pub use workbench_chunk::WorkbenchChunk;
 pub use workbench_entries::WORKBENCH_CHUNK;

@@ -10,7 +10,7 @@ use lockscope_lesson::Lesson;
 use lockscope_narrate::Tone;
 use lockscope_playground::{Experiment, Linked, Play, Press, Words, markup, system_of, words};
 use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
-use lockscope_state::model::{Field, View};
+use lockscope_state::model::{Field, Stage, View};
 use lockscope_state::{Action, strings};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -52,12 +52,19 @@ enum Change {
     /// A tab's system has arrived. The learner may want another tab by now.
     Loaded(Rc<Lesson>, usize),
     Stage(Action),
+    /// A frame of the animation, and the playhead that it has started from.
+    Frame(Action, (u32, u32)),
     Press(Press, Micros),
 }
 
 impl Tabs {
     fn play(&self) -> Option<&Play> {
         self.plays.get(self.shown)?.as_ref()
+    }
+
+    /// It changes whenever the playhead jumps, or another play comes on stage.
+    fn origin(&self) -> (u32, u32) {
+        (self.opened, self.play().map_or(0, |play| play.state.playback.jumps))
     }
 }
 
@@ -80,12 +87,22 @@ impl Reducible for Tabs {
                 let kept = next.plays[tab]
                     .take()
                     .map(|own| if is_free { own.press(Press::Free, Micros::ZERO) } else { own });
-                let play = linked.or(kept).or_else(|| Play::open(&file, tab, is_free));
+                let mut play = linked.or(kept).or_else(|| Play::open(&file, tab, is_free));
+                // The diagram's box stays as it is, so it will not report its size again.
+                if let Some(Stage { width, height, .. }) = self.play().map(|play| play.state.stage)
+                {
+                    play = play
+                        .map(|play| play.after(Action::Page(PageAction::Resize { width, height })));
+                }
                 (next.file, next.shown, next.wanted, next.opened) =
                     (Some(file), tab, None, self.opened + 1);
                 play
             }
-            Change::Stage(action) => self.play().map(|play| play.after(action)),
+            // On a slow machine, a frame of the old run can come between a press and its render.
+            Change::Frame(_, origin) if origin != self.origin() => return self,
+            Change::Stage(action) | Change::Frame(action, _) => {
+                self.play().map(|play| play.after(action))
+            }
             Change::Press(press, now) => self.play().map(|play| pressed(play, press, now)),
         };
         next.wanted.take_if(|(_, has_failed)| *has_failed);
@@ -160,13 +177,9 @@ pub fn Playground(PlaygroundProps { host, visit }: &PlaygroundProps) -> Html {
             });
         }
     });
-    let to = use_memo(tabs.dispatcher(), |to| {
-        let to = to.clone();
-        Dispatcher(Callback::from(move |action| to.dispatch(Change::Stage(action))))
-    });
     html! {
         if tabs.play().is_some() {
-            <PlayStage host={host.clone()} tabs={Shared(Rc::new((*tabs).clone()))} change={tabs.dispatcher()} to={(*to).clone()} />
+            <PlayStage host={host.clone()} tabs={Shared(Rc::new((*tabs).clone()))} change={tabs.dispatcher()} />
         }
     }
 }
@@ -176,28 +189,17 @@ struct StageProps {
     host: Element,
     tabs: Shared<Tabs>,
     change: UseReducerDispatcher<Tabs>,
-    to: Dispatcher,
 }
 
 #[component]
 fn PlayStage(props: &StageProps) -> Html {
-    let StageProps { host, tabs, change, to } = props;
+    let StageProps { host, tabs, change } = props;
+    let to = &use_stage_dispatcher(change, tabs.origin());
     let (file, play) = tabs.file.as_ref().zip(tabs.play()).expect("a play has opened");
     let page = &StateProps { state: Shared(play.state.clone()), to: to.clone() };
     let is_loading = matches!(tabs.wanted, Some((_, false)));
     let is_in_sight = use_sight(host);
     let (nodes, animation) = use_animation(page, play.stop(), is_in_sight && !is_loading);
-    // A new play has not heard the size of the diagram's box yet.
-    let (size, stage) = (use_mut_ref(|| None), play.state.stage);
-    let (last, resized) = (size.replace(Some(stage)), to.clone());
-    use_effect_with(tabs.opened, move |_| {
-        if let Some(last) = last {
-            resized.dispatch(Action::Page(PageAction::Resize {
-                width: last.width,
-                height: last.height,
-            }));
-        }
-    });
     let (pressed, known, clock) = (change.clone(), file.clone(), animation.clone());
     let onclick = move |event: MouseEvent| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -251,6 +253,22 @@ fn PlayStage(props: &StageProps) -> Html {
     }
 }
 
+/// Sends the stage's actions to the play. `origin` is that of the play which is being drawn.
+#[hook]
+fn use_stage_dispatcher(to: &UseReducerDispatcher<Tabs>, origin: (u32, u32)) -> Dispatcher {
+    let drawn = use_mut_ref(|| origin);
+    let latest = drawn.clone();
+    use_effect(move || *latest.borrow_mut() = origin);
+    Dispatcher(use_callback(to.clone(), move |action, to| {
+        to.dispatch(match action {
+            Action::Playback(PlaybackAction::Reached(_) | PlaybackAction::Arrived(_)) => {
+                Change::Frame(action, *drawn.borrow())
+            }
+            action => Change::Stage(action),
+        });
+    }))
+}
+
 /// The TTL and *Add a client*, which appear after the guided round.
 fn setup(play: &Play, StateProps { state, to }: &StateProps) -> Html {
     let is_exact = |key: &str| key.ends_with(".ttl");
@@ -260,8 +278,8 @@ fn setup(play: &Play, StateProps { state, to }: &StateProps) -> Html {
                 if let Some((key, _)) = state.ttl() {
                     <label title={(!is_exact(key)).then_some(strings::playground::ENDS_AT_A_TICK)}>
                         { if is_exact(key) { strings::playground::TTL } else { strings::playground::TIMEOUT } }
-                        <span>
-                            { if is_exact(key) { " " } else { " ≥ " } }
+                        { " " }
+                        <span class={(!is_exact(key)).then_some("at-least")}>
                             { number_field(state, to, Field::Live(key.into()), "play-ttl".into()) }
                         </span>
                     </label>

@@ -1,31 +1,25 @@
-//! The way to the views of the stage, which load after the main module.
+//! The way to the views of a lesson, which load after the main module.
 //!
 //! A lesson simulates its run while they arrive.
 
 use std::cell::Cell;
 
 use lockscope_state::State;
-use web_sys::Element;
 use yew::prelude::*;
 
 use super::lesson_page::LessonPage;
-use super::playground::Playground;
 use super::workbench_chunk::Download;
 use crate::browser::dispatch::Shared;
 
-/// The entry points of the chunk.
+/// The entry point of the chunk.
 pub struct StoryChunk {
     /// The page of a lesson that has opened.
     pub(super) lesson: fn(Shared<State>) -> Html,
-    /// The start page's stage, for its host and the number of the visit.
-    pub(super) playground: fn(Element, u32) -> Html,
 }
 
 /// The build moves all code that only this reaches into a file of its own.
-pub static STORY_CHUNK: StoryChunk = StoryChunk {
-    lesson: |state| html! { <LessonPage {state} /> },
-    playground: |host, visit| html! { <Playground {host} {visit} /> },
-};
+pub static STORY_CHUNK: StoryChunk =
+    StoryChunk { lesson: |state| html! { <LessonPage {state} /> } };
 
 thread_local! {
     pub static DOWNLOAD: Cell<Option<Download<StoryChunk>>> = const { Cell::new(None) };

@@ -195,7 +195,7 @@ export const MAIN_TESTS = {
     const { browser } = visit;
     await openLesson(visit, "break-it?part=lost");
     await browser.click(".top button", "Share");
-    assert.match(await browser.see("dialog:modal", "Download"), /Download picture \(SVG\)/);
+    assert.match(await browser.see("dialog:modal", "Download"), /Download this picture \(SVG\)/);
     await browser.click("dialog button", "Close");
     await browser.gone("dialog");
     await browser.click("#verdict button");

@@ -197,7 +197,7 @@ fn it_shows_the_cause_beside_an_outcome() {
         ("redlock-debate", "held", "release client-a", "too late"),
         ("redlock-under-fire", "delayed", "accept client-a", "Redis 3 offline Crash no key"),
         ("zookeeper-in-production", "cut-off", "accept client-a", "talks to ZooKeeper 1"),
-        ("get-then-delete", "base", "remove client-b", "A deleted B’s lock Crash free"),
+        ("get-then-delete", "base", "remove client-b", "A deleted B’s lock free"),
     ] {
         let lesson = all.iter().find(|lesson| lesson.id == id).expect(id);
         let words = told_at(Run::of(lesson.compile(variant, &[]).expect("a run")), event);

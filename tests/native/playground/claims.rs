@@ -103,13 +103,13 @@ const ON_FAULTS: &[Claim] = &[
     }),
     ("It has sent its read, but not its write", |r, _| r.progress_at_pause() == "read"),
     ("It has already sent its write", |r, _| r.progress_at_pause() == "write"),
-    ("It has read nothing yet", |r, _| r.progress_at_pause().is_empty()),
+    ("It is not between a read and a write", |r, _| r.progress_at_pause().is_empty()),
     ("{} woke up", |r, w| r.latest(is_resume).1 == r.node(w[0]) && !r.is_paused(r.node(w[0]))),
     ("It had sent its write before the pause", |r, _| {
         let (at, node) = r.latest(is_resume);
         progress(&r.past[..at], node) == "write"
     }),
-    ("It had not begun to use the {}", |r, _| {
+    ("It was not using the {}", |r, _| {
         let (at, node) = r.latest(is_resume);
         !believes(&r.past[..at], node)
     }),
@@ -214,7 +214,7 @@ const ON_WHAT_IS_NEXT: &[Claim] = &[
     }),
     ("Now wake {}", |r, w| r.is_stopped && r.is_paused(r.node(w[0]))),
     ("Time waits for you to wake {}", |r, w| r.is_stopped && r.is_paused(r.node(w[0]))),
-    ("Time stands until you press “Play”", |r, _| r.is_stopped && !r.future().is_empty()),
+    ("Press “Play” to go on", |r, _| r.is_stopped && !r.future().is_empty()),
     ("This is the same run again, with the switch {}", |r, w| r.is_checking == (w[0] == "on")),
     ("Time waits for you", |r, _| r.is_stopped),
     ("Now switch on “Reject stale writes”", |r, _| !r.is_checking),

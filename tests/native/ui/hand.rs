@@ -139,7 +139,7 @@ fn a_pause_that_does_no_harm_is_explained() {
     for (millis, who, frames, why) in [
         (1_220, "A", 600, "It had sent its write before the pause."),
         (300, "A", 40, "Its lock had outlasted the pause."),
-        (700, "B", 600, "It had not begun to use the lock."),
+        (700, "B", 600, "It was not using the lock."),
     ] {
         let (paused, _) = play(
             press(&passing(&open("redlock", "five"), millis), &format!("Pause {who}")),

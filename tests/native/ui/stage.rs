@@ -105,7 +105,7 @@ fn reduced_motion_begins_at_once_and_is_no_slower() {
 fn a_finger_hits_whole_seconds_and_a_mouse_hits_signs() {
     let scale = TimeScale { end: Micros::from_secs(14), width: 280 };
     let (eleven, write) = (Micros::from_secs(11), Micros::from_millis(11_250));
-    assert!(scale.ticks().any(|at| at == eleven));
+    assert!(scale.ticks().all(|at| at != eleven), "a second needs no label for that");
     assert!((211..230).all(|x| scale.time_at(x, true, &[write]) == eleven));
     assert_eq!(scale.time_at(226, false, &[write]), write);
     assert_eq!([-5, 300].map(|x| scale.time_at(x, true, &[])), [Micros::ZERO, scale.end]);

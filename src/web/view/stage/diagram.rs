@@ -72,6 +72,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let tabindex = if fields.is_empty() { "0" } else { "-1" };
     let style = format!("--scale:{};--width:{}", props.nodes.viewport.scale.get(), picture.width);
     let is_stage = props.beside.is_none();
+    let opens_form = is_stage && state.shows_tools();
     let (sent, clock) = (to.clone(), props.animation.clone());
     let on_act = Callback::from(move |act| sent.dispatch(Action::Hand(act, clock.now())));
     // The diagram may join the stage without any change of the state.
@@ -92,13 +93,13 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         picture={Shared(picture.clone())}
                         {at}
                         pending={state.pending_events()}
-                        selected={is_full.then_some(state.program)}
+                        selected={opens_form.then_some(state.program)}
                         {on_lane}
                     />
                     if let Some(pointed) = props.beside {
                         { pointable_lanes(picture, pointed) }
                     }
-                    if !is_full {
+                    if !opens_form {
                         { client_buttons(state, props.invited, !is_stage, &on_act) }
                     }
                 </div>

@@ -25,7 +25,7 @@ pub struct HeadsProps {
     pub at: Option<Micros>,
     /// The events at the current time that have not happened yet.
     pub pending: Range<u32>,
-    /// The selected lane of the dense diagram. Only there does each head open the form for faults.
+    /// The selected lane beside the workbench. Only there does each head open the form for faults.
     pub selected: Option<ProcId>,
     pub on_lane: Callback<ProcId>,
 }
