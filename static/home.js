@@ -10,6 +10,8 @@ import { canStore, currentStudent, siteStorage, students, switchStudent } from "
 
 /** A site that is already saved says so within this time. */
 const SAVED_SITE_ANSWERS_MS = 1000;
+/** Other downloads wait this long at most for the playground. */
+const PLAYGROUND_FIRST_MS = 10_000;
 
 const WORDS = {
   done: "Done",
@@ -284,8 +286,16 @@ async function offlineStatus() {
 
 let prepared;
 
+/** Waits while the playground still loads, because it needs the line first. */
+async function playgroundFirst() {
+  const isLoading = () => document.querySelector(":root:not(.without-program) #playground:not([data-failed]) [data-still]");
+  const latest = Date.now() + PLAYGROUND_FIRST_MS;
+  while (isLoading() && Date.now() < latest) await new Promise((next) => { setTimeout(next, 100); });
+}
+
 /** Uses the time in which the reader chooses: first for the program, then for all other files. */
 async function prepareLessons() {
+  await playgroundFirst();
   await loadAhead();
   const say = (words) => { home.querySelector("#offline").textContent = words; };
   const longWait = setTimeout(say, SAVED_SITE_ANSWERS_MS, WORDS.saving);

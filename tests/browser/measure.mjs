@@ -282,7 +282,7 @@ const parts = {
     for (let visit = 0; visit < 6; visit += 1) visits.push(await startPageSlowly(site));
     const [shown, moved] = [0, 1].map((which) => (percentile(visits.slice(1).map((visit) => visit[which]), 0.5) / 1000).toFixed(2));
     console.log(`the start page: its cluster shows after ${shown} s, and moves after ${moved} s`);
-    for (const run of ["base~1s~2s~3s", "zookeeper~1s~2s", "redlock~1s~2s~3s"]) {
+    for (const run of ["base", "zookeeper", "redlock", "base~1s~2s~3s", "zookeeper~1s~2s", "redlock~1s~2s~3s"]) {
       const tab = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
       await tab.addInitScript(timeFrames);
       const playFrom = async (time) => {
@@ -291,7 +291,7 @@ const parts = {
         await tab.getByRole("button", { name: "Play", exact: true }).click();
       };
       await playFrom("3s");
-      await tab.waitForTimeout(20_000);
+      await tab.waitForTimeout(10_000);
       told(`${run}, both pictures`, await tab.evaluate(() => globalThis.frameTimes));
       for (const time of ["3s", "100s"]) {
         await playFrom(time);

@@ -1,5 +1,7 @@
 //! The picture while it is drawn. `rows`, `arrows`, `labels` and `spans` add their own methods.
 
+use std::cell::RefCell;
+
 use lockscope_core::sim::{EventId, Micros, ProcId, Table};
 
 use super::plot::Plot;
@@ -9,6 +11,9 @@ use crate::picture::{Mark, Picture, Shape};
 
 /// Half the width of a client's bar.
 const HALF_BAR: i32 = 5;
+
+/// Lines of words, and the width of the widest.
+pub(super) type Lines = (Vec<String>, i32);
 
 /// A story's picture while it is drawn.
 pub(super) struct Canvas<'p> {
@@ -22,6 +27,8 @@ pub(super) struct Canvas<'p> {
     pub first_rows: Table<Micros, i32>,
     /// The heights at which idle time is left out, each with the time before it.
     pub breaks: Vec<(i32, Micros)>,
+    /// How words break at a width, strong or not. Clients that loop repeat a few labels very often.
+    pub broken: RefCell<Table<(i32, bool, String), Lines>>,
 }
 
 impl<'p> Canvas<'p> {
@@ -35,6 +42,7 @@ impl<'p> Canvas<'p> {
             shows_tokens,
             first_rows: Table::new(),
             breaks: Vec::new(),
+            broken: RefCell::default(),
         }
     }
 

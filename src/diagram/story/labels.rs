@@ -4,7 +4,7 @@ use lockscope_core::judge::Testimony;
 use lockscope_core::sim::{EventId, Micros, What};
 use lockscope_narrate as narrate;
 
-use super::canvas::Canvas;
+use super::canvas::{Canvas, Lines};
 use super::plot::model::{Note, Subject};
 use crate::label_placer::lines_in;
 use crate::layout::signs::icon_shape;
@@ -247,6 +247,16 @@ impl Canvas<'_> {
         is_strong: bool,
         anchor: Anchor,
     ) -> Label {
+        let mut known = self.broken.borrow_mut();
+        let key = (most, is_strong, words.to_string());
+        let (lines, wide) =
+            known.entry(key).or_insert_with(|| self.break_lines(words, most, is_strong));
+        let area = Area::sized(0, 0, *wide, self.line() * lines.len() as i32);
+        Label { lines: lines.clone(), area, anchor, is_strong, field: None }
+    }
+
+    /// The lines, and the width of the widest.
+    fn break_lines(&self, words: &str, most: i32, is_strong: bool) -> Lines {
         let size = self.picture.style.text();
         // A unit stays with its number, and a letter with the name before it.
         let clings = |word: &str| word == "ms" || word.trim_end_matches([':', ',']).len() == 1;
@@ -260,8 +270,7 @@ impl Canvas<'_> {
             }
             wide = wide.max(own);
         }
-        let area = Area::sized(0, 0, wide, self.line() * lines.len() as i32);
-        Label { lines, area, anchor, is_strong, field: None }
+        (lines, wide)
     }
 
     /// A note's words, with room for its duration after them or under them.
