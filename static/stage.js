@@ -37,7 +37,13 @@ export function followStageButtons() {
     if (button.dataset.present) present(isOn);
     fillScreen(isOn);
   }, true);
-  addEventListener("fullscreenchange", () => document.fullscreenElement || present(false));
+  // The browser keeps the Escape that ends its full screen, so a lesson would not hear of it.
+  addEventListener("fullscreenchange", () => {
+    if (document.fullscreenElement) return;
+    present(false);
+    const leave = document.querySelector('[data-fullscreen="leave"]');
+    if (leave instanceof HTMLElement) leave.click();
+  });
   addEventListener("keydown", (event) => {
     if (event.key !== "Escape" || event.defaultPrevented || !classList.contains("presenting") || document.querySelector(":popover-open")) return;
     present(false);
