@@ -5,6 +5,10 @@ use lockscope_state::strings;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+/// Paths for [`icon`].
+pub const PAUSE_ICON: &str = "M7 5v10M13 5v10";
+pub const PLAY_ICON: &str = "M6.5 4.5v11l9-5.5z";
+
 /// An icon of a button, 20 by 20.
 pub fn icon(path: &'static str) -> Html {
     html! {

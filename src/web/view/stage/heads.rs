@@ -12,10 +12,8 @@ use yew::prelude::*;
 
 use crate::browser::dispatch::Shared;
 use crate::browser::svg_nodes::{node, placed};
-use crate::view::widgets::icon;
+use crate::view::widgets::{PAUSE_ICON, PLAY_ICON, icon};
 
-const PAUSE: &str = "M7 5v10M13 5v10";
-const WAKE: &str = "M6.5 4.5v11l9-5.5z";
 const RESTART: &str = "M15.5 8.5a5.8 5.8 0 1 0-.5 4.5M16 4v4.5h-4.5";
 
 #[derive(Properties, PartialEq)]
@@ -91,8 +89,8 @@ pub fn client_buttons(
         lanes.filter(|lane| lane.kind == NodeKind::Client && !lane.grouped).filter_map(|lane| {
             let (act, verb) = cluster.main_press(state.head.moment(), lane.node)?;
             let path = match act {
-                Act::Pause(_) => PAUSE,
-                Act::Wake(_) => WAKE,
+                Act::Pause(_) => PAUSE_ICON,
+                Act::Wake(_) => PLAY_ICON,
                 _ => RESTART,
             };
             let name =

@@ -15,19 +15,17 @@ use crate::browser::animation::Nodes;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::browser::svg_nodes::nodes;
 use crate::browser::{self, use_width};
-use crate::view::widgets::{Choice, icon};
+use crate::view::widgets::{Choice, PAUSE_ICON, PLAY_ICON, icon};
 
-const STOP: &str = "M7 5v10M13 5v10";
-const PLAY: &str = "M6.5 4.5v11l9-5.5z";
 const EVENT_BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
 const EVENT_FORWARD: &str = "M7.5 4.5 13 10l-5.5 5.5";
 
 /// Starts and stops time on a stage that has no main button.
 pub fn play_button(StateProps { state, to }: &StateProps) -> Html {
     let (path, words, action) = match state.playback.playing {
-        true => (STOP, strings::STOP_PLAYING, PlaybackAction::Pause),
-        false if state.at_end() => (PLAY, strings::REPLAY, PlaybackAction::Play),
-        false => (PLAY, strings::PLAY_STORY, PlaybackAction::Play),
+        true => (PAUSE_ICON, strings::STOP_PLAYING, PlaybackAction::Pause),
+        false if state.at_end() => (PLAY_ICON, strings::REPLAY, PlaybackAction::Play),
+        false => (PLAY_ICON, strings::PLAY_STORY, PlaybackAction::Play),
     };
     html! {
         <button type="button" class="plain play-button" onclick={on_click(to, Action::Playback(action))}>

@@ -9,11 +9,9 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::view::widgets::icon;
+use crate::view::widgets::{PAUSE_ICON, PLAY_ICON, icon};
 
 const BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
-const STOP: &str = "M7 5v10M13 5v10";
-const PLAY: &str = "M6.5 4.5v11l9-5.5z";
 const LEAVE: &str = "M9 4H4v12h5M9 10h8m-3-3 3 3-3 3";
 
 /// Does what the main button says.
@@ -54,9 +52,9 @@ pub fn story_controls(props: &StateProps) -> Html {
                 { small("back", BACK, strings::PART_BACK, Action::Story(StoryAction::Back)) }
             }
             if state.is_travelling() {
-                { small("play", STOP, strings::STOP_PLAYING, pause) }
+                { small("play", PAUSE_ICON, strings::STOP_PLAYING, pause) }
             } else if is_waiting {
-                { small("play", PLAY, strings::PLAY_ON, Action::Playback(PlaybackAction::Play)) }
+                { small("play", PLAY_ICON, strings::PLAY_ON, Action::Playback(PlaybackAction::Play)) }
             }
             { main_button(props) }
             <kbd aria-hidden="true">{ strings::MAIN_KEY }</kbd>
