@@ -5,7 +5,7 @@
 
 use lockscope_core::judge::{IntervalKind, Testimony};
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::ProcId;
+use lockscope_core::sim::{Micros, ProcId};
 use lockscope_narrate::Tone;
 
 use crate::moment::Moment;
@@ -14,6 +14,8 @@ use crate::scene::{Belief, Client, Condition, Scene};
 
 /// After this many further grants, a remark is old news.
 const GRANTS_UNTIL_OLD: usize = 2;
+/// After one further grant, it is old news once it is this long ago.
+const TIME_UNTIL_OLD: Micros = Micros::from_secs(5);
 /// The caption leaves out the facts that would make it longer. A phone has room for no more.
 const MOST_LETTERS: usize = 125;
 const NUMBERS: [&str; 4] = ["Two", "Three", "Four", "Five"];
@@ -32,7 +34,7 @@ pub struct Caption {
 pub(crate) fn caption(run: &Run, scene: &Scene, moment: Moment, remarks: &[Remark]) -> Caption {
     let now = Situation { run, scene, moment };
     let news = remarks.iter().rfind(|r| !r.is_routine && Some(r.event) <= moment.event);
-    let news = news.filter(|remark| now.grants_since(remark.event) < GRANTS_UNTIL_OLD);
+    let news = news.filter(|remark| !now.is_old(remark.event));
     let (tone, sentences) = match (news, now.mistaken_beliefs()) {
         (Some(news), _) if matches!(news.tone, Tone::Harm | Tone::Fenced) => {
             return Caption { tone: news.tone, title: news.title.clone(), text: news.text.clone() };
@@ -70,9 +72,11 @@ impl Situation<'_> {
         name_in_sentence(self.run, node)
     }
 
-    fn grants_since(&self, event: u32) -> usize {
-        let since = &self.run.record.events[event as usize + 1..self.moment.count()];
-        since.iter().filter(|event| matches!(event.note(), Some(Testimony::Believe(..)))).count()
+    fn is_old(&self, event: u32) -> bool {
+        let since = &self.run.record.events[event as usize..self.moment.count()];
+        let grants = since[1..].iter().filter(|e| matches!(e.note(), Some(Testimony::Believe(..))));
+        let is_long_ago = self.moment.at.since(since[0].at) >= TIME_UNTIL_OLD;
+        grants.count() >= if is_long_ago { 1 } else { GRANTS_UNTIL_OLD }
     }
 
     /// `A is paused.`, `A and B are paused.`, or nothing.

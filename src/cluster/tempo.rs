@@ -37,7 +37,7 @@ pub struct Tempo {
 }
 
 /// Something that slows time down while it lasts.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 struct Sight {
     from: Micros,
     to: Micros,
@@ -57,6 +57,8 @@ impl Tempo {
     pub(crate) fn of(run: &Run, traffic: &[Traffic], is_crowd: bool) -> Tempo {
         let mut sights = sights(run, traffic, is_crowd);
         sights.retain(|sight| sight.from < sight.to);
+        // A request to five servers is five equal sights.
+        sights.dedup();
         let mut edges = vec![Micros::ZERO];
         edges.extend(sights.iter().flat_map(|sight| [sight.from, sight.to]));
         sort(&mut edges);

@@ -16,8 +16,9 @@ use super::{cards, real_server};
 const DONE_TO: &str = "Faults and fixes in this run: ";
 const EVIDENCE: &str = "Where this comes from";
 const DRAW: &str = "Draw it yourself";
-const DRAW_NOTE: &str = "Time runs downward. Draw each message as a slanted arrow, labelled with \
-    its token. Beside each client’s line, draw a bar while it holds the lock. Hatch the bar where the client wrongly thinks it holds the lock.";
+const DRAW_NOTE: &str = "Time runs downward. Draw each message as an arrow, labelled with its \
+    token. On each client’s line, draw a bar while it holds the lock. Hatch the bar where the client \
+    wrongly thinks it holds the lock.";
 const BLANK_LABEL: &str = "Empty lifelines to draw on";
 const REMEMBER: &str = "Remember";
 const DEEPER: &str = "Go deeper";

@@ -213,13 +213,24 @@ impl State {
         told.cloned().collect()
     }
 
-    /// The edits for a link, and their run if it is not the one on screen. An unfinished pause has
-    /// its length so far.
-    pub(super) fn edits_so_far(&self) -> Option<(Vec<String>, Run)> {
+    /// The edits for a link, if they are not those on screen: an unfinished pause has its length
+    /// so far.
+    fn shortened_edits(&self) -> Option<Vec<String>> {
         let edits = hand::edits_so_far(&self.show.run, &self.edits, self.head.moment());
-        let is_other = edits != self.edits && self.is_by_hand();
-        let run = is_other.then(|| super::shown_run::simulated(&self.lesson, self.variant, &edits));
-        Some((edits, run?.ok()?))
+        (edits != self.edits && self.is_by_hand()).then_some(edits)
+    }
+
+    /// Whether a link to this moment has other edits, and so needs a simulation of its own.
+    #[doc(hidden)]
+    pub fn links_to_another_run(&self) -> bool {
+        self.shortened_edits().is_some()
+    }
+
+    /// Those edits, and their run.
+    pub(super) fn edits_so_far(&self) -> Option<(Vec<String>, Run)> {
+        let edits = self.shortened_edits()?;
+        let run = super::shown_run::simulated(&self.lesson, self.variant, &edits).ok()?;
+        Some((edits, run))
     }
 
     /// Whether a switch plays the learner's run again. Beside a diagram in the workbench, they

@@ -76,12 +76,16 @@ impl State {
     /// learner passes it, so that the seconds which they have seen stay far enough apart.
     #[doc(hidden)]
     pub fn timeline_end(&self) -> Micros {
-        let is_endless = !self.has_story() && !self.workbench && !self.show.run.cut_off.is_empty();
+        let run = &self.show.run;
+        if self.has_story() || self.workbench || run.cut_off.is_empty() {
+            return self.show.timeline_end;
+        }
         let mut end = FIRST_END;
         while end < self.playback.seen {
             end = end.plus(end);
         }
-        if is_endless { end.min(self.show.timeline_end) } else { self.show.timeline_end }
+        // A press that leaves all clients stuck must not shorten the line under the learner's hand.
+        end.min(self.show.timeline_end.max(run.compiled.plan.until))
     }
 
     /// Whether the workbench is on screen.

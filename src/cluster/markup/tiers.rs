@@ -43,10 +43,14 @@ pub(crate) fn cluster(
         when(tiers.is_crowd, "has-crowd "),
         when(run.names().deployment.is_independent(), "has-votes "),
         when(tiers.has_queue, "has-queue "),
+        when(tiers.machines > 0, "has-machines "),
         when(options.controls == Controls::All, "has-all-controls "),
         when(!options.is_moving, "is-still "),
     ];
-    let mut cluster = set(tag("div", &class.concat(), parts), "role", "group");
+    // With `:has()` in place of these, each new message would make the browser style all nodes again.
+    let cards = if tiers.is_crowd { 0 } else { scene.clients.len() };
+    let cluster = tag("div", &class.concat(), parts).with("data-cards", cards);
+    let mut cluster = set(cluster, "role", "group");
     if options.is_only_shown {
         remove_presses(&mut cluster);
         return set(cluster, "aria-label", SECOND_NAME);

@@ -14,7 +14,7 @@ use super::primitives::{
 use super::shapes::paths;
 use crate::hue::mark_hue;
 use crate::palette::Role;
-use crate::picture::{Anchor, Area, Fate, Mark, Picture, Point, Shape, Words};
+use crate::picture::{Anchor, Area, Fate, Mark, Picture, Point, Shape, Style, Words};
 use crate::text_width::{SIZE, width};
 
 /// The margin above the first moment and below the last.
@@ -149,7 +149,9 @@ fn travelling(
 
 /// Renders the header and empty lifelines of that height, for learners to draw on.
 pub fn blank(picture: &Picture, high: i32, name: &str) -> Element {
-    let (wide, top) = (picture.width, picture.header_height - MARGIN);
+    // Only the dense diagram's names have a box that the lifelines can hang from.
+    let rise = if picture.style == Style::Full { MARGIN } else { 0 };
+    let (wide, top) = (picture.width, picture.header_height - rise);
     let lanes =
         picture.lanes.iter().map(|l| upright(l.x, top, high, pen(Role::Ink, 15, Dash::Solid)));
     let axis = upright(20, top, high, pen(Role::Muted, 10, Dash::Dashed));

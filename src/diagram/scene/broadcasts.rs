@@ -29,7 +29,8 @@ pub(crate) fn broadcasts(run: &Run) -> Vec<Broadcast> {
         return broadcasts;
     }
     let mut last: Table<ProcId, usize> = Table::new();
-    let mut asked: Table<(ProcId, ProcId, u64), usize> = Table::new();
+    // Requests are numbered in order, so with the number first a new key goes near the end.
+    let mut asked: Table<(u64, ProcId, ProcId), usize> = Table::new();
     for (index, info) in run.record.messages.iter().enumerate() {
         let (id, from, to) = (MsgId(index as u32), info.from, info.to);
         let (name, token, request) = (info.body.name, info.body.token, info.body.request);
@@ -52,10 +53,10 @@ pub(crate) fn broadcasts(run: &Run) -> Vec<Broadcast> {
                 broadcasts.push(Broadcast { client, ask, sent, name, token, out, back });
             }
             last.insert(from, broadcast);
-            asked.insert((from, to, request), broadcast);
+            asked.insert((request, from, to), broadcast);
             broadcasts[broadcast].out.push(id);
         } else if names.member(from).is_some() {
-            let broadcast = asked.get(&(to, from, request));
+            let broadcast = asked.get(&(request, to, from));
             if let Some(broadcast) = broadcast.and_then(|broadcast| broadcasts.get_mut(*broadcast))
             {
                 broadcast.back.push(id);

@@ -70,6 +70,21 @@ impl<'p> Canvas<'p> {
         }
         let last = self.picture.knots.last().map_or(0, |knot| knot.y);
         self.picture.height = self.skyline.bottom().max(last) + FOOT;
+        self.wait_at_first_rows();
+    }
+
+    /// Keeps the playhead above a moment's rows until that moment has come. On its way to the last
+    /// row it would uncover what begins at the first, such as the hatched bar after an expiry.
+    fn wait_at_first_rows(&mut self) {
+        let mut knots: Vec<Knot> = Vec::new();
+        for &knot in &self.picture.knots {
+            let (at, y) = (knot.at.since(Micros(1)), self.y(knot.at));
+            if knots.last().is_some_and(|last| last.at < at && last.y < y && y < knot.y) {
+                knots.push(Knot { at, y });
+            }
+            knots.push(knot);
+        }
+        self.picture.knots = knots;
     }
 
     /// Brings the moment at which a request leaves down to its arrow, if no mark stands between

@@ -48,6 +48,8 @@ pub struct Nodes {
     pub viewport: Rc<Viewport>,
     /// The playhead on the time line.
     pub thumb: NodeRef,
+    /// The pauses on the time line.
+    pub pauses: NodeRef,
     /// The time on the thumb.
     pub clock: NodeRef,
     /// The playhead's drag handle.
@@ -369,10 +371,7 @@ impl Animation {
                 node.set_text_content(Some(&moment));
             }
         }
-        if let Some(thumb) = self.nodes.thumb.cast::<Element>() {
-            let place = percent(Micros(inner.progress.at as u64), inner.state.timeline_end());
-            let _ = thumb.set_attribute("style", &format!("left:{place}"));
-        }
+        self.draw_timeline(&inner.state, Micros(inner.progress.at as u64));
         if let Some(haste) = self.nodes.haste.cast::<Element>() {
             let runs = inner.state.playback.playing && inner.state.takes_presses();
             let times =
@@ -383,6 +382,17 @@ impl Animation {
             }
         }
         self.draw_dots(inner, at, y);
+    }
+
+    fn draw_timeline(&self, state: &State, now: Micros) {
+        let end = state.timeline_end();
+        if let Some(thumb) = self.nodes.thumb.cast::<Element>() {
+            let _ = thumb.set_attribute("style", &format!("left:{}", percent(now, end)));
+        }
+        if let Some(pauses) = self.nodes.pauses.cast::<Element>() {
+            let unseen = percent(end.since(now.max(state.playback.seen)), end);
+            let _ = pauses.set_attribute("style", &format!("clip-path:inset(0 {unseen} 0 0)"));
+        }
     }
 
     fn draw_dots(&self, inner: &Inner, at: f64, y: f64) {

@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
 use super::dom::window;
+use super::flush::flush_renders;
 
 /// The cap on one frame's duration, so that a hidden tab resumes where it stopped.
 const LONGEST_MILLIS: f64 = 200.0;
@@ -33,7 +34,12 @@ impl Frames {
         let timing = Rc::new(Timing::default());
         let shared = timing.clone();
         let tick = Closure::new(move |now: f64| {
-            shared.requested.set(None);
+            // On a slow machine, a frame can come between a press and its render. It would move
+            // the playhead of the new run to a place in the old one. That render may cancel the frame.
+            flush_renders();
+            if shared.requested.take().is_none() {
+                return;
+            }
             let last = shared.last.replace(Some(now));
             on_frame(last.map_or(FIRST_MILLIS, |last| LONGEST_MILLIS.min((now - last).max(0.0))));
         });

@@ -19,11 +19,14 @@ const APART: f64 = 350.0;
 /// The burst allowance, so that a reload right after a few quick steps restores the last one.
 const AHEAD: f64 = 10.0 * APART;
 
+/// Makes a text when it is due.
+type Text = Box<dyn FnOnce() -> String>;
+
 /// A throttled write to the browser: immediate, or delayed after a recent write. Writes are
 /// expensive, and only the last of a series matters.
 struct ThrottledWrite {
     /// The pending text and its timer.
-    next: RefCell<Option<(Timeout, String)>>,
+    next: RefCell<Option<(Timeout, Text)>>,
     /// The time of the last write, in milliseconds.
     written: Cell<f64>,
     /// The time of the next write if all writes had kept the average interval.
@@ -35,15 +38,14 @@ impl ThrottledWrite {
         ThrottledWrite { next: RefCell::new(None), written: Cell::new(0.0), due: Cell::new(0.0) }
     }
 
-    /// Calls `write` now or after a delay. `write` must [`take`](Self::take) the text.
-    fn put(&self, new: String, write: fn()) {
+    /// Calls `write` after a delay. `write` must [`take`](Self::take) the text. Returns whether it
+    /// may also be called at once.
+    fn put(&self, new: Text, write: fn()) -> bool {
         let now = Date::now();
         // The system clock may have been set back meanwhile.
         let early = APART.min((self.due.get() - AHEAD - now).max(0.0));
         self.next.replace(Some((Timeout::new(early.max(WAITS) as u32, write), new)));
-        if early <= 0.0 && now - self.written.get() > 3.0 * WAITS {
-            write();
-        }
+        early <= 0.0 && now - self.written.get() > 3.0 * WAITS
     }
 
     fn forget(&self) {
@@ -55,7 +57,7 @@ impl ThrottledWrite {
         let now = Date::now();
         self.written.set(now);
         self.due.set(self.due.get().max(now) + APART);
-        Some(text)
+        Some(text())
     }
 }
 
@@ -70,10 +72,19 @@ thread_local! {
 pub fn replace_route_soon(new: String) {
     if new == route() {
         ROUTE.with(ThrottledWrite::forget);
-    } else {
-        REPLACED.set(route());
-        ROUTE.with(|soon| soon.put(new, write_route));
+    } else if schedule(Box::new(|| new)) {
+        write_route();
     }
+}
+
+/// The same for a route that takes long to make. The page is drawn first.
+pub fn replace_route_later(make: impl FnOnce() -> String + 'static) {
+    schedule(Box::new(make));
+}
+
+fn schedule(new: Text) -> bool {
+    REPLACED.set(route());
+    ROUTE.with(|soon| soon.put(new, write_route))
 }
 
 fn write_route() {
@@ -83,7 +94,7 @@ fn write_route() {
         && !replace_route(&new)
     {
         // The browser refused, so retry.
-        ROUTE.with(|soon| soon.put(new, write_route));
+        replace_route_later(|| new);
     }
 }
 

@@ -4,6 +4,7 @@
 //! took longer than a frame. New marks therefore reuse the nodes of removed marks, and only
 //! attributes change.
 
+use std::collections::VecDeque;
 use std::mem::{discriminant, take};
 use std::ops::Range;
 use std::rc::Rc;
@@ -27,8 +28,7 @@ pub struct LayerProps {
     /// Whether the layer holds marks that grow over time, rather than marks that appear whole.
     #[prop_or_default]
     pub grows: bool,
-    /// The playhead's time, or `None` before the first event. Growing marks are always drawn, and
-    /// clipped.
+    /// The time up to which marks are drawn, or `None` before the first event.
     #[prop_or_default]
     pub at: Option<Micros>,
     /// The events at that time that have not happened yet.
@@ -46,7 +46,7 @@ impl LayerProps {
         let near = mark.bounds.bottom >= top && mark.bounds.top <= bottom;
         let from = Some(mark.from);
         let is_past = from < self.at || from == self.at && !self.pending.contains(&mark.event.0);
-        near && mark.grows() == self.grows && (self.grows || is_past)
+        near && mark.grows() == self.grows && is_past
     }
 }
 
@@ -67,7 +67,6 @@ pub fn Layer(props: &LayerProps) -> Html {
 /// The current contents of a layer.
 #[derive(Default)]
 struct Drawn {
-    run: Option<Shared<Run>>,
     picture: Option<Shared<Picture>>,
     marks: Vec<DrawnMark>,
 }
@@ -76,47 +75,51 @@ struct Drawn {
 struct DrawnMark {
     /// The mark's index in the picture.
     index: usize,
-    lit: bool,
+    /// Its hue, and whether it is highlighted.
+    look: (&'static str, bool),
     node: DrawnNode,
 }
 
 impl Drawn {
     fn show(&mut self, props: &LayerProps, place: &web_sys::Element, document: &Document) {
         let picture = &props.picture;
-        let before = self.picture.replace(picture.clone());
-        let was = |index: usize| before.as_ref().and_then(|b| b.marks.get(index));
-        // In another run, the same event may be another client's.
-        let is_same_run = self.run.replace(props.run.clone()).as_ref() == Some(&props.run);
-        let same = before.as_ref() == Some(picture);
-        let wanted: Vec<_> =
-            picture.marks.iter().enumerate().filter(|(_, mark)| props.holds(mark)).collect();
-        let stays = |shown: &DrawnMark| wanted.binary_search_by_key(&shown.index, |w| w.0).is_ok();
-        let (kept, mut spare): (Vec<_>, Vec<_>) =
-            take(&mut self.marks).into_iter().partition(stays);
-        let (mut kept, mut moved) = (kept.into_iter().peekable(), false);
-        for (index, mark) in wanted {
-            let lit = props.lit.contains(&mark.event.0);
-            let like = |s: &DrawnMark| {
-                was(s.index).is_some_and(|w| discriminant(&w.shape) == discriminant(&mark.shape))
+        let before = self.picture.replace(picture.clone()).unwrap_or_else(|| picture.clone());
+        let look =
+            |mark: &Mark| (mark_hue(&props.run, picture, mark), props.lit.contains(&mark.event.0));
+        let wanted = picture.marks.iter().enumerate().filter(|(_, mark)| props.holds(mark));
+        // A press gives a new picture with the same past. Its marks keep their nodes untouched,
+        // so the browser has no need to lay them out again.
+        let (mut old, mut spare) = (VecDeque::from(take(&mut self.marks)), Vec::new());
+        let wanted = Vec::from_iter(wanted.map(|(index, mark)| {
+            let found = match before == *picture {
+                true => old.binary_search_by_key(&index, |shown| shown.index).ok(),
+                false => old.iter().position(|shown| before.marks[shown.index] == *mark),
             };
-            let found = kept.next_if(|s| s.index == index);
-            let as_it_was =
-                |s: &DrawnMark| s.lit == lit && (same || is_same_run && was(index) == Some(mark));
-            if found.as_ref().is_some_and(as_it_was) {
-                self.marks.extend(found);
-                continue;
-            }
-            let element = group(mark, mark_hue(&props.run, picture, mark), lit);
+            spare.extend(old.drain(..found.unwrap_or(0)));
+            (index, mark, found.and_then(|_| old.pop_front()))
+        }));
+        spare.extend(old);
+        let mut moved = false;
+        for (index, mark, found) in wanted {
+            let look = look(mark);
+            let like = |shown: &DrawnMark| {
+                discriminant(&before.marks[shown.index].shape) == discriminant(&mark.shape)
+            };
             moved |= found.is_none();
-            let found = found.or_else(|| spare.iter().position(like).map(|i| spare.remove(i)));
             let node = match found {
-                Some(mut shown) => {
-                    shown.node.turn_into(element, document);
-                    Some(shown.node)
+                Some(shown) if shown.look == look => Some(shown.node),
+                found => {
+                    let element = group(mark, look.0, look.1);
+                    match found.or_else(|| spare.iter().position(like).map(|i| spare.remove(i))) {
+                        Some(mut shown) => {
+                            shown.node.turn_into(element, document);
+                            Some(shown.node)
+                        }
+                        None => DrawnNode::new(element, document),
+                    }
                 }
-                None => DrawnNode::new(element, document),
             };
-            self.marks.extend(node.map(|node| DrawnMark { index, lit, node }));
+            self.marks.extend(node.map(|node| DrawnMark { index, look, node }));
         }
         spare.iter().for_each(|gone| gone.node.real.remove());
         if moved {

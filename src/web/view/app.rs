@@ -16,9 +16,8 @@ use super::playground_chunk::{self, PLAYGROUND_CHUNK, PlaygroundChunk};
 use super::story::edition::newest_link;
 use super::story_chunk::{self, StoryChunk};
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
-use crate::browser::dispatch::Shared;
 use crate::browser::site::{self, show_panic};
-use crate::browser::{self, Listener, lessons, own_file, storage, tab_memory};
+use crate::browser::{self, Listener, lessons, own_file, tab_memory};
 
 /// Mounts the page. The static part stays on screen until a lesson has opened.
 pub fn start(story: Download<StoryChunk>, workbench: Download<WorkbenchChunk>) {
@@ -196,8 +195,6 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     let mut state =
         open(lesson, &place).map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);
-    tab_memory::recall_hands(&mut state);
-    let state = Shared(Rc::new(storage::recall(state)));
     let story = story_chunk::load().await;
     Ok((story.ok_or_else(|| Failure::Broken(strings::PAGE_NOT_LOADED.into()))?.lesson)(state))
 }

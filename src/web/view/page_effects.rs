@@ -21,14 +21,16 @@ use crate::browser::{Listener, site, use_media};
 #[hook]
 pub fn use_address(state: &Shared<State>) -> bool {
     let moving = state.playback.playing || state.editing.drag.is_some() || state.editing.tuning;
-    let route = (!moving).then(|| Route::of(state));
-    let opening = use_mut_ref(|| route.clone().filter(|_| !site::route().contains('?')));
+    let at_rest = Some(state).filter(|_| !moving);
+    let opening = use_mut_ref(|| {
+        at_rest.filter(|_| !site::route().contains('?')).map(|state| Route::of(state))
+    });
     let mut opening = opening.borrow_mut();
-    opening.take_if(|opening| Some(&*opening) != route.as_ref());
-    use_effect_with(route.filter(|_| opening.is_none()), |route| {
-        if let Some(route) = route {
-            browser::replace_route_soon(route.clone());
-        }
+    opening.take_if(|opening| {
+        at_rest.is_none_or(|state| state.links_to_another_run() || Route::of(state) != *opening)
+    });
+    use_effect_with(at_rest.filter(|_| opening.is_none()).cloned(), |state| {
+        state.iter().for_each(write_address);
     });
     // A fault that the learner adds may start a long playback. A reload during it must not undo that.
     let (playing, last) = (state.clone(), use_mut_ref(|| state.edits.clone()));
@@ -37,7 +39,7 @@ pub fn use_address(state: &Shared<State>) -> bool {
             && playing.playback.playing
             && !playing.shows_slide()
         {
-            browser::replace_route_soon(Route::of(&playing));
+            write_address(&playing);
         }
     });
     use_effect_with(strings::page_title(&state.lesson.title), |title| {
@@ -45,6 +47,16 @@ pub fn use_address(state: &Shared<State>) -> bool {
         browser::forget_address
     });
     opening.is_none()
+}
+
+fn write_address(state: &Shared<State>) {
+    if state.links_to_another_run() {
+        // The link needs that run's hash, and a second simulation would double the time of a press.
+        let state = state.clone();
+        browser::replace_route_later(move || Route::of(&state));
+    } else {
+        browser::replace_route_soon(Route::of(state));
+    }
 }
 
 /// Puts the focus where the next key belongs: on a question, or else on the main button.

@@ -42,8 +42,6 @@ struct Tabs {
     shown: usize,
     /// The tab whose system is on its way, and whether that download has failed.
     wanted: Option<(usize, bool)>,
-    /// Counts the plays that have come on stage.
-    opened: u32,
 }
 
 enum Change {
@@ -52,19 +50,12 @@ enum Change {
     /// A tab's system has arrived. The learner may want another tab by now.
     Loaded(Rc<Lesson>, usize),
     Stage(Action),
-    /// A frame of the animation, and the playhead that it has started from.
-    Frame(Action, (u32, u32)),
     Press(Press, Micros),
 }
 
 impl Tabs {
     fn play(&self) -> Option<&Play> {
         self.plays.get(self.shown)?.as_ref()
-    }
-
-    /// It changes whenever the playhead jumps, or another play comes on stage.
-    fn origin(&self) -> (u32, u32) {
-        (self.opened, self.play().map_or(0, |play| play.state.playback.jumps))
     }
 }
 
@@ -94,15 +85,10 @@ impl Reducible for Tabs {
                     play = play
                         .map(|play| play.after(Action::Page(PageAction::Resize { width, height })));
                 }
-                (next.file, next.shown, next.wanted, next.opened) =
-                    (Some(file), tab, None, self.opened + 1);
+                (next.file, next.shown, next.wanted) = (Some(file), tab, None);
                 play
             }
-            // On a slow machine, a frame of the old run can come between a press and its render.
-            Change::Frame(_, origin) if origin != self.origin() => return self,
-            Change::Stage(action) | Change::Frame(action, _) => {
-                self.play().map(|play| play.after(action))
-            }
+            Change::Stage(action) => self.play().map(|play| play.after(action)),
             Change::Press(press, now) => self.play().map(|play| pressed(play, press, now)),
         };
         next.wanted.take_if(|(_, has_failed)| *has_failed);
@@ -194,7 +180,8 @@ struct StageProps {
 #[component]
 fn PlayStage(props: &StageProps) -> Html {
     let StageProps { host, tabs, change } = props;
-    let to = &use_stage_dispatcher(change, tabs.origin());
+    let to =
+        &Dispatcher(use_callback(change.clone(), |action, to| to.dispatch(Change::Stage(action))));
     let (file, play) = tabs.file.as_ref().zip(tabs.play()).expect("a play has opened");
     let page = &StateProps { state: Shared(play.state.clone()), to: to.clone() };
     let is_loading = matches!(tabs.wanted, Some((_, false)));
@@ -251,22 +238,6 @@ fn PlayStage(props: &StageProps) -> Html {
             </div>
         </div>
     }
-}
-
-/// Sends the stage's actions to the play. `origin` is that of the play which is being drawn.
-#[hook]
-fn use_stage_dispatcher(to: &UseReducerDispatcher<Tabs>, origin: (u32, u32)) -> Dispatcher {
-    let drawn = use_mut_ref(|| origin);
-    let latest = drawn.clone();
-    use_effect(move || *latest.borrow_mut() = origin);
-    Dispatcher(use_callback(to.clone(), move |action, to| {
-        to.dispatch(match action {
-            Action::Playback(PlaybackAction::Reached(_) | PlaybackAction::Arrived(_)) => {
-                Change::Frame(action, *drawn.borrow())
-            }
-            action => Change::Stage(action),
-        });
-    }))
 }
 
 /// The TTL and *Add a client*, which appear after the guided round.

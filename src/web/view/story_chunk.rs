@@ -3,6 +3,7 @@
 //! A lesson simulates its run while they arrive.
 
 use std::cell::Cell;
+use std::rc::Rc;
 
 use lockscope_state::State;
 use yew::prelude::*;
@@ -10,16 +11,22 @@ use yew::prelude::*;
 use super::lesson_page::LessonPage;
 use super::workbench_chunk::Download;
 use crate::browser::dispatch::Shared;
+use crate::browser::{storage, tab_memory};
 
 /// The entry point of the chunk.
 pub struct StoryChunk {
     /// The page of a lesson that has opened.
-    pub(super) lesson: fn(Shared<State>) -> Html,
+    pub(super) lesson: fn(State) -> Html,
 }
 
 /// The build moves all code that only this reaches into a file of its own.
-pub static STORY_CHUNK: StoryChunk =
-    StoryChunk { lesson: |state| html! { <LessonPage {state} /> } };
+pub static STORY_CHUNK: StoryChunk = StoryChunk { lesson };
+
+/// The stored work is read here, so that the start page does not download the code for it.
+fn lesson(mut state: State) -> Html {
+    tab_memory::recall_hands(&mut state);
+    html! { <LessonPage state={Shared(Rc::new(storage::recall(state)))} /> }
+}
 
 thread_local! {
     pub static DOWNLOAD: Cell<Option<Download<StoryChunk>>> = const { Cell::new(None) };

@@ -46,6 +46,10 @@ fn is_inside(picture: &Picture, area: Area) -> bool {
 
 fn assert_readable(picture: &Picture, name: &str) {
     assert!(picture.knots.windows(2).all(|k| k[0].at < k[1].at && k[0].y < k[1].y), "{name}");
+    // The playhead uncovers a hatched bar only once the lease has expired.
+    for bar in picture.marks.iter().filter(|mark| matches!(mark.shape, Shape::Belief { .. })) {
+        assert!(picture.y_of(bar.from.since(Micros(1))) <= bar.bounds.top + 1, "{name}: {bar:?}");
+    }
     let is_label = |mark: &&Mark| matches!(mark.shape, Shape::Words(_) | Shape::Plate { .. });
     let labels: Vec<&Mark> = picture.marks.iter().filter(is_label).collect();
     for (index, label) in labels.iter().enumerate() {

@@ -39,7 +39,9 @@ fn length(state: &State) -> Micros {
 
 #[test]
 fn dragging_the_end_of_a_pause_recomputes_the_run_and_keeps_the_edge_under_the_hand() {
-    let open = race().after(Action::Playback(PlaybackAction::End));
+    // Only the diagram with every message has handles.
+    let dense = race().after(Action::Page(PageAction::EveryMessage(true)));
+    let open = dense.after(Action::Playback(PlaybackAction::End));
     let from = handle(&open, LENGTH).point.y;
     let top = handle(&open, START).point.y + 8;
     let mut state = open.after(Action::Drag(DragAction::Grab(LENGTH)));

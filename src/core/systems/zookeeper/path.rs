@@ -67,7 +67,17 @@ impl Path {
 ///
 /// A negative number has its own `-`.
 pub fn number_of(name: &str) -> Option<i32> {
-    digits_of(name).parse().ok()
+    // Each client of a herd reads every name of each listing. In the page, `parse` is too slow for that.
+    let (mut stem, mut number, mut place) = (name.as_bytes(), 0_i64, 1_i64);
+    while let [rest @ .., digit @ b'0'..=b'9'] = stem {
+        number += place * i64::from(digit - b'0');
+        if number > 1 << 31 {
+            return None;
+        }
+        (stem, place) = (rest, (place * 10).min(1 << 32));
+    }
+    let is_signed = matches!(stem, [.., b'-', b'-']);
+    i32::try_from(if is_signed { -number } else { number }).ok().filter(|_| place > 1)
 }
 
 /// The sequence number as text, with its sign.
@@ -83,6 +93,17 @@ pub fn digits_of(name: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_number_is_read_as_parse_reads_it() {
+        let long = "0".repeat(30);
+        for stem in ["", "a", "lock-", "lock--", &format!("lock-{long}"), &format!("a-1{long}")] {
+            for digits in ["", "0", "0000000012", "2147483647", "2147483648", "2147483649"] {
+                let name = [stem, digits].concat();
+                assert_eq!(number_of(&name), digits_of(&name).parse().ok(), "{name}");
+            }
+        }
+    }
 
     #[test]
     fn a_number_has_ten_digits_and_runs_over_to_a_sign() {

@@ -140,6 +140,8 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
     let lighting = tools(state).filter(|_| state.selection.chosen.is_some() || is_full);
     let lit = Rc::new(lighting.map_or_else(pointed, |chunk| (chunk.lit)(state)));
     let at = state.head.event.map(|_| state.head.at);
+    // The clip uncovers these marks between two renders, so they must be there by the next event.
+    let next = Some(state.show.time(state.head.event.map_or(0, |event| event + 1)));
     let dims = state.shows_tools() && matches!(state.selection.asked, Some(Explanation::Event(_)));
     let scale = props.nodes.viewport.scale.get();
     let onclick = tools(state).map(|chunk| (chunk.on_diagram)(state, &props.to, scale));
@@ -169,7 +171,7 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
                     height="0"
                 />
             </clipPath>
-            <Layer run={&run} picture={&picture} grows=true {stretch} lit={&lit} />
+            <Layer run={&run} picture={&picture} grows=true at={next} {stretch} lit={&lit} />
             <Layer {run} picture={&picture} {at} pending={state.pending_events()} {stretch} {lit} />
             <g class="question-mark">{ nodes(&state.question_mark()) }</g>
             <g class="ring">{ nodes(&state.ring()) }</g>

@@ -116,8 +116,9 @@ fn Slider(props: &SliderProps) -> Html {
     let drawn = use_memo((Shared(marks.clone()), signs().count(), scale), |_| {
         html! { <>{ labels(scale) }{ for signs().map(|one| sign(one, end)) }</> }
     });
-    let pauses = marks.0.iter().filter(|(from, _)| *from < seen).map(|(from, to)| {
-        let width = percent(seen.min(*to).min(end).since(end.min(*from)), end);
+    // The animation clips the part of a pause that is still to come.
+    let pauses = marks.0.iter().filter(|(from, _)| *from <= seen).map(|(from, to)| {
+        let width = percent(end.min(*to).since(end.min(*from)), end);
         html! {
             <span
                 class="timeline-pause"
@@ -151,7 +152,7 @@ fn Slider(props: &SliderProps) -> Html {
             onkeydown={on_key(to)}
         >
             if is_global {
-                { pauses.collect::<Html>() }
+                <span class="timeline-pauses" ref={&props.nodes.pauses}>{ for pauses }</span>
                 { (*drawn).clone() }
                 <span class="timeline-preview" ref={preview} />
             }
