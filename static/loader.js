@@ -7,7 +7,7 @@ import { built, fileUrl, listed } from "./site.js";
 /** How long the download may stall before the page warns the reader. */
 const STALL_MS = 15_000;
 /** After this share of the main module, its rest takes about one round trip on a slow line. */
-const NEARLY_ALL = 0.95;
+const NEARLY_ALL = 0.9;
 const WASM_TYPE = "application/wasm";
 
 const WORDS = {

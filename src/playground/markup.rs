@@ -32,7 +32,10 @@ pub fn tabs(file: &Lesson, chosen: usize) -> Element {
 /// The switch *Reject stale writes*.
 pub fn switch(play: &Play, tone: Tone) -> Element {
     let (run, is_on) = (&play.state.show.run, play.is_checking());
-    let how = isolated(&fix::subtitle(run, fix::check_for(run)));
+    let (check, name) = (fix::check_for(run), run.names().wording.token);
+    // The pictures call ZooKeeper's token by its own name, which a newcomer does not know.
+    let own = if check == "token" && name != check { format!(": {name}") } else { String::new() };
+    let how = isolated(&(fix::subtitle(run, check) + &own));
     // The mechanism describes the switch, and is no part of its name.
     let how = said("small", "", how).with("id", "play-how").with("aria-hidden", "true");
     let class =

@@ -15,6 +15,7 @@ const PLACES = {
   window: [WINDOW, "", false, 13],
   phone: [{ ...PHONE, colorScheme: "dark" }, "", false, 13],
   frame: [sized(800, 600), "?stage=1", false, 13],
+  tablet: [sized(768, 1024), "", false, 13],
   "small projector": [sized(1024, 768), "", true, 13],
   "large projector": [sized(1920, 1080), "", true, 24],
 };

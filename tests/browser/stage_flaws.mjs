@@ -52,10 +52,11 @@ export function crowdedControls() {
   const [box, frame] = [(part) => part.getBoundingClientRect(), document.querySelector(".play").getBoundingClientRect()];
   const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1
     && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
-  const words = document.querySelector(".play-words > div");
+  const texts = [...document.querySelectorAll(".play-words > div, .play-tabs button, .play-switch :is(b, small)")];
+  const cut = texts.filter((text) => text.scrollHeight > text.clientHeight + 2 || text.scrollWidth > text.clientWidth);
   return parts.flatMap((part, index) => {
     const other = parts.slice(index + 1).find((later) => meet(box(part), box(later)));
     if (other) return [`“${part.textContent}” overlaps “${other.textContent}”`];
     return box(part).right > frame.right || box(part).left < frame.left || box(part).bottom > frame.bottom ? [`“${part.textContent}” leaves the stage`] : [];
-  }).concat(words.scrollHeight > words.clientHeight + 1 ? [`“${words.textContent}” is cut off`] : []);
+  }).concat(cut.map((text) => `“${text.textContent}” is cut off`));
 }

@@ -29,8 +29,12 @@ fn media(query: &str) -> Option<MediaQueryList> {
 
 /// Whether the reader asked for less motion, here or in the system.
 pub fn reduced_motion() -> bool {
+    thread_local! {
+        /// Each frame asks. The browser keeps the answer up to date.
+        static WISH: Option<MediaQueryList> = media("(prefers-reduced-motion: reduce)");
+    }
     settings().motion == Motion::Reduced
-        || media("(prefers-reduced-motion: reduce)").is_some_and(|m| m.matches())
+        || WISH.with(|wish| wish.as_ref().is_some_and(MediaQueryList::matches))
 }
 
 /// Whether the page shows its dark colours.

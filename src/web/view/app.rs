@@ -5,17 +5,21 @@ use std::rc::Rc;
 
 use lockscope_lesson::Lesson;
 use lockscope_lesson::sandbox::SANDBOX;
+use lockscope_playground::Linked;
 use lockscope_state::address::Route;
 use lockscope_state::own_file::OwnFile;
 use lockscope_state::race::OpenRace;
 use lockscope_state::{Destination, State, strings};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::header::header;
 use super::playground_chunk::{self, PLAYGROUND_CHUNK, PlaygroundChunk};
+use super::playground_opening;
 use super::story::edition::newest_link;
 use super::story_chunk::{self, StoryChunk};
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
+use crate::browser::dispatch::Shared;
 use crate::browser::site::{self, show_panic};
 use crate::browser::{self, Listener, lessons, own_file, tab_memory};
 
@@ -80,21 +84,30 @@ struct StartPageProps {
 #[component]
 fn StartPage(props: &StartPageProps) -> Html {
     let host = browser::document().and_then(|document| document.get_element_by_id("playground"));
-    let chunk = use_state(|| None::<&'static PlaygroundChunk>);
-    let loaded = chunk.setter();
-    use_effect_with(host.clone(), move |host| {
-        let Some(host) = host.clone() else { return };
+    let stage = use_state(|| None::<Html>);
+    let (is_first, setter) = (stage.is_none(), stage.setter());
+    use_effect_with(props.visit, move |_| {
+        let linked = Linked::read(&site::route());
+        let Some(host) = host.filter(|_| is_first || linked.is_some()) else { return };
         wasm_bindgen_futures::spawn_local(async move {
-            match playground_chunk::load().await {
-                Some(chunk) => loaded.set(Some(chunk)),
+            match playground(&host, linked).await {
+                Some(stage) => setter.set(Some(create_portal(stage, host))),
                 None => _ = host.set_attribute("data-failed", ""),
             }
         });
     });
-    let draw = |(host, chunk): (web_sys::Element, &PlaygroundChunk)| {
-        create_portal((chunk.stage)(host.clone(), props.visit), host)
-    };
-    host.zip(*chunk).map(draw).unwrap_or_default()
+    (*stage).clone().unwrap_or_default()
+}
+
+async fn playground(host: &Element, mut linked: Option<Linked>) -> Option<Html> {
+    loop {
+        let opening = playground_opening::open(host, linked.take()).await?;
+        let chunk = playground_chunk::load().await?;
+        // The learner may have pressed another tab during the downloads.
+        if opening.is_linked || opening.tab == playground_opening::tab_of(host) {
+            return Some((chunk.stage)(host.clone(), Shared(Rc::new(opening))));
+        }
+    }
 }
 
 /// Why a lesson did not open.

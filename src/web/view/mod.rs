@@ -18,6 +18,7 @@ mod open_file;
 mod page_effects;
 mod playground;
 mod playground_chunk;
+mod playground_opening;
 mod problem;
 mod race_page;
 mod race_track;

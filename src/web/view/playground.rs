@@ -8,7 +8,7 @@ use lockscope_core::sim::Micros;
 use lockscope_core::systems::Registry;
 use lockscope_lesson::Lesson;
 use lockscope_narrate::Tone;
-use lockscope_playground::{Experiment, Linked, Play, Press, Words, markup, system_of, words};
+use lockscope_playground::{Experiment, Play, Press, Words, markup, system_of, words};
 use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
 use lockscope_state::model::{Field, Stage, View};
 use lockscope_state::{Action, strings};
@@ -18,20 +18,21 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::live_number::number_field;
+use super::playground_opening::{Opening, tab_of};
 use super::stage::classroom::Classroom;
 use super::stage::pictures::Pictures;
 use super::stage::timeline::{play_button, timeline};
 use crate::browser::animation::use_animation;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::svg_nodes::node;
-use crate::browser::{self, Listener, lessons, site};
+use crate::browser::{self, Listener};
 
 #[derive(Properties, PartialEq)]
 pub struct PlaygroundProps {
     /// The element of the start page that holds the playground.
     pub host: Element,
-    /// It changes with the address, which may then be a link to a moment.
-    pub visit: u32,
+    /// It changes when the address becomes a link to a moment.
+    pub opening: Shared<Opening>,
 }
 
 /// The plays of the tabs. Each keeps its own, so that a look at another tab loses nothing.
@@ -113,31 +114,7 @@ fn pressed(play: &Play, press: Press, now: Micros) -> Play {
     next.after(Action::Select(SelectAction::View(view)))
 }
 
-fn tab_of(element: &Element) -> usize {
-    element.get_attribute("data-tab").and_then(|tab| tab.parse().ok()).unwrap_or(0)
-}
-
-/// Opens the link in the address. Without one, opens the tab that the still picture had, with the
-/// presses that `static/playground.js` has noted.
-async fn first_play(host: &Element, linked: Option<Linked>) -> Option<Change> {
-    let newest = Rc::new(lessons::playground(None).await?);
-    let edition = linked.as_ref().and_then(Linked::edition).filter(|own| *own < newest.edition);
-    let earlier = match edition {
-        Some(_) => lessons::playground(edition).await,
-        None => None,
-    };
-    let file = earlier.as_ref().unwrap_or(&newest);
-    let tab = linked.as_ref().map_or_else(|| tab_of(host), |linked| linked.tab(file));
-    Registry::load(system_of(file, tab)).await.ok()?;
-    let play = match &linked {
-        Some(linked) => Play::of_link(file, linked)?,
-        // The learner may have pressed another tab during the download.
-        None if tab != tab_of(host) => return Box::pin(first_play(host, None)).await,
-        None => with_early_presses(Play::open(file, tab, false)?, host),
-    };
-    Some(Change::Show(newest, tab, Some(play)))
-}
-
+/// The play with the presses that `static/playground.js` has noted.
 fn with_early_presses(mut play: Play, host: &Element) -> Play {
     if host.has_attribute("data-switched") {
         play = play.press(Press::Switch, Micros::ZERO);
@@ -149,19 +126,13 @@ fn with_early_presses(mut play: Play, host: &Element) -> Play {
 }
 
 #[component]
-pub fn Playground(PlaygroundProps { host, visit }: &PlaygroundProps) -> Html {
+pub fn Playground(PlaygroundProps { host, opening }: &PlaygroundProps) -> Html {
     let tabs = use_reducer(Tabs::default);
-    let (to, place, is_first) = (tabs.dispatcher(), host.clone(), tabs.file.is_none());
-    use_effect_with(*visit, move |_| {
-        let linked = Linked::read(&site::route());
-        if is_first || linked.is_some() {
-            spawn_local(async move {
-                match first_play(&place, linked).await {
-                    Some(change) => to.dispatch(change),
-                    None => _ = place.set_attribute("data-failed", ""),
-                }
-            });
-        }
+    let (to, place) = (tabs.dispatcher(), host.clone());
+    use_effect_with(opening.clone(), move |opening| {
+        let play = opening.play.clone();
+        let play = if opening.is_linked { play } else { with_early_presses(play, &place) };
+        to.dispatch(Change::Show(opening.file.clone(), opening.tab, Some(play)));
     });
     html! {
         if tabs.play().is_some() {

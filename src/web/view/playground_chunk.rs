@@ -6,17 +6,19 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::playground::Playground;
+use super::playground_opening::Opening;
 use super::workbench_chunk::Download;
+use crate::browser::dispatch::Shared;
 
 /// The entry point of the chunk.
 pub struct PlaygroundChunk {
-    /// The stage, for its host and the number of the visit.
-    pub(super) stage: fn(Element, u32) -> Html,
+    /// The stage, for its host and its first play.
+    pub(super) stage: fn(Element, Shared<Opening>) -> Html,
 }
 
 /// The build moves all code that only this reaches into a file of its own.
 pub static PLAYGROUND_CHUNK: PlaygroundChunk =
-    PlaygroundChunk { stage: |host, visit| html! { <Playground {host} {visit} /> } };
+    PlaygroundChunk { stage: |host, opening| html! { <Playground {host} {opening} /> } };
 
 thread_local! {
     pub static DOWNLOAD: Cell<Option<Download<PlaygroundChunk>>> = const { Cell::new(None) };
