@@ -81,9 +81,9 @@ test("the sequence diagram is drawn while the run plays, and takes presses", pag
 
 test("each experiment takes a few presses", { concurrency: true }, async (t) => {
   const experiments = {
-    ZooKeeper: [["New run: Crash a waiter", "Crash B"], "C’s watch moved from B to A"],
+    ZooKeeper: [["Next run: Crash a waiter", "Crash B"], "C’s watch moved from B to A"],
     Redlock: [
-      ["New run: Lose two servers", "New run: Get two holders", ...[1, 2, 3].map((n) => `Crash and restart Redis ${n}`), "Play"],
+      ["Next run: Lose two servers", "Next run: Get two holders", ...[1, 2, 3].map((n) => `Crash and restart Redis ${n}`), "Play"],
       "Two clients think that they have the lock",
     ],
   };

@@ -78,7 +78,7 @@ impl Painter<'_> {
             Belief::Waits if client.is_woken => "woken".into(),
             Belief::Waits => "waits".into(),
             Belief::GaveUp => format!("gave the {noun} up"),
-            Belief::Lost => format!("{noun} lost"),
+            Belief::Lost => format!("“I lost the {noun}”"),
             Belief::None if needs_lock(self.run, client.node) => format!("no {noun}"),
             Belief::None if let Some(version) = &client.version => format!("has read {version}"),
             Belief::None if let Some(column) = &client.column => format!("saw {column}"),

@@ -1,10 +1,12 @@
 //! The marks on the page's time line: pauses, and the signs of writes, expiries and crashes.
 
+use lockscope_core::judge::Finding;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Micros};
+use lockscope_core::sim::{EventId, Micros, Set};
 
 use super::primitives::Primitive;
 use super::shapes::paths;
+use crate::palette::Role;
 use crate::picture::{Point, Shape};
 use crate::scene::signs::{SignKind, signs};
 use crate::scene::spans::LaneSpans;
@@ -34,7 +36,13 @@ pub fn timeline_pauses(run: &Run) -> Vec<(Micros, Micros)> {
 /// for them all.
 pub fn timeline_signs(run: &Run, end: Micros) -> Vec<TimelineSign> {
     let mut placed: Vec<(SignKind, Micros)> = Vec::new();
-    let shown = signs(run).into_iter().filter(|sign| sign.at <= end).filter_map(|sign| {
+    let harms = run.judgement.findings.iter().filter(|finding| finding.is_harm());
+    let harms: Set<EventId> = harms.map(Finding::event).collect();
+    let shown = signs(run).into_iter().filter(|sign| sign.at <= end).filter_map(|mut sign| {
+        // A write that only leads to harm later is a plain write while the run is being played.
+        if sign.kind == SignKind::Corruption && !harms.contains(&sign.event) {
+            (sign.kind, sign.role) = (SignKind::Accepted, Role::Hold);
+        }
         let (shape, is_outcome) = shape(sign.kind)?;
         let previous = placed.iter().rfind(|(kind, _)| *kind == sign.kind);
         if previous.is_some_and(|(_, at)| sign.at.0 < at.0 + end.0 / MOST_ALIKE) {

@@ -206,6 +206,7 @@ fn name(run: &Run, column: &Column, most: i32, size: i32) -> String {
         NodeKind::Service if count > 1 => {
             vec![format!("{first} ×{count}"), first.into(), "Lock".into()]
         }
+        NodeKind::Resource if alone => vec![label.clone(), first.into(), "Data".into()],
         _ if alone => vec![label.clone(), first.into()],
         _ => vec![label.clone(), words.next_back().unwrap_or(first).into()],
     };

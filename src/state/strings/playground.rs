@@ -3,7 +3,7 @@
 
 pub const PLAY_FREELY: &str = "Play freely";
 pub const START_AGAIN: &str = "Start again";
-pub const TRY_NEXT: &str = "New run:";
+pub const TRY_NEXT: &str = "Next run:";
 pub const LOADING: &str = "This lock service is loading…";
 pub const NOT_LOADED: &str = "That lock service has not loaded.";
 pub const PRESS_AGAIN: &str = "Check the connection, and press its tab again.";
