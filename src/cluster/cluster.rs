@@ -7,7 +7,8 @@ use lockscope_core::judge::{Finding, Testimony};
 use lockscope_core::run::{Edit, Run};
 use lockscope_core::sim::{Discard, EventId, ProcId, What, World};
 use lockscope_core::systems::Locks;
-use lockscope_diagram::{Element, Ledger};
+use lockscope_diagram::Element;
+use lockscope_narrate::Ledger;
 
 use crate::caption::{Caption, caption};
 use crate::hand::Act;

@@ -51,4 +51,4 @@ pub use picture::{
     Point, Scale, Shape, Style, Words,
 };
 pub use scene::message_words::{CONFLICT, message_words};
-pub use story::{Ledger, StoryLayout, layout_story};
+pub use story::{StoryLayout, layout_story};

@@ -124,7 +124,10 @@ impl Narrator<'_> {
             Finding::FinalBroken { .. } => Some(self.final_broken()),
             &Finding::Duplicate { job, subject, .. } => {
                 let again = self.repeated(event, Work { job, subject }, "again");
-                Some(again + ", which is duplicate work.")
+                Some(match self.counted_twice_at(finding) {
+                    Some(sum) => format!("{again}, so {sum}."),
+                    None => again + ", which is duplicate work.",
+                })
             }
             Finding::Missed { job, subject, .. } => Some(self.missed(*job, *subject)),
             Finding::LostCommit { section, .. } => Some(self.lost_commit(event, *section)),

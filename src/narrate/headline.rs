@@ -53,9 +53,7 @@ impl Narrator<'_> {
             ending if ending.tone_and_word().0 == Tone::Harm => self.harms(ending),
             ending @ (Ending::NoHolder(_) | Ending::Stalled(_)) => {
                 let [kept, cause] = self.causes_of_stall();
-                let who = self
-                    .who_is_stalled(ending)
-                    .map(|who| format!("The data was not harmed, but {who}."));
+                let who = self.who_is_stalled(ending).map(|who| self.unharmed_but(&who));
                 paragraph(&[who, self.last_rejection(), kept, cause, self.unmade()])
             }
             Ending::HolderRejected => {
@@ -78,9 +76,24 @@ impl Narrator<'_> {
             Ending::NearMiss => self.near_miss(&self.judged.verdict),
             _ => self.calm(&self.judged.verdict),
         };
-        let said =
-            [self.service_fault(), self.stranger(), self.overlap(), Some(what), self.ran_in_vain()];
+        let said = [
+            self.service_fault(),
+            self.stranger(),
+            self.overlap(),
+            self.worked_without_lock(),
+            Some(what),
+            self.ran_in_vain(),
+            self.guess(),
+        ];
         sentence_case(self.run.names(), &paragraph(&said))
+    }
+
+    /// A clause as a sentence. It speaks of the data only if there is any.
+    fn unharmed_but(&self, clause: &str) -> String {
+        match self.can_judge_harm() {
+            true => format!("The data was not harmed, but {clause}."),
+            false => format!("{clause}."),
+        }
     }
 
     fn find<T>(&self, pick: impl Fn(&Finding) -> Option<T>) -> Option<T> {
@@ -150,7 +163,10 @@ impl Narrator<'_> {
             _ => None,
         });
         let twice = self.duplicated();
-        let twice = twice.map(|(event, work, n)| self.repeated(event, work, &times(n)) + ".");
+        let twice = twice.map(|(event, work, n)| {
+            let sum = self.counted_twice().map(|words| format!(", so {words}"));
+            self.repeated(event, work, &times(n)) + &sum.unwrap_or_default() + "."
+        });
         let cause = match ending {
             Ending::WrongData => self.stale_and_accepted(),
             Ending::Missed => {
@@ -255,9 +271,10 @@ impl Narrator<'_> {
         let what = match (v.stale_pending > 0, is_contested, self.tells_all()) {
             (true, _, true) => Some("A stale write was still pending when the run ended.".into()),
             (true, _, false) => Some("A stale write is still pending.".into()),
+            (_, true, _) if !self.can_judge_harm() => self.checked(),
             (_, true, true) => Some("No stale write reached the data.".into()),
             (_, true, false) => Some("No stale write has reached the data so far.".into()),
-            _ => self.near_without_overlap(),
+            _ => self.near_without_overlap().or_else(|| self.checked()),
         };
         what.unwrap_or_default()
     }
@@ -339,15 +356,16 @@ impl Narrator<'_> {
                 (false, 1) => "is still waiting",
                 (false, _) => "are still waiting",
             };
-            let what = format!("The data was not harmed, but {} {wait}.", and(&who));
+            let what = self.unharmed_but(&format!("{} {wait}", and(&who)));
             let [row, lock] = self.causes_of_stall();
-            return paragraph(&[Some(what), lock.or(row)]);
+            return paragraph(&[Some(what), lock.or(row), self.checked()]);
         }
         if !self.uses_locks() {
-            return paragraph(&[Some(UNHARMED.into()), self.unmade()]);
+            let unharmed = self.can_judge_harm().then(|| UNHARMED.into());
+            return paragraph(&[unharmed, self.unmade(), self.checked()]);
         }
         if v.grants == 0 {
-            return "No client got a lock, and the data was not harmed.".into();
+            return paragraph(&[Some("No client got a lock.".into()), self.checked()]);
         }
         let several = self.run.names().locks.len() > 1;
         let it = if several { "Each" } else { "The" };
@@ -358,6 +376,6 @@ impl Narrator<'_> {
         } else {
             format!("{it} {noun} had at most one holder at a time.")
         };
-        paragraph(&[Some(what), self.kept(), self.delay(), self.unmade()])
+        paragraph(&[Some(what), self.kept(), self.delay(), self.unmade(), self.checked()])
     }
 }

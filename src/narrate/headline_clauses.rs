@@ -4,6 +4,8 @@ use lockscope_core::judge::{
     BeliefEnd, Finding, Grant, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony,
     TruthEnd, Unmet,
 };
+use lockscope_core::run::Run;
+use lockscope_core::run::event::is_overwrite;
 use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::sim::{EventId, Micros, What};
 
@@ -16,6 +18,11 @@ const BRIEF: Micros = Micros::from_millis(100);
 /// `In total, five stale writes were accepted.`, if there are several.
 pub(super) fn in_total(n: u64, what: &str) -> Option<String> {
     (n > 1).then(|| format!("In total, {} {what}.", count(n as usize)))
+}
+
+/// The verb for a client's request that has ended another one's grant: `deleted` or `overwrote`.
+pub fn removed(run: &Run, free: EventId) -> &'static str {
+    if is_overwrite(&run.record, free) { "overwrote" } else { "deleted" }
 }
 
 impl Narrator<'_> {
@@ -66,14 +73,29 @@ impl Narrator<'_> {
         })
     }
 
-    /// Describes a foreign release, if any: `Client B deleted Client A's lock.`
+    /// Describes a foreign release, if any: `Client B deleted Client A's lock.` One that takes the
+    /// lock from a client at work comes before one that only clears a dead holder away.
     pub fn stranger(&self) -> Option<String> {
-        self.events.iter().find_map(|event| match event.note()? {
-            Testimony::Free(grant, TruthEnd::Removed(by)) => {
-                let whose = self.holder(*grant).filter(|client| client != by)?;
-                Some(format!("{} deleted {} lock.", self.name(*by), self.whose(whose)))
-            }
-            _ => None,
+        let mut all = (0..).map(EventId).zip(self.events).filter_map(|(id, event)| {
+            let Testimony::Free(grant, TruthEnd::Removed(by)) = event.note()? else { return None };
+            Some((id, *grant, *by, self.holder(*grant).filter(|client| client != by)?))
+        });
+        let wrongful = all.clone().find(|(id, grant, ..)| self.believes(*grant, *id));
+        let (id, _, by, holder) = wrongful.or_else(|| all.next())?;
+        Some(format!("{} {} {} lock.", self.name(by), removed(self.run, id), self.whose(holder)))
+    }
+
+    /// Says so if another client has renewed a lock that its holder no longer used.
+    fn kept_alive(&self) -> Option<String> {
+        (0..).map(EventId).zip(self.events).find_map(|(id, event)| {
+            let Testimony::Extend(grant, _, _, by) = event.note()? else { return None };
+            let holder =
+                self.holder(*grant).filter(|own| own != by && !self.believes(*grant, id))?;
+            let (who, whose) = (self.name(*by), self.whose(holder));
+            Some(format!(
+                "{who} renewed {whose} {}, which kept it from expiring.",
+                self.run.names().wording.lock
+            ))
         })
     }
 
@@ -143,6 +165,11 @@ impl Narrator<'_> {
 
     /// Describes orphaned locks, if any, and the waits that they caused.
     pub fn kept(&self) -> Option<String> {
+        let unused = self.unused()?;
+        Some(self.kept_alive().map_or(unused.clone(), |cause| format!("{unused} {cause}")))
+    }
+
+    fn unused(&self) -> Option<String> {
         let orphaned = &self.judged.orphaned;
         let most = orphaned.iter().max_by_key(|o| o.us)?;
         if orphaned.iter().all(|o| o.us <= BRIEF.0 && o.waited.is_empty()) {

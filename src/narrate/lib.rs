@@ -7,17 +7,20 @@
 #[doc(hidden)]
 pub mod adversary;
 mod articles;
+mod checks;
 mod comparison;
 mod edit;
 mod exhaustive;
 mod findings;
 mod format;
+mod harm;
 mod headline;
 mod headline_clauses;
 mod inspector;
 mod json;
 mod json_reader;
 mod json_value;
+mod ledger;
 mod markdown;
 mod mermaid;
 mod narrator;
@@ -32,6 +35,7 @@ pub mod sweep;
 mod sweep_export;
 mod terminal_log;
 mod threshold;
+mod unprotected;
 mod verdict_counts;
 mod why;
 mod why_not;
@@ -46,11 +50,17 @@ pub use findings::findings;
 pub use format::{
     amount, carried, change, figure, isolated, moment, ordinal, span, stopped, tally,
 };
+#[doc(hidden)]
+pub use harm::Harm;
 pub use headline::{headline, headline_at};
+#[doc(hidden)]
+pub use headline_clauses::removed;
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
 pub use json::json;
 pub use json_reader::Compact;
 pub use json_value::Json;
+#[doc(hidden)]
+pub use ledger::Ledger;
 pub use markdown::markdown;
 pub use mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
 pub use perspective::{
@@ -65,6 +75,8 @@ pub use summary::summary;
 pub use sweep_export::{plan_json, sweep_csv, sweep_json};
 pub use terminal_log::{folded_log, log};
 pub use threshold::{lease_used, turned};
+#[doc(hidden)]
+pub use unprotected::unprotected_release;
 pub use verdict_counts::{Count, counts};
 pub use why::{Why, why, why_text};
 pub use why_not::{Missing, beliefs, missing, waits};

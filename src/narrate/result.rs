@@ -196,6 +196,7 @@ impl Narrator<'_> {
             () if v.stale_rejected > 0 => Ending::Rejected,
             () if !self.judged.unmade.is_empty() => Ending::NeverApplied,
             () if near_misses != [0; 5] || self.assumed_grant().is_some() => Ending::NearMiss,
+            () if self.unprotected_work().is_some() => Ending::NearMiss,
             () => Ending::Safe,
         }
     }

@@ -1,13 +1,12 @@
 //! The verdict in at most six words, and who holds the lock while there is no verdict yet.
 
-use lockscope_core::judge::{
-    Ask, Finding, Interval, IntervalKind, Operation, Stall, Testimony, Work,
-};
-use lockscope_core::run::event::first_redelivery;
+use lockscope_core::judge::{Ask, Finding, Interval, IntervalKind, Stall, Testimony, Work};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, What, sort};
 
-use super::format::{amount, and, capital, count, one_line, span, tally, times};
+use super::format::{and, capital, count, one_line, span, tally, times};
+use super::harm::Harm;
+use super::ledger::Ledger;
 use super::narrator::Narrator;
 use super::result::{Ending, Headline, Tone};
 
@@ -31,7 +30,7 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
                 Work::UNNAMED => format!("done {}", times(n)),
                 _ => format!("job ran {}", times(n)),
             });
-            (word, detail)
+            (word, narrator.counted_twice().or(detail))
         }
         Tone::Harm if is(Ending::Missed) || is(Ending::CommitLost) => (word, None),
         Tone::Harm => narrator.short_harm(word),
@@ -133,12 +132,9 @@ impl Narrator<'_> {
     }
 
     fn short_harm<'w>(&self, word: &'w str) -> (&'w str, Option<String>) {
-        let mut lost = self.findings_so_far().filter_map(|finding| match finding {
-            Finding::LostUpdate { event, lost } => Some((*event, *lost)),
-            _ => None,
-        });
+        let mut lost = self.findings_so_far().filter(|f| matches!(f, Finding::LostUpdate { .. }));
         match (lost.next(), lost.count()) {
-            (Some((event, lost)), 0) => ("Lost update", self.what_is_gone(event, lost)),
+            (Some(finding), 0) => ("Lost update", self.what_is_gone(finding)),
             (Some(_), more) => {
                 ("Lost updates", Some(format!("{} writes are gone", count(more + 1))))
             }
@@ -149,32 +145,14 @@ impl Narrator<'_> {
         }
     }
 
-    /// Names the lost amount if both clients computed their values from a read, and else the write.
-    fn what_is_gone(&self, event: EventId, lost: EventId) -> Option<String> {
-        let note = |id| self.run.record.event(id).note();
-        let (Testimony::Accept(new, ..), Testimony::Accept(old, write, ..)) =
-            (note(event)?, note(lost)?)
-        else {
-            return None;
+    /// The line has room for the sum or for its owner. A bare 1 would read as a count of updates.
+    fn what_is_gone(&self, finding: &Finding) -> Option<String> {
+        let harm = match Ledger::of_sums(self.run).harm(self.run, finding)? {
+            Harm::SumErased(..=1, Some(owner)) => Harm::WriteErased(owner),
+            Harm::SumErased(sum, _) => Harm::SumErased(sum, None),
+            harm => harm,
         };
-        let read = self.value_read(old, lost).and(self.value_read(new, event));
-        let read = read.filter(|_| first_redelivery(self.events).is_none_or(|first| lost < first));
-        Some(match read.and_then(|read| write.value.checked_sub(read)) {
-            Some(lost @ 2..) => format!("{} is gone", amount(self.run, lost)),
-            _ => format!("{}’s write is gone", self.short_label(old.section.client)),
-        })
-    }
-
-    /// What a write's section last read from the same cell.
-    fn value_read(&self, write: &Operation, before: EventId) -> Option<i64> {
-        self.events_to(before).find_map(|event| match event.note()? {
-            Testimony::Serve(op, _, value)
-                if (op.section, op.cell) == (write.section, write.cell) =>
-            {
-                Some(*value)
-            }
-            _ => None,
-        })
+        Some(harm.words(self.run, &|client| self.short_label(client)))
     }
 
     /// `balance is 130`, if the run has one cell and somebody has written it.
@@ -225,6 +203,7 @@ impl Narrator<'_> {
             Finding::Outlived { .. } => Some((4, "client overran its lease")),
             _ => None,
         });
-        ranked.min().map(|(_, risk)| risk)
+        let unprotected = || self.unprotected_work().map(|_| "work without the lock");
+        ranked.min().map(|(_, risk)| risk).or_else(unprotected)
     }
 }

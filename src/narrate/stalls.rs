@@ -48,7 +48,10 @@ impl Narrator<'_> {
         let is_stalled = |client| self.judged.stalled.contains(&(client, Stall::Outage));
         let held = self.open_at(IntervalKind::Truth, last).find(|i| is_stalled(i.client))?;
         let (who, lock) = (self.name(held.client), self.lock(held.lock));
-        Some(format!("{who} still holds {lock}, but has stopped working."))
+        Some(match self.believes(held.grant, last) {
+            true => format!("{who} still holds {lock}, but has stopped working."),
+            false => format!("{who} holds {lock}, but does not know it."),
+        })
     }
 
     fn blocked_by(&self, client: ProcId, blocker: ProcId) -> String {

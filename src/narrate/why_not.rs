@@ -5,7 +5,7 @@ use lockscope_core::judge::{
 };
 use lockscope_core::run::{Run, event, why as causes};
 use lockscope_core::sim::{
-    EventId, Micros, MsgId, Outcome, ProcId, TaskState, Waiting, What, World,
+    Event, EventId, Micros, MsgId, Outcome, ProcId, TaskState, Waiting, What, World,
 };
 use lockscope_core::systems::{Fact, Locks};
 
@@ -219,6 +219,13 @@ impl Narrator<'_> {
             // A client that restarted or forgot its grant is blocked by that grant.
             let own = holders.first()?;
             let (me, token) = (self.name(own.client), self.bracket(own.grant, last));
+            let asks = |event: &Event<Testimony>| {
+                event.node == client
+                    && matches!(event.note(), Some(Testimony::Ask { ask: Ask::Acquire, .. }))
+            };
+            if !self.events_to(last).take((last.0 - own.began.0) as usize).any(asks) {
+                return Some(format!("{me} holds {name}, but does not know it."));
+            }
             return Some(format!(
                 "{me} still holds {name} from an earlier request{token}, so it must wait until \
                  that lock is freed{at}."

@@ -6,6 +6,7 @@ use lockscope_core::sim::{EventId, ProcId};
 
 use super::format::{and, capital, count, one_line, quoted, times};
 use super::headline_clauses::in_total;
+use super::ledger::Ledger;
 use super::narrator::Narrator;
 
 impl<'r> Narrator<'r> {
@@ -63,6 +64,19 @@ impl<'r> Narrator<'r> {
         });
         let (event, work) = all.next()?;
         Some((event, work, 2 + all.filter(|other| other.1 == work).count()))
+    }
+
+    /// `$10 counted twice`, for the first duplicate work that has added a sum of money again.
+    pub fn counted_twice(&self) -> Option<String> {
+        self.findings_so_far().find_map(|finding| self.counted_twice_at(finding))
+    }
+
+    /// The same for one finding.
+    pub fn counted_twice_at(&self, finding: &Finding) -> Option<String> {
+        let is_duplicate = matches!(finding, Finding::Duplicate { .. });
+        self.run.compiled.scenario.currency.as_ref().filter(|_| is_duplicate)?;
+        let harm = Ledger::of_sums(self.run).harm(self.run, finding)?;
+        harm.is_damage().then(|| harm.words(self.run, &|client| self.name(client)))
     }
 
     /// `The job “mail” ran twice.` `how_often` can also be `again`.

@@ -96,7 +96,8 @@ impl LiveVerdict {
     }
 }
 
-/// The events where a finding occurs, an overlap ends, a write is rejected or a lock is deleted.
+/// The events where a finding occurs, an overlap ends, a write is rejected, a lock is deleted, or
+/// a client turns out to have worked without its lock.
 fn turns(run: &Run) -> Vec<u32> {
     let events = &run.record.events;
     let refusals_and_deletions = events.iter().enumerate().filter(|(_, event)| {
@@ -106,6 +107,7 @@ fn turns(run: &Run) -> Vec<u32> {
         )
     });
     let mut turns: Vec<u32> = refusals_and_deletions.map(|(index, _)| index as u32).collect();
+    turns.extend(narrate::unprotected_release(run).map(|event| event.0));
     for finding in &run.judgement.findings {
         turns.push(finding.event().0);
         if let Finding::Overlap { to, .. } = finding {

@@ -10,7 +10,9 @@ mod editor {
 }
 mod judge {
     mod brute_force;
+    mod causes;
     mod conditions;
+    mod hand_made_locks;
     mod messages;
     mod progress;
     mod promises;
@@ -93,6 +95,7 @@ mod search {
     mod threshold;
 }
 mod narrate {
+    mod durations;
     mod exports;
     mod headline;
     mod live_verdict;

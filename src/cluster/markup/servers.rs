@@ -69,10 +69,11 @@ impl Painter<'_> {
         if server.is_out_of_reach && body.is_empty() {
             body.push(words("unknown", OUT_OF_REACH));
         }
-        body.extend(server.harm.as_ref().map(|harm| words("harm", harm)));
+        let class = if server.is_damaged { "harm" } else { "harm is-waste" };
+        body.extend(server.harm.as_ref().map(|harm| words(class, harm)));
         let outcome = match server.writes.last().map(|write| write.role) {
             _ if server.values.iter().any(|value| value.expected.is_some()) => "is-harmed ",
-            _ if server.harm.is_some() => "is-harmed ",
+            _ if server.is_damaged => "is-harmed ",
             Some(Role::Danger) => "is-harmed ",
             Some(Role::Fenced) => "has-rejected ",
             _ => "",

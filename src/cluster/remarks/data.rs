@@ -28,7 +28,9 @@ impl Teller<'_> {
             self.erases(op, write, lost);
         } else if is_stale {
             let title = format!("{who}’s stale write of {value} was accepted.");
-            self.say(Tone::Near, title, "It erased nothing.".into());
+            let why =
+                if self.is_read_current(op) { " Nobody had written since its read." } else { "" };
+            self.say(Tone::Near, title, format!("It erased nothing.{why}"));
         } else if let Some((other, _)) = sleeper {
             self.say(
                 Tone::Near,
@@ -43,26 +45,35 @@ impl Teller<'_> {
         }
     }
 
+    /// Whether the last thing to happen to the cell's value, before this write, was its writer's read.
+    fn is_read_current(&self, write: &Operation) -> bool {
+        let earlier = self.run.record.events[..self.id.0 as usize].iter().rev();
+        let last = earlier.filter_map(|event| event.note()).find_map(|note| match note {
+            Testimony::Accept(op, ..) if op.cell == write.cell => Some(false),
+            Testimony::Serve(op, ..) if op.cell == write.cell => {
+                (op.section.client == write.section.client).then_some(true)
+            }
+            _ => None,
+        });
+        last == Some(true)
+    }
+
     fn erases(&mut self, op: &Operation, write: &Write, lost: EventId) {
         let Some(Testimony::Accept(old_op, old, ..)) = self.run.record.event(lost).note() else {
             return;
         };
         let (who, victim) = (self.name(op.section.client), self.name(old_op.section.client));
-        let what =
-            match self.run.record.event(self.id).note().and_then(|own| self.ledger.erased(own)) {
-                Some((sum, Some(owner))) => {
-                    format!("{}’s {}", self.name(owner), narrate::amount(self.run, sum))
-                }
-                Some((sum, None)) => narrate::amount(self.run, sum),
-                None => format!("{victim}’s write"),
-            };
+        let harm = self.ledger.harm(self.run, &Finding::LostUpdate { event: self.id, lost });
+        let Some(title) = harm.map(|harm| harm.words(self.run, &|client| self.name(client))) else {
+            return;
+        };
         let (sum, storage) = (self.ledger.sum(op, write), self.storage());
         let mut text =
             format!("{who} wrote {sum} over {victim}’s {}, and {storage} accepted it.", old.value);
         if self.client(op.section.client).ignores_loss {
             text += &format!(" {who}’s program did not check for a lost {}.", self.noun());
         }
-        self.say(Tone::Harm, format!("{what} is gone."), text);
+        self.say(Tone::Harm, title + ".", text);
     }
 
     pub fn rejects(&mut self, op: &Operation, is_write: bool, why: Rejection) {
@@ -94,10 +105,14 @@ impl Teller<'_> {
         let is_told = |event: u32| {
             self.remarks.iter().rev().any(|r| r.tone == Tone::Harm && r.event >= event)
         };
+        let damage = self.ledger.harm(self.run, harm).filter(|harm| harm.is_damage());
+        let damage = damage.map(|harm| harm.words(self.run, &|client| self.name(client)) + ".");
         let title = match harm {
             _ if is_told(self.id.0) => return,
             Finding::InvariantBroken { .. } if is_told(0) => return,
-            Finding::Duplicate { .. } => "The same work was done twice.",
+            Finding::Duplicate { .. } => {
+                damage.as_deref().unwrap_or("The same work was done twice.")
+            }
             Finding::Torn { .. } => "One update was left half finished.",
             Finding::Missed { .. } => "Some work is never done.",
             Finding::LostUpdate { .. } => "One update is lost.",

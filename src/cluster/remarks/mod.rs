@@ -18,7 +18,7 @@ pub(crate) use words::{capital, listed, name_in_sentence};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, What};
-use lockscope_diagram::Ledger;
+use lockscope_narrate::Ledger;
 
 use crate::tiers::Tiers;
 use teller::Teller;

@@ -4,7 +4,7 @@ use lockscope_core::judge::{Ask, Finding, Grant, Testimony, TruthEnd};
 use lockscope_core::run::Run;
 use lockscope_core::run::event::grantee;
 use lockscope_core::sim::{Event, EventId, ProcId, Set, What};
-use lockscope_diagram::Ledger;
+use lockscope_narrate::Ledger;
 use lockscope_narrate::Tone;
 
 use super::words::{capital, name_in_sentence};

@@ -97,6 +97,8 @@ pub struct Server {
     pub check: Option<(String, bool)>,
     /// Harm that no wrong value shows: `receipt never done`.
     pub harm: Option<String>,
+    /// That harm needs a repair. Work that was only repeated does not.
+    pub is_damaged: bool,
     /// The last writes, oldest first.
     pub writes: Vec<Write>,
 }

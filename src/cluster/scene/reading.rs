@@ -6,8 +6,8 @@ use lockscope_core::sim::{
     Clock, ClockKind, CrashKind, Event, EventId, Micros, ProcId, Ratio, What, World,
 };
 use lockscope_core::systems::{Fact, Locks};
-use lockscope_diagram::Ledger;
 use lockscope_narrate as narrate;
+use lockscope_narrate::Ledger;
 
 use super::model::{Condition, News, Scene};
 use crate::moment::Moment;

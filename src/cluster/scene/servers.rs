@@ -6,6 +6,7 @@ use lockscope_core::run::{NodeKind, event};
 use lockscope_core::sim::{Micros, ProcId, What};
 use lockscope_core::systems::{Fact, Piece};
 use lockscope_diagram::CONFLICT;
+use lockscope_narrate::removed;
 
 use super::model::{Member, News, Server};
 use super::reading::{ROLLBACK, Reading};
@@ -88,7 +89,8 @@ impl Reading<'_> {
     fn news(&self, place: ProcId) -> Option<News> {
         let names = self.run.names();
         let is_independent = names.deployment.is_independent();
-        self.recent().filter(|event| self.tiers.place(event.node) == place).find_map(|event| {
+        let recent = self.past().zip(self.recent()).map(|(pair, _)| pair);
+        recent.filter(|pair| self.tiers.place(pair.1.node) == place).find_map(|(id, event)| {
             let who = || Some(self.name(event::client(&self.run.record, event)?));
             if matches!(event.what, What::Restart) && !self.tiers.group.contains(&place) {
                 return Some(News::at(event, "restarted".into()));
@@ -117,7 +119,7 @@ impl Reading<'_> {
                     match why {
                         TruthEnd::Expired(_) => format!("{who}’s {noun} expired"),
                         TruthEnd::Removed(by) => {
-                            format!("{} deleted {who}’s {noun}", self.name(*by))
+                            format!("{} {} {who}’s {noun}", self.name(*by), removed(self.run, id))
                         }
                         _ if is_deleted_by_hand(self.run, event) => {
                             format!("{who}’s {noun} deleted by hand")

@@ -5,7 +5,7 @@ use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
 use lockscope_core::systems::Fact;
 use lockscope_diagram::Role;
-use lockscope_narrate as narrate;
+use lockscope_narrate::{self as narrate, Harm};
 
 use super::model::{Server, Table, Value, Write};
 use super::reading::Reading;
@@ -64,19 +64,21 @@ impl Reading<'_> {
             server.writes = self.writes(node);
         }
         if server.values.iter().all(|value| value.expected.is_none()) {
-            server.harm = self.harm(node, server.values.is_empty());
+            (server.harm, server.is_damaged) = self
+                .harm(node, server.values.is_empty())
+                .map_or((None, false), |(words, is_damage)| (Some(words), is_damage));
         }
     }
 
     /// The first harm so far, at the server where it happened. Harm without such a server stands
-    /// at the first one with data, and missed work at the last.
-    fn harm(&self, node: ProcId, has_only_rows: bool) -> Option<String> {
+    /// at the first one with data, and missed work at the last. Also says whether it is damage.
+    fn harm(&self, node: ProcId, has_only_rows: bool) -> Option<(String, bool)> {
         let all = self.run.judgement.findings.iter();
         let mut seen =
             all.filter(|finding| finding.is_harm() && self.moment.has_seen(finding.event()));
         // Work that is done twice says more than the half-finished attempt before it.
         let twice = seen.clone().find(|finding| matches!(finding, Finding::Duplicate { .. }));
-        let first = twice.or(seen.next())?;
+        let first = twice.or(seen.clone().next())?;
         let (data, names) = (self.tiers.rows.last()?, self.run.names());
         let job = |job: &u16| names.jobs.get(usize::from(*job)).map_or("work", String::as_str);
         let here = Some(self.run.record.event(first.event()).node).filter(|at| data.contains(at));
@@ -96,7 +98,8 @@ impl Reading<'_> {
             }
             _ => return None,
         };
-        (place.or(data.first().copied()) == Some(node)).then_some(words)
+        let is_damage = |finding| self.ledger.harm(self.run, finding).is_none_or(Harm::is_damage);
+        (place.or(data.first().copied()) == Some(node)).then(|| (words, seen.any(is_damage)))
     }
 
     /// What a cell should hold, if its latest write left it wrong.

@@ -24,6 +24,14 @@ pub(super) struct Data {
 }
 
 impl Data {
+    /// Stores a row, or deletes it for `None`. Returns the old one.
+    pub fn put(&mut self, id: RowId, row: Option<Vec<i64>>) -> Option<Vec<i64>> {
+        match row {
+            Some(row) => self.rows.insert(id, row),
+            None => self.rows.remove(&id),
+        }
+    }
+
     pub fn measure(&self, measure: &Measure) -> i64 {
         let mut total = 0i64;
         for (id, row) in &self.rows {

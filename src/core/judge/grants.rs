@@ -38,6 +38,9 @@ pub(super) struct GrantState {
     pub forgotten: Option<Micros>,
     /// The truth ended while the client believed, and the client does not know yet.
     pub unnoticed: bool,
+    /// Only a `locked` line stands for the grant. It lasts as long as the belief, and tells nothing
+    /// about the order in which the database has served the clients.
+    pub is_declared: bool,
 }
 
 impl GrantState {
@@ -138,6 +141,7 @@ impl Grants {
             believed: None,
             forgotten: None,
             unnoticed: false,
+            is_declared: false,
         };
         let all = &self.all;
         self.promised.retain(|g| all.get(g).is_some_and(|g| g.promised_at(from)));
@@ -232,7 +236,8 @@ impl Grants {
 
     /// Whether another client's newer, conflicting grant of the operation's lock exists.
     pub fn is_stale(&self, op: &Operation) -> bool {
-        let Some(own) = op.grant.and_then(|g| self.get(g)) else { return false };
+        let own = op.grant.and_then(|g| self.get(g)).filter(|own| !own.is_declared);
+        let Some(own) = own else { return false };
         let list = self.by_lock.get(&own.lock).into_iter().flatten().rev();
         list.filter_map(|g| self.get(*g))
             .take_while(|g| g.ordinal > own.ordinal)

@@ -4,11 +4,13 @@ mod beliefs;
 mod closing;
 mod debts;
 mod effects;
+mod lock_tables;
 mod progress;
 mod queue;
 mod resource;
 mod rows;
 mod unseen_rows;
+mod waits;
 
 use super::corruption::History;
 use super::data::{Data, Measure};
@@ -67,6 +69,12 @@ pub struct Setup {
     pub(crate) leaders: Vec<ProcId>,
     /// The accesses that begin a new round when this task of this client repeats them.
     pub(crate) openers: Vec<(ProcId, u16, Access)>,
+    /// The tables that a `locked` line names, each with its lock.
+    pub(crate) lock_tables: Table<u16, LockId>,
+    /// The clients whose programs have a `locked` line.
+    pub(crate) declarers: Vec<ProcId>,
+    /// The clients with only one task. While such a client sleeps, it waits for nothing else.
+    pub(crate) single_task: Vec<ProcId>,
     pub(crate) hears: Option<Hearing>,
 }
 
@@ -103,6 +111,15 @@ struct Heard {
 /// Judges the events up to `end`. Missed work and the final condition need the whole `Run`.
 pub fn judge(events: &[Event<Testimony>], setup: &Setup, end: Micros) -> Judgement {
     Judge::after(events, setup).close(end)
+}
+
+/// A series of failed attempts at one lock.
+#[derive(Clone, Copy, Debug)]
+struct Retry {
+    /// The start of the first attempt.
+    since: Micros,
+    /// The end of the last one.
+    failed: Micros,
 }
 
 #[derive(Clone, Debug)]
@@ -165,6 +182,10 @@ pub struct Judge {
     statements: Table<MsgId, Section>,
     /// When a client took its last step towards a lock without setting a watch.
     unattended: Table<(LockId, ProcId), Micros>,
+    /// The clients whose last attempt at a lock has failed, and that have done nothing else since.
+    retries: Table<(LockId, ProcId), Retry>,
+    /// The times between such attempts.
+    backoffs: Table<LockId, Vec<(ProcId, Span)>>,
     history: History,
     memory: ReadSets,
     /// For each write in flight, the cell versions that it depends on but its section did not read.
@@ -242,6 +263,7 @@ impl Judge {
         if self.setup.consumers.contains(&event.node) {
             self.queue.note_waking(event);
         }
+        self.follow_waits(event);
         match &event.what {
             What::Send(msg, note) => {
                 self.out.metrics.messages += 1;
@@ -292,10 +314,17 @@ impl Judge {
                 self.out.metrics.wakeups += u64::from(*woken);
                 let term_end = term.map(|t| at.plus(t));
                 let is_over = expires.is_some_and(|end| end <= at);
-                self.grant(Grant(id), at, (*lock, *client, *mode), term_end, is_over);
+                let is_declared = node == *client && self.is_in_table(*lock) && term.is_none();
+                self.grant(
+                    Grant(id),
+                    at,
+                    (*lock, *client, *mode),
+                    term_end,
+                    is_over || is_declared,
+                );
                 if let Some(state) = self.grants.get_mut(Grant(id)) {
                     state.token = token.map(|t| (t, id));
-                    state.expires = *expires;
+                    (state.expires, state.is_declared) = (*expires, is_declared);
                 }
             }
             Testimony::Mint(grant, token) => self.mint(id, *grant, *token),
@@ -351,10 +380,10 @@ impl Judge {
         at: Micros,
         whose: (LockId, ProcId, Mode),
         term_end: Option<Micros>,
-        is_over: bool,
+        is_own_word: bool,
     ) {
-        // A grant that the client only assumed is over from the start, so it is no double grant.
-        if self.grants.add(grant, whose, at, term_end) && !is_over {
+        // A grant that the client only assumed or declared is no double grant of a service.
+        if self.grants.add(grant, whose, at, term_end) && !is_own_word {
             self.out.verdict.double_grant += 1;
             self.out.findings.push(Finding::DoubleGrant { event: grant.0 });
         }
@@ -462,9 +491,15 @@ impl Judge {
         first: bool,
         request: LockRequest,
     ) {
+        // A program that comes back to its attempt at a lock in a table has failed the last one.
+        if self.is_in_table(lock) && self.requests.contains_key(&(lock, client, Ask::Acquire)) {
+            self.failed(lock, client);
+            self.answer(request.from, client, lock, Ask::Acquire, Outcome::Refused);
+        }
         self.unattended.remove(&(lock, client));
         match ask {
             Ask::Acquire => {
+                self.tries_again(lock, client, request.from);
                 self.stop_acting(id, request.from, client, Some(lock));
                 self.grants.forget(request.from, client, lock);
                 self.out.metrics.attempts += 1;
@@ -502,7 +537,7 @@ impl Judge {
     fn answer(&mut self, at: Micros, client: ProcId, lock: LockId, ask: Ask, outcome: Outcome) {
         if matches!(ask, Ask::Enter | Ask::List) {
             self.unattended.insert((lock, client), at);
-        } else {
+        } else if ask != Ask::Acquire || outcome == Outcome::Ok {
             self.unattended.remove(&(lock, client));
         }
         let Some(request) = self.requests.remove(&(lock, client, ask)) else {
@@ -530,6 +565,7 @@ impl Judge {
             if failed {
                 self.progress.failed(client, lock, request.from);
                 self.disturbed.insert(client);
+                self.will_retry(lock, client, (request.from, at));
             }
             // A try that was refused is counted already.
             let refused = self.refused.get(&(lock, client)).copied().unwrap_or(false);
@@ -537,7 +573,8 @@ impl Judge {
                 self.out.metrics.failed_attempts += 1;
             }
             if outcome == Outcome::Ok {
-                self.waits.push(at.since(request.from).0);
+                let retry = self.retries.remove(&(lock, client));
+                self.waits.push(at.since(retry.map_or(request.from, |retry| retry.since)).0);
                 let trips = self.trips.get(&client).copied();
                 self.out.metrics.round_trips_to_acquire =
                     self.out.metrics.round_trips_to_acquire.or(trips);

@@ -58,6 +58,8 @@ pub(super) struct TableState {
     pub early_lookups: Vec<EarlyLookup>,
     pub late_rows: Vec<LateRow>,
     pub reservations: Vec<Reservation>,
+    /// The tables with a reservation that may be a lock, or may be data.
+    pub maybe_locks: Set<u16>,
     /// The statements that have overtaken an earlier one, each with its row and its event.
     pub latest: Vec<(Rc<RowWrite>, Option<i64>, EventId)>,
     pub last_statement: Option<MsgId>,

@@ -3,7 +3,7 @@
 
 use super::fault_table::FAULTS;
 pub use crate::judge::Weight;
-use crate::judge::{EventSpec, Grant, LockId, Testimony, Token};
+use crate::judge::{EventSpec, Grant, LockId, Testimony, Token, TruthEnd};
 use crate::sim::{Event, EventId, ProcId, Record, What};
 use crate::systems::Locks;
 
@@ -293,4 +293,25 @@ fn note_at(record: &Record<Locks>, id: EventId) -> Option<&Testimony> {
 pub fn first_redelivery(events: &[Event<Testimony>]) -> Option<EventId> {
     let index = events.iter().position(|event| kind(event) == EventSpec::REDELIVERY)?;
     Some(EventId(index as u32))
+}
+
+/// Whether an event is a line `locked` for a lock in a table. No server has made that grant.
+#[doc(hidden)]
+pub fn is_declared(event: &Event<Testimony>) -> bool {
+    matches!(event.note(), Some(Testimony::Grant { client, term: None, .. }) if *client == event.node)
+}
+
+/// Whether another client's request has ended a grant by putting its own value in its place.
+#[doc(hidden)]
+pub fn is_overwrite(record: &Record<Locks>, id: EventId) -> bool {
+    let Some([free, next]) = record.events.get(id.0 as usize..id.0 as usize + 2) else {
+        return false;
+    };
+    match (free.note(), next.note()) {
+        (
+            Some(Testimony::Free(_, TruthEnd::Removed(by))),
+            Some(Testimony::Grant { client, woken, .. }),
+        ) => by == client && !woken && (free.node, free.at) == (next.node, next.at),
+        _ => false,
+    }
 }

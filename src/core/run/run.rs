@@ -47,6 +47,7 @@ pub struct Run {
     keyframes: Vec<World<Locks>>,
     interval_index: IntervalIndex,
     tokens: Table<Grant, Token>,
+    maybe_locks: Vec<u16>,
 }
 
 /// The first occurrences of certain events at a node.
@@ -116,6 +117,7 @@ impl Run {
         }
         let end = world.now();
         let judge = Judge::after(&record.events, &compiled.setup);
+        let maybe_locks = judge.maybe_locks();
         let judgement = judge.finish(end, &compiled.ahead(&world));
         let edit_events = world.used_edits().to_vec();
         let is_set = |i: usize| matches!(compiled.edits[i].setting(), Some((_, _, None)));
@@ -137,6 +139,7 @@ impl Run {
             stuck,
             firsts,
             keyframes,
+            maybe_locks,
         }
     }
 
@@ -157,6 +160,13 @@ impl Run {
     #[doc(hidden)]
     pub fn token_of(&self, grant: Grant) -> Option<Token> {
         self.tokens.get(&grant).copied()
+    }
+
+    /// The names of the tables that the judge has taken for data, although they behave like a lock.
+    #[doc(hidden)]
+    pub fn maybe_locks(&self) -> impl Iterator<Item = &str> {
+        let names = (0..).zip(self.compiled.scenario.tables.keys());
+        names.filter(|(table, _)| self.maybe_locks.contains(table)).map(|(_, name)| name.as_str())
     }
 
     /// The limit that ended the run, and the node whose program reached it.

@@ -51,7 +51,8 @@ pub use client::{
     LockStep, Op, Requests, asks, link_origins, link_writes, parse_word,
 };
 pub(crate) use client::{
-    Ways, is_avoidable, is_keyword, is_repeated_work, reachable, round_openers, target,
+    Ways, declared_locks, is_avoidable, is_keyword, is_repeated_work, link_lock_tables,
+    lock_tables, reachable, round_openers, target,
 };
 pub use deployment::{Deployment, Group};
 pub use domain::Locks;

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use super::message::Content;
 use super::vocabulary::Vocabulary;
-use crate::judge::{Ask, Targets};
+use crate::judge::{Ask, LockId, Targets};
 use crate::sim::{Expr, LineError, LocalNames, Outcome, Scanner};
 
 /// Parses the rest of a line, after the word's keywords.
@@ -77,6 +77,12 @@ pub struct WorkRole {
     pub(crate) takes: Option<Source>,
     /// The one request about a lock that the instruction sends. It never tries again.
     pub(crate) ask: Option<Ask>,
+    /// The table that the instruction uses.
+    pub(crate) table: Option<u16>,
+    /// A `locked` line has declared that table to be a lock.
+    pub(crate) is_on_lock: bool,
+    /// The instruction begins an attempt to take this hand-made lock.
+    pub(crate) tries: Option<LockId>,
 }
 
 /// Where an instruction gets a piece of work.

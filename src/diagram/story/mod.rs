@@ -16,7 +16,6 @@ mod spans;
 use canvas::Canvas;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, MsgId, sort_by_key};
-pub use plot::Ledger;
 use plot::model::{Note, Subject};
 
 use super::hue::is_crowd;

@@ -1,7 +1,7 @@
 //! Sentences for the lock service: grants, renewals, expiries and releases.
 
 use lockscope_core::judge::{BeliefEnd, Grant, IntervalKind, LockId, Mode, Testimony, TruthEnd};
-use lockscope_core::run::why;
+use lockscope_core::run::{event, why};
 use lockscope_core::sim::{EventId, Micros, ProcId};
 
 use crate::format::{moment, span};
@@ -10,6 +10,9 @@ use crate::narrator::Narrator;
 impl Narrator<'_> {
     pub(super) fn by_service(&self, id: EventId, me: &str, note: &Testimony) -> String {
         match note {
+            Testimony::Grant { lock, .. } if event::is_declared(self.run.record.event(id)) => {
+                format!("{me}'s program declares that it has {}.", self.lock(*lock))
+            }
             // A client assumes the grant, for example by counting votes that have already expired.
             Testimony::Grant { lock, client, token, .. } if self.name(*client) == me => {
                 let token = token.map_or_else(String::new, |t| format!(" ({})", self.token(t)));
@@ -22,7 +25,9 @@ impl Narrator<'_> {
             Testimony::Grant { lock: lock_id, client, mode, token, term, asked, woken, .. } => {
                 let (who, lock) = (self.name(*client), self.lock(*lock_id));
                 let how = if *mode == Mode::Shared { " in shared mode" } else { "" };
-                let unasked = if *asked { "" } else { " without being asked" };
+                let overwrites =
+                    event::is_overwrite(&self.run.record, EventId(id.0.saturating_sub(1)));
+                let unasked = if *asked || overwrites { "" } else { " without being asked" };
                 let token = token.map_or_else(String::new, |t| format!(" ({})", self.token(t)));
                 let term = term.map_or_else(String::new, |term| match term {
                     Micros::ZERO => " with no time left to use it".into(),
@@ -123,6 +128,9 @@ impl Narrator<'_> {
                 } else {
                     format!("{who}'s {what}{of_lock}{token} expires.")
                 }
+            }
+            TruthEnd::Removed(by) if event::is_overwrite(&self.run.record, id) => {
+                format!("{me} overwrites {held} at {} request.", self.whose(by))
             }
             TruthEnd::Removed(by) => format!("{me} deletes {held} at {} request.", self.whose(by)),
             _ if why::is_deleted_by_hand(self.run, self.run.record.event(id)) => {

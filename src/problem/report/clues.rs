@@ -6,7 +6,7 @@ use lockscope_core::sim::{Event, EventId, Instr, Line, Micros, Outcome, ProcId, 
 use lockscope_core::systems::Op;
 use lockscope_editor::{MarkKind, mentions};
 use lockscope_narrate::adversary::capital;
-use lockscope_narrate::{amount, span};
+use lockscope_narrate::{Harm, Ledger, amount, span};
 
 use super::scene::{Scene, is_calling};
 
@@ -200,6 +200,16 @@ impl Scene<'_> {
         Some((id, format!("The lock belongs to {name} from {from} until {to}.{why}")))
     }
 
+    /// ` Teller B’s $20 is gone.`, if this write has erased a known sum.
+    fn what_is_gone(&self, write: EventId) -> Option<String> {
+        let (run, ledger) = (self.run, Ledger::of(self.run));
+        let findings = run.judgement.findings.iter().filter(|finding| finding.event() == write);
+        let harm = findings
+            .filter_map(|finding| ledger.harm(run, finding))
+            .find(|harm| matches!(harm, Harm::SumErased(..)))?;
+        Some(format!(" {}.", capital(&harm.words(run, &|client| self.name(client)))))
+    }
+
     /// The first write whose client has not read the value that it replaces.
     fn overwrite(&mut self) -> Clue {
         let (run, mut reads, mut writes) = (self.run, Table::new(), Table::new());
@@ -220,6 +230,7 @@ impl Scene<'_> {
             let line = self.mark(client, line, MarkKind::Client, &format!(" overwrites {lost}"));
             let (name, other) = (capital(&self.name(client)), self.name(other));
             let mut told = format!("{name} reads {old} before {other} writes {lost}. {name} overwrites that with {new} in {line}.");
+            told += &self.what_is_gone(id).unwrap_or_default();
             if op.fenced && !has_fenced_read && run.record.event(written).note()?.operation()?.token < op.token {
                 told += &format!(" The storage accepts both writes, because it sees the higher token only after {other}’s write.");
             }

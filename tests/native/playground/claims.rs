@@ -179,6 +179,15 @@ const ON_DATA: &[Claim] = &[
     ("{} wrote {}", |r, w| r.wrote(w[0], w[1]).is_some()),
     ("This time no write was lost", |r, _| r.has_harmless_write()),
     ("It erased nothing", |r, _| r.has_harmless_write()),
+    ("Nobody had written since its read", |r, _| {
+        let mut writes = r.writes().rev();
+        let (own, before) = (writes.next().map(|write| write.0.section.client), writes.next());
+        let read = r.past.iter().rev().find_map(|event| match event.note()? {
+            Testimony::Serve(op, _, value) if Some(op.section.client) == own => Some(*value),
+            _ => None,
+        });
+        read.is_some() && before.is_none_or(|(_, write)| Some(write.value) == read)
+    }),
     ("{} had asked for the value before that", |r, w| {
         r.past
             .iter()

@@ -1,5 +1,6 @@
 //! Shared test helpers: a scenario builder, lesson loaders and random generators.
 
+mod hand_made;
 pub mod postgres;
 mod random;
 pub mod redis;
@@ -10,6 +11,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
+pub use hand_made::{HAND_MADE, hand_made, random_faults};
 use lockscope::judge::{Finding, Verdict};
 use lockscope::lesson::{self, Lesson};
 use lockscope::run::{

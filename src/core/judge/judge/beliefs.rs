@@ -2,7 +2,7 @@
 
 use super::{Belief, Judge};
 use crate::judge::ids::{Grant, LockId};
-use crate::judge::terms::{BeliefEnd, Mode};
+use crate::judge::terms::{BeliefEnd, Mode, TruthEnd};
 use crate::judge::verdict::{Finding, Interval, IntervalKind};
 use crate::sim::{EventId, Micros, ProcId};
 
@@ -72,6 +72,9 @@ impl Judge {
         };
         self.belief_over(lock, client, &belief, at, Some(id));
         self.grants.relied_upon(id, at, (lock, client), false);
+        if self.grants.get(belief.grant).is_some_and(|grant| grant.is_declared) {
+            self.over(Some(id), id, at, belief.grant, TruthEnd::Released);
+        }
         if let Some(state) = self.grants.get_mut(belief.grant) {
             // A client that gives up voluntarily has not acted on a lost lock.
             let told = why.is_loss() || why == BeliefEnd::GivenUp;

@@ -70,7 +70,8 @@ impl Judge {
         let Some(from) = spans.first().map(|s| s.0) else { return };
         let us = total(&spans);
         let mut asked: Table<ProcId, Vec<Span>> = Table::new();
-        for (who, span) in self.acquires.get(&lock).into_iter().flatten() {
+        let waits = [&self.acquires, &self.backoffs].map(|spans| spans.get(&lock));
+        for (who, span) in waits.into_iter().flatten().flatten() {
             if *who != client {
                 asked.entry(*who).or_default().push(*span);
             }

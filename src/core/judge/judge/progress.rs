@@ -12,15 +12,21 @@ use crate::sim::{Micros, ProcId, Set, Table};
 const PATIENCE: Micros = Micros::from_secs(10);
 
 impl Judge {
+    fn has_crashed(&self, client: ProcId) -> bool {
+        self.is_gone(client) && !self.exits.contains_key(&client)
+    }
+
     /// Lists the stalled clients.
     pub(super) fn close_progress(&mut self, end: Micros) {
         let mut stalled: Table<ProcId, Stall> = Table::new();
         let acquires = self.requests.iter().filter(|request| request.0.2 == Ask::Acquire);
+        // An attempt at a lock in a table stays open until the next one, so it need not be a wait.
+        let acquires = acquires.filter(|request| !self.is_in_table(request.0.0));
         let waits: Vec<_> = acquires.map(|(key, request)| (key.0, key.1, request.from)).collect();
         for (lock, client, since, stall) in self.progress.failures() {
             if self.holders(lock).any(|holder| holder.1) {
                 stalled.insert(client, Stall::Outage);
-            } else if let Some(stall) = stall {
+            } else if let Some(stall) = stall.filter(|_| !self.has_crashed(client)) {
                 let behind = || self.behind_lock(lock, client, since, end);
                 let found = if stall == Stall::Waits { behind() } else { Some(stall) };
                 stalled.extend(found.map(|found| (client, found)));
@@ -41,9 +47,7 @@ impl Judge {
         let leaders = &self.setup.leaders;
         let is_unserved = self.ahead.as_ref().is_some_and(|ahead| !ahead.serves);
         if is_unserved && leaders.iter().all(|client| self.disturbed.contains(client)) {
-            let living = leaders
-                .iter()
-                .filter(|client| !self.is_gone(**client) || self.exits.contains_key(client));
+            let living = leaders.iter().filter(|client| !self.has_crashed(**client));
             stalled.extend(living.map(|client| (*client, Stall::Retired)));
         }
         // Work can also stop while no client waits for another.

@@ -23,7 +23,9 @@ impl Judge {
             Testimony::Void(_, _, msg) => self.forgotten(id, *msg),
             Testimony::Write(op, write) => self.write(op, write, msg),
             Testimony::Serve(op, version, _) => {
-                self.arrives(id, at, op);
+                if !self.has_declared_end(op) {
+                    self.arrives(id, at, op);
+                }
                 self.serves.insert(id, (*op, *version));
             }
             Testimony::Learn(served) => self.learn(id, *served),
@@ -96,12 +98,23 @@ impl Judge {
         }
     }
 
+    /// Whether the operation's client declares its lock, and no longer acts as the holder.
+    fn has_declared_end(&self, op: &Operation) -> bool {
+        let client = op.section.client;
+        self.setup.declarers.contains(&client) && !self.beliefs.contains_key(&(op.lock, client))
+    }
+
     /// Checks whether an operation reaches the resource after its holder's promise ended.
     pub(super) fn arrives(&mut self, id: EventId, at: Micros, op: &Operation) {
         let Some(grant) = op.grant else { return };
         let Some(state) = self.grants.get_mut(grant) else {
             return;
         };
+        // A declared lock protects for as long as its service keeps it. Of a row, nobody knows that.
+        let may_protect = state.is_declared || state.truth_end.is_none();
+        if may_protect && self.setup.declarers.contains(&op.section.client) {
+            return;
+        }
         if !state.outlived && state.promise_end().is_some_and(|end| at >= end) {
             state.outlived = true;
             self.out.verdict.outlived += 1;
@@ -176,7 +189,8 @@ impl Judge {
         if self.attempts.remove(&msg).is_some() {
             self.sections.landed(op.section);
         }
-        let ordinal = op.grant.and_then(|g| self.grants.get(g)).map_or(0, |g| g.ordinal);
+        let ordinal = op.grant.and_then(|g| self.grants.get(g)).filter(|g| !g.is_declared);
+        let ordinal = ordinal.map_or(0, |g| g.ordinal);
         let effect = Effect::Write { number: write.number, ordinal, value: write.value };
         let relied = self.rely(id, op, write);
         let ruling = self.history.add(op.section, op.cell, effect, id);
@@ -274,7 +288,7 @@ impl Judge {
         // A failed write condition is a rejection that the writer asked for. So is the end of
         // its work with its session.
         let wanted = matches!(why, Rejection::Unmet(_) | Rejection::NoSession);
-        if !stale && !wanted && own.is_some_and(|g| g.truth_end.is_none()) {
+        if !stale && !wanted && own.is_some_and(|g| g.truth_end.is_none() && !g.is_declared) {
             self.out.verdict.legit_rejected += 1;
             self.out.findings.push(Finding::LegitRejected { event: id });
         }

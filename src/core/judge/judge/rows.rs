@@ -29,6 +29,7 @@ impl Judge {
             self.tables.reads.forget(*client);
         }
         match report {
+            _ if self.only_asks_lock(report) => {}
             Report::Sends(attempt) => {
                 self.note_new_write(attempt.section);
                 self.sends(*attempt, heard.msg);
@@ -36,7 +37,7 @@ impl Judge {
             Report::Finds(query, row) => self.find(heard.id, query, row.as_deref()),
             Report::Changes(change, transaction) => {
                 let RowWrite { query, inserts, .. } = &*change.write;
-                if query.returned != 0 && !inserts {
+                if query.returned != 0 && !inserts && !self.is_lock_table(query.table) {
                     self.pick(heard.id, query, Some(change.id));
                 }
                 match transaction {
@@ -153,10 +154,16 @@ impl Judge {
         }
     }
 
-    fn commit(&mut self, heard: Heard, changes: Vec<(EventId, RowChange)>) {
-        for (event, change) in &changes {
-            self.apply(heard, *event, change);
-        }
+    fn commit(&mut self, heard: Heard, mut changes: Vec<(EventId, RowChange)>) {
+        changes.retain(|(event, change)| {
+            let is_data = !self.is_lock_table(change.write.query.table);
+            if is_data {
+                self.apply(heard, *event, change)
+            } else {
+                self.change_lock_row(heard, change)
+            }
+            is_data
+        });
         for (_, change) in &changes {
             let section = change.write.attempt.section;
             let half_seen = self.half_seen_commit(section);
@@ -173,10 +180,7 @@ impl Judge {
         let write = &*change.write;
         let (section, number) = (write.attempt.section, write.attempt.number);
         let id = RowId { table: write.query.table, id: change.id };
-        let old = match &change.values {
-            Some(row) => self.data.rows.insert(id, row.clone()),
-            None => self.data.rows.remove(&id),
-        };
+        let old = self.data.put(id, change.values.clone());
         let computed = write.computed & self.tables.reads.returned(change);
         let changed = changed_columns(old.as_deref(), change.values.as_deref());
         let lost = old.as_ref().and_then(|old| self.tables.reads.overwritten(change, old));
@@ -277,6 +281,9 @@ impl Judge {
         if let Some(write) = state.writes.get_mut(&attempt.number) {
             write.is_reservation = is_reservation;
         }
+        if is_reservation && !is_picked {
+            self.tables.maybe_locks.insert(row.table);
+        }
         if is_reservation {
             self.tables.reservations.push(Reservation {
                 row,
@@ -351,13 +358,14 @@ impl Judge {
         for (_, section, applied) in lost.collect::<Vec<_>>().into_iter().rev() {
             match applied {
                 Applied::Cell(cell, old) => self.data.cells[usize::from(cell.0)] = old,
+                Applied::Row(id, old) if self.is_lock_table(id.table) => {
+                    self.data.put(id, old);
+                    continue;
+                }
                 Applied::Row(id, old) => {
                     self.queue_row(id, old.as_deref(), None);
                     self.tables.reservations.retain(|reservation| reservation.row != id);
-                    match old {
-                        Some(row) => self.data.rows.insert(id, row),
-                        None => self.data.rows.remove(&id),
-                    };
+                    self.data.put(id, old);
                 }
             }
             self.ledger.values_mut().for_each(|tally| tally.performers.retain(|s| *s != section));

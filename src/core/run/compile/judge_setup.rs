@@ -1,12 +1,12 @@
 //! Derives the judge's configuration from a scenario's data, conditions and programs.
 
 use super::conditions::Conditions;
-use super::programs::Programs;
+use super::programs::{Programs, all_lock_tables};
 use crate::judge::{Ask, CellId, Duty, Feed, RowId, Setup, Targets, Work};
 use crate::sim::{Instr, Line, ProcId, Task};
 use crate::systems::{
-    JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, is_avoidable, is_repeated_work,
-    reachable, round_openers, target,
+    JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, declared_locks, is_avoidable,
+    is_repeated_work, reachable, round_openers, target,
 };
 
 /// Builds the judge's configuration.
@@ -41,6 +41,9 @@ pub(super) fn setup(
         namers: clients(programs, &is_job, |tasks| tasks > 0),
         writers: clients(programs, &writes, |tasks| tasks > 0),
         idlers: clients(programs, &works, |tasks| tasks == 0),
+        lock_tables: all_lock_tables(programs),
+        declarers: clients_with(programs, |tasks| !declared_locks(tasks).is_empty()),
+        single_task: clients_with(programs, |tasks| tasks.len() == 1),
         hears: system.hearing(),
         ..Setup::default()
     };
@@ -164,6 +167,10 @@ fn clients(
     fits: fn(usize) -> bool,
 ) -> Vec<ProcId> {
     let has = |task: &&Task<Op>| task.lines.iter().any(|line| is(&line.instr));
+    clients_with(programs, |tasks| fits(tasks.iter().filter(has).count()))
+}
+
+fn clients_with(programs: &Programs, fits: impl Fn(&[Task<Op>]) -> bool) -> Vec<ProcId> {
     let all = (0..).map(ProcId).zip(programs);
-    all.filter(|(_, (tasks, _))| fits(tasks.iter().filter(has).count())).map(|c| c.0).collect()
+    all.filter(|(_, (tasks, _))| fits(tasks)).map(|c| c.0).collect()
 }

@@ -5,7 +5,9 @@ use super::programs::Programs;
 use crate::judge::CellId;
 use crate::run::names::{Names, NodeKind};
 use crate::sim::{self, Clocks, Micros, ProcId, ProcPlan, Table};
-use crate::systems::{Client, Gateway, Locks, Resource, Settings, System, Vocabulary};
+use crate::systems::{
+    Client, Gateway, Locks, Resource, Settings, System, Vocabulary, declared_locks,
+};
 
 /// The actor of each process.
 pub(super) type Actors = Vec<Box<dyn sim::Actor<Locks>>>;
@@ -35,7 +37,8 @@ impl Builder<'_> {
                     let text = spec.and_then(|spec| spec.start.as_deref()).unwrap_or_default();
                     start = Micros::parse(text).unwrap_or_default();
                     let library = system.client(settings, &services);
-                    Box::new(Client::new(&node.id, settings, library, vocabulary))
+                    let client = Client::new(&node.id, settings, library, vocabulary);
+                    Box::new(client.declaring(declared_locks(&programs[index].0)))
                 }
                 NodeKind::Service => match servers.remove(&node.id) {
                     Some(actor) => actor,

@@ -4,17 +4,25 @@
 use std::rc::Rc;
 
 use super::builder::{Builder, place_of};
-use crate::judge::Ask;
+use crate::judge::{Ask, LockId};
 use crate::run::names::Names;
 use crate::run::scenario::ClientSpec;
 use crate::sim::{
-    self, Given, GivenStep, Instr, MOST_LINES, Mistake, Scanner, Task, Trigger, parse_task,
+    self, Given, GivenStep, Instr, MOST_LINES, Mistake, Scanner, Table, Task, Trigger, parse_task,
     spawned_name,
 };
-use crate::systems::{Op, OwnOp, OwnWord, Vocabulary, link_origins, link_writes, parse_word};
+use crate::systems::{
+    Op, OwnOp, OwnWord, Vocabulary, link_lock_tables, link_origins, link_writes, lock_tables,
+    parse_word,
+};
 
 /// The tasks and the local names of each node.
 pub(super) type Programs = Vec<(Rc<Vec<Task<Op>>>, sim::LocalNames)>;
+
+/// The tables that any program calls a lock, each with that lock.
+pub(super) fn all_lock_tables(programs: &Programs) -> Table<u16, LockId> {
+    programs.iter().flat_map(|(tasks, _)| lock_tables(tasks)).collect()
+}
 
 impl Builder<'_> {
     pub(super) fn programs(
@@ -43,6 +51,13 @@ impl Builder<'_> {
             }));
             names.locals.push(locals.locals.clone());
             programs.push((Rc::new(tasks), locals));
+        }
+        // One client's declaration holds for all, such as a sweeper that only deletes.
+        let tables = all_lock_tables(&programs);
+        for (tasks, _) in programs.iter_mut().filter(|_| !tables.is_empty()) {
+            for task in Rc::get_mut(tasks).into_iter().flatten() {
+                link_lock_tables(&mut task.lines, &tables);
+            }
         }
         for _ in programs.len()..names.nodes.len() {
             names.tasks.push(Vec::new());

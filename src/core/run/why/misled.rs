@@ -62,6 +62,7 @@ pub struct MisreadQueue {
 pub fn is_presumed(run: &Run, id: EventId) -> bool {
     let event = run.record.event(id);
     matches!(event.note(), Some(Testimony::Grant { client, .. }) if *client == event.node)
+        && !crate::run::event::is_declared(event)
 }
 
 /// The queue as a client saw it when it assumed a lock that another client held.

@@ -15,6 +15,8 @@ pub(super) struct Held {
     pub(super) deadline: Option<Local>,
     /// The timer that ends the belief at the deadline, if the client sets one.
     timer: Option<TimerId>,
+    /// The belief that the program's `locked` line will begin. Until then, only the library has it.
+    pending: Option<(Grant, Mode)>,
 }
 
 /// Client state: beliefs, sections and request numbers. The client shares it with its lock library.
@@ -28,6 +30,8 @@ pub struct ClientState {
     pub(super) work: Work,
     /// The tasks that are in `acquire as LOCAL`, each with that local.
     pub(super) token_locals: Vec<(usize, usize)>,
+    /// The locks that the program holds only from its `locked` line on.
+    pub(super) declared: Vec<LockId>,
     requests: u64,
     life: u32,
     /// The client's reaction to a lost lock.
@@ -192,15 +196,30 @@ impl ClientState {
         deadline: Option<Local>,
     ) {
         let again = self.believes(lock) && self.last_grant(lock) == Some(grant);
+        let is_pending = self.declared.contains(&lock) && !self.acts_as_holder(lock);
+        let pending = is_pending.then_some((grant, mode));
         self.let_go(cx, lock);
-        self.held.push((lock, Held { token, deadline: None, timer: None }));
+        self.held.push((lock, Held { token, deadline: None, timer: None, pending }));
         self.set_deadline(cx, lock, deadline);
         self.last.retain(|l| l.0 != lock);
         self.last.push((lock, grant, token));
         if let Some((_, place)) = self.token_locals.iter().find(|own| own.0 == task) {
             cx.set_local(*place, token.map_or(0, |token| token.0));
         }
-        if !again {
+        if !again && !is_pending {
+            cx.note(Testimony::Believe(lock, grant, mode));
+        }
+    }
+
+    /// Whether the client believes in a lock, and its program has passed any `locked` line for it.
+    pub(super) fn acts_as_holder(&self, lock: LockId) -> bool {
+        self.held.iter().any(|h| h.0 == lock && h.1.pending.is_none())
+    }
+
+    /// The program has reached its `locked` line.
+    pub(super) fn begin_acting(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
+        let held = self.held.iter_mut().find(|h| h.0 == lock);
+        if let Some((grant, mode)) = held.and_then(|h| h.1.pending.take()) {
             cx.note(Testimony::Believe(lock, grant, mode));
         }
     }
@@ -215,10 +234,11 @@ impl ClientState {
 
     /// Ends the client's belief in a lock. A section ends with the belief in its last lock.
     pub(super) fn doubt(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, why: BeliefEnd) {
-        if !self.believes(lock) {
+        let has_acted = self.acts_as_holder(lock);
+        self.let_go(cx, lock);
+        if !has_acted {
             return;
         }
-        self.let_go(cx, lock);
         cx.note(Testimony::Doubt(lock, why));
         let lost = why.is_loss();
         let undo = lost && self.failure == OnLoss::StopAndUndo;
@@ -265,7 +285,9 @@ impl ClientState {
         let (life, requests) = (self.life + 1, self.requests);
         let (failure, own, mut work) = (self.failure, self.own, std::mem::take(&mut self.work));
         work.forget();
-        *self = ClientState { work, life, requests, failure, own, ..ClientState::default() };
+        let declared = std::mem::take(&mut self.declared);
+        *self =
+            ClientState { declared, work, life, requests, failure, own, ..ClientState::default() };
     }
 }
 

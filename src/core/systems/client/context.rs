@@ -38,7 +38,36 @@ impl<'a, 'w> ClientCx<'a, 'w> {
         deadline: Option<Local>,
     ) {
         self.state.believe(self.sim, (task, lock), mode, grant, token, deadline);
+        if self.state.acts_as_holder(lock) {
+            self.state.work.locked(self.sim, task, lock);
+        }
+    }
+
+    /// Carries out a line `locked`. `is_in_table` says that no lock service knows this lock.
+    pub(super) fn declare_locked(&mut self, task: usize, lock: LockId, is_in_table: bool) {
+        if self.state.acts_as_holder(lock) {
+            return;
+        }
+        if !self.state.believes(lock) {
+            let mode = Mode::Exclusive;
+            let grant = match is_in_table {
+                true => self.declare_grant(lock),
+                false => self.assume_grant(lock, mode, None),
+            };
+            self.state.believe(self.sim, (task, lock), mode, grant, None, None);
+        }
+        self.state.begin_acting(self.sim, lock);
         self.state.work.locked(self.sim, task, lock);
+    }
+
+    /// The client's own word is all that the judge has about a lock in a table.
+    fn declare_grant(&mut self, lock: LockId) -> Grant {
+        let (client, mode, asked, woken) = (self.me(), Mode::Exclusive, true, false);
+        let (token, term, expires) = (None, None, None);
+        let grant = Testimony::Grant { lock, client, mode, token, term, expires, asked, woken };
+        let grant = Grant(self.note(grant));
+        self.note(Testimony::Answer(lock, Ask::Acquire, Outcome::Ok));
+        grant
     }
 
     /// Ends a successful acquire: reports the answer, begins the belief and resumes the task.
@@ -106,16 +135,29 @@ impl<'a, 'w> ClientCx<'a, 'w> {
     }
 
     /// The section in which a task reads a table now.
-    pub(crate) fn reading_section(&mut self, task: usize) -> Section {
-        self.state.work.section_of_line(self.sim, task, OperationKind::Select)
+    pub(crate) fn reading_section(&mut self, task: usize, role: &WorkRole) -> Section {
+        self.section_of_statement(task, role, OperationKind::Select)
     }
 
     /// Numbers a write to a table or a queue. A retry has the same line and the same `content`.
     pub(crate) fn attempt(&mut self, task: usize, role: &WorkRole, content: i64) -> Attempt {
-        let section = self.state.work.section_of_line(self.sim, task, OperationKind::Write);
+        let section = self.section_of_statement(task, role, OperationKind::Write);
         let number = self.state.work.number(section, (task, self.sim.pc(task)), None, content);
         let WorkRole { writes: target, then, later, is_checked, .. } = *role;
         Attempt { section, number, target, then, later, is_checked }
+    }
+
+    /// A statement on a lock's table is no work. It gets the number 0, which no section has.
+    fn section_of_statement(
+        &mut self,
+        task: usize,
+        role: &WorkRole,
+        kind: OperationKind,
+    ) -> Section {
+        if role.is_on_lock {
+            return Section { client: self.me(), number: 0, task: task as u16 };
+        }
+        self.state.work.section_of_line(self.sim, task, kind)
     }
 
     /// That write got no answer.

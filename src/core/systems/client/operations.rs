@@ -77,7 +77,7 @@ pub enum Op {
         /// A write follows and counts as the job's effect. Otherwise the job has its own effect.
         writes: bool,
     },
-    /// One of the system's own words, after its first keyword.
+    /// One of the system's own words, or `locked` or `unlocked`, after its first keyword.
     Own(&'static str, OwnOp),
 }
 
@@ -180,6 +180,9 @@ pub fn parse_word(
     }
     if let Some(step) = LockStep::ALL.into_iter().find(|step| step.word() == word) {
         return parse_step(s, vocabulary, step);
+    }
+    if [LOCKED, UNLOCKED].contains(&word) {
+        return parse_declaration(s, vocabulary);
     }
     if !WORDS[..12].contains(&word) {
         return Err(no_word(s, vocabulary, own_words));
@@ -343,6 +346,28 @@ pub fn mode(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Mode, LineEr
         }
         _ => Ok(Mode::Shared),
     }
+}
+
+pub(super) const LOCKED: &str = "locked";
+pub(super) const UNLOCKED: &str = "unlocked";
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Declaration {
+    /// The client acts as the holder from here on. With a table, that table is the lock.
+    Locked(LockId, Option<u16>),
+    Unlocked(LockId),
+}
+
+/// Parses a line that begins with [`LOCKED`] or [`UNLOCKED`].
+fn parse_declaration(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Op, LineError> {
+    if s.take("a word")?.text == UNLOCKED {
+        let declaration = Declaration::Unlocked(optional_lock(s, vocabulary)?);
+        return Ok(Op::Own(UNLOCKED, OwnOp { ends_section: true, ..OwnOp::new(declaration) }));
+    }
+    let lock = if s.peek_text() == "in" { LockId(0) } else { optional_lock(s, vocabulary)? };
+    let table = if s.accept("in") { Some(vocabulary.table(s)? as u16) } else { None };
+    let declaration = Declaration::Locked(lock, table);
+    Ok(Op::Own(LOCKED, OwnOp { ends_section: true, ..OwnOp::new(declaration) }))
 }
 
 /// Parses an optional lock name. The default is the first lock.

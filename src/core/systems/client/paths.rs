@@ -130,7 +130,7 @@ fn ends_section(instr: &Instr<Op>) -> bool {
 pub(crate) fn target(instr: &Instr<Op>) -> Targets {
     match instr {
         Instr::Call(Op::Write { .. }) => Targets::CELLS,
-        Instr::Call(Op::Own(_, own)) => own.role.writes,
+        Instr::Call(Op::Own(_, own)) if !own.role.is_on_lock => own.role.writes,
         _ => Targets::NONE,
     }
 }

@@ -7,17 +7,18 @@ use super::beliefs::ClientState;
 use super::cell_calls::{CallKind, CellAccess, CellCall};
 use super::context::ClientCx;
 use super::library::{LockCall, LockClient};
-use super::operations::{JobSubject, Op};
+use super::operations::{Declaration, JobSubject, Op};
 use super::sections::OperationKind;
 use crate::judge::{
-    BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Targets, Testimony, Token, Write,
+    Ask, BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Targets, Testimony, Token,
+    Write,
 };
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Expr, Flow, Micros, Outcome, ProcId, TimerId,
     Waiting,
 };
 use crate::systems::resource::{Condition, Reply, Request, Terms};
-use crate::systems::{Body, Fact, Locks, Settings, Vocabulary};
+use crate::systems::{Body, Fact, Locks, OwnOp, Settings, Vocabulary};
 
 /// An operation on a resource.
 #[derive(Clone, Debug)]
@@ -84,6 +85,29 @@ impl Client {
             id: id.into(),
             timeout: settings.span("request.timeout"),
         }
+    }
+
+    /// The same client with a program that has `locked` lines for these locks.
+    pub(crate) fn declaring(mut self, locks: Vec<LockId>) -> Client {
+        self.state.declared = locks;
+        self
+    }
+
+    fn own_word(&mut self, cx: &mut Cx<'_, Locks>, task: usize, own: &OwnOp) -> Flow {
+        let cx = &mut ClientCx::new(cx, &mut self.state);
+        match own.get() {
+            Some(&Declaration::Locked(lock, table)) => {
+                cx.declare_locked(task, lock, table.is_some())
+            }
+            Some(&Declaration::Unlocked(lock)) => cx.release(task, lock),
+            None => {
+                if let Some(lock) = own.role.tries.filter(|lock| !cx.state.believes(*lock)) {
+                    cx.note(Testimony::Ask { lock, ask: Ask::Acquire, first: true, within: None });
+                }
+                return self.library.call(cx, task, own);
+            }
+        }
+        Flow::Done(Outcome::Ok)
     }
 
     fn check(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) -> Flow {
@@ -268,7 +292,7 @@ impl Actor<Locks> for Client {
                 state.work.releases(cx, task);
                 self.library.release(&mut ClientCx::new(cx, state), call(lock))
             }
-            Op::Own(_, own) => self.library.call(&mut ClientCx::new(cx, state), task, own),
+            Op::Own(_, own) => self.own_word(cx, task, own),
             Op::Check { lock } => self.check(cx, *lock),
             Op::GiveUp { lock } => {
                 state.give_up(cx, *lock);

@@ -324,7 +324,7 @@ fn row_call(
     let locals = cx.locals().to_vec();
     let writes = role.writes != Targets::NONE;
     let attempt = writes.then(|| cx.attempt(task, role, statement.content(&locals)));
-    let section = attempt.map_or_else(|| cx.reading_section(task), |attempt| attempt.section);
+    let section = attempt.map_or_else(|| cx.reading_section(task, role), |attempt| attempt.section);
     RowCall { statement: statement.clone(), locals, section, attempt }
 }
 

@@ -270,7 +270,7 @@ impl<'a> TableParser<'a> {
         };
         let statement = RowStatement { table, width: columns.len(), verb, filter, outputs };
         let takes = picks.then(|| Source::Table(table as u16, statement.bound_filter(1, &[])));
-        let role = WorkRole { writes, takes, ..WorkRole::default() };
+        let role = WorkRole { writes, takes, table: Some(table as u16), ..WorkRole::default() };
         Ok(OwnOp { sets, role, ..instruction(s, name, Sent::Rows(Rc::new(statement)))? })
     }
 }

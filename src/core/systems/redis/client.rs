@@ -97,7 +97,8 @@ impl RedisClient {
     pub(super) fn take(&mut self, cx: &mut ClientCx, open: PendingCall) {
         // Each attempt draws, because the number of draws also seeds the backoff.
         let fresh = self.drawn.value(cx);
-        let value = self.owner(cx, open.task).unwrap_or(fresh);
+        let kept = (self.options.is_redis_py && open.tries > 0).then_some(open.value);
+        let value = self.owner(cx, open.task).or(kept).unwrap_or(fresh);
         let open = PendingCall { ttl: self.options.ttl, value, ..open };
         let command = open.acquire(&self.options);
         let (sent, first) = (cx.deadline_clock(), open.tries == 0);
@@ -465,7 +466,7 @@ impl LockClient for RedisClient {
     fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let lock = call.lock;
         if self.options.ttl.is_none() {
-            return Flow::Done(if cx.state.believes(lock) {
+            return Flow::Done(if cx.state.believes(lock) && !self.options.is_redis_py {
                 Outcome::Ok
             } else {
                 Outcome::Refused

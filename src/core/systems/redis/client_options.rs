@@ -53,6 +53,9 @@ pub(super) struct RedisOptions {
     pub(super) replicas: i64,
     pub(super) wait: Micros,
     pub(super) minds: bool,
+    /// As redis-py, the client keeps one value for all tries of an acquire, and cannot renew a lock
+    /// that has no TTL.
+    pub(super) is_redis_py: bool,
 }
 
 impl RedisOptions {
@@ -69,6 +72,7 @@ impl RedisOptions {
             replicas: settings.word("lock.wait").parse().unwrap_or(0),
             wait: settings.span("lock.wait_timeout"),
             minds: settings.word("lock.wait_rule") != "careless",
+            is_redis_py: settings.word("redis.profile") == "redis-py",
             tries: settings.number("lock.tries"),
             has_watchdog: settings.word("lock.watchdog") == "on",
             subscribes: settings.word("acquire.wait") == "queue",

@@ -96,8 +96,8 @@ impl PendingCall {
             (AcquireMethod::Reentrant, _) => self.script(Script::AddHold, None),
             (AcquireMethod::ReentrantFenced, _) => self.script(Script::AddHold, counter()),
             _ => {
-                let (only, life, reply) =
-                    (SetCondition::Absent, Lifetime::Forever, SetReply::Count);
+                let (only, life) = (SetCondition::Absent, Lifetime::Forever);
+                let reply = if options.is_redis_py { SetReply::Plain } else { SetReply::Count };
                 let (key, value) = (LockKeys::lock(self.lock), Text::Number(self.value));
                 Command::Set(Box::new(SetCommand { key, value, only, life, reply }))
             }

@@ -76,7 +76,8 @@ pub(super) const LIBRARIES: &[Preset] = &[
         key: KEY,
         word: "redis-py",
         about: "Lock has no TTL unless the caller gives a timeout. It retries every 100 ms, is \
-                not re-entrant and has no watchdog. `renew` stands for its method `reacquire`.",
+                not re-entrant and has no watchdog. `renew` stands for its method `reacquire`, \
+                which fails without a TTL.",
         place: "redis-py 8.1.0, redis/lock.py",
         settings: &[
             ("lock.ttl", "none"),

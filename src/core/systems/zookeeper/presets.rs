@@ -26,6 +26,7 @@ pub const PROFILES: &[Preset] = &[
             ("lock.disconnected", "stop"),
             ("lock.adopt", "own-session"),
             ("lock.release", "again"),
+            ("lock.holds", "one"),
         ],
     },
     Preset {
@@ -33,10 +34,10 @@ pub const PROFILES: &[Preset] = &[
         word: "curator",
         about: "InterProcessMutex uses a protected create and retries a delete until it succeeds. \
                 A holder learns of a lost session only if its program listens for that event. A \
-                waiting client checks the queue again after it loses its connection. Lockscope \
-                leaves out three details. The library deletes its znode and throws if its retries \
-                run out before it reconnects. A thread can acquire its own lock again without a \
-                request. The server eventually deletes empty parents.",
+                waiting client checks the queue again after it loses its connection. It \
+                counts the holds of a thread. Lockscope leaves out two details. The library \
+                deletes its znode and throws if its retries run out before it reconnects. The \
+                server eventually deletes empty parents.",
         place: "apache/curator 5.9.0, InterProcessMutex, LockInternals, StandardLockInternalsDriver, ProtectedMode; \
          a znode of another session is deleted since 4.2.0 (CURATOR-498)",
         settings: &[
@@ -46,6 +47,7 @@ pub const PROFILES: &[Preset] = &[
             ("lock.disconnected", "ignore"),
             ("lock.adopt", "own-session"),
             ("lock.release", "again"),
+            ("lock.holds", "count"),
         ],
     },
     Preset {
@@ -65,6 +67,7 @@ pub const PROFILES: &[Preset] = &[
             ("lock.disconnected", "ignore"),
             ("lock.adopt", "any"),
             ("lock.release", "again"),
+            ("lock.holds", "one"),
         ],
     },
     Preset {
@@ -83,6 +86,7 @@ pub const PROFILES: &[Preset] = &[
             ("lock.disconnected", "ignore"),
             ("lock.adopt", "as-anothers"),
             ("lock.release", "once"),
+            ("lock.holds", "one"),
         ],
     },
 ];

@@ -65,8 +65,8 @@ pub(super) const SETTINGS: &[Setting] = &[
         default: "by-the-book",
         fixed: false,
         about: "Which client library to simulate. The profile sets `lock.watch`, `lock.name`, \
-                `lock.sort`, `lock.disconnected`, `lock.adopt` and `lock.release`, but a scenario \
-                can override them.",
+                `lock.sort`, `lock.disconnected`, `lock.adopt`, `lock.release` and `lock.holds`, but \
+                a scenario can override them.",
     },
     Setting {
         key: "session.timeout",
@@ -124,6 +124,23 @@ pub(super) const SETTINGS: &[Setting] = &[
         fixed: false,
         about: "What a waiting client does when its connection breaks: it checks the queue again \
                 and restores its watches after reconnecting; it forgets its watches.",
+    },
+    Setting {
+        key: "lock.await",
+        kind: SettingKind::Choice(&["return", "wait"]),
+        default: "return",
+        fixed: false,
+        about: "What `await` does after a `watch` on an entry that was gone: it returns at once; \
+                it waits for that watch, as after a real `exists`, although it never fires.",
+    },
+    Setting {
+        key: "lock.holds",
+        kind: SettingKind::Choice(&["one", "count"]),
+        default: "one",
+        fixed: false,
+        about: "What a holder’s second `acquire` does: it adds nothing, so one `release` frees the \
+                lock; it counts, so the lock lasts until the outer `release`. With `count`, a \
+                holder’s `enter` stands for a second mutex, and joins the end of the queue.",
     },
     Setting {
         key: "lock.token",

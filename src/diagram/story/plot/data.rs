@@ -4,7 +4,6 @@ use lockscope_core::judge::{CellId, Finding, Operation, Testimony, Write};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Instr, Line, Outcome};
 use lockscope_core::systems::Op;
-use lockscope_narrate as narrate;
 
 use super::draft::Plot;
 use super::model::{Arrow, Note, Subject};
@@ -164,26 +163,19 @@ impl Plot<'_> {
         let sign = |kind, words: &[&str]| {
             Note::new(run, id, Subject::Sign(kind), words).stressed(Role::Danger)
         };
+        // The short name of a client in a crowd is a number, which would read as an amount.
+        let who = |client| match self.crowd {
+            true => run.names().node(client).label.clone(),
+            false => short(run, client),
+        };
+        let harm = self.ledger.harm(run, finding);
+        // A line may break only before the verb.
+        let told = harm.map(|harm| {
+            harm.words(run, &who).replace("’s ", "’s\u{a0}").replace("is gone", "is\u{a0}gone")
+        });
         Some(match finding {
-            Finding::LostUpdate { lost, .. } => {
-                let Testimony::Accept(op, ..) = run.record.event(*lost).note()? else {
-                    return Some((0, sign(SignKind::Corruption, &["lost update"])));
-                };
-                // The short name of a client in a crowd is a number, which would read as an amount.
-                let who = |client| match self.crowd {
-                    true => run.names().node(client).label.clone(),
-                    false => short(run, client),
-                };
-                let what = match run.record.event(id).note().and_then(|own| self.ledger.erased(own))
-                {
-                    Some((sum, Some(victim))) => {
-                        format!("{}’s\u{a0}{}", who(victim), narrate::amount(run, sum))
-                    }
-                    Some((sum, None)) => narrate::amount(run, sum),
-                    None => format!("{}’s\u{a0}write", who(op.section.client)),
-                };
-                let full = format!("{what} is\u{a0}gone");
-                (0, sign(SignKind::Corruption, &[&full]))
+            Finding::LostUpdate { .. } => {
+                (0, sign(SignKind::Corruption, &[told.as_deref().unwrap_or("lost update")]))
             }
             Finding::Corruption { .. } => {
                 (1, sign(SignKind::Corruption, &["inconsistent data", "corrupt"]))
@@ -193,7 +185,8 @@ impl Plot<'_> {
                 (2, Note { node: section.client, ..note })
             }
             Finding::Duplicate { .. } => {
-                (3, sign(SignKind::Duplicate, &["done twice"]).stressed(Role::Stale))
+                let role = if harm?.is_damage() { Role::Danger } else { Role::Stale };
+                (3, sign(SignKind::Duplicate, &[&told?]).stressed(role))
             }
             Finding::InvariantBroken { .. } => {
                 let words = self.ledger.breaches.get(&id).map_or("wrong data", String::as_str);

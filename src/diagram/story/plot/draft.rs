@@ -3,7 +3,8 @@
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, MsgId, ProcId, Set, Table, What};
 
-use super::ledger::Ledger;
+use lockscope_narrate::Ledger;
+
 use super::model::{Arrow, ArrowWords, ClientBar, Note, Subject};
 use crate::scene::queue::Woken;
 use crate::scene::spans::LaneSpans;

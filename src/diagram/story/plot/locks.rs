@@ -127,7 +127,11 @@ impl Plot<'_> {
             TruthEnd::Removed(by) if self.is_client(by) => {
                 self.draw(self.request(note.event, by), Arrow::NEWS);
                 (note.role, note.message) = (Role::Danger, self.request(note.event, by));
-                vec![format!("{} deleted {holder}’s\u{a0}lock", short(run, by))]
+                vec![format!(
+                    "{} {} {holder}’s\u{a0}lock",
+                    short(run, by),
+                    narrate::removed(run, note.event)
+                )]
             }
             TruthEnd::LeftGroup => {
                 vec![format!("{holder} leaves the\u{a0}group"), format!("{holder} leaves")]

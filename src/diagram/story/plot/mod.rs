@@ -4,7 +4,6 @@ mod bars;
 mod data;
 mod draft;
 mod faults;
-mod ledger;
 mod locks;
 pub(super) mod model;
 mod queue;
@@ -12,9 +11,9 @@ pub(super) mod statuses;
 mod told;
 
 pub(super) use draft::Plot;
-pub use ledger::Ledger;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Table, sort, sort_by_key};
+use lockscope_narrate::Ledger;
 use model::Standing;
 
 use crate::scene::bars::bars;

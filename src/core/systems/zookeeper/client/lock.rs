@@ -80,6 +80,7 @@ impl ZooKeeperClient {
                 fired: false,
                 parent: None,
                 wants: false,
+                nested: None,
             });
             self.places.len() - 1
         });
@@ -305,6 +306,13 @@ impl ZooKeeperClient {
         }
     }
 
+    /// The count of inner holds, if the library keeps one and this task holds the lock.
+    fn nested_holds(&mut self, cx: &ClientCx, call: LockCall) -> Option<&mut u32> {
+        let counts = self.options.counts_holds && cx.state.believes(call.lock);
+        let (task, nested) = self.place(call.lock).nested.as_mut().filter(|_| counts)?;
+        (*task == call.task && call.mode == Mode::Exclusive).then_some(nested)
+    }
+
     /// Starts an instruction. If it requests the lock, records that as testimony.
     fn run(&mut self, cx: &mut ClientCx, call: LockCall, word: LockInstruction) -> Flow {
         let id = self.begin(cx, call, word);
@@ -349,6 +357,10 @@ impl LockClient for ZooKeeperClient {
     }
 
     fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        if let Some(nested) = self.nested_holds(cx, call) {
+            *nested += 1;
+            return Flow::Done(Outcome::Ok);
+        }
         self.place(call.lock).chosen = None;
         self.run(cx, call, LockInstruction::Acquire)
     }
@@ -396,6 +408,10 @@ impl LockClient for ZooKeeperClient {
     }
 
     fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        if let Some(nested @ 1..) = self.nested_holds(cx, call) {
+            *nested -= 1;
+            return Flow::Done(Outcome::Ok);
+        }
         let lock = call.lock;
         cx.doubt(lock, BeliefEnd::Released);
         // The client withdraws from the queue. Nothing has timed out.

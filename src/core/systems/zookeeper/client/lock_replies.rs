@@ -230,7 +230,10 @@ impl ZooKeeperClient {
         };
         let set = !first && !matches!(reply, Reply::Error(_));
         let outcome = if set { Outcome::Ok } else { Outcome::Refused };
-        if set {
+        // The server keeps the watch of an `exists` that has found nothing.
+        let is_left =
+            !first && self.options.awaits_missing && attempt.word != LockInstruction::Acquire;
+        if set || is_left {
             let path = self.watched(lock);
             let owner = if let Reply::Stat(stat) = reply { stat.owner } else { None };
             let of = owner.and_then(|session| cx.observer::<QueueObserver>().client(session));
@@ -283,6 +286,7 @@ impl ZooKeeperClient {
             None => cx.assume_grant(lock, mode, token),
         };
         self.told(cx, lock, Outcome::Ok);
+        self.place(lock).nested = (mode == Mode::Exclusive).then_some((attempt.task, 0));
         cx.believe((attempt.task, lock), mode, grant, token, None);
         self.finish(cx, attempt.id, Outcome::Ok);
     }

@@ -22,7 +22,14 @@ impl ZooKeeperClient {
         let Some(attempt) = self.attempt(id) else { return };
         self.change_mode(cx, attempt.lock, mode);
         let session = self.handle.session();
+        let is_second_mutex = self.options.counts_holds
+            && attempt.word != LockInstruction::Acquire
+            && cx.state.believes(attempt.lock);
         let place = self.place(attempt.lock);
+        if let Some(znode) = place.znode.take_if(|_| is_second_mutex) {
+            // The first mutex is no hold of the second one, so that must wait for it.
+            place.kept.push(RetainedPlace { mode, znode, held: false });
+        }
         if place.znode.as_ref().is_some_and(|znode| Some(znode.session) == session) {
             if let Some(note) = note {
                 cx.note(note);

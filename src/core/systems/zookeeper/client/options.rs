@@ -109,6 +109,10 @@ pub(super) struct ClientOptions {
     pub(super) releases_once: bool,
     /// Watches are not set again on another connection.
     pub(super) forgets_watches: bool,
+    /// `await` also waits for a watch on a znode that was gone.
+    pub(super) awaits_missing: bool,
+    /// A task's nested acquires each need a release.
+    pub(super) counts_holds: bool,
     /// The requested session timeout.
     pub(super) timeout: Micros,
     /// The longest backoff before trying the next server.
@@ -158,6 +162,8 @@ impl ClientOptions {
             },
             releases_once: word("lock.release") == "once",
             forgets_watches: word("lock.rewatch") == "forget",
+            awaits_missing: word("lock.await") == "wait",
+            counts_holds: word("lock.holds") == "count",
             timeout: settings.span("session.timeout"),
             backoff: settings.span("session.backoff"),
             expires_itself: word("zookeeper.version") == "zookeeper-3.9.3",

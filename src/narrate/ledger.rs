@@ -5,6 +5,8 @@ use lockscope_core::run::Run;
 use lockscope_core::run::event::first_redelivery;
 use lockscope_core::sim::{Binary, EventId, Expr, ProcId, Set, Table};
 
+use super::harm::Harm;
+
 /// The arithmetic of a run's writes.
 #[derive(Default)]
 pub struct Ledger {
@@ -13,6 +15,8 @@ pub struct Ledger {
     /// The write that made each version of a cell, if it was computed from an earlier one.
     updates: Table<(CellId, u32), Update>,
     first_redelivery: Option<EventId>,
+    /// The writes that add a sum of money for the second time.
+    doubled: Table<EventId, i64>,
     /// The events after which a cell holds another value than it should, with the right value.
     pub expected: Table<EventId, (CellId, i64)>,
     /// What is wrong at each event that breaks the invariant.
@@ -30,11 +34,34 @@ struct Update {
 impl Ledger {
     /// Adds up the writes of a run.
     pub fn of(run: &Run) -> Ledger {
+        let mut ledger = Ledger::of_sums(run);
+        ledger.explain_breaches(run);
+        ledger
+    }
+
+    /// The same without the breaches of the invariant, for which the judge must hear the run again.
+    pub(super) fn of_sums(run: &Run) -> Ledger {
         let mut ledger =
             Ledger { first_redelivery: first_redelivery(&run.record.events), ..Ledger::default() };
         ledger.add_up(run);
-        ledger.explain_breaches(run);
         ledger
+    }
+
+    /// What a lost update of a cell, or duplicate work, has done.
+    pub fn harm(&self, run: &Run, finding: &Finding) -> Option<Harm> {
+        let note = |id| run.record.event(id).note();
+        match *finding {
+            Finding::LostUpdate { event, lost } => {
+                let Testimony::Accept(old, ..) = note(lost)? else { return None };
+                let erased = note(event).and_then(|accepted| self.erased(accepted));
+                let whole = Harm::WriteErased(old.section.client);
+                Some(erased.map_or(whole, |(sum, owner)| Harm::SumErased(sum, owner)))
+            }
+            Finding::Duplicate { event, .. } => Some(
+                self.doubled.get(&event).map_or(Harm::Repeated, |sum| Harm::CountedTwice(*sum)),
+            ),
+            _ => None,
+        }
     }
 
     /// How much a write adds to the value that its client had read.
@@ -50,7 +77,7 @@ impl Ledger {
 
     /// The sum that an accepted write has erased, and whose it was if it was one client's. That is
     /// each update which the version before it has, and the version that its client read lacks.
-    pub fn erased(&self, accepted: &Testimony) -> Option<(i64, Option<ProcId>)> {
+    fn erased(&self, accepted: &Testimony) -> Option<(i64, Option<ProcId>)> {
         let Testimony::Accept(op, _, version, _) = accepted else { return None };
         let update =
             |version| self.updates.get(&(op.cell, version)).filter(|u| u.builds_on < version);
@@ -80,7 +107,7 @@ impl Ledger {
         }
     }
 
-    /// After a lost update, a cell should hold its first value plus all accepted changes.
+    /// After a lost update or a sum that counts twice, a cell should hold its first value plus all accepted changes.
     /// Duplicate work should not have happened, so it does not count.
     fn add_up(&mut self, run: &Run) {
         let lost =
@@ -88,7 +115,8 @@ impl Ledger {
         let first_loss = lost.map(Finding::event).next();
         let mut read: Table<(ProcId, CellId), (u32, i64)> = Table::new();
         let mut totals: Vec<_> = run.compiled.setup.cells.iter().copied().map(Some).collect();
-        let mut counted = Set::new();
+        let (mut counted, mut values) = (Set::new(), run.compiled.setup.cells.clone());
+        let is_money = run.compiled.scenario.currency.is_some();
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             match event.note() {
                 Some(Testimony::Learn(served)) => {
@@ -111,14 +139,20 @@ impl Ledger {
                         self.updates.insert((op.cell, *version), update);
                     }
                     let Some(total) = totals.get_mut(usize::from(op.cell.0)) else { continue };
-                    let repeats =
+                    let is_repeat =
                         |f: &Finding| matches!(f, Finding::Duplicate { event, .. } if *event == id);
-                    if counted.insert((op.section, write.number))
-                        && !run.judgement.findings.iter().any(repeats)
-                    {
+                    let repeats = run.judgement.findings.iter().any(is_repeat);
+                    let old = std::mem::replace(&mut values[usize::from(op.cell.0)], write.value);
+                    // A copy of a write stores the same value again, which adds nothing.
+                    let added = self
+                        .change(op, write)
+                        .filter(|sum| *sum != 0 && old.checked_add(*sum) == Some(write.value));
+                    self.doubled.extend(added.filter(|_| repeats && is_money).map(|sum| (id, sum)));
+                    if counted.insert((op.section, write.number)) && !repeats {
                         *total = total.and_then(|sum| sum.checked_add(self.worth(id, op, write)?));
                     }
-                    let after_loss = first_loss.is_some_and(|first| first <= id);
+                    let after_loss =
+                        first_loss.is_some_and(|first| first <= id) || !self.doubled.is_empty();
                     if let Some(total) = total.filter(|sum| after_loss && *sum != write.value) {
                         self.expected.insert(id, (op.cell, total));
                     }
