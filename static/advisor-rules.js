@@ -2,16 +2,19 @@
 // The advisor's rules: where a set of answers leads. They need no page, so a test runs them without a browser.
 
 /**
- * @typedef {{ id: string, text: string, words: Record<string, string>, next?: string, design?: string, todo?: string }} Answer
+ * @typedef {{ id: string, text: string, words: Record<string, string>, next?: string, design?: string, limit?: string, todo?: string }} Answer
  * @typedef {{ id: string, answers: Answer[], assumed?: string }} Question
  * @typedef {{ id: string, answer: string, text: string, isAssumed?: boolean }} Step
- * @typedef {{ steps: Step[], words: Record<string, string>, todos: string[], design?: string, open?: string }} Path
+ * @typedef {{ steps: Step[], words: Record<string, string>, todos: string[], design?: string, limit?: string, open?: string }} Path
  */
 
 /** The name of the first choice in an address. */
 export const JOB = "job";
 /** The job whose words the user has typed. */
 export const OWN_JOB = "own";
+
+/** Braces around anything but a known word stay as they are. */
+const filled = (text, words) => text.replace(/\{([^{}]+)\}/g, (whole, name) => (Object.hasOwn(words, name) ? words[name] : whole));
 
 /**
  * Follows the answers from the job on, up to the first question that is still open.
@@ -33,8 +36,9 @@ export function follow({ words, jobs, questions }, answers, ownWords = {}) {
     if (!answer) return { ...path, open: id };
     Object.assign(path.words, answer.words);
     path.steps.push({ id, answer: answer.id, text: answer.text, isAssumed });
-    if (answer.todo) path.todos.push(answer.todo);
+    if (answer.todo) path.todos.push(filled(answer.todo, path.words));
     path.design ??= answer.design;
+    path.limit = answer.limit;
     question = questions.find((later) => later.id === answer.next);
   }
   return path;

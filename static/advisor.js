@@ -60,8 +60,9 @@ function listAnswers({ steps }) {
 
 function show() {
   const path = pathInAddress();
-  const shown = sectionOf(path.open) ?? all(".design").find(({ dataset }) => dataset.design === path.design);
-  for (const section of [...questions, ...all(".design")]) section.hidden = section !== shown;
+  const ends = all(".design, .limit");
+  const shown = sectionOf(path.open) ?? ends.find(({ dataset }) => (path.limit ? dataset.limit === path.limit : dataset.design === path.design));
+  for (const section of [...questions, ...ends]) section.hidden = section !== shown;
   for (const span of all("[data-word]")) span.textContent = path.words[span.dataset.word];
   for (const hint of all("[data-job]", shown)) hint.hidden = hint.dataset.job !== path.steps[0].answer;
   for (const code of all("[data-when]", shown)) code.hidden = Object.entries(JSON.parse(code.dataset.when)).some(([name, text]) => path.words[name] !== text);

@@ -17,8 +17,8 @@ async function choose(tab, answers) {
 
 const JOBS = [
   [["Charge a card once", /costs money/, /idempotency key/, /^No, the caller/, "Not yet"], /^An idempotency key/, /the payment provider/],
-  [[/nightly digest/, /annoying/, /^The effect/, /^No/, "Redis.", "Up to a minute", /not built/, /^Yes/], /^One Redis lock/, /a TTL of 3 min/],
-  [[/object storage/, /overwrites/, /reads, decides/, /ETags/, /^Rarely/, /^Yes/], /^A conditional write/, /write the file/],
+  [[/nightly digest/, /annoying/, /^The effect/, /^No,/, "Redis.", "Up to a minute", /not built/, /^Yes/], /^One Redis lock/, /a TTL of 3 min/],
+  [[/object storage/, /overwrites/, /reads, decides/, /ETags/, /^Rarely, and a program/, /^Yes/], /^A conditional write/, /write the file/],
 ];
 
 test("the third door leads three jobs to their designs, each with a filled statement and two runs", page(async ({ open }) => {
@@ -61,17 +61,51 @@ test("own words stay text, Back and Change return to a question, and the stateme
 
 test("the answers choose the code, and a risk opens its run", page(async ({ open }) => {
   const tab = await openAdvisor(open, "#job=own&damage=waste&waste=work&runs=documents&duration=minute&release=new&monitoring=no");
-  assert.match(await design(tab).locator("pre:visible").innerText(), /find_one_and_update/);
+  assert.equal(await design(tab).locator("pre:visible").count(), 0);
+  assert.match(await design(tab).getByRole("link", { name: /manual: In MongoDB$/ }).getAttribute("href"), /^https:\/\/www\.mongodb\.com\//);
   await tab.getByRole("link", { name: /^Work that no token guards/ }).click();
   await tab.waitForURL(/design-lease/);
   await running(tab);
   await heading(tab).getByText("Work that no token guards").waitFor();
 }));
 
+test("MySQL’s code unfolds below PostgreSQL’s", page(async ({ open }) => {
+  const tab = await openAdvisor(open, "#job=row&damage=overwrite&statement=yes&retry=yes&monitoring=no");
+  assert.match(await design(tab).locator("pre:visible").innerText(), /ON CONFLICT DO NOTHING/);
+  await design(tab).getByText("With the request’s key, in MySQL").click();
+  assert.match(await design(tab).locator("pre:visible").last().innerText(), /Error 1062/);
+}));
+
+test("“None of these” ends without a design, and offers the near cases", page(async ({ open }) => {
+  const tab = await openAdvisor(open, "#job=cache", PHONE);
+  await choose(tab, ["None of these."]);
+  await heading(tab).getByText("Take no design from here").waitFor();
+  assert.equal(await design(tab).count(), 0);
+  await tab.locator("summary:visible", { hasText: "at most N" }).click();
+  assert.match(await tab.locator("details[open]").innerText(), /semaphore.*Only the cache can enforce/s);
+  await accessible(tab);
+  await tab.getByRole("link", { name: "Change: None of these." }).click();
+  await choose(tab, [/wrong order/]);
+  await heading(tab).getByText("Partition the queue by that key").waitFor();
+}));
+
+test("a near case that reaches a design finds its advice there", page(async ({ open }) => {
+  const tab = await openAdvisor(open, "");
+  for (const [answers, advice] of [
+    ["damage=overwrite&statement=no&overwrite=no&span=rerun&runs=redis", /Use a semaphore/],
+    ["damage=steps&span=takeover&platform=none&fence=no", /Partition the queue/],
+    ["damage=twice&repeat=table&same=request", /lease one of N numbers/],
+    ["damage=overwrite&statement=steps&span=takeover&platform=sql", /Keep a counter row/],
+  ]) {
+    await tab.goto(new URL(`#job=own&${answers}&duration=long&release=new&monitoring=no`, tab.url()).href);
+    await design(tab).locator(".near", { hasText: advice }).waitFor();
+  }
+}));
+
 test("each screen is accessible, and a page without scripts has all designs", page(async ({ open }) => {
   for (const options of [{ colorScheme: "dark" }, PHONE]) {
     const tab = await openAdvisor(open, "", options);
-    for (const answers of [[], [/object storage/, /overwrites/], [/reads, decides/, /ETags/, /^Rarely/, "Not yet"]]) {
+    for (const answers of [[], [/object storage/, /overwrites/], [/reads, decides/, /ETags/, /^Rarely, and a person/, "Not yet"]]) {
       await choose(tab, answers);
       await accessible(tab);
       assert.ok((await sideways(tab)) <= 0);

@@ -48,9 +48,21 @@ const JOBS = [
   ["daily job: jamesmh/coravel#101", "own waste work sql long new", "lease", /each finished period/],
   ["two deployments: silverstripe-archive/deploynaut#92", "own steps person", "manual"],
   ["editing lock: Automattic/cortext#308", "own overwrite no version editors long new", "lease", /who is editing/],
-  ["wiki page: vincent-peugnet/wcms#435", "own overwrite no version rarely", "version"],
+  ["wiki page: vincent-peugnet/wcms#435", "own overwrite no version form", "version", /shows the conflict to the person/],
+  ["an item that all replicas find", "own twice no again", "outbox", /keep that row after the job is deleted/],
   ["one build for each site: webhook/webhook-server-open#15", "own steps rerun documents long new", "lease", /once more/],
 ];
+
+/** Jobs that no design covers: the presses, and the limit that has their advice. */
+const NEAR = [
+  ["own many", "semaphore"],
+  ["own order", "order"],
+  ["own twice table number", "number"],
+  ["own waste result volume", "volume"],
+  ["own overwrite gapless", "gapless"],
+];
+
+const pressed = (presses) => pathOf(presses.split(" ").reduce((address, press) => `${address}&${pathOf(address).open}=${press}`, ""));
 
 /** Every way from an address to a result. */
 function ways(address) {
@@ -61,20 +73,37 @@ function ways(address) {
 
 test("real jobs end in their designs", () => {
   for (const [job, presses, design, advice] of JOBS) {
-    const path = pathOf(`${presses} no`.split(" ").reduce((address, press) => `${address}&${pathOf(address).open}=${press}`, ""));
+    const path = pressed(`${presses} no`);
     assert.deepEqual([path.open, path.design, path.steps.length], [undefined, design, presses.split(" ").length + 1], job);
     if (advice) assert.match(JSON.stringify([path.words, path.todos]), advice, job);
+  }
+});
+
+test("jobs beyond the designs end at their limits", () => {
+  for (const [presses, limit] of NEAR) {
+    const path = pressed(presses);
+    assert.deepEqual([path.open, path.design, path.limit], [undefined, null, limit], presses);
+  }
+});
+
+test("each question has “None of these”, which ends without a design or says what the design assumes", () => {
+  for (const { id, answers } of rules.questions) {
+    const { text, limit, todo } = answers.at(-1);
+    assert.equal(text, "None of these.", id);
+    assert.ok(limit === "other" || /The advisor (cannot|does not|knows none)/.test(todo), id);
   }
 });
 
 test("every way takes at most 12 presses, and none gives an efficiency lock for correctness", () => {
   const all = ways("job=own");
   assert.equal(Math.max(...all.map(({ steps }) => steps.length - 1)), mostLeft(rules, "damage"));
-  for (const { address, steps, design, todos } of all) {
+  for (const { address, steps, design, limit, words, todos } of all) {
+    assert.doesNotMatch(todos.join(), /[{}]/);
+    if (limit) continue;
     // The door on the start page and “Something else” are two more presses.
     assert.ok(steps.length + 2 <= 12 && steps.at(-1).id === "monitoring" && !steps.some((step) => step.isAssumed), address);
     if (design === "redis") assert.match(address, /(damage=waste|span=rerun).*runs=redis/);
-    if (design === "transaction") assert.match(todos.join(), /idle_in_transaction_session_timeout/);
+    if (["transaction", "refresh"].includes(design) || (design === "lease" && words.store === "sql")) assert.match(todos.join(), /idle_in_transaction_session_timeout/);
     const isOnEtcd = ["fenced", "gateway", "unfenced"].includes(design);
     assert.equal(isOnEtcd, /=etcd|platform=none/.test(address), address);
     assert.equal(design === "gateway", address.includes("fence=gateway"), address);

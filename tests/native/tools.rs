@@ -26,6 +26,11 @@ fn a_mistake_in_the_advisors_file_is_named() {
         ("sources = [\"", "sources = [\"gone\", \"", "`[sources]` lacks `gone`"),
         ("one-redis/one-command", "one-redis/gone", "has no run `gone`"),
         ("Two workers {action}", "Two workers {act}", "lacks `act`"),
+        ("limit = \"order\"", "limit = \"gone\"", "`[[limits]]` lacks `gone`"),
+        ("near = [\"", "near = [\"gone\", \"", "`[[limits]]` lacks `gone`"),
+        ("limit = \"order\"", "limit = \"order\", next = \"span\"", "names a limit on a path"),
+        ("says = \"Store the attempt", "# ", "`With Stripe` needs `text` or `says`"),
+        ("manual = \"https:", "manual = \"javascript:", "must start with https://"),
     ] {
         assert!(ADVISOR.contains(from), "{from}");
         let advisor = Advisor::parse(&ADVISOR.replacen(from, to, 1), &lessons);

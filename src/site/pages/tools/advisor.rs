@@ -22,6 +22,8 @@ pub struct Advisor {
     /// The first one opens. An answer leads only to a later one.
     pub questions: Vec<Question>,
     pub(super) designs: Vec<Design>,
+    #[serde(default)]
+    pub(super) limits: Vec<Limit>,
     pub(super) comparison: Comparison,
     /// Where the sentences about vendors and the code come from, by a short name.
     #[serde(default)]
@@ -61,10 +63,12 @@ pub struct Answer {
     /// The name in links.
     pub id: String,
     pub(super) text: String,
-    /// The question that follows. Without one, the design is shown.
+    /// The question that follows. Without one, the path ends.
     pub next: Option<String>,
     /// The design that this answer decides on.
     pub design: Option<String>,
+    /// The limit that this answer ends at, in place of a design.
+    pub(super) limit: Option<String>,
     #[serde(default)]
     pub(super) words: Words,
     /// What the user still has to do.
@@ -91,6 +95,28 @@ pub(super) struct Design {
     /// Names from the table `sources`.
     #[serde(default)]
     pub sources: Vec<String>,
+    /// The ids of the limits whose cases are easily mistaken for this one.
+    #[serde(default)]
+    pub near: Vec<String>,
+}
+
+/// A case that no design covers. It gets advice in words, and no statement.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Limit {
+    pub id: String,
+    /// The case, as its user would say it.
+    pub case: String,
+    /// What to do, in one line.
+    pub title: String,
+    pub advice: Vec<String>,
+    #[serde(default)]
+    pub lessons: Vec<String>,
+    #[serde(default)]
+    pub sources: Vec<String>,
+    /// The ids of other limits that may be the user's case.
+    #[serde(default)]
+    pub near: Vec<String>,
 }
 
 /// A run with its caption.
@@ -103,12 +129,20 @@ pub(super) struct Example {
     pub says: String,
 }
 
-/// A few lines of SQL, or of a library's calls.
+/// How to build a design on one system: code, sentences, or both.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Code {
     pub title: String,
-    pub text: String,
+    /// Sentences above the code, or in its place.
+    pub says: Option<String>,
+    /// The code itself.
+    pub text: Option<String>,
+    /// The address of the vendor's manual.
+    pub manual: Option<String>,
+    /// Only the title shows, until the user presses it.
+    #[serde(default)]
+    pub folded: bool,
     /// The page shows the code only if the answers have led to these words.
     #[serde(default)]
     pub when: Words,
@@ -139,7 +173,12 @@ impl Advisor {
         })
     }
 
-    /// Every path from this question on must end, and must decide on a design exactly once.
+    pub(super) fn limit(&self, id: &str) -> Result<&Limit, String> {
+        let known = self.limits.iter().find(|limit| limit.id == id);
+        known.ok_or_else(|| format!("`[[limits]]` lacks `{id}`"))
+    }
+
+    /// Every path from this question on must end, at exactly one design or limit.
     fn check_paths(&self, index: usize, is_decided: bool) -> Result<(), String> {
         let question = self.questions.get(index).ok_or("expected at least one question")?;
         let is_unknown = |id: &String| question.answers.iter().all(|answer| answer.id != *id);
@@ -149,6 +188,13 @@ impl Advisor {
         for answer in &question.answers {
             let wrong =
                 |why: &str| format!("the answer `{}` to `{}` {why}", answer.id, question.id);
+            if let Some(limit) = &answer.limit {
+                if is_decided || answer.design.is_some() || answer.next.is_some() {
+                    return Err(wrong("names a limit on a path with a design or a next question"));
+                }
+                self.limit(limit)?;
+                continue;
+            }
             if let Some(design) = &answer.design {
                 if is_decided {
                     return Err(wrong("names a second design"));
@@ -183,6 +229,14 @@ impl Advisor {
         design.lessons.iter().try_for_each(|id| lesson_named(lessons, id).map(drop))?;
         if !self.comparison.has_row(&design.row) {
             return Err(format!("the comparison has no row `{}`", design.row));
+        }
+        for Code { title, says, text, manual, .. } in &design.code {
+            if says.is_none() && text.is_none() {
+                return Err(format!("the code `{title}` needs `text` or `says`"));
+            }
+            if manual.as_ref().is_some_and(|address| !address.starts_with("https://")) {
+                return Err(format!("the `manual` of `{title}` must start with https://"));
+            }
         }
         let is_damaged = |example: &Example| {
             let verdict = LessonRun::of(lessons, &example.run)?.run.judgement.verdict;

@@ -1,6 +1,6 @@
 //! Renders the advisor. `static/advisor.js` shows one section at a time, and fills in the user's words.
 //!
-//! Without scripts, the page lists all designs and the comparison.
+//! Without scripts, the page lists all designs, all limits and the comparison.
 
 use lockscope_diagram::{Element, Still, StoryLayout, layout_story, still};
 use lockscope_documents::film_strip::verdict;
@@ -8,7 +8,7 @@ use lockscope_documents::prose::{plain, said, tag};
 use lockscope_lesson::{BASE, Lesson};
 use serde_json::{Value, json};
 
-use super::advisor::{Advisor, Design, Example, Question};
+use super::advisor::{Advisor, Code, Design, Example, Limit, Question};
 use super::lesson_run::{LessonRun, lesson_named};
 use super::statement::Claim;
 use crate::pages::static_page::{Shell, page};
@@ -21,6 +21,11 @@ const OWN_ACTION: &str = "The workers have to…";
 const OWN_RESOURCE: &str = "The system that they change is…";
 const STATEMENT: &str = "Guarantee statement";
 const SCENARIO: &str = "Open the scenario that tests this statement";
+const MANUAL: &str = "Open the vendor’s manual";
+const NO_DESIGN: &str = "No design of the advisor fits";
+const UNTESTED: &str = "No run tests the advice below, so it has no guarantee statement.";
+const NOT_FOR: &str = "This design is not enough if…";
+const OTHER_CASES: &str = "Is one of these your case?";
 const SIDE_BY_SIDE: &str = "The designs side by side";
 const LINKS_ARE_RUNS: &str = "Each link opens a run that shows it.";
 
@@ -43,6 +48,9 @@ pub fn advisor_page(
     }
     for design in &advisor.designs {
         main.children.push(writer.design(design)?);
+    }
+    for limit in &advisor.limits {
+        main.children.push(writer.limit(limit)?);
     }
     main.children.push(
         tag("section", "answered", [said("h2", "", "Your answers"), tag("ol", "", [])])
@@ -67,7 +75,8 @@ fn rules(advisor: &Advisor) -> Value {
         let answers = Value::from_iter(question.answers.iter().map(|answer| {
             json!({
                 "id": answer.id, "text": answer.text, "words": answer.words,
-                "next": answer.next, "design": answer.design, "todo": answer.todo,
+                "next": answer.next, "design": answer.design, "limit": answer.limit,
+                "todo": answer.todo,
             })
         }));
         json!({ "id": question.id, "assumed": question.assumed, "answers": answers })
@@ -185,50 +194,93 @@ impl Writer<'_> {
         Ok(all)
     }
 
-    /// The design's code, and its folded sources.
-    fn code(&self, design: &Design) -> Result<Element, String> {
-        let samples = design.code.iter().map(|code| {
-            let parts = [said("h2", "", &code.title), said("pre", "", code.text.trim_end())];
-            tag("div", "", parts).with("data-when", json!(code.when))
+    fn sample(&self, code: &Code) -> Result<Element, String> {
+        let says = code.says.as_ref().map(|says| self.filled("p", "", says)).transpose()?;
+        let text = code.text.as_ref().map(|text| said("pre", "", text.trim_end()));
+        let manual = code.manual.as_ref().map(|address| {
+            let link = said("a", "", MANUAL).with("href", address);
+            tag("p", "more", [link.with("aria-label", format!("{MANUAL}: {}", code.title))])
         });
-        let mut list = tag("ul", "", []);
-        for name in &design.sources {
-            let source = self
-                .advisor
-                .sources
-                .get(name)
-                .ok_or_else(|| format!("`[sources]` lacks `{name}`"))?;
-            list.children.push(said("li", "", source));
-        }
-        let sources = tag("details", "", [said("summary", "", "Sources"), list]);
-        Ok(tag("div", "design-code", samples)
-            .holding((!design.sources.is_empty()).then_some(sources)))
+        let (frame, title) = if code.folded { ("details", "summary") } else { ("div", "h2") };
+        let parts = [Some(said(title, "", &code.title)), says, text, manual];
+        Ok(tag(frame, "", parts.into_iter().flatten()).with("data-when", json!(code.when)))
     }
 
-    fn design(&self, design: &Design) -> Result<Element, String> {
+    /// The design's code, and its folded sources.
+    fn code(&self, design: &Design) -> Result<Element, String> {
+        let samples = design.code.iter().map(|code| self.sample(code));
+        let samples = samples.collect::<Result<Vec<_>, _>>()?;
+        Ok(tag("div", "design-code", samples).holding(self.sources(&design.sources)?))
+    }
+
+    fn sources(&self, names: &[String]) -> Result<Option<Element>, String> {
+        let mut list = tag("ul", "", []);
+        for name in names {
+            let source = self.advisor.sources.get(name);
+            let source = source.ok_or_else(|| format!("`[sources]` lacks `{name}`"))?;
+            list.children.push(said("li", "", source));
+        }
+        let sources = tag("details", "cited", [said("summary", "", "Sources"), list]);
+        Ok((!names.is_empty()).then_some(sources))
+    }
+
+    fn lesson_links(&self, ids: &[String]) -> Result<Option<Element>, String> {
         let mut more = tag("p", "more", [plain("Lessons: ")]);
-        for id in &design.lessons {
+        for id in ids {
             let title = &lesson_named(self.lessons, id)?.title;
             more.children.push(said("a", "", title).with("href", format!("lessons/{id}.html")));
         }
+        Ok((!ids.is_empty()).then_some(more))
+    }
+
+    fn advice(&self, limit: &Limit) -> Result<Element, String> {
+        let points = limit.advice.iter().map(|point| self.filled("li", "", point));
+        let points = tag("ul", "", points.collect::<Result<Vec<_>, _>>()?);
+        Ok(tag("div", "advice", [points])
+            .holding(self.lesson_links(&limit.lessons)?)
+            .holding(self.sources(&limit.sources)?))
+    }
+
+    /// The cases of these limits, each with its folded advice.
+    fn near(&self, title: &str, ids: &[String]) -> Result<Option<Element>, String> {
+        let mut near = tag("div", "near", [said("h2", "", title)]);
+        for id in ids {
+            let limit = self.advisor.limit(id)?;
+            let title = tag("p", "", [said("strong", "", &limit.title)]);
+            let parts = [said("summary", "", &limit.case), title, self.advice(limit)?];
+            near.children.push(tag("details", "", parts));
+        }
+        Ok((!ids.is_empty()).then_some(near))
+    }
+
+    fn limit(&self, limit: &Limit) -> Result<Element, String> {
         let parts = [
+            said("p", "kicker", NO_DESIGN),
+            heading(said("h1", "", &limit.title)),
+            said("p", "lead", format!("{} {UNTESTED}", limit.case)),
+            self.advice(limit)?,
+        ];
+        let section = tag("section", "limit", parts).holding(self.near(OTHER_CASES, &limit.near)?);
+        Ok(section.with("data-limit", &limit.id))
+    }
+
+    fn design(&self, design: &Design) -> Result<Element, String> {
+        let top = [
             said("p", "kicker", "Your design"),
             heading(said("h1", "", &design.title)),
             self.filled("p", "lead", &design.summary)?,
             tag("ul", "todo note", []).with("hidden", ""),
-            tag(
-                "div",
-                "outcome",
-                [
-                    self.statement(design)?,
-                    self.code(design)?,
-                    self.example("A run of this design", &design.shown)?,
-                    self.example("A run of the cheaper choice", &design.cheaper)?,
-                ],
-            ),
-            more,
         ];
-        Ok(tag("section", "design", parts)
+        let outcome = [
+            self.statement(design)?,
+            self.code(design)?,
+            self.example("A run of this design", &design.shown)?,
+            self.example("A run of the cheaper choice", &design.cheaper)?,
+        ];
+        Ok(tag("section", "design", top)
+            .holding(self.near(NOT_FOR, &design.near)?)
+            .holding([tag("div", "outcome", outcome)])
+            .holding(self.lesson_links(&design.lessons)?)
             .with("data-design", &design.id)
             .with("data-row", &design.row))
     }
