@@ -21,7 +21,7 @@ jobs:
     if: inputs.before-publishing || github.ref_name != github.event.repository.default_branch
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    # As root on Debian, xtask installs the browsers and fonts that the tests were written with.
+    # As root on Debian, xtask installs the browsers, fonts and servers that the tests were written with.
     container:
       image: rust:bookworm
       options: --init --shm-size=2g

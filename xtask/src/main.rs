@@ -2,7 +2,7 @@
 //!
 //! Each subcommand has a file: [`serve`], [`build`], [`package`], [`mod@test`]. [`wasm`] compiles the
 //! page, and [`bundle`] joins it with the files that a site is made of. The product itself then
-//! writes or serves the site. [`prerequisites`] and [`browsers`] install missing tools.
+//! writes or serves the site. [`prerequisites`] and [`programs`] install missing tools.
 
 mod browsers;
 mod build;
@@ -14,7 +14,10 @@ mod files;
 mod package;
 mod prerequisites;
 mod profile;
+mod programs;
+mod python;
 mod serve;
+mod servers;
 mod shrink;
 mod test;
 mod wasm;

@@ -4,9 +4,9 @@ use std::fs;
 use std::path::Path;
 use std::sync::OnceLock;
 
-use crate::browsers;
 use crate::files::about;
 use crate::workspace::{ask, npm, program, root, run};
+use crate::{programs, python, servers};
 
 /// The page's compilation target.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
@@ -67,13 +67,21 @@ pub fn test_packages() -> Result<(), String> {
 }
 
 /// Provides Node.js packages and the browsers. An error lists every missing tool.
-pub fn browser_tests(tools: &[browsers::Tool]) -> Result<(), String> {
-    let missing: Vec<String> =
-        [test_packages(), browsers::provide(tools)].into_iter().filter_map(Result::err).collect();
+pub fn browser_tests(tools: &[programs::Tool]) -> Result<(), String> {
+    all_provided("browser", [test_packages(), programs::provide(tools)])
+}
+
+/// Provides Python's packages and the servers. An error lists every missing tool.
+pub fn snippet_tests() -> Result<(), String> {
+    all_provided("snippet", [python::provide(), programs::provide(servers::ALL)])
+}
+
+fn all_provided(tests: &str, results: [Result<(), String>; 2]) -> Result<(), String> {
+    let missing: Vec<String> = results.into_iter().filter_map(Result::err).collect();
     if missing.is_empty() {
         return Ok(());
     }
-    Err(format!("the browser tests cannot run:\n  - {}", missing.join("\n  - ")))
+    Err(format!("the {tests} tests cannot run:\n  - {}", missing.join("\n  - ")))
 }
 
 fn node() -> Result<(), String> {

@@ -79,6 +79,22 @@ pub fn node_count(line: &str) -> Option<Count> {
     }
 }
 
+/// `=== 1 failed, 40 passed, 2 errors in 3.20s ===`
+pub fn pytest_count(line: &str) -> Option<Count> {
+    let (numbers, _) = line.strip_prefix('=')?.trim_matches(['=', ' ']).split_once(" in ")?;
+    let mut count = Count::default();
+    for part in numbers.split(", ") {
+        let (number, word) = part.split_once(' ')?;
+        let number: u64 = number.parse().ok()?;
+        match word {
+            "passed" => count.passed += number,
+            "failed" | "error" | "errors" => count.failed += number,
+            _ => {}
+        }
+    }
+    Some(count)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -99,6 +115,10 @@ mod tests {
         assert_eq!(node_count("ℹ cancelled 1"), Some(Count { passed: 0, failed: 1 }));
         assert_eq!(node_count("ℹ duration_ms 12.5"), None);
         assert_eq!(node_count("✔ the page loads (12ms)"), None);
+
+        let line = "=== 1 failed, 40 passed, 1 skipped, 2 errors in 63.20s (0:01:03) ===";
+        assert_eq!(pytest_count(line), Some(Count { passed: 40, failed: 3 }));
+        assert_eq!(pytest_count("=== test session starts ==="), None);
     }
 
     #[cfg(unix)]

@@ -4,12 +4,16 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use super::count::{Finding, cargo_count, counted, lesson_count, node_count, one};
+use super::count::{Finding, cargo_count, counted, lesson_count, node_count, one, pytest_count};
 use super::native_build;
 use crate::files::about;
 use crate::profile::Profile;
 use crate::workspace::{cargo, dev_page, linting_cargo, program, run};
-use crate::{browsers, build, bundle, cargo_build, prerequisites, serve, wasm};
+use crate::{
+    browsers, build, bundle, cargo_build, prerequisites, programs, python, serve, servers, wasm,
+};
+
+const SNIPPETS: &str = "tests/snippets";
 
 pub struct Stage {
     pub name: &'static str,
@@ -91,6 +95,20 @@ pub const EVERYDAY: &[Stage] = &[
 
 pub const REST: &[Stage] = &[
     Stage {
+        name: "ruff",
+        about: "the Python code is formatted, and no lint complains",
+        after: &[],
+        check: || one(ruff()),
+        needs: python::provide,
+    },
+    Stage {
+        name: "snippets",
+        about: "the advisor's code survives its failures on PostgreSQL, MariaDB and Redis",
+        after: &["ruff"],
+        check: snippets,
+        needs: prerequisites::snippet_tests,
+    },
+    Stage {
         name: "release-tool",
         about: "the lints and tests of xtask/release",
         after: &["native", "journeys"],
@@ -154,6 +172,16 @@ fn types() -> Result<(), String> {
     run(node_tool("typescript/bin/tsc").args(["--project", "tests/browser/tsconfig.json"]))
 }
 
+fn ruff() -> Result<(), String> {
+    run(python::module("ruff").args(["format", "--check", "--no-cache", SNIPPETS]))?;
+    run(python::module("ruff").args(["check", "--no-cache", SNIPPETS]))
+}
+
+fn snippets() -> Finding {
+    let mut pytest = python::module("pytest");
+    counted(pytest.arg(SNIPPETS).envs(programs::variables(servers::ALL)), pytest_count)
+}
+
 fn clippy_wasm() -> Result<(), String> {
     let more = [wasm::CHUNKS, "--example=api_wasm", "--", "-D", "warnings"];
     run(cargo().arg("clippy").args(wasm::dev_selection()).args(more))
@@ -201,13 +229,13 @@ fn lessons() -> Finding {
 fn journeys() -> Finding {
     let binary = native_build::get().and_then(|build| build.program("lockscope"));
     let mut node = program("node");
-    node.env("LOCKSCOPE_DIST", dev_page()).envs(browsers::variables(browsers::CHROMIUM));
+    node.env("LOCKSCOPE_DIST", dev_page()).envs(programs::variables(browsers::CHROMIUM));
     browser_tests(&mut node, "--journeys", binary)
 }
 
 fn browser() -> Finding {
     let binary = cargo_build::with_bundle(&mut native_build::command("build"));
-    browser_tests(program("node").envs(browsers::variables(browsers::ALL)), "--rest", binary)
+    browser_tests(program("node").envs(programs::variables(browsers::ALL)), "--rest", binary)
 }
 
 fn browser_tests(node: &mut Command, which: &str, binary: Result<PathBuf, String>) -> Finding {

@@ -1,0 +1,50 @@
+//! The programs on which the tests run the advisor's code.
+
+use crate::programs::Tool;
+
+/// What the stage `snippets` starts.
+pub const ALL: &[Tool] = &[
+    Tool {
+        title: "PostgreSQL",
+        variable: "POSTGRES",
+        // Debian keeps the server out of the `PATH`.
+        names: &[
+            "postgres",
+            "/usr/lib/postgresql/18/bin/postgres",
+            "/usr/lib/postgresql/17/bin/postgres",
+            "/usr/lib/postgresql/16/bin/postgres",
+            "/usr/lib/postgresql/15/bin/postgres",
+        ],
+        probe: &["--version"],
+        debian_package: "postgresql",
+        companions: &[],
+        linux_only: false,
+    },
+    Tool {
+        title: "MariaDB or MySQL",
+        variable: "MYSQLD",
+        names: &["mariadbd", "mysqld", "/usr/sbin/mariadbd", "/usr/sbin/mysqld"],
+        probe: &["--version"],
+        debian_package: "mariadb-server-core",
+        companions: &[],
+        linux_only: false,
+    },
+    Tool {
+        title: "Redis",
+        variable: "REDIS_SERVER",
+        names: &["redis-server"],
+        probe: &["--version"],
+        debian_package: "redis-server",
+        companions: &[],
+        linux_only: false,
+    },
+    Tool {
+        title: "flock",
+        variable: "FLOCK",
+        names: &["flock"],
+        probe: &["--version"],
+        debian_package: "util-linux",
+        companions: &[],
+        linux_only: true,
+    },
+];
