@@ -74,6 +74,7 @@ def test_a_slow_buyer_cannot_confirm_a_hold_that_has_passed_on(snippet, db):
     db.execute(eleven_minutes_pass)
     assert quick("Hold") == DONE
     assert slow("Confirm") != DONE
+    assert db.column("SELECT owner FROM seats WHERE sold") == []
     assert quick("Confirm") == quick("Confirm") == DONE
     db.execute(eleven_minutes_pass)
     assert slow("Hold") != DONE and slow("Confirm") != DONE
