@@ -3,7 +3,7 @@
 mod json;
 mod text;
 
-use lockscope_editor::notes;
+use lockscope_editor::{Dialect, notes};
 use lockscope_lesson::input;
 use lockscope_problem::{Problem, RoleMistake, Verdict};
 
@@ -103,9 +103,17 @@ fn complaints(
         let own = Vec::from_iter(
             mistakes.iter().filter(|one| one.role == role).map(|one| one.mistake.clone()),
         );
-        let notes = notes(program, &own, Some(&problem.words()));
-        errors
-            .extend(notes.iter().map(|note| format!("{file}:{}: {}", note.line + 1, note.message)));
+        let (words, compiles) = (problem.words(), |text: &str| problem.compiles(role, text));
+        for note in notes(program, &own, Some(Dialect { words: &words, compiles: &compiles })) {
+            let code =
+                note.comparison.iter().flatten().map(|(name, code)| format!("\n\n{name}:\n{code}"));
+            errors.push(format!(
+                "{file}:{}: {}{}",
+                note.line + 1,
+                note.message,
+                String::from_iter(code)
+            ));
+        }
     }
     errors
 }

@@ -1,7 +1,7 @@
 //! What the compiled programs do. The picture never searches their text, which may have comments.
 
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Instr, Line, ProcId, Scanner};
+use lockscope_core::sim::{Instr, Lexeme, Line, ProcId, Scanner, script_in, statements};
 use lockscope_core::systems::{Condition, Op};
 
 /// The compiled lines of all tasks of a node.
@@ -18,30 +18,61 @@ pub(crate) fn conditions(run: &Run) -> impl Iterator<Item = &Condition> {
     })
 }
 
-/// The words and signs of a line, as the compiler reads them.
+/// The words and signs of a line, as the compiler reads them. A script and a quoted text are one
+/// token each.
 pub(crate) fn tokens(line: &str) -> Vec<&str> {
-    let mut scanner = Scanner::new(line);
-    let all = std::iter::from_fn(|| scanner.take("").ok().map(|token| token.text));
-    all.take_while(|token| *token != "#").collect()
+    let lines = [line];
+    let code = statements(&lines).last().map_or(0, |last| last.code.chars().count());
+    let mut scanner =
+        Scanner::new(line.char_indices().nth(code).map_or(line, |(end, _)| &line[..end]));
+    let mut all = Vec::new();
+    loop {
+        let rest = scanner.rest();
+        let Ok(Lexeme { text, .. }) = scanner.take("") else { return all };
+        let (token, after) = match text {
+            "#" => return all,
+            _ if let Some((_, after)) = script_in(rest).filter(
+                |_| matches!(all[..], [verb] if str::eq_ignore_ascii_case(verb, "eval")),
+            ) =>
+            {
+                ("\"…\"", after)
+            }
+            "'" if let Some(length) = rest[1..].find('\'') => (&rest[..length + 2], length + 2),
+            _ => (text, text.len()),
+        };
+        all.push(token);
+        scanner = Scanner::new(&rest[after..]);
+    }
 }
 
 /// Tokens with the usual spaces between them: `write x = -(a + 1)`.
 pub(crate) fn spelled<T: AsRef<str>>(tokens: &[T]) -> String {
     let is_value =
         |token: &str| token.ends_with(|c: char| c.is_alphanumeric() || "_)…".contains(c));
+    let verb = tokens.first().map_or("", AsRef::as_ref);
+    let is_sql =
+        ["select", "insert", "update", "delete"].iter().any(|own| own.eq_ignore_ascii_case(verb));
     let (mut text, mut before) = (String::new(), ["", ""]);
     for token in tokens.iter().map(AsRef::as_ref) {
         let is_sign = before[1] == "-" && !is_value(before[0]);
-        let is_call = token == "(" && is_value(before[1]) && !SPACED.contains(&before[1]);
-        let clings = [",", ")", ":"].contains(&token) || ["", "(", "!"].contains(&before[1]);
+        let is_list = before[0].eq_ignore_ascii_case("into")
+            || SPACED.iter().any(|word| word.eq_ignore_ascii_case(before[1]));
+        let is_call = token == "(" && is_value(before[1]) && !is_list;
+        // A colon joins the parts of a key, and begins a local in SQL.
+        let is_in_key = token == ":" && !is_sql;
+        let clings = [",", ")", ";"].contains(&token)
+            || ["", "(", "!", ":"].contains(&before[1])
+            || (before[1], token) == ("<", ">")
+            || is_in_key;
         if !(is_sign || is_call || clings) {
             text.push(' ');
         }
-        text.push_str(token);
+        // A quoted text is one token, with spaces of its own.
+        text.push_str(&Vec::from_iter(token.split_whitespace()).join(" "));
         before = [before[1], token];
     }
     text
 }
 
 /// A bracket after one of these words opens no call.
-const SPACED: [&str; 5] = ["where", "and", "or", "not", "fence"];
+const SPACED: [&str; 7] = ["where", "and", "or", "not", "fence", "values", "conflict"];

@@ -42,6 +42,8 @@ pub struct Word {
     pub lines: Cow<'static, str>,
     /// What it does. Backticks enclose code.
     pub help: Cow<'static, str>,
+    /// Its button shows only with the list of all words.
+    pub is_folded: bool,
 }
 
 impl Word {
@@ -53,7 +55,7 @@ impl Word {
     /// A word that the catalogue lacks, such as `deposit(x)`.
     pub fn own(label: &str, lines: &str, help: &str) -> Word {
         let [key, label, lines, help] = [label, label, lines, help].map(|t| t.to_owned().into());
-        Word { group: Group::Own, key, label, lines, help }
+        Word { group: Group::Own, key, label, lines, help, is_folded: false }
     }
 
     /// The same word with other lines to insert, for a scenario with other names.
@@ -64,6 +66,17 @@ impl Word {
 }
 
 impl Group {
+    /// The group of a system's commands that has this verb, in any case.
+    pub fn of_command(verb: &str) -> Option<Group> {
+        let begins = |word: &&Word| {
+            split_first(&word.lines).0.eq_ignore_ascii_case(verb) && !FLOW.contains(&verb)
+        };
+        let groups = CATALOGUE.iter().filter(begins).map(|word| word.group);
+        groups
+            .into_iter()
+            .find(|group| matches!(group, Group::Keys | Group::Sql | Group::Recipe | Group::Queue))
+    }
+
     /// The group's words in the catalogue.
     pub fn words(self) -> impl Iterator<Item = Word> {
         CATALOGUE.iter().filter(move |word| word.group == self).cloned()
@@ -76,43 +89,26 @@ pub(crate) const FLOW: [&str; 13] = [
     "spawn", "let",
 ];
 
-/// The words inside an instruction.
-pub(crate) const MODIFIERS: [&str; 28] = [
-    "and",
-    "or",
-    "not",
-    "as",
-    "within",
-    "under",
-    "shared",
-    "fence",
-    "where",
-    "version",
-    "from",
-    "into",
-    "set",
-    "for",
-    "update",
-    "skip",
-    "locked",
-    "nowait",
-    "on",
-    "conflict",
-    "do",
-    "nothing",
-    "returning",
-    "every",
-    "to",
-    "NX",
-    "PX",
-    "IFEQ",
-];
+/// The words inside an instruction, in any case.
+const MODIFIERS: &str = "and or not as within under shared fence where version from into set for update \
+    skip locked nowait on conflict do nothing returning every to values order by limit desc interval \
+    transaction default nx xx ex px ifeq keepttl";
 
-/// Whether a line of the language can begin with this token.
+/// The verbs that have no word of their own in the catalogue.
+const FURTHER_VERBS: &str =
+    "abort give-up try-acquire lock-row START SETEX PSETEX PTTL DECR INCRBY DECRBY";
+
+pub(crate) fn is_modifier(token: &str) -> bool {
+    MODIFIERS.split(' ').any(|word| word.eq_ignore_ascii_case(token))
+}
+
+/// Whether a line of the language can begin with this token. Commands and SQL can have any case.
 pub(crate) fn is_verb(token: &str) -> bool {
-    FLOW.contains(&token)
-        || ["abort", "give-up", "try-acquire", "lock-row"].contains(&token)
-        || CATALOGUE.iter().any(|word| word.lines.split([' ', '\n']).next() == Some(token))
+    let first_words = CATALOGUE.iter().filter_map(|word| word.lines.split([' ', '\n']).next());
+    let mut verbs = first_words.chain(FURTHER_VERBS.split(' ')).chain(FLOW);
+    verbs.any(|verb| {
+        verb == token || verb.starts_with(char::is_uppercase) && verb.eq_ignore_ascii_case(token)
+    })
 }
 
 /// Whether the caller has added a word with this name.
@@ -134,6 +130,7 @@ const fn word(
         label: Borrowed(label),
         lines: Borrowed(lines),
         help: Borrowed(help),
+        is_folded: false,
     }
 }
 
@@ -168,6 +165,8 @@ pub static CATALOGUE: &[Word] = &[
         "Waits for that long."),
     word(Group::Time, "spawn", "spawn", "spawn heartbeat\n    \nend",
         "Starts a task that runs its lines beside the rest of the program."),
+    word(Group::Time, "clock", "now()", "let started = now()",
+        "Reads this client’s own clock, in milliseconds."),
     word(Group::Lock, "acquire", "acquire", "acquire",
         "Asks for the lock, and waits until the client has it."),
     word(Group::Lock, "acquire-within", "acquire within", "acquire within 5s",
@@ -202,14 +201,28 @@ pub static CATALOGUE: &[Word] = &[
         "Sets a free key, which expires after that many milliseconds."),
     word(Group::Keys, "set-ifeq", "SET IFEQ", "SET lock me IFEQ me PX 10000",
         "Sets the key anew only if it has this value. Otherwise: `refused`."),
+    word(Group::Keys, "setnx", "SETNX", "SETNX lock me",
+        "Sets the key only if it does not exist, and without a TTL."),
+    word(Group::Keys, "getset", "GETSET", "GETSET lock me as old",
+        "Sets the key, whoever has set it, and reads its old value."),
     word(Group::Keys, "get", "GET", "GET lock as owner",
         "Reads the key’s value. The outcome is `refused` if there is no key."),
     word(Group::Keys, "del", "DEL", "DEL lock",
         "Deletes the key, whoever has set it."),
+    word(Group::Keys, "eval", "EVAL", "EVAL \"\n    if redis.call('get', KEYS[1]) == ARGV[1] then\n        return redis.call('del', KEYS[1])\n    end\n\" 1 lock me",
+        "Runs a Lua script atomically. If it returns 0 or nothing: `refused`."),
     word(Group::Keys, "delex", "DELEX", "DELEX lock IFEQ me",
         "Deletes the key only if it has this value (Redis 8.4). Otherwise: `refused`."),
     word(Group::Keys, "pexpire", "PEXPIRE", "PEXPIRE lock 10000",
         "Lets the key expire after that many milliseconds, whoever has set it."),
+    word(Group::Keys, "expire", "EXPIRE", "EXPIRE lock 10",
+        "Lets the key expire after that many seconds, whoever has set it."),
+    word(Group::Keys, "ttl", "TTL", "TTL lock as left",
+        "Reads the seconds that are left: -1 without a TTL, and -2 without a key."),
+    word(Group::Keys, "exists", "EXISTS", "EXISTS lock",
+        "Ends in `ok` if the key exists."),
+    word(Group::Keys, "incr", "INCR", "INCR lock:token as token",
+        "Adds 1 to a counter, and reads the sum."),
     word(Group::Keys, "random", "random()", "let mine = random()",
         "Gives a fresh value."),
     word(Group::Recipe, "enter", "enter", "enter",
@@ -224,32 +237,32 @@ pub static CATALOGUE: &[Word] = &[
         "Watches the holder’s entry."),
     word(Group::Recipe, "await", "await", "await",
         "Waits for the watch’s notification."),
-    word(Group::Sql, "begin", "begin", "begin",
+    word(Group::Sql, "begin", "BEGIN", "BEGIN",
         "Begins a transaction."),
-    word(Group::Sql, "commit", "commit", "commit",
+    word(Group::Sql, "commit", "COMMIT", "COMMIT",
         "Makes the transaction’s writes count, and releases its row locks."),
-    word(Group::Sql, "rollback", "rollback", "rollback",
+    word(Group::Sql, "rollback", "ROLLBACK", "ROLLBACK",
         "Undoes the transaction’s writes, and releases its row locks."),
-    word(Group::Sql, "select", "select", "select value from jobs where id == 1",
+    word(Group::Sql, "select", "SELECT", "SELECT value FROM jobs WHERE id = 1",
         "Reads the first matching row into locals. Without one: `refused`."),
-    word(Group::Sql, "for-update", "for update", "select value from jobs where id == 1 for update",
+    word(Group::Sql, "for-update", "FOR UPDATE", "SELECT value FROM jobs WHERE id = 1 FOR UPDATE",
         "Reads a row, and locks it until the transaction ends."),
-    word(Group::Sql, "skip-locked", "skip locked", "select id as taken from jobs for update skip locked",
+    word(Group::Sql, "skip-locked", "SKIP LOCKED", "SELECT id AS taken FROM jobs ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED",
         "Reads and locks the first row that nobody else has locked."),
-    word(Group::Sql, "insert", "insert", "insert into requests set id = me",
+    word(Group::Sql, "insert", "INSERT", "INSERT INTO requests (id) VALUES (:me)",
         "Adds a row. If its `id` exists: `rejected`, and its transaction cannot commit."),
-    word(Group::Sql, "on-conflict", "on conflict", "insert into requests set id = me on conflict do nothing",
+    word(Group::Sql, "on-conflict", "ON CONFLICT", "INSERT INTO requests (id) VALUES (:me) ON CONFLICT (id) DO NOTHING",
         "Adds a row. If its `id` exists: `refused`, and the transaction goes on."),
-    word(Group::Sql, "update", "update", "update jobs set value = value + 10 where id == 1",
-        "Changes all matching rows. Without one: `refused`."),
-    word(Group::Sql, "delete", "delete", "delete from jobs where id == 1",
+    word(Group::Sql, "update", "UPDATE", "UPDATE jobs SET value = value + 10 WHERE id = 1",
+        "Changes all matching rows, and sets `rowcount`. Without one: `refused`."),
+    word(Group::Sql, "delete", "DELETE", "DELETE FROM jobs WHERE id = 1",
         "Deletes all matching rows. Without one: `refused`."),
     word(Group::Sql, "locked", "locked in", "locked in jobs",
         "Tells the verdict that this table is a lock, and that the client now holds it."),
     word(Group::Sql, "unlocked", "unlocked", "unlocked",
         "Tells the verdict that the client lets go. Put it before the freeing statement."),
-    word(Group::Sql, "now", "now", "update jobs set value = now where id == 1",
-        "In a statement, `now` is the database’s clock in milliseconds."),
+    word(Group::Sql, "now", "now()", "UPDATE jobs SET value = now() + interval '10 seconds' WHERE id = 1",
+        "In a statement, `now()` is the database’s time when the transaction began."),
     word(Group::Queue, "produce", "produce", "produce 10",
         "Appends a message with this value to the queue."),
     word(Group::Queue, "poll", "poll", "poll message within 15s",

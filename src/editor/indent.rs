@@ -3,6 +3,8 @@
 //! Typing follows the line above, and never moves other lines. So blocks by indentation keep their
 //! shape until the user accepts their rewrite.
 
+use lockscope_core::sim::statements;
+
 use crate::catalogue::Word;
 use crate::change::Change;
 use crate::tokens::{split_first, tokens};
@@ -145,13 +147,19 @@ pub fn insertion(text: &str, caret: Option<usize>, word: &Word) -> Change {
     Change { range: start..end, caret: start + blank.unwrap_or(new.len()), text: new }
 }
 
-/// The program with each block indented.
+/// The program with each block indented. A statement's further lines move with its first.
 pub fn indented(text: &str) -> String {
-    let mut level = 0_usize;
-    let lines = text.split('\n').map(|line| {
+    let lines = Vec::from_iter(text.split('\n'));
+    let (statements, mut level, mut moved) = (statements(&lines), 0_usize, (0, 0));
+    let lines = lines.iter().enumerate().map(|(index, line)| {
+        if statements.iter().any(|own| own.lines.start < index && index < own.lines.end) {
+            return at_depth(moved.1 + depth(line).saturating_sub(moved.0), line)
+                .trim_end()
+                .to_owned();
+        }
         let role = Role::of(line);
         let own = level.saturating_sub(role.ends_lines().into());
-        level = own + usize::from(role.starts_lines());
+        (level, moved) = (own + usize::from(role.starts_lines()), (depth(line), own * LEVEL));
         at_depth(own * LEVEL, line).trim_end().to_owned()
     });
     lines.collect::<Vec<_>>().join("\n")

@@ -2,6 +2,7 @@
 //!
 //! Lines count from 0. A caret is a byte offset.
 
+mod advice;
 mod catalogue;
 mod change;
 mod highlight;
@@ -9,9 +10,11 @@ mod indent;
 mod mark;
 mod mistake;
 mod note;
+mod pasted_file;
 mod rewrite;
 pub mod strings;
 mod tokens;
+mod warning;
 
 pub use catalogue::{CATALOGUE, Group, Word};
 pub use change::{Change, byte_offset, utf16_offset};
@@ -19,6 +22,7 @@ pub use highlight::{Ink, Span, highlight};
 pub use indent::{after_backspace, after_typing, indented, insertion};
 pub use mark::{LineMark, MarkKind};
 pub use mistake::{MOST_CHARACTERS, MOST_LINES, Mistake};
-pub use note::{Mend, Note, notes};
+pub use note::{Dialect, Mend, Note, notes};
+pub use pasted_file::Comparison;
 pub use rewrite::rewritten;
 pub use tokens::{mentions, replace_word};

@@ -1,10 +1,25 @@
 //! Turns the compiler's mistakes and the forms of other languages into notes, each with its mend.
 
+use crate::advice::advice;
 use crate::catalogue::Word;
 use crate::change::Change;
 use crate::mistake::Mistake;
+use crate::pasted_file::{Comparison, pasted_file};
 use crate::rewrite::{LABEL_ONLY, rewrite, rewritten};
 use crate::tokens::{is_name, replace_word, split_first};
+use crate::warning::warnings;
+
+const PASTED: &str = "This is a file of another language, which cannot run here. A program has no imports, \
+    functions or exceptions. Write one client’s steps from top to bottom:";
+
+/// What the editor must know about the place where a program runs.
+#[derive(Clone, Copy)]
+pub struct Dialect<'d> {
+    /// The words that it offers.
+    pub words: &'d [Word],
+    /// Whether another text would compile there.
+    pub compiles: &'d dyn Fn(&str) -> bool,
+}
 
 /// What the editor says about a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -15,6 +30,8 @@ pub struct Note {
     pub message: String,
     /// What one press can do about it.
     pub mend: Option<Mend>,
+    /// Code to show below the message.
+    pub comparison: Option<Comparison>,
 }
 
 /// A repair. It holds no copy of the text, so it cannot undo what the user has typed since.
@@ -55,24 +72,52 @@ impl Mend {
 /// The notes on a program, one for a line at most, from the top.
 ///
 /// A form of another language causes more errors in other lines. So those wait until it is rewritten.
-/// `words` is `None` for a text that is no program, and gets no rewrites.
-pub fn notes(text: &str, mistakes: &[Mistake], words: Option<&[Word]>) -> Vec<Note> {
+/// `dialect` is `None` for a text that is no program, and gets no rewrites.
+pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> Vec<Note> {
     if let Some(mistake) = Mistake::of_size(text) {
         return vec![note("", &mistake)];
     }
-    let mut reasons = words.map(|words| rewrite(text, words).1).unwrap_or_default();
+    let lines = text.split('\n').enumerate();
+    let Some(Dialect { words, compiles }) = dialect else {
+        return lines
+            .filter_map(|(line, code)| Some(note(code, mistakes.iter().find(|m| m.line == line)?)))
+            .collect();
+    };
+    if let Some((line, comparison)) = pasted_file(text, words).filter(|_| !mistakes.is_empty()) {
+        return vec![Note {
+            line,
+            message: PASTED.into(),
+            mend: None,
+            comparison: Some(comparison),
+        }];
+    }
+    let (new, mut reasons) = rewrite(text, words);
     // What compiles needs no rewrite, unless it means something else than it seems to.
     reasons.retain(|(_, reason)| !mistakes.is_empty() || *reason == LABEL_ONLY);
-    let false_blocks = words.map(|_| Mistake::of_false_blocks(text)).unwrap_or_default();
+    let can_rewrite =
+        !reasons.is_empty() && Mistake::of_false_blocks(&new).is_empty() && compiles(&new);
+    let (false_blocks, warnings) = (Mistake::of_false_blocks(text), warnings(text));
     let mut notes = Vec::new();
-    for (line, code) in text.split('\n').enumerate() {
-        if let Some((_, reason)) = reasons.iter().find(|(at, _)| *at == line) {
-            let mend = notes.is_empty().then_some(Mend::Rewrite);
-            notes.push(Note { line, message: (*reason).into(), mend });
-        } else if reasons.is_empty() {
-            let mistake = false_blocks.iter().chain(mistakes).find(|m| m.line == line);
-            notes.extend(mistake.map(|m| note(code, m)));
-        }
+    for (line, code) in lines {
+        let here = |own: &&Mistake| own.line == line;
+        let said = |message| Note { line, message, mend: None, comparison: None };
+        let advice =
+            mistakes.iter().find(here).filter(|_| !can_rewrite).and_then(|_| advice(code, words));
+        let reason = reasons.iter().find(|(at, _)| *at == line).map(|own| own.1);
+        notes.extend(match (advice, reason) {
+            (Some(advice), _) => Some(said(sentences(&advice))),
+            (_, Some(reason)) if can_rewrite => Some(Note {
+                mend: notes.is_empty().then_some(Mend::Rewrite),
+                ..said(reason.into())
+            }),
+            _ if can_rewrite => None,
+            (_, reason) => match (false_blocks.iter().find(here), reason) {
+                (None, Some(reason)) => Some(said(reason.into())),
+                (block, _) => {
+                    block.or(mistakes.iter().chain(&warnings).find(here)).map(|own| note(code, own))
+                }
+            },
+        });
     }
     notes
 }
@@ -87,7 +132,7 @@ fn note(code: &str, Mistake { line, at, message }: &Mistake) -> Note {
         "` above this line",
     )
     .map(|new| Mend::Add(*line, new)));
-    Note { line: *line, message: sentences(message), mend }
+    Note { line: *line, message: sentences(message), mend, comparison: None }
 }
 
 /// The compiler joins its clauses with semicolons.

@@ -47,6 +47,13 @@ impl Narrator<'_> {
 
     /// Names the line that a program lacks, if the result concerns a table that may be a lock.
     pub(super) fn guess(&self) -> Option<String> {
+        let swaps = |verbs: &Vec<Vec<&str>>| {
+            let has = |verb| verbs.iter().any(|task| task.contains(&verb));
+            has("GETSET") && !has("locked")
+        };
+        if self.run.names().verbs.iter().any(swaps) {
+            return Some("This verdict cannot tell who got the lock with GETSET. Write “locked” where a client has it.".into());
+        }
         let table = self.run.maybe_locks().find(|table| self.result_concerns(table))?;
         let (name, line) = (quoted(table), one_line(table));
         let lines = and(&[

@@ -2,7 +2,7 @@
 
 use lockscope_adversary::{Brief, Target};
 use lockscope_core::run::{Scenario, compile};
-use lockscope_core::sim::sort_by_key;
+use lockscope_core::sim::{Statement, sort_by_key, statements};
 use lockscope_core::systems::Registry;
 use lockscope_editor::Mistake;
 
@@ -18,10 +18,15 @@ pub struct RoleMistake {
     pub mistake: Mistake,
 }
 
-/// The lines that count against par: all but empty lines and comments.
+/// The lines that count against par: all but empty lines and comments. A statement of several
+/// lines counts once.
 pub fn count_lines(programs: &[String]) -> usize {
-    let lines = programs.iter().flat_map(|program| program.lines()).map(str::trim);
-    lines.filter(|line| !line.is_empty() && !line.starts_with('#')).count()
+    let count = |program: &String| {
+        let lines = Vec::from_iter(program.lines());
+        let has_code = |own: &&Statement<'_>| own.code.trim_start().starts_with(|c| c != '#');
+        statements(&lines).iter().filter(has_code).count()
+    };
+    programs.iter().map(count).sum()
 }
 
 impl Problem {
@@ -67,6 +72,13 @@ impl Problem {
             all.extend(own.into_iter().map(|mistake| RoleMistake { role, mistake }));
         }
         all
+    }
+
+    /// Whether a role's program would have no mistake with this text.
+    pub fn compiles(&self, role: usize, text: &str) -> bool {
+        let mut programs = self.starters();
+        text.clone_into(&mut programs[role]);
+        self.mistakes(&programs).is_empty()
     }
 
     /// The adversary's task, with one target for each data set.

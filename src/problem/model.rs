@@ -67,6 +67,9 @@ pub struct DataSet {
     pub(crate) requirements: Vec<Requirement>,
 }
 
+/// The control flow that has a button before the learner asks for all words.
+const LOOP_WORDS: [&str; 3] = ["if", "loop", "break"];
+
 impl Problem {
     /// The starter of each role.
     pub fn starters(&self) -> Vec<String> {
@@ -75,7 +78,10 @@ impl Problem {
 
     /// The words for the editor: the problem's own, its given steps, and then control flow.
     pub fn words(&self) -> Vec<Word> {
-        self.offers.iter().map(Offer::word).chain(lockscope_editor::Group::Flow.words()).collect()
+        let flow = lockscope_editor::Group::Flow
+            .words()
+            .map(|word| Word { is_folded: !LOOP_WORDS.contains(&&*word.key), ..word });
+        self.offers.iter().map(Offer::word).chain(flow).collect()
     }
 
     /// The name of the system, whose code the page must load.

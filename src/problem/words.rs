@@ -1,6 +1,6 @@
 //! The words that a problem offers, and the refusal of all others.
 
-use lockscope_core::sim::{Lexeme, Scanner, list};
+use lockscope_core::sim::{Language, Lexeme, Scanner, list, statements};
 use lockscope_editor::{CATALOGUE, Group, Mistake, Word};
 use serde::{Deserialize, Serialize};
 
@@ -18,6 +18,25 @@ const OPTIONS: [(&str, &str); 10] = [
     ("watch", "first"),
 ];
 
+/// Verbs that are allowed wherever a word has this verb and this token.
+const SPELLINGS: [(&str, (&str, &str)); 15] = [
+    ("setnx", ("set", "nx")),
+    ("set", ("setnx", "setnx")),
+    ("getset", ("set", "set")),
+    ("setex", ("set", "px")),
+    ("psetex", ("set", "px")),
+    ("expire", ("pexpire", "pexpire")),
+    ("pexpire", ("expire", "expire")),
+    ("exists", ("get", "get")),
+    ("ttl", ("get", "get")),
+    ("pttl", ("get", "get")),
+    ("eval", ("delex", "delex")),
+    ("decr", ("incr", "incr")),
+    ("incrby", ("incr", "incr")),
+    ("decrby", ("incr", "incr")),
+    ("start", ("begin", "begin")),
+];
+
 /// A word of the editor's catalogue, or a given step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct Offer {
@@ -25,11 +44,13 @@ pub(crate) struct Offer {
     pub key: String,
     pub lines: String,
     pub help: String,
+    pub is_folded: bool,
 }
 
 impl Offer {
     pub fn word(&self) -> Word {
-        let own = Word::own(&self.key, &self.lines, &self.help);
+        let own =
+            Word { is_folded: self.is_folded, ..Word::own(&self.key, &self.lines, &self.help) };
         match Word::of(&self.key) {
             Some(known) => Word { group: known.group, label: known.label, ..own },
             None => own,
@@ -60,10 +81,15 @@ pub(crate) fn refuse_others(program: &str, offers: &[Offer], mistakes: &mut Vec<
     let mut allowed = Vec::from_iter(offers.iter().map(plain));
     let labels = list(allowed.iter().map(|word| &*word.label));
     allowed.extend(Group::Flow.words());
-    for (line, text) in program.lines().enumerate() {
-        let compiles = mistakes.iter().all(|mistake| mistake.line != line);
-        if let Some(Lexeme { text, at }) = other_word(&tokens(text), &allowed, compiles) {
-            mistakes.retain(|mistake| mistake.line != line);
+    let lines = Vec::from_iter(program.lines());
+    for statement in statements(&lines) {
+        let compiles = mistakes.iter().all(|mistake| !statement.lines.contains(&mistake.line));
+        let mut tokens = tokens(&statement.code);
+        // A script can call every command.
+        tokens.truncate(if statement.language == Language::Lua { 1 } else { usize::MAX });
+        if let Some(Lexeme { text, at }) = other_word(&tokens, &allowed, compiles) {
+            let (line, at) = statement.place(at);
+            mistakes.retain(|mistake| !statement.lines.contains(&mistake.line));
             let message = format!("this problem must be solved without `{text}`; it has {labels}");
             mistakes.push(Mistake { line, at, message });
         }
@@ -72,16 +98,19 @@ pub(crate) fn refuse_others(program: &str, offers: &[Offer], mistakes: &mut Vec<
 
 fn other_word<'t>(tokens: &[Lexeme<'t>], allowed: &[Word], compiles: bool) -> Option<Lexeme<'t>> {
     let verb = tokens.first()?.text.to_ascii_lowercase();
-    if ["goto", "break", "continue", "stop"].contains(&&*verb)
+    if ["goto", "break", "continue", "stop", "locked", "unlocked"].contains(&&*verb)
         || tokens.get(1).is_some_and(|second| [":", "="].contains(&second.text))
     {
         return None;
     }
-    if !shows(allowed, &verb, &verb) {
+    let is_spelling =
+        |&(own, (other, token)): &(&str, (&str, &str))| own == verb && shows(allowed, other, token);
+    if !shows(allowed, &verb, &verb) && !SPELLINGS.iter().any(is_spelling) {
         return (compiles || shows(CATALOGUE, &verb, &verb)).then_some(tokens[0]);
     }
     tokens.iter().copied().find(|token| {
         let option = token.text.to_ascii_lowercase();
+        let option = if ["ex", "exat", "pxat"].contains(&&*option) { "px".into() } else { option };
         OPTIONS.contains(&(&verb, &option)) && !shows(allowed, &verb, &option)
     })
 }

@@ -67,6 +67,7 @@ mod run {
     mod perspective;
     mod properties;
     pub mod random_scripts;
+    mod real_languages;
 }
 mod adversary {
     mod advisor;

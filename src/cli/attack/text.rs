@@ -1,7 +1,7 @@
 //! Prints a problem's task, and the report on an attempt.
 
 use lockscope_adversary::Search;
-use lockscope_editor::{Group, notes};
+use lockscope_editor::{Dialect, Group, notes};
 use lockscope_problem::{Problem, Report, RoleMark, Verdict};
 
 use crate::output::clean;
@@ -73,7 +73,8 @@ pub(super) fn report(problem: &Problem, programs: &[String], report: &Report) ->
 /// The programs with their marks, and with the editor's notes on lines such as `else:`.
 fn listings(problem: &Problem, programs: &[String], marks: &[RoleMark]) -> String {
     let listing = |(role, program): (usize, &String)| {
-        let notes = notes(program, &[], Some(&problem.words()));
+        let notes =
+            notes(program, &[], Some(Dialect { words: &problem.words(), compiles: &|_| false }));
         let lines = program.lines().enumerate().map(|(line, code)| {
             let marks = marks.iter().filter(|one| (one.role, one.mark.line) == (role, line));
             let notes = notes.iter().filter(|note| note.line == line).map(|note| &note.message);

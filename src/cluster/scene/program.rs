@@ -24,9 +24,7 @@ pub(super) fn steps(
     cells_read: Option<&[CellId]>,
 ) -> Steps {
     let (names, index) = (run.names(), usize::from(node.0));
-    let (Some(main), Some(texts)) =
-        (world.plan().procs[index].tasks.first(), names.programs[index].first())
-    else {
+    let Some(main) = world.plan().procs[index].tasks.first() else {
         return Steps::default();
     };
     let now = current_line(world, node, 0);
@@ -49,7 +47,7 @@ pub(super) fn steps(
         let read =
             read.and_then(|at| Some((&**names.locals[index].get(at)?, world.locals(node)[at])));
         known.extend(read);
-        let words = tokens(texts.get(line.source).map_or("", String::as_str));
+        let words = tokens(&line.text);
         steps.words.push(match (&line.instr, read) {
             (Instr::Call(Op::Own(verb, _)), Some((_, value))) => format!("{verb} {value}"),
             (_, Some((_, value))) if names.cells.len() == 1 => format!("read {value}"),
@@ -87,8 +85,10 @@ pub(super) fn other_tasks(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<
     let (names, index) = (run.names(), usize::from(node.0));
     let tasks = names.tasks.get(index).into_iter().flatten().enumerate().skip(1);
     let running = tasks.filter_map(|(task, name)| {
-        let line = names.programs.get(index)?.get(task)?.get(current_line(world, node, task)?)?;
-        Some(format!("{name}: {}", spelled(&tokens(line))))
+        let (lines, now) =
+            (&world.plan().procs[index].tasks.get(task)?.lines, current_line(world, node, task)?);
+        let line = lines.iter().find(|line| line.source == now)?;
+        Some(format!("{name}: {}", spelled(&tokens(&line.text))))
     });
     running.collect()
 }

@@ -36,7 +36,13 @@ pub enum Binary {
     Or,
 }
 
+/// The name of the local that has the client's clock while a line with `now()` is parsed.
+pub(super) const CLOCK: &str = "now()";
+
 impl Expr {
+    /// As the whole value of a `let`, the process's wall clock in milliseconds.
+    pub(crate) const WALL_CLOCK: Expr = Expr::Var(usize::MAX);
+
     /// Calls `tell` with the index of each variable, from left to right.
     pub fn places(&self, tell: &mut dyn FnMut(usize)) {
         match self {
@@ -182,6 +188,14 @@ impl ExprParser<'_, '_, '_> {
         expr
     }
 
+    /// The local for the clock, if `now()` comes next. Without its brackets, another local comes first.
+    fn clock(&self) -> Option<usize> {
+        let place = |name: &str| self.names.iter().position(|own| own == name);
+        let is_meant = self.scanner.peek_text() == "now"
+            && (self.scanner.peek_second() == "(" || place("now").is_none());
+        is_meant.then(|| place(CLOCK))?
+    }
+
     fn operand_inner(&mut self) -> Result<Expr, LineError> {
         let wanted = "a number, a name or `(`";
         let token = self.scanner.peek().ok_or_else(|| self.scanner.expected(wanted))?;
@@ -204,6 +218,13 @@ impl ExprParser<'_, '_, '_> {
         }
         if !token.text.starts_with(|c: char| c.is_alphabetic() || c == '_') {
             return Err(self.scanner.expected(wanted));
+        }
+        if let Some(place) = self.clock() {
+            self.scanner.take(wanted)?;
+            if self.scanner.accept("(") {
+                self.scanner.demand(")")?;
+            }
+            return Ok(Expr::Var(place));
         }
         if let Some(other) = &mut self.other
             && (self.scanner.peek_second() == "(" || token.text.contains('.'))

@@ -2,6 +2,7 @@
 
 use super::actor::Flow;
 use super::domain::{Domain, EventId, ProcId};
+use super::expr::Expr;
 use super::process::{TaskNow, TaskState, TimerKey};
 use super::program::{Instr, Outcome};
 use super::queue::Due;
@@ -81,6 +82,10 @@ impl<D: Domain> World<D> {
                 after = Causes::one(self.kernel.emit(p, What::Sleep(*span), causes, sink));
                 let key = TimerKey::Task(task as u16);
                 self.kernel.set_timer(p, ClockKind::Mono, until, key, after);
+            }
+            Instr::Let(place, expr) if *expr == Expr::WALL_CLOCK => {
+                proc.locals[*place] =
+                    proc.clocks.get(ClockKind::Wall).read(now).0.div_euclid(1_000);
             }
             Instr::Let(place, expr) => proc.locals[*place] = expr.eval(&proc.locals),
             Instr::Goto(to) => next = *to,

@@ -116,11 +116,27 @@ impl<'a> Scanner<'a> {
         found
     }
 
-    /// Like [`Self::accept`], but a keyword in capitals may be written in any case.
+    /// Like [`Self::accept`], but in any case.
     pub(crate) fn accept_keyword(&mut self, keyword: &str) -> bool {
-        let (text, any_case) =
-            (self.peek_text(), keyword.starts_with(|c: char| c.is_ascii_uppercase()));
-        self.accept(if any_case && text.eq_ignore_ascii_case(keyword) { text } else { keyword })
+        let found = self.peek_text().eq_ignore_ascii_case(keyword);
+        self.next += usize::from(found);
+        found
+    }
+
+    /// Makes three tokens of a next one like `stock-1`, for a language whose names have no hyphen.
+    pub(crate) fn split_at_hyphen(&mut self) {
+        let Some(Lexeme { text, at }) = self.peek() else { return };
+        let Some((left, right)) = text.split_once('-').filter(|_| text != "-") else { return };
+        let sign = at + left.chars().count();
+        let parts =
+            [(left, at), ("-", sign), (right, sign + 1)].map(|(text, at)| Lexeme { text, at });
+        self.tokens.splice(self.next..=self.next, parts);
+    }
+
+    /// Passes over the tokens that begin before this byte of the line.
+    pub(crate) fn skip_to(&mut self, byte: usize) {
+        let at = self.line[..byte].chars().count();
+        self.next = self.tokens.partition_point(|token| token.at < at);
     }
 
     /// Takes exactly `text`.

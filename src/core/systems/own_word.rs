@@ -18,7 +18,7 @@ pub type ParseWord =
 /// A system's own program word. It takes precedence over a common word with the same keyword.
 #[derive(Clone, Copy, Debug)]
 pub struct OwnWord {
-    /// The keywords that begin the line: `commit`, `insert into`. Capitals match any case.
+    /// The keywords that begin the line: `commit`, `insert into`. They match in any case.
     pub keywords: &'static [&'static str],
     /// The parser.
     pub parse: ParseWord,
@@ -77,6 +77,10 @@ pub struct WorkRole {
     pub(crate) takes: Option<Source>,
     /// The one request about a lock that the instruction sends. It never tries again.
     pub(crate) ask: Option<Ask>,
+    /// The verb by which edits name the instruction, if that is not its first keyword.
+    pub(crate) verb: Option<&'static str>,
+    /// The local that gets the number of rows.
+    pub(crate) rowcount: Option<usize>,
     /// The table that the instruction uses.
     pub(crate) table: Option<u16>,
     /// A `locked` line has declared that table to be a lock.

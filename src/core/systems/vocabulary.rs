@@ -51,7 +51,7 @@ impl Vocabulary {
         lookup(s, &self.locks, "lock").map(|i| LockId(i as u16))
     }
 
-    pub(super) fn is_only_cell(&self, name: &str) -> bool {
+    pub(crate) fn is_only_cell(&self, name: &str) -> bool {
         let is_in = |names: &[String]| names.iter().any(|known| known == name);
         !name.is_empty() && is_in(&self.cells) && !is_in(&self.locks)
     }

@@ -25,7 +25,7 @@ pub(super) fn closed(mut statements: Vec<Statement>, reasons: &mut Reasons) -> V
     // An `end` goes before the comments and blank lines that follow its block.
     let mut after_code = 0;
     for (index, statement) in statements.iter().enumerate() {
-        let (Statement { line, depth, code, comment }, role) =
+        let (Statement { line, depth, code, comment, .. }, role) =
             (statement, Role::of(&statement.code));
         if !statement.is_code() {
             lines.push(comment.clone());

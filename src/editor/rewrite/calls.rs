@@ -17,6 +17,7 @@ pub(super) fn set_apart(statements: Vec<Statement>, reasons: &mut Reasons) -> Ve
         // The `while` of `do { … } while` ends its loop.
         let is_tail = all.last().is_some_and(|last| last.code == "}" && last.line == line);
         let lines = tested(&statement.code, is_tail).or_else(|| assigned(&statement.code));
+        let lines = lines.filter(|_| !statement.is_verbatim);
         let Some(lines) = lines else {
             all.push(statement);
             continue;
@@ -29,6 +30,7 @@ pub(super) fn set_apart(statements: Vec<Statement>, reasons: &mut Reasons) -> Ve
             depth: depth + usize::from(code.starts_with(' ')),
             code: code.trim().into(),
             comment: std::mem::take(&mut statement.comment),
+            is_verbatim: false,
         }));
         if is_tail && lines.starts_with(' ') {
             all.swap(first - 1, first);
@@ -43,8 +45,8 @@ fn tested(code: &str, is_tail: bool) -> Option<String> {
     let jump = JUMPS.into_iter().find(|jump| rest.ends_with(jump)).unwrap_or_default();
     let condition = bare(&rest[..rest.len() - jump.len()]);
     if let Some((left, right)) = condition.split_once("==")
-        && let Some(get) =
-            as_call(left.trim()).filter(|get| head == "if" && get.starts_with("GET "))
+        && let Some(get) = as_call(left.trim())
+            .filter(|get| head == "if" && get.to_ascii_uppercase().starts_with("GET "))
     {
         return Some(format!("{get} as owner\nif ok and owner =={right}{jump}"));
     }
@@ -60,14 +62,10 @@ fn tested(code: &str, is_tail: bool) -> Option<String> {
     })
 }
 
-/// The lines for `got = SET lock me NX`.
+/// The line for `ok = renew()`. No other name can stand for a call's outcome.
 fn assigned(code: &str) -> Option<String> {
     let (name, rest) = target(code).filter(|_| result(code).is_none())?;
-    let call = as_call(rest.strip_prefix('=')?.trim())?;
-    Some(match name {
-        "ok" => call,
-        _ => format!("{call}\nlet {name} = 0\nif ok\n let {name} = 1\nend"),
-    })
+    as_call(rest.strip_prefix('=')?.trim()).filter(|_| name == "ok")
 }
 
 fn bare(code: &str) -> &str {
@@ -83,7 +81,7 @@ fn as_call(code: &str) -> Option<String> {
         let has_operand = match split_first(rest).0 {
             "" => ["acquire", "renew", "commit"].contains(&verb),
             "and" | "or" | "goto" | "stop" => false,
-            next => is_name(next) || verb == "select",
+            next => is_name(next) || verb.eq_ignore_ascii_case("select"),
         };
         (has_operand && is_verb(verb) && !FLOW.contains(&verb)).then_some(code)
     })

@@ -1,16 +1,16 @@
 //! The rewrites of a single statement.
 
-use super::commands;
 use super::statements::split_parentheses;
-use crate::catalogue::{FLOW, MODIFIERS, Word, is_own, is_verb};
+use crate::catalogue::{FLOW, Group, Word, is_modifier, is_own, is_verb};
 use crate::tokens::{is_name, pieces, split_first, tokens};
 
 type Rule = fn(&str) -> Option<String>;
 
-pub(super) const CAPITALS: &str = "Words have small letters. Only Redis commands have capitals.";
+pub(super) const CAPITALS: &str =
+    "This word has small letters. Only Redis commands and SQL can have capitals.";
 
 /// Each rule with its reason, in the order in which they apply.
-pub(super) const RULES: [(&str, Rule); 12] = [
+pub(super) const RULES: [(&str, Rule); 9] = [
     ("Write `else if` as two words.", else_if),
     ("`loop` repeats forever, and `repeat 3` three times.", loops),
     ("`end` closes every block, and `stop` ends the program.", endings),
@@ -20,15 +20,6 @@ pub(super) const RULES: [(&str, Rule); 12] = [
     ("Set a local with `let`, as in `let x = x + 1`.", assignment),
     ("This step has no parentheses, as in `sleep 1s` or `read balance`.", call),
     ("A duration has a unit, as in `1s` or `500ms`.", duration),
-    (
-        "Redis has `SET lock me NX PX 5000`, `PEXPIRE` and `DEL` here. Times are milliseconds.",
-        commands::redis,
-    ),
-    (
-        "An insert is written like an update here: `insert into requests set id = me`.",
-        commands::insert,
-    ),
-    ("A select names its columns. It ends in `refused` if it finds no row.", commands::select),
 ];
 
 /// Python sleeps in seconds and JavaScript in milliseconds. From here on, milliseconds are likelier.
@@ -36,25 +27,25 @@ const LEAST_MILLISECONDS: u64 = 100;
 
 pub(super) fn capitals(code: &str, program: &str, words: &[Word]) -> Option<String> {
     let (first, rest) = split_first(code);
-    let (small, large) = (first.to_ascii_lowercase(), first.to_ascii_uppercase());
-    let is_sql = ["select", "insert", "update", "delete"].contains(&&*small);
-    if rest.starts_with(['=', '+', '-', '*']) && !is_sql {
+    let small = first.to_ascii_lowercase();
+    if rest.starts_with(['=', '+', '-', '*']) {
         // A keyboard changes only the start of a line. A capital elsewhere is meant.
         let is_meant =
             || program.lines().any(|line| tokens(line).iter().skip(1).any(|t| *t == first));
-        return (small != first && !is_meant()).then(|| format!("{small} {rest}"));
+        return (small != first && !is_verb(first) && !is_meant())
+            .then(|| format!("{small} {rest}"));
     }
-    let is_known = |word: &String| {
+    let is_known = |word: &str| {
         is_verb(word)
             || is_own(word, words)
-            || ["elif", "for", "return", "const", "var"].contains(&&**word)
+            || ["elif", "for", "return", "const", "var"].contains(&word)
     };
-    let verb = [first.into(), small, large].into_iter().find(is_known);
-    let verb = verb.filter(|verb| (verb != first || is_sql) && rest != ":")?;
-    let rest = pieces(code).into_iter().skip(1).map(|piece| {
-        MODIFIERS.into_iter().find(|word| word.eq_ignore_ascii_case(piece)).unwrap_or(piece)
-    });
-    Some(verb + &rest.collect::<String>())
+    let rest = pieces(code)
+        .into_iter()
+        .skip(1)
+        .map(|piece| if is_modifier(piece) { piece.to_ascii_lowercase() } else { piece.into() });
+    (!is_known(first) && is_known(&small) && split_first(code).1 != ":")
+        .then(|| small + &rest.collect::<String>())
 }
 
 fn else_if(code: &str) -> Option<String> {
@@ -130,8 +121,11 @@ pub(super) fn result(code: &str) -> Option<String> {
     let (source, options) = split_first(rest);
     let line = match verb {
         "read" if source == name => value.clone(),
-        "read" | "GET" if is_name(source) && !MODIFIERS.contains(&source) => {
-            format!("{verb} {source} as {name} {options}")
+        "read" if is_name(source) && !is_modifier(source) => {
+            format!("read {source} as {name} {options}")
+        }
+        _ if name != "ok" && is_name(source) && Group::of_command(verb) == Some(Group::Keys) => {
+            format!("{value} as {name}")
         }
         "acquire" if rest.is_empty() => format!("acquire as {name}"),
         "poll" if rest.is_empty() => format!("poll {name}"),
@@ -161,8 +155,13 @@ fn assignment(code: &str) -> Option<String> {
 pub(super) fn call(code: &str) -> Option<String> {
     let (path, rest) = split_first(code.strip_prefix("await ").unwrap_or(code));
     let name = path.rsplit('.').next()?;
-    let is_known = |verb: &String| is_verb(verb) || commands::OTHER_COMMANDS.contains(&&**verb);
-    let verb = [name.into(), name.to_ascii_uppercase()].into_iter().find(is_known)?;
+    let verb = match name {
+        "delete" if path != name => "DEL".into(),
+        _ if Group::of_command(name) == Some(Group::Keys) || name == "setex" => {
+            name.to_ascii_uppercase()
+        }
+        _ => Some(name).filter(|name| is_verb(name))?.to_owned(),
+    };
     let (arguments, after) = split_parentheses(rest)?;
     if !after.is_empty() || (FLOW.contains(&name) && !["repeat", "stop"].contains(&name)) {
         return None;
@@ -173,12 +172,27 @@ pub(super) fn call(code: &str) -> Option<String> {
         [cell, value, token] if verb == "write" => {
             format!("write {cell} = {value} fence {}", token.rsplit('=').next()?.trim())
         }
+        [seconds] if path == "time.sleep" => format!("sleep {seconds}s"),
+        [milliseconds] if path == "Thread.sleep" => format!("sleep {milliseconds}ms"),
         _ if verb == "SET" => {
-            format!("SET {}", Vec::from_iter(arguments.into_iter().map(commands::option)).join(" "))
+            format!("SET {}", Vec::from_iter(arguments.into_iter().map(option)).join(" "))
         }
         _ => format!("{verb} {}", arguments.join(" ")),
     };
     Some(line.trim().into())
+}
+
+/// A client library's option of `SET`, such as `nx=True` or `{ PX: 5000 }`.
+fn option(argument: &str) -> String {
+    match tokens(argument.trim_matches(['{', '}']))[..] {
+        [name, "=" | ":", "True" | "true" | "1"]
+            if name.eq_ignore_ascii_case("nx") || name.eq_ignore_ascii_case("xx") =>
+        {
+            name.to_ascii_uppercase()
+        }
+        [name, "=" | ":", value] => format!("{} {value}", name.to_ascii_uppercase()),
+        _ => argument.into(),
+    }
 }
 
 fn duration(code: &str) -> Option<String> {

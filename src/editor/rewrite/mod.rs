@@ -1,8 +1,9 @@
-//! Rewrites what people type from Python, JavaScript and SQL, and what a phone's keyboard adds.
+//! Rewrites what people type from Python and JavaScript, and what a phone's keyboard adds.
+//!
+//! SQL and Lua stay as they are, because the compiler reads them.
 
 mod blocks;
 mod calls;
-mod commands;
 mod forms;
 mod statements;
 
@@ -23,7 +24,9 @@ pub(crate) fn rewrite(text: &str, words: &[Word]) -> (String, Reasons) {
     let mut reasons = Reasons::new();
     let statements = statements::split(text, &mut reasons);
     let mut statements = calls::set_apart(statements, &mut reasons);
-    for statement in statements.iter_mut().filter(|statement| statement.is_code()) {
+    for statement in
+        statements.iter_mut().filter(|statement| statement.is_code() && !statement.is_verbatim)
+    {
         let mut apply = |reason, rule: &dyn Fn(&str) -> Option<String>| {
             if let Some(new) = rule(&statement.code).filter(|new| *new != statement.code) {
                 statement.code = new;

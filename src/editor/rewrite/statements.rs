@@ -1,6 +1,6 @@
 //! Cuts a text into statements: at semicolons, braces, colons and comments.
 
-use lockscope_core::sim::narrow_form;
+use lockscope_core::sim::{self, Language, narrow_form};
 
 use crate::indent::depth;
 use crate::tokens::{is_name, split_comment, split_first, tokens};
@@ -27,6 +27,8 @@ pub(super) struct Statement {
     pub code: String,
     /// The last statement of a line has that line's comment.
     pub comment: String,
+    /// It is SQL or a script, with all its lines and comments.
+    pub is_verbatim: bool,
 }
 
 impl Statement {
@@ -37,7 +39,29 @@ impl Statement {
 
 pub(super) fn split(text: &str, reasons: &mut Reasons) -> Vec<Statement> {
     let mut statements = Vec::new();
-    for (line, written) in text.split('\n').enumerate() {
+    let lines = Vec::from_iter(text.split('\n'));
+    let (all, mut verbatim_until) = (sim::statements(&lines), 0);
+    for (line, written) in lines.iter().enumerate() {
+        let is_foreign = |own: &&sim::Statement<'_>| own.language != Language::Own;
+        if line < verbatim_until {
+            continue;
+        } else if written.trim_start().starts_with("--")
+            || all.iter().filter(is_foreign).any(|own| own.lines.start == line)
+        {
+            let reach = |end: usize, own: &sim::Statement<'_>| {
+                if own.lines.start < end { end.max(own.lines.end) } else { end }
+            };
+            verbatim_until = all.iter().fold(line + 1, reach);
+            let (code, comment) = (lines[line..verbatim_until].join("\n"), String::new());
+            statements.push(Statement {
+                line,
+                depth: depth(written),
+                code,
+                comment,
+                is_verbatim: true,
+            });
+            continue;
+        }
         let mut say = |reason| reasons.push((line, reason));
         let first = statements.len();
         let new = |depth, code: &str| Statement {
@@ -45,6 +69,7 @@ pub(super) fn split(text: &str, reasons: &mut Reasons) -> Vec<Statement> {
             depth,
             code: code.into(),
             comment: String::new(),
+            is_verbatim: false,
         };
         let ((code, comment), mut depth) = (split_comment(written.trim()), depth(written));
         let is_right = comment.is_empty()

@@ -21,31 +21,31 @@ static EXAMPLES: [Example; 5] = [
         data: None,
         program: "\
 loop
-    begin
-    select id as taken, value from jobs for update skip locked
+    BEGIN
+    SELECT id AS taken, value FROM jobs ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED
     if not ok break
     work 1s
     lock-row balance
     read balance
     write balance = balance + value
-    delete from jobs where id == taken
-    commit
+    DELETE FROM jobs WHERE id = :taken
+    COMMIT
 end
-rollback",
+ROLLBACK",
     },
     Example {
         title: "Retry with a key",
         data: None,
         program: "\
 loop
-    begin
-    insert into requests set id = me on conflict do nothing
+    BEGIN
+    INSERT INTO requests (id) VALUES (:me) ON CONFLICT (id) DO NOTHING
     if ok
         lock-row balance
         read balance
         write balance = balance + amount
     end
-    commit
+    COMMIT
 until ok",
     },
     Example {

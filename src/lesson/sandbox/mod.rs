@@ -25,7 +25,7 @@ pub use {
     examples::Example,
     mistakes::Mistakes,
     program_setup::{LONGEST_SETUP, ProgramClient, ProgramSetup},
-    services::{program_words, services},
+    services::{program_words, service_for, services},
     steps_as_text::line_in_text,
 };
 

@@ -30,22 +30,44 @@ pub fn systems(sandbox: &Lesson) -> impl Iterator<Item = &Variant> {
         .filter(|service| service.tables.is_empty() && compiles(sandbox, service, "acquire"))
 }
 
+/// The first service with the commands of this line, unless the present one has them.
+pub fn service_for<'l>(sandbox: &'l Lesson, system: &str, line: &str) -> Option<&'l Variant> {
+    let verb = line.split_whitespace().next()?;
+    // Several systems have these, each with a meaning of its own.
+    let is_shared = ["begin", "commit", "insert", "locked", "unlocked", "watch"].contains(&verb);
+    let group = Group::of_command(verb).filter(|_| !is_shared)?;
+    let compares = line.to_ascii_uppercase().contains("IFEQ");
+    let has_it = |service: &&Variant| {
+        has_group(sandbox, service, group)
+            && (!compares || compiles(sandbox, service, "DELEX lock IFEQ me"))
+    };
+    services(sandbox)
+        .filter(has_it)
+        .all(|service| service.name != system)
+        .then(|| services(sandbox).find(has_it))?
+}
+
 /// The words that the editor offers on a system.
 pub fn program_words(sandbox: &Lesson, system: &str) -> Vec<Word> {
     let Some(service) = services(sandbox).find(|service| service.name == system) else {
         return Vec::new();
     };
-    let groups = GROUPS.into_iter().filter(|(group, line)| {
-        (*group != Group::Sql || !service.tables.is_empty()) && compiles(sandbox, service, line)
-    });
-    let words = groups.flat_map(|(group, _)| group.words()).map(|word| {
-        let lines = word.lines.replace("+ 10", "+ amount").replace("job deposit", "job deposit me");
+    let groups =
+        GROUPS.iter().map(|group| group.0).filter(|group| has_group(sandbox, service, *group));
+    let words = groups.flat_map(Group::words).map(|word| {
+        let amount = if word.group == Group::Sql { "+ :amount" } else { "+ amount" };
+        let lines = word.lines.replace("+ 10", amount).replace("job deposit", "job deposit me");
         word.inserting(&lines)
     });
     // An older server lacks some commands.
     let is_known =
         |word: &Word| word.group != Group::Keys || compiles(sandbox, service, &word.lines);
     words.filter(is_known).collect()
+}
+
+fn has_group(sandbox: &Lesson, service: &Variant, group: Group) -> bool {
+    let line = GROUPS.iter().find(|own| own.0 == group).map_or("", |own| own.1);
+    (group != Group::Sql || !service.tables.is_empty()) && compiles(sandbox, service, line)
 }
 
 fn compiles(sandbox: &Lesson, service: &Variant, lines: &str) -> bool {

@@ -187,10 +187,14 @@ fn time_limit(roles: &[Role], data_sets: &[DataSet]) -> String {
 
 fn offers(form: &Form, scenario: &Scenario) -> Result<Vec<Offer>, Flaw> {
     let mut words = Vec::new();
-    for (index, key) in form.words.iter().enumerate() {
+    let lists = [("words", &form.words), ("more_words", &form.more_words)];
+    for (list, (index, key)) in lists
+        .into_iter()
+        .flat_map(|(list, keys)| keys.iter().enumerate().map(move |key| (list, key)))
+    {
         let unknown = || {
             Flaw::unknown(
-                format!("words.{index}"),
+                format!("{list}.{index}"),
                 "word",
                 key,
                 CATALOGUE.iter().map(|word| &*word.key),
@@ -214,6 +218,7 @@ fn offers(form: &Form, scenario: &Scenario) -> Result<Vec<Offer>, Flaw> {
         }
     }
     let offer = |(name, word): (&String, Word)| Offer {
+        is_folded: form.more_words.contains(name),
         key: word.key.into(),
         lines: form.inserts.get(name).cloned().unwrap_or(word.lines.into()),
         help: form.help.get(name).cloned().unwrap_or(word.help.into()),

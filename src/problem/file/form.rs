@@ -18,6 +18,8 @@ pub(super) struct Form {
     pub hints: Vec<String>,
     pub words: Vec<String>,
     #[serde(default)]
+    pub more_words: Vec<String>,
+    #[serde(default)]
     pub inserts: Table<String, String>,
     #[serde(default)]
     pub help: Table<String, String>,

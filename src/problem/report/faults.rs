@@ -60,7 +60,11 @@ impl Scene<'_> {
                 let code = self.code(client, line).to_ascii_lowercase();
                 (
                     line,
-                    if mentions(&code, &word.to_ascii_lowercase()) { "before" } else { "during" },
+                    if mentions(&code.to_ascii_lowercase(), &word.to_ascii_lowercase()) {
+                        "before"
+                    } else {
+                        "during"
+                    },
                 )
             }
             _ => (self.before(event).source_line(client, 0)?.1, "during"),

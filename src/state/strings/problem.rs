@@ -1,6 +1,6 @@
 //! A problem's page.
 
-use lockscope_problem::{Problem, RoleMistake};
+use lockscope_problem::Problem;
 
 pub const LADDER: &str = "Problems";
 pub const THE_PROBLEM: &str = "The problem";
@@ -55,9 +55,8 @@ pub fn next_hint(shown: usize, all: usize) -> String {
     format!("Show hint {} of {all}", shown + 1)
 }
 
-pub fn mend_first(mistake: &RoleMistake) -> String {
-    format!("Fix line {} first.", mistake.mistake.line + 1)
-}
+pub const FIX_FIRST: &str = "Fix the marked lines first.";
+pub const TASK: &str = "Task";
 
 pub fn next_problem(title: &str) -> String {
     format!("Next: {title}")

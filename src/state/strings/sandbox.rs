@@ -33,6 +33,12 @@ pub const RUN_DRAFT: &str = "Run";
 #[doc(hidden)]
 pub const RUN_KEYS: &str = "Run what you have typed (Ctrl+Enter)";
 #[doc(hidden)]
+pub const NEEDS_OTHER_SERVICE: &str = "This program has a command of another service.";
+
+pub fn switch_service(title: &str) -> String {
+    format!("Switch to {title}")
+}
+
 pub const DISCARD_DRAFT: &str = "Discard";
 #[doc(hidden)]
 pub const START_FROM: &str = "Start from";

@@ -37,6 +37,38 @@ fn a_flaw_and_its_mend_get_different_answers() {
 }
 
 #[test]
+fn each_stage_of_the_usual_tutorial_gets_its_own_flaw() {
+    let takes = |command| format!("loop; {command}; if ok break; sleep 1s; end");
+    let stamps = "SETNX lock now() + 10000; if ok break; GET lock as ends; if not ok or ends >= now() continue; \
+        GETSET lock now() + 10000 as old; if old == ends break";
+    let looks = "GET lock as owner; if owner == me; DEL lock; end";
+    let script = "EVAL \"if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end\" 1 lock me";
+    for (acquire, release, faults, flaw) in [
+        (takes("SETNX lock me"), "DEL lock", "kill", Some("crashes before its read")),
+        (
+            takes("SETNX lock me") + "; EXPIRE lock 10",
+            "DEL lock",
+            "kill",
+            Some("crashes before its EXPIRE"),
+        ),
+        (
+            format!("loop; sleep 500ms; {stamps}; end; locked"),
+            "unlocked; DEL lock",
+            "clock",
+            Some("clock jumps"),
+        ),
+        (takes("SET lock me NX EX 10"), looks, "pause", Some("before its DEL")),
+        (takes("SET lock me NX EX 10"), script, "pause,kill", None),
+    ] {
+        let found = told(&searched(&brief(&on_redis(3, &acquire, release), faults, 1, "any")));
+        let own = Vec::from_iter(found.iter().filter(|attack| attack.0 == Cause::Own));
+        let is_right =
+            flaw.map_or(own.is_empty(), |flaw| own.iter().any(|attack| attack.1.contains(flaw)));
+        assert!(is_right && !found.is_empty(), "{acquire}: {found:#?}");
+    }
+}
+
+#[test]
 fn no_single_fault_of_any_kind_blames_a_correct_lock() {
     let search = searched(&brief(&on_redis(3, SETS, "DELEX lock IFEQ me"), "all", 1, "any"));
     assert!(!search.has_own_flaw(), "{:#?}", told(&search));

@@ -1,7 +1,8 @@
 //! The editor's rewrites of other languages, and its notes.
 
 use lockscope_editor::{
-    CATALOGUE, Change, Mend, after_backspace, after_typing, highlight, insertion, notes, rewritten,
+    CATALOGUE, Change, Dialect, Group, Mend, Mistake, Note, after_backspace, after_typing,
+    highlight, insertion, notes, rewritten,
 };
 
 use crate::support::{Draws, cases, lessons, seeds};
@@ -20,28 +21,26 @@ const FORMS: &[(&str, &str)] = &[
     ("balance = read balance fence t", "read balance fence t"),
     ("token = lock.acquire()", "acquire as token"),
     ("write('balance', old – 1)", "write balance = old - 1"),
-    ("Acquire\nSet lock me nx\nTries = 0", "acquire\nSET lock me NX\nlet tries = 0"),
-    ("UPDATE jobs SET n = 1 WHERE id = 2;", "update jobs set n = 1 where id == 2"),
+    ("Acquire\nSet lock me nx\nTries = 0", "acquire\nSet lock me nx\nlet tries = 0"),
+    (
+        "if ok:\n  UPDATE jobs -- it’s late\n    SET n = 1 WHERE id = 2;\n  EVAL \"if a ~= '1' then\n  end\" 0",
+        "if ok\n    UPDATE jobs -- it’s late\n      SET n = 1 WHERE id = 2;\n    EVAL \"if a ~= '1' then\n    end\" 0\nend",
+    ),
+    ("time.sleep(100)\nThread.sleep(50)", "sleep 100s\nsleep 50ms"),
     (
         "while not r.set('lock', me, nx=True, ex=5):\n  sleep(1)\nr.delete('lock')",
-        "loop\n    SET lock me NX PX 5000\n    if ok break\n    sleep 1s\nend\nDEL lock",
+        "loop\n    SET lock me NX EX 5\n    if ok break\n    sleep 1s\nend\nDEL lock",
     ),
     (
         "do {\n} while (!(await r.set(lock, me, { NX: true })));",
         "loop\n    SET lock me NX\nuntil ok",
     ),
     ("let x ＝ max（1， 2）", "let x = max(1, 2)"),
-    ("if SET NX lock me break", "SET lock me NX\nif ok break"),
-    ("got = r.setnx(lock, me)", "SET lock me NX\nlet got = 0\nif ok\n    let got = 1\nend"),
+    ("if SET lock me NX break", "SET lock me NX\nif ok break"),
+    ("got = r.setnx(lock, me)", "SETNX lock me as got"),
     (
         "if r.get(lock) == me: r.expire(lock, 3)",
-        "GET lock as owner\nif ok and owner == me\n    PEXPIRE lock 3000\nend",
-    ),
-    ("SELECT * FROM jobs WHERE id = me", "select id from jobs where id == me"),
-    ("INSERT INTO jobs (id, n) VALUES (me, 1)", "insert into jobs set id = me, n = 1"),
-    (
-        "insert into jobs values (me) ON CONFLICT (id) DO NOTHING",
-        "insert into jobs set id = me on conflict do nothing",
+        "GET lock as owner\nif ok and owner == me\n    EXPIRE lock 3\nend",
     ),
     ("for i in range(3): renew", "repeat 3\n    renew\nend"),
     ("for (let i = 0; i < 3; i++) { renew() }", "repeat 3\n    renew\nend"),
@@ -56,6 +55,66 @@ const FORMS: &[(&str, &str)] = &[
         "loop\n    if ok\n        if x\n            break\n        end\n    else if lost\n    else\n        renew\n    end\nend\nrelease",
     ),
 ];
+
+/// The notes on a text whose lines from `wrong` on do not compile, and whose rewrite may.
+fn notes_on(text: &str, wrong: usize, group: Group, compiles: bool) -> Vec<Note> {
+    let mistake = |line| Mistake { line, at: 0, message: "wrong".into() };
+    let mistakes = Vec::from_iter((wrong..text.lines().count()).map(mistake));
+    notes(
+        text,
+        &mistakes,
+        Some(Dialect { words: &Vec::from_iter(group.words()), compiles: &|_| compiles }),
+    )
+}
+
+fn remarks_on(text: &str) -> Vec<Note> {
+    notes_on(text, usize::MAX, Group::Sql, true)
+}
+
+#[test]
+fn a_rewrite_is_offered_only_if_its_result_compiles() {
+    let offers = |text, compiles| {
+        notes_on(text, 0, Group::Keys, compiles).iter().any(|note| note.mend.is_some())
+    };
+    assert!(offers("x = 1", true) && !offers("x = 1", false));
+    assert!(!offers("try:\n  x = 1\nfinally:\n  renew", true));
+}
+
+#[test]
+fn real_code_beyond_the_language_is_told_the_nearest_thing_that_works() {
+    for (group, line, said) in [
+        (Group::Keys, "multi", "`MULTI` is a Redis command, but it is not simulated. A script"),
+        (Group::Keys, "token = str(uuid.uuid4())", "`let token = random()`"),
+        (Group::Keys, "r.eval(RELEASE, 1, 'lock', me)", "`EVAL"),
+        (Group::Keys, "threading.Thread(target=beat).start()", "`spawn heartbeat`"),
+        (Group::Sql, "rows = SELECT id FROM jobs", "`rowcount`"),
+        (Group::Sql, "WITH next AS (SELECT 1)", "`WITH` is SQL"),
+    ] {
+        let found = notes_on(line, 0, group, false);
+        assert!(found[0].message.contains(said), "{found:?}");
+    }
+}
+
+#[test]
+fn a_pasted_file_gets_one_note_with_the_lock_in_both_languages() {
+    for (text, name) in [
+        ("# a lock\nimport redis\ndef take(r):\n  pass", "Python"),
+        ("\npublic class Lock {\n}", "Java"),
+    ] {
+        let [Note { line: 1, comparison: Some([theirs, ours]), mend: None, .. }] =
+            notes_on(text, 0, Group::Keys, true)[..]
+        else {
+            panic!("{text}")
+        };
+        assert!(theirs.0 == name && ours.1.contains("SET lock token NX PX"));
+    }
+}
+
+#[test]
+fn a_column_that_is_compared_with_itself_gets_a_note() {
+    assert!(remarks_on("DELETE FROM jobs\nWHERE n = 1 AND id = id")[0].message.contains("`:id`"));
+    assert_eq!(remarks_on("UPDATE jobs SET n = n WHERE id = :id OR n = n + 1"), []);
+}
 
 #[test]
 fn one_rewrite_gives_the_languages_own_form() {
@@ -79,17 +138,17 @@ fn no_program_of_a_lesson_gets_a_rewrite() {
 
 #[test]
 fn else_with_a_colon_gets_a_note_although_it_compiles_unless_a_goto_names_it() {
-    let [note] = &notes("if ok\nrenew\nelse:\nstop\nend", &[], Some(&[]))[..] else { panic!() };
+    let [note] = &remarks_on("if ok\nrenew\nelse:\nstop\nend")[..] else { panic!() };
     assert_eq!((note.line, &note.mend), (2, &Some(Mend::Rewrite)));
-    assert_eq!(notes("if ok goto else\nrenew\nelse:", &[], Some(&[])), []);
-    assert_eq!(notes("let true = 1", &[], Some(&[])), []);
+    assert_eq!(remarks_on("if ok goto else\nrenew\nelse:"), []);
+    assert_eq!(remarks_on("let true = 1"), []);
 }
 
 #[test]
 fn exceptions_get_a_note_although_they_compile() {
-    let found = notes("try:\nrenew\nfinally:\nrelease", &[], Some(&[]));
+    let found = remarks_on("try:\nrenew\nfinally:\nrelease");
     assert_eq!(Vec::from_iter(found.iter().map(|note| note.line)), [0, 2]);
-    assert_eq!(notes("try:\nrenew\nif not ok goto try", &[], Some(&[])), []);
+    assert_eq!(remarks_on("try:\nrenew\nif not ok goto try"), []);
 }
 
 #[test]
@@ -102,7 +161,16 @@ fn any_text_keeps_its_characters_and_causes_no_panic() {
         let mut some = || String::from_iter((0..draws.up_to(9)).map(|_| draws.pick(&parts)));
         let before = some();
         let (caret, text) = (before.len(), before + &some());
-        assert_eq!(String::from_iter(highlight(&text, &[]).iter().map(|span| span.text)), text);
+        assert_eq!(
+            Vec::from_iter(
+                highlight(&text, &[])
+                    .iter()
+                    .map(|line| String::from_iter(line.iter().map(|span| span.text)))
+            )
+            .join("\n"),
+            text
+        );
+        notes_on(&text, 0, Group::Sql, false);
         let new = rewritten(&text, &[]);
         assert_eq!(Change::between(&text, &new).applied(&text), new);
         let letters = |text: &str| String::from_iter(text.split_whitespace());

@@ -67,7 +67,8 @@ fn a_word_gets_a_line_of_its_own_at_the_caret() {
 fn a_name_has_the_colour_of_its_use() {
     let own = [Word::own("deposit(x)", "let new = deposit(balance)", "Adds the amount.")];
     let inks = |line| {
-        let spans = highlight(line, &own).into_iter().filter(|span| span.ink != Ink::Plain);
+        let spans =
+            highlight(line, &own).concat().into_iter().filter(|span| span.ink != Ink::Plain);
         Vec::from_iter(spans.map(|span| format!("{:?} {}", span.ink, span.text))).join(", ")
     };
     assert_eq!(inks("let until = deposit(list) # if"), "Keyword let, Call deposit, Comment # if");

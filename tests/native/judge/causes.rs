@@ -31,7 +31,8 @@ fn each_example_of_the_manual_gets_its_verdict() {
             match with.split_once(" = ") {
                 Some(("system", name)) => case.system(name.trim_matches('"')),
                 Some(("final", condition)) => case.at_end(condition.trim_matches('"')),
-                _ => case.edits(with),
+                Some((key, value)) => case.set(key, value.trim_matches('"')),
+                None => case.edits(with),
             }
         });
         says(&case, verdict, &[]);

@@ -95,11 +95,11 @@ fn a_wrong_command_is_told_its_mend() {
     for (line, words) in [
         ("SET lock NX", "a value for the key"),
         ("SET lock 1 NX PX 5s", "`5000`"),
-        ("SET lock 1 NX IFEQ 1", "at most one of"),
+        ("SET lock 1 NX IFEQ 1", "at most one condition"),
         ("SET x 1", "a cell for `read` and `write`"),
         ("set x = 1", "`write"),
-        ("GET lock", "`GET lock as owner`"),
-        ("DELEX lock 1", "`DELEX lock IFEQ me`"),
+        ("GET lok", "did you mean `lock`?"),
+        ("DELEX lock", "`DELEX lock IFEQ me`"),
         ("DELEX lock IFEQ 1", "`redis-8.4`"),
     ] {
         is_refused(&alone(line).system("redis"), "0", words);

@@ -13,7 +13,7 @@ use lockscope::sim::{Limit, Micros};
 use lockscope::ui::state::action::{EditAction, WorkAction};
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::{Action, State};
-use lockscope_editor::{CATALOGUE, MarkKind, Word, insertion, notes};
+use lockscope_editor::{CATALOGUE, Dialect, MarkKind, Word, insertion, notes};
 
 use super::support::opened;
 use crate::support::{Draws, seeds};
@@ -293,7 +293,11 @@ fn the_offered_mends_lead_to_a_program_that_runs() {
     let mut text = "aquire\nif ok:\n  write balance += 1\nrelease".to_owned();
     for label in ["Rewrite it for me", "Write `acquire`", "Add `read balance`"] {
         let mistakes = with_program("redis", &text).mistakes(&sandbox());
-        let mend = notes(&text, &mistakes.programs[0], Some(&[])).remove(0).mend.unwrap();
+        let mend =
+            notes(&text, &mistakes.programs[0], Some(Dialect { words: &[], compiles: &|_| true }))
+                .remove(0)
+                .mend
+                .unwrap();
         assert_eq!(mend.label(), label);
         text = mend.change(&text, &[]).applied(&text);
     }

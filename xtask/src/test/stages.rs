@@ -103,7 +103,7 @@ pub const REST: &[Stage] = &[
     },
     Stage {
         name: "snippets",
-        about: "the advisor's code survives its failures on PostgreSQL, MariaDB and Redis",
+        about: "real servers run the advisor's code, and agree with the simulated ones",
         after: &["ruff"],
         check: snippets,
         needs: prerequisites::snippet_tests,
@@ -179,7 +179,13 @@ fn ruff() -> Result<(), String> {
 
 fn snippets() -> Finding {
     let mut pytest = python::module("pytest");
-    counted(pytest.arg(SNIPPETS).envs(programs::variables(servers::ALL)), pytest_count)
+    match native_build::get().and_then(|build| build.program("lockscope")) {
+        Ok(binary) => counted(
+            pytest.arg(SNIPPETS).env("LOCKSCOPE", binary).envs(programs::variables(servers::ALL)),
+            pytest_count,
+        ),
+        Err(error) => one(Err(error)),
+    }
 }
 
 fn clippy_wasm() -> Result<(), String> {

@@ -102,7 +102,7 @@ fn with_fixed_branches(lines: &[Line<Op>], locals: &[i64], varying: &[usize]) ->
 
 /// An expression's value, unless it uses a local that can still change.
 fn fixed(expr: &Expr, locals: &[i64], varying: &[usize]) -> Option<i64> {
-    let mut varies = false;
+    let mut varies = *expr == Expr::WALL_CLOCK;
     expr.places(&mut |place| varies |= varying.contains(&place));
     (!varies).then(|| expr.eval(locals))
 }

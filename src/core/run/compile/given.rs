@@ -4,21 +4,21 @@ use std::sync::{Mutex, PoisonError};
 
 use super::builder::Builder;
 use crate::sim::{GivenStep, LONGEST_LINE, Scanner, local_name};
-use crate::systems::{OwnWord, is_keyword};
+use crate::systems::is_keyword;
 
 /// How many steps a scenario may give, and how many inputs a client may have.
 const MOST_GIVEN: usize = 32;
 const LONGEST_NAME: usize = 40;
 
 impl<'s> Builder<'s> {
-    pub(super) fn given_steps(&mut self, own_words: &[OwnWord]) -> Vec<GivenStep<'s>> {
+    pub(super) fn given_steps(&mut self) -> Vec<GivenStep<'s>> {
         let mut steps = Vec::new();
         for (index, (name, step)) in self.scenario.steps.iter().enumerate() {
             let (parameter, result) = (step.parameter.as_deref(), step.result.as_deref());
             if let Some(parameter) = parameter {
                 self.check_given(&["steps", name, "parameter"], parameter, 0);
             }
-            if name == "random" || is_keyword(name, own_words) {
+            if name == "random" || is_keyword(name) {
                 let message = format!("`{name}` is an instruction; a step needs another name");
                 self.wrong(&["steps", name], 0, message);
             } else if result.is_some_and(|result| result.len() > LONGEST_LINE) {

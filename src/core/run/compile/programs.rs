@@ -16,6 +16,9 @@ use crate::systems::{
     parse_word,
 };
 
+/// The local with the number of rows that the last statement has found or changed.
+const ROWCOUNT: &str = "rowcount";
+
 /// The tasks and the local names of each node.
 pub(super) type Programs = Vec<(Rc<Vec<Task<Op>>>, sim::LocalNames)>;
 
@@ -33,7 +36,7 @@ impl Builder<'_> {
     ) -> Programs {
         let scenario = self.scenario;
         let mut programs = Vec::new();
-        let steps = self.given_steps(own_words);
+        let steps = self.given_steps();
         self.check_inputs();
         for (id, client) in &scenario.clients {
             let (tasks, texts, locals) = self.program(id, client, &steps, vocabulary, own_words);
@@ -128,6 +131,7 @@ impl Builder<'_> {
             |name: &String| if hidden.contains(name) { String::new() } else { name.clone() };
         let mut locals = task_names(&sources);
         locals.locals = client.inputs.keys().map(shown).collect();
+        let rowcount = counts_rows(&sources, &locals, vocabulary).then(|| locals.local(ROWCOUNT));
         let inputs = Vec::from_iter(client.inputs.iter().map(|(name, n)| (name.as_str(), *n)));
         let mut cells = Vec::from_iter(vocabulary.cells.iter().map(shown));
         let mut word = |s: &mut Scanner<'_>, names: &mut sim::LocalNames| {
@@ -135,8 +139,14 @@ impl Builder<'_> {
                 return parse_word(s, names, vocabulary, own_words);
             }
             std::mem::swap(&mut vocabulary.cells, &mut cells);
-            let op = parse_word(s, names, vocabulary, own_words);
+            let mut op = parse_word(s, names, vocabulary, own_words);
             std::mem::swap(&mut vocabulary.cells, &mut cells);
+            if let Ok(Op::Own(_, own)) = &mut op
+                && own.role.table.is_some()
+            {
+                own.role.rowcount = rowcount;
+                own.sets.extend(rowcount);
+            }
             op
         };
         let empty =
@@ -219,6 +229,22 @@ fn sources(client: &ClientSpec) -> Vec<Source<'_>> {
         all.push(Source { name: format!("on {name}"), trigger, lines, keys: vec!["on", name] });
     }
     all
+}
+
+/// Whether a client uses the `rowcount` that statements set, and not a name of its own.
+fn counts_rows(sources: &[Source<'_>], inputs: &sim::LocalNames, known: &Vocabulary) -> bool {
+    let columns = known.stored.tables.iter().flat_map(|table| &table.columns);
+    let mut names = columns.chain(&known.cells).chain(&inputs.locals);
+    let lines = sources.iter().flat_map(|source| source.lines);
+    let mut lines = lines.filter(|line| line.contains(ROWCOUNT)).peekable();
+    let sets_it = |line: &String| {
+        let words = Vec::from_iter(line.split([' ', '=', ',']).filter(|word| !word.is_empty()));
+        words.windows(2).any(|pair| pair[1] == ROWCOUNT && ["let", "as", "AS"].contains(&pair[0]))
+    };
+    !known.stored.tables.is_empty()
+        && lines.peek().is_some()
+        && !lines.any(sets_it)
+        && names.all(|name| name != ROWCOUNT)
 }
 
 /// Names all tasks in advance, because `stop NAME` can stand above `spawn NAME`.

@@ -2,15 +2,13 @@
 
 use super::blocks::MOST_NESTED;
 use super::state::{Given, Mistake, Parsed, Parser, Scope, Spawned, Word};
-use crate::sim::expr::Expr;
+use super::statements::{LONGEST_LINE, Language, Statement, statements};
+use crate::sim::expr::{CLOCK, Expr};
 use crate::sim::program::{Instr, Line, LocalNames, local_name};
 use crate::sim::scanner::{LineError, Scanner};
 
 /// How many lines one program may have.
 pub const MOST_LINES: usize = 400;
-/// How many characters a line may have. This also bounds the depth of `1 + 1 + …`.
-#[doc(hidden)]
-pub const LONGEST_LINE: usize = 2_000;
 /// How many instructions a program may become, with its conditions and given steps written out.
 #[doc(hidden)]
 pub const MOST_INSTRUCTIONS: usize = 800;
@@ -41,6 +39,8 @@ pub(crate) fn parse_task<'p, Op>(
         names,
         word,
         line: 0,
+        joined: None,
+        clock: None,
         call: None,
         code: Vec::new(),
         emitted: 0,
@@ -98,15 +98,12 @@ impl<Op> Parser<'_, Op> {
             return self.refuse(line, "a line has", LONGEST_LINE, "characters");
         }
         let outer = self.open_scope();
-        for (line, text) in lines.iter().enumerate() {
-            self.line = line;
-            let text = text.split_once(" # ").map_or(text.as_str(), |(code, _)| code);
-            let mut s = Scanner::new(text);
-            if let Err(error) = self.one_line(&mut s) {
-                let cause = full_width_sign(text).or_else(|| self.misplaced_step(&s));
-                self.report(line, cause.unwrap_or(error));
-                self.declare_locals(text);
+        for statement in statements(lines) {
+            let line = statement.lines.start;
+            if is_too_long(&statement.code) {
+                return self.refuse(line, "a statement has", LONGEST_LINE, "characters");
             }
+            self.statement(&statement);
             if self.blocks.len() > MOST_NESTED {
                 return self.refuse(line, "blocks nest", MOST_NESTED, "deep");
             }
@@ -125,11 +122,47 @@ impl<Op> Parser<'_, Op> {
         self.close_scope(outer);
     }
 
+    fn statement(&mut self, statement: &Statement<'_>) {
+        let Statement { lines, code, language } = statement;
+        let mut s = Scanner::new(code);
+        self.line = lines.start;
+        // The instructions of a given step have the text of their call.
+        if self.call.is_none() {
+            self.joined =
+                (lines.len() > 1).then(|| Vec::from_iter(code.split_whitespace()).join(" "));
+        }
+        let reads_clock = *language != Language::Sql && self.reads_clock(&s);
+        let clock = reads_clock.then(|| self.names.local(CLOCK));
+        let outer = std::mem::replace(&mut self.clock, clock);
+        if let Err(error) = self.one_line(&mut s, *language) {
+            let cause = full_width_sign(code).or_else(|| self.misplaced_step(&s));
+            let (line, error) = statement.locate(cause.unwrap_or(error));
+            self.report(line, error);
+            self.declare_locals(code);
+        }
+        self.clock = outer;
+        clock.into_iter().for_each(|place| self.names.locals[place].clear());
+    }
+
+    /// Whether a line has `now()`, or `now` while no local has that name. A step can have it too.
+    fn reads_clock(&self, s: &Scanner<'_>) -> bool {
+        if !s.line().contains("now") || self.given.steps.iter().any(|step| step.name == "now") {
+            return false;
+        }
+        let (mut s, is_local) = (s.clone(), self.names.locals.iter().any(|name| name == "now"));
+        while let Ok(token) = s.take("") {
+            if token.text == "now" && (!is_local || s.peek_text() == "(") {
+                return true;
+            }
+        }
+        false
+    }
+
     fn refuse(&mut self, line: usize, what: &str, most: usize, unit: &str) {
         self.report(line, LineError { at: 0, message: format!("{what} at most {most} {unit}") });
     }
 
-    fn one_line(&mut self, s: &mut Scanner<'_>) -> Parsed {
+    fn one_line(&mut self, s: &mut Scanner<'_>, language: Language) -> Parsed {
         let Some(first) = s.peek().filter(|first| first.text != "#") else {
             self.emit(Instr::Nop);
             return Ok(());
@@ -151,6 +184,9 @@ impl<Op> Parser<'_, Op> {
             let message = format!("`{name}` is an input, which cannot change; choose another name");
             return Err(s.wrong(first, message));
         }
+        if language == Language::Sql {
+            s.accept(";");
+        }
         s.end()
     }
 
@@ -164,7 +200,8 @@ impl<Op> Parser<'_, Op> {
         } else if s.accept("let") {
             let name = local_name(s)?;
             s.demand_set(name)?;
-            if s.peek_second() == "(" && local_name(&mut s.clone()).is_ok() {
+            let is_clock = self.clock.is_some() && s.peek_text() == "now";
+            if s.peek_second() == "(" && !is_clock && local_name(&mut s.clone()).is_ok() {
                 return self.call_step(s, Some(name));
             }
             let expr = Expr::parse(s, &self.names.locals)?;

@@ -6,9 +6,12 @@ mod blocks;
 mod conditions;
 mod lines;
 mod state;
+mod statements;
 mod steps;
 
 pub use blocks::MOST_NESTED;
-pub use lines::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, narrow_form, parse};
+pub use lines::{MOST_INSTRUCTIONS, MOST_LINES, narrow_form, parse};
 pub(crate) use lines::{parse_task, spawned_name};
 pub(crate) use state::{Given, GivenStep, Mistake};
+pub(crate) use statements::is_quote;
+pub use statements::{LONGEST_LINE, Language, Statement, script_in, statements};

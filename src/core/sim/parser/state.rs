@@ -1,5 +1,6 @@
 //! The parser's state: the instructions so far, the open blocks, and the targets of jumps.
 
+use crate::sim::expr::Expr;
 use crate::sim::program::{Instr, Line, LocalNames, Pc};
 use crate::sim::scanner::{LineError, Scanner};
 use crate::sim::suggestions::list;
@@ -71,6 +72,10 @@ pub(super) struct Parser<'p, Op> {
     pub names: &'p mut LocalNames,
     pub word: &'p mut Word<'p, Op>,
     pub line: usize,
+    /// The current statement as one line, if it has several.
+    pub joined: Option<String>,
+    /// The hidden local through which the current statement reads the clock.
+    pub clock: Option<usize>,
     /// The given step whose lines are being parsed, and the line that calls it.
     pub call: Option<(&'static str, usize)>,
     pub code: Vec<Line<Op>>,
@@ -87,7 +92,16 @@ pub(super) struct Parser<'p, Op> {
 impl<Op> Parser<'_, Op> {
     pub fn emit(&mut self, instr: Instr<Op>) {
         let source = self.call.map_or(self.line, |call| call.1);
-        let text = self.source.get(source).cloned().unwrap_or_default();
+        let text = self.joined.as_ref().or(self.source.get(source)).cloned().unwrap_or_default();
+        let has_values = matches!(instr, Instr::Let(..) | Instr::If(..) | Instr::Call(_));
+        if let Some(place) = self.clock.filter(|_| has_values) {
+            self.code.push(Line {
+                text: text.clone(),
+                instr: Instr::Let(place, Expr::WALL_CLOCK),
+                source,
+            });
+            self.emitted += 1;
+        }
         self.code.push(Line { text, instr, source });
         self.emitted += 1;
     }

@@ -196,7 +196,7 @@ impl ClientState {
         deadline: Option<Local>,
     ) {
         let again = self.believes(lock) && self.last_grant(lock) == Some(grant);
-        let is_pending = self.declared.contains(&lock) && !self.acts_as_holder(lock);
+        let is_pending = self.declares(lock) && !self.acts_as_holder(lock);
         let pending = is_pending.then_some((grant, mode));
         self.let_go(cx, lock);
         self.held.push((lock, Held { token, deadline: None, timer: None, pending }));
@@ -209,6 +209,11 @@ impl ClientState {
         if !again && !is_pending {
             cx.note(Testimony::Believe(lock, grant, mode));
         }
+    }
+
+    /// Whether the program has a `locked` line for this lock.
+    pub(crate) fn declares(&self, lock: LockId) -> bool {
+        self.declared.contains(&lock)
     }
 
     /// Whether the client believes in a lock, and its program has passed any `locked` line for it.

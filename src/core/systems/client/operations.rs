@@ -152,10 +152,9 @@ const WORDS: [&str; 31] = [
     "loop", "repeat", "end", "break", "stop", "else", "while", "until", "continue", "spawn",
 ];
 
-/// Whether a word begins an instruction, in any case.
-pub(crate) fn is_keyword(word: &str, own_words: &[OwnWord]) -> bool {
-    let own = own_words.iter().map(|own| &own.keywords[0]);
-    WORDS.iter().chain(own).any(|known| known.eq_ignore_ascii_case(word))
+/// Whether a word begins an instruction of every system, in any case.
+pub(crate) fn is_keyword(word: &str) -> bool {
+    WORDS.iter().any(|known| known.eq_ignore_ascii_case(word))
 }
 
 /// Parses one operation of a client program.
@@ -172,10 +171,13 @@ pub fn parse_word(
     for own in own_words.iter().filter(|own| own.keywords[0].eq_ignore_ascii_case(word)) {
         let mut rest = s.clone();
         // `set balance = 1` is meant as a write, and gets that advice below.
-        let is_for_cell = own.keywords[0] != word && vocabulary.is_only_cell(s.peek_second());
+        let is_for_cell = own.keywords[0] != word
+            && !own.keywords[0].starts_with(char::is_lowercase)
+            && vocabulary.is_only_cell(s.peek_second());
         if !is_for_cell && own.keywords.iter().all(|keyword| rest.accept_keyword(keyword)) {
             *s = rest;
-            return Ok(Op::Own(own.keywords[0], (own.parse)(s, names, vocabulary)?));
+            let op = (own.parse)(s, names, vocabulary)?;
+            return Ok(Op::Own(op.role.verb.unwrap_or(own.keywords[0]), op));
         }
     }
     if let Some(step) = LockStep::ALL.into_iter().find(|step| step.word() == word) {

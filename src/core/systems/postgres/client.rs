@@ -230,7 +230,10 @@ impl PostgresClient {
                 cx.too_late(call.task, hold.lock, Outcome::Timeout);
             }
             (Reply::Cell(reply), _, CallKind::Cell(cell)) => cx.cell_answered(cell, *reply),
-            (Reply::Row(row), Command::Rows(rows), _) => {
+            (Reply::Row(row, count), Command::Rows(rows), _) => {
+                if let Some(place) = rows.rowcount {
+                    cx.set_local(place, *count as i64);
+                }
                 let statement = &rows.statement;
                 for (column, local) in &statement.outputs {
                     let value = int(&row[*column]);
@@ -325,7 +328,10 @@ fn row_call(
     let writes = role.writes != Targets::NONE;
     let attempt = writes.then(|| cx.attempt(task, role, statement.content(&locals)));
     let section = attempt.map_or_else(|| cx.reading_section(task, role), |attempt| attempt.section);
-    RowCall { statement: statement.clone(), locals, section, attempt }
+    if let Some(place) = role.rowcount {
+        cx.set_local(place, 0);
+    }
+    RowCall { statement: statement.clone(), locals, rowcount: role.rowcount, section, attempt }
 }
 
 impl LockClient for PostgresClient {

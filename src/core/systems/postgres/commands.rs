@@ -9,7 +9,7 @@ use super::events::{self, report};
 use super::protocol::{Command, Patience, Reply, Response};
 use super::state::{Alarm, Connection, Holder, Received, Server};
 use crate::judge::{OwnEvent, Report, Testimony, TruthEnd, WaitFor};
-use crate::sim::{ClockKind, Cx, ProcId};
+use crate::sim::{ClockKind, Cx};
 use crate::systems::Locks;
 
 impl Server {
@@ -27,7 +27,7 @@ impl Server {
             Command::Rows(call) => {
                 let versions = self.db.versions(TableId(call.statement.table));
                 cx.charge_scan(call.statement.cost(versions as u64));
-                call.statement.query(cx.clock(ClockKind::Wall).0 / 1_000, &call.locals)
+                call.statement.query(self.time_of(cx, index, call), &call.locals)
             }
         }))
     }
@@ -54,7 +54,7 @@ impl Server {
         let undone = result.as_ref().map_or(true, |answer| answer.rolled_back);
         let reply = match result {
             Ok(answer) => self.succeeded(cx, (index, session), &received, answer),
-            Err(error) => self.failed(cx, client, &received, error),
+            Err(error) => self.failed(cx, index, &received, error),
         };
         let status = self.db.status(session).unwrap_or_default();
         let stays_open = status == TransactionStatus::InTransaction;
@@ -112,6 +112,10 @@ impl Server {
         let (client, waited) = (self.connections[index].client, self.connections[index].waits);
         match &received.command {
             Command::Commit if rolled_back => Reply::RolledBack,
+            Command::Begin if !self.connections[index].in_transaction => {
+                self.connections[index].began = cx.clock(ClockKind::Wall).0 / 1_000;
+                Reply::Done
+            }
             Command::Begin | Command::Commit | Command::Rollback | Command::Ping => Reply::Done,
             Command::Lock(hold, _) => {
                 self.locked(cx, (client, session), *hold, &rows[0][0], waited)
@@ -134,14 +138,15 @@ impl Server {
     fn failed(
         &self,
         cx: &mut Cx<'_, Locks>,
-        client: ProcId,
+        index: usize,
         received: &Received,
         error: SqlState,
     ) -> Reply {
+        let client = self.connections[index].client;
         let fails = Report::Fails(client);
         let (event, meaning) = match (error, &received.command) {
             (SqlState::UNIQUE_VIOLATION, Command::Rows(call)) => {
-                let now = cx.clock(ClockKind::Wall).0 / 1_000;
+                let now = self.time_of(cx, index, call);
                 let write = call.write(now, received.msg, None).map(Rc::new);
                 let meaning =
                     write.map_or(fails, |write| Report::Collides(write, call.inserted(now)));

@@ -10,7 +10,7 @@
 //! | `sessions` | the pool, timeouts and the ways in which a session ends |
 //! | `failover` | replication and promotion |
 //!
-//! The client has its `connections`. Each is a `client` (calls and their results) on top of a `link`.
+//! `words` and the `sql_` files parse a program's statements. The client has its `connections`. Each is a `client` (calls and their results) on top of a `link`.
 
 mod cells;
 mod client;
@@ -30,6 +30,9 @@ mod server;
 mod sessions;
 mod settings;
 mod snapshots;
+mod sql_expressions;
+mod sql_statements;
+mod sql_unsupported;
 mod state;
 mod system;
 mod tables;

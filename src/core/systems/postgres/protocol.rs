@@ -56,8 +56,8 @@ pub(super) enum Reply {
     Granted(Grant, Option<Token>),
     /// A try or an unlock returned false.
     False,
-    /// The first row that the statement found or wrote.
-    Row(Row),
+    /// The first row that the statement found or wrote, and the number of rows.
+    Row(Row, usize),
     NoRow,
     Cell(resource::Reply),
     /// A commit found its transaction failed.
@@ -73,7 +73,7 @@ impl Response {
             Reply::Granted(_, token) => ("granted", token),
             Reply::Done => ("done", None),
             Reply::False => ("false", None),
-            Reply::Row(_) => ("row", None),
+            Reply::Row(..) => ("row", None),
             Reply::NoRow => ("no row", None),
             Reply::Cell(reply) => (reply.name(), None),
             Reply::RolledBack => ("rolled back", None),

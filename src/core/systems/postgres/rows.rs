@@ -1,9 +1,10 @@
 //! A program's statements on the scenario's tables, and the engine's queries for them.
 
+use std::cmp::Ordering;
 use std::rc::Rc;
 
 use super::engine::{
-    Expr, Function, OnConflict, Order, Query, RowAction, Scan, SequenceId, TableId, Value,
+    Expr, Function, OnConflict, Order, Query, Row, RowAction, Scan, SequenceId, TableId, Value,
     WaitPolicy,
 };
 use crate::judge::{Attempt, Mode, RowQuery, RowWrite, Section};
@@ -21,12 +22,19 @@ pub(super) struct RowStatement {
     pub filter: Option<sim::Expr>,
     /// Each returned column, with the local that receives it.
     pub outputs: Vec<(usize, usize)>,
+    /// Its last key is the `id`.
+    pub order: Vec<Order>,
+    pub limit: Option<usize>,
+    /// Its `now` is the start of its transaction, and not its own.
+    pub has_transaction_time: bool,
 }
 
 /// One execution of a statement, with the values of the client's locals.
 pub(super) struct RowCall {
     pub statement: Rc<RowStatement>,
     pub locals: Vec<i64>,
+    /// The local that gets the number of rows.
+    pub rowcount: Option<usize>,
     /// Only the judge uses these two.
     pub section: Section,
     pub attempt: Option<Attempt>,
@@ -118,6 +126,15 @@ impl RowStatement {
         rows * (COPY_OF_ROW + self.filter.as_ref().map_or(0, sim::Expr::size) + write)
     }
 
+    /// Whether one row comes before another.
+    pub fn precedes(&self, one: &[i64], other: &Row) -> bool {
+        let decided = self.order.iter().map(|order| match *order {
+            Order::Ascending(column) => one[column].cmp(&int(&other[column])),
+            Order::Descending(column) => int(&other[column]).cmp(&one[column]),
+        });
+        decided.fold(Ordering::Equal, Ordering::then).is_lt()
+    }
+
     /// The condition over the row's columns alone. A local without a value is 0.
     pub fn bound_filter(&self, now_ms: i64, locals: &[i64]) -> Option<sim::Expr> {
         let known = |place: usize| match place.checked_sub(self.width)? {
@@ -161,11 +178,11 @@ impl RowStatement {
         };
         let table = TableId(self.table);
         let filter = self.filter.as_ref().map(|expr| bind(expr, |n| Value::Bool(n != 0)));
-        let (action, limit) = match &self.verb {
-            RowVerb::Select(None) => (RowAction::Read, Some(1)),
-            RowVerb::Select(Some(policy)) => (RowAction::Lock(Mode::Exclusive, *policy), Some(1)),
-            RowVerb::Update(set) => (RowAction::Update(bind_all(set)), None),
-            RowVerb::Delete => (RowAction::Delete, None),
+        let action = match &self.verb {
+            RowVerb::Select(None) => RowAction::Read,
+            RowVerb::Select(Some(policy)) => RowAction::Lock(Mode::Exclusive, *policy),
+            RowVerb::Update(set) => RowAction::Update(bind_all(set)),
+            RowVerb::Delete => RowAction::Delete,
             RowVerb::Insert(values, on_conflict) => {
                 let mut row = vec![constant(0); self.width];
                 row[0] = call(Function::NextValue(SequenceId(self.table)));
@@ -177,6 +194,6 @@ impl RowStatement {
                 return Query::Insert(table, values, on_conflict.as_ref().map(clause));
             }
         };
-        Query::Scan(Scan { table, filter, order: vec![Order::Ascending(0)], limit, action })
+        Query::Scan(Scan { table, filter, order: self.order.clone(), limit: self.limit, action })
     }
 }

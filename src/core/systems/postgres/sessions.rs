@@ -32,6 +32,7 @@ impl Server {
                 inbox: Vec::new(),
                 waits: false,
                 in_transaction: false,
+                began: 0,
                 snapshot: None,
                 uncommitted: Vec::new(),
                 row_writes: Vec::new(),

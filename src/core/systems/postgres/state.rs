@@ -84,6 +84,8 @@ pub(super) struct Connection {
     pub waits: bool,
     /// A transaction block is open and has not failed.
     pub in_transaction: bool,
+    /// When it began, in milliseconds of the wall clock.
+    pub began: i64,
     pub snapshot: Option<Rc<Snapshot>>,
     pub uncommitted: Vec<Uncommitted>,
     /// The request behind each uncommitted change of a row.

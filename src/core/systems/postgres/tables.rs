@@ -16,6 +16,15 @@ impl Server {
         self.settings.stored().tables.get(call.statement.table).map(|table| table.name.clone())
     }
 
+    /// What a statement on this connection takes for the time, in milliseconds.
+    pub(super) fn time_of(&self, cx: &Cx<'_, Locks>, index: usize, call: &RowCall) -> i64 {
+        let connection = &self.connections[index];
+        match connection.in_transaction && call.statement.has_transaction_time {
+            true => connection.began,
+            false => cx.clock(ClockKind::Wall).0 / 1_000,
+        }
+    }
+
     pub(super) fn rows_done(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -33,10 +42,11 @@ impl Server {
             RowVerb::Delete => (&events::DELETE, &events::NO_ROW),
         };
         let (client, text) = (self.connections[index].client, self.table_name(call));
-        let now = cx.clock(ClockKind::Wall).0 / 1_000;
+        let now = self.time_of(cx, index, call);
         let snapshot = self.connections[index].snapshot.as_ref().map(|snapshot| snapshot.event);
         let write = call.write(now, received.msg, snapshot).map(Rc::new);
-        self.report_skipped(cx, client, call, rows.first());
+        let last = rows.last().filter(|_| call.statement.limit == Some(rows.len()));
+        self.report_skipped(cx, client, (call, now), last);
         if rows.is_empty() {
             let meaning = write
                 .map_or_else(|| Report::Finds(call.query(now, snapshot), None), Report::Declines);
@@ -45,7 +55,8 @@ impl Server {
         }
         // The judge follows each further row as it follows a call.
         cx.charge_calls(rows.len() as u64 - 1);
-        for row in rows {
+        // A program sees only the first row of a select.
+        for row in &rows[..if write.is_some() { rows.len() } else { 1 }] {
             let values: Vec<i64> = row.iter().map(int).collect();
             let (id, detail) = (values[0], self.detail(call, &values));
             let meaning = match &write {
@@ -69,10 +80,12 @@ impl Server {
         if matches!(call.statement.verb, RowVerb::Select(Some(_)))
             && self.connections[index].in_transaction
         {
-            let value = Some(int(&rows[0][0]));
-            report(cx, client, OwnEvent { text, value, ..events::ROW_LOCK.event() });
+            for row in rows {
+                let (text, value) = (text.clone(), Some(int(&row[0])));
+                report(cx, client, OwnEvent { text, value, ..events::ROW_LOCK.event() });
+            }
         }
-        Reply::Row(rows[0].clone())
+        Reply::Row(rows[0].clone(), rows.len())
     }
 
     fn detail(&self, call: &RowCall, values: &[i64]) -> Option<RowDetail> {
@@ -81,23 +94,24 @@ impl Server {
         Some(named.map(|(name, value)| (name.as_str().into(), *value)).collect())
     }
 
-    /// Names the matching rows that `skip locked` has passed over, before the one that it found.
+    /// Names the matching rows that `skip locked` has passed over, before the one at which its
+    /// limit stopped it.
     fn report_skipped(
         &self,
         cx: &mut Cx<'_, Locks>,
         client: ProcId,
-        call: &RowCall,
-        found: Option<&Row>,
+        (call, now): (&RowCall, i64),
+        last: Option<&Row>,
     ) {
         if !matches!(call.statement.verb, RowVerb::Select(Some(WaitPolicy::SkipLocked))) {
             return;
         }
         let table = TableId(call.statement.table);
-        let filter = call.query(cx.clock(ClockKind::Wall).0 / 1_000, None).filter;
+        let filter = call.query(now, None).filter;
         for state in self.db.row_states(table) {
             let Some(row) = state.committed else { continue };
             let values: Vec<i64> = row.iter().map(int).collect();
-            let is_earlier = found.is_none_or(|found| values[0] < int(&found[0]));
+            let is_earlier = last.is_none_or(|last| call.statement.precedes(&values, last));
             let mut locks = self.db.held_locks().iter();
             let lock = locks.find(|lock| lock.tag == LockTag::Row(table, state.slot));
             let other = lock.and_then(|lock| self.user_of(lock.session));

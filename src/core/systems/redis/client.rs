@@ -7,7 +7,10 @@
 //! - Release and extension use scripts that compare the value.
 //! - After a timeout, the client deletes its value in case it was set.
 
+use std::rc::Rc;
+
 use super::client_options::{AcquireMethod, RedisOptions, ReleaseMethod};
+use super::instruction::{Instruction, spell};
 use super::lock_value::LockValues;
 use super::named_calls::NamedCall;
 use super::observer::RedisObserver;
@@ -16,7 +19,6 @@ use super::protocol::{Command, Packet, Refusal, Reply};
 use super::string::Text;
 use super::testimony::LockKeys;
 use super::wording::request;
-use super::words::Instruction;
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, Testimony, Token};
 use crate::sim::{
     ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
@@ -77,10 +79,17 @@ impl RedisClient {
         note: Option<Testimony>,
     ) {
         let number = cx.state.request();
-        let mut body = request(command, number, open.value);
-        if let CallPurpose::Named(call) = open.step {
-            (body.name, body.token) = (call.name, call.value.map(Token));
-        }
+        self.send_body(cx, request(command, number, open.value), open, note);
+    }
+
+    fn send_body(
+        &mut self,
+        cx: &mut ClientCx,
+        body: Body,
+        open: PendingCall,
+        note: Option<Testimony>,
+    ) {
+        let number = body.request;
         cx.ask(self.server, body, note);
         let open = PendingCall { conn: cx.connection(self.server), ..open };
         if open.step != CallPurpose::Clean {
@@ -265,7 +274,7 @@ impl RedisClient {
 
     /// Remembers the value that a named command has set, or may have set.
     fn remember_named(&mut self, lock: LockId, call: NamedCall) {
-        if let Some(value) = call.value.filter(|_| call.ask != Ask::Release) {
+        if let Some(value) = call.value.filter(|_| call.ask != Some(Ask::Release)) {
             self.remember(lock, value);
         }
     }
@@ -295,9 +304,7 @@ impl RedisClient {
     fn mistaken(&mut self, cx: &mut ClientCx, open: PendingCall) {
         self.send(cx, Command::Role, PendingCall { step: CallPurpose::Role, ..open }, None);
         match open.step {
-            CallPurpose::Named(call) => {
-                cx.answer(open.task, open.lock, call.ask, Outcome::Rejected)
-            }
+            CallPurpose::Named(call) => call.failed(cx, (open.task, open.lock), Outcome::Rejected),
             CallPurpose::Extend => cx.answer(open.task, open.lock, Ask::Renew, Outcome::Closed),
             CallPurpose::WatchdogExtend => self.watchdog_answered(cx, open, Outcome::Closed),
             CallPurpose::Release => cx.answer(open.task, open.lock, Ask::Release, Outcome::Closed),
@@ -392,7 +399,8 @@ impl RedisClient {
         call: NamedCall,
         reply: &Reply,
     ) {
-        if !is_no(reply) {
+        let call = call.with_value_set(cx, open.lock);
+        if !is_no(reply) || call.name == "GETSET" {
             self.remember_named(open.lock, call);
         }
         let own = self.values.iter().find(|own| own.0 == open.lock).map(|own| own.1);
@@ -416,7 +424,7 @@ impl RedisClient {
             }
             CallPurpose::Named(call) => {
                 self.remember_named(open.lock, call);
-                return cx.answer(open.task, open.lock, call.ask, outcome);
+                return call.failed(cx, (open.task, open.lock), outcome);
             }
             CallPurpose::Return => {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, outcome));
@@ -495,16 +503,25 @@ impl LockClient for RedisClient {
     }
 
     fn call(&mut self, cx: &mut ClientCx, task: usize, op: &OwnOp) -> Flow {
-        let Some(instruction @ &Instruction(lock, _)) = op.get() else {
+        let Some(instruction) = op.get::<Rc<Instruction>>() else {
             return Flow::Done(Outcome::Refused);
         };
-        let (call, command) = NamedCall::new(cx, instruction);
-        if call.ask == Ask::Release {
+        let ((call, named), lock) =
+            (NamedCall::new(cx, instruction), instruction.lock.unwrap_or(LockId(0)));
+        if call.ask == Some(Ask::Release) {
             cx.release(task, lock);
         }
         let open = PendingCall { step: CallPurpose::Named(call), ..self.blank(cx, task, lock) };
-        self.send(cx, command, open, asks(lock, call.ask, true, Some(self.options.timeout)));
-        self.waiting(cx, call.ask.kind())
+        let body = Body::new(call.name, cx.state.request(), Rc::new(named))
+            .with_token(call.value.map(Token))
+            .spelled(spell);
+        self.send_body(
+            cx,
+            body,
+            open,
+            call.ask.and_then(|ask| asks(lock, ask, true, Some(self.options.timeout))),
+        );
+        self.waiting(cx, call.ask.map_or(call.name, Ask::kind))
     }
 
     fn on_message(&mut self, cx: &mut ClientCx, (from, conn): (ProcId, ConnId), body: &Body) {

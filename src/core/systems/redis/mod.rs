@@ -17,8 +17,12 @@ mod execute;
 mod expiry;
 mod facts;
 mod failover;
+mod instruction;
+mod key_commands;
+mod key_names;
 mod keyspace;
 mod lock_value;
+mod lua;
 mod named_calls;
 mod observer;
 mod other_commands;
@@ -38,10 +42,12 @@ mod script_engine;
 mod scripts;
 mod server;
 mod settings;
+mod signatures;
 mod string;
 mod subscriptions;
 mod system;
 mod testimony;
+mod typed_scripts;
 mod version;
 mod wait;
 mod watchdog;
@@ -50,6 +56,8 @@ mod words;
 
 pub use commands::Engine;
 pub use config::{ConfigParameter, Notify, Policy, Start};
+#[doc(hidden)]
+pub use key_commands::key_command;
 pub use keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
 pub use persistence::{DEFAULT_FSYNC, Fsync, Persistence, default_save};
 pub use protocol::{

@@ -2,82 +2,121 @@
 //!
 //! Unlike `acquire`, such a command is sent once. Retries and clean-ups are the program's job.
 
-use super::observer::RedisObserver;
-use super::protocol::{
-    Bounds, Command, Lifetime, Refusal, Reply, SetCommand, SetCondition, SetReply,
-};
-use super::string::Text;
-use super::testimony::LockKeys;
-use super::words::{Action, Instruction, Only};
-use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
-use crate::sim::{Expr, Local, Micros, Outcome};
-use crate::systems::ClientCx;
+use std::rc::Rc;
 
-/// A longer TTL counts as 1,000 years, which fits the simulator's microseconds. No run can tell.
-const LONGEST_TTL_MS: i64 = 1_000 * 365 * 24 * 3_600_000;
+use super::instruction::{Action, Instruction, NamedRequest};
+use super::observer::RedisObserver;
+use super::protocol::{Command, Lifetime, Reply, ScriptCall, SetReply};
+use super::signatures::Slot;
+use super::version::Version;
+use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
+use crate::sim::{Local, Micros, Outcome};
+use crate::systems::ClientCx;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct NamedCall {
     /// The name of the message.
     pub name: &'static str,
-    pub ask: Ask,
+    /// `None` if the command asks nothing of a lock.
+    pub ask: Option<Ask>,
     /// The value that the command sets or compares.
     pub value: Option<i64>,
     pub ttl: Option<Micros>,
+    meaning: ReplyMeaning,
     /// The local for the reply.
     into: Option<usize>,
 }
 
+/// What a reply says about the lock.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum ReplyMeaning {
+    /// Nil and 0 mean no, and all else means yes.
+    Plain,
+    /// Nil and 0 mean no. Whether anything else is a grant, only the server's record tells.
+    Script,
+    /// Nothing: the reply is an old value, or that of a script without a `return`. Only a `locked`
+    /// line says what the program makes of it.
+    Open,
+}
+
+fn message_name(instruction: &Instruction) -> &'static str {
+    let has = |option| instruction.has(option);
+    match instruction.verb() {
+        "SET" if has("NX") && has("PX") => "SET NX PX",
+        "SET" if has("NX") && has("EX") => "SET NX EX",
+        "SET" if has("NX") => "SET NX",
+        "SET" if has("XX") => "SET XX",
+        "SET" if has("IFEQ") => "SET IFEQ",
+        "DELEX" => "DELEX IFEQ",
+        verb => verb,
+    }
+}
+
+fn outcome_of(reply: &Reply) -> Outcome {
+    match reply {
+        Reply::Error(_) => Outcome::Rejected,
+        Reply::Nil | Reply::Number(0) => Outcome::Refused,
+        _ => Outcome::Ok,
+    }
+}
+
 impl NamedCall {
-    pub fn new(cx: &ClientCx, Instruction(lock, action): &Instruction) -> (NamedCall, Command) {
-        let (key, eval) = (LockKeys::lock(*lock), |expr: &Expr| expr.eval(cx.locals()));
-        let millis = |expr: &Expr| eval(expr).min(LONGEST_TTL_MS);
-        let call = |name, ask, value, ms: Option<i64>| {
-            let ttl = ms.map(|ms| Micros(ms.max(0).saturating_mul(1_000).cast_unsigned()));
-            NamedCall { name, ask, value, ttl, into: None }
+    pub fn new(cx: &mut ClientCx, instruction: &Rc<Instruction>) -> (NamedCall, NamedRequest) {
+        let values = instruction.values(cx.locals());
+        let [set, expected] = [Slot::Value, Slot::Expected]
+            .map(|slot| Some(instruction.slot(slot)?.eval(cx.locals())));
+        let is_holder = instruction.lock.is_some_and(|lock| cx.state.believes(lock));
+        let ask = instruction.ask(is_holder, set == expected);
+        let command = match &instruction.action {
+            // The compiler has checked that the server's version has these options.
+            Action::Command(signature, key) => signature
+                .command(&[std::slice::from_ref(key), &values[..]].concat(), Version::REDIS_8_4),
+            Action::Script(..) => {
+                Command::EvalSha(None, ScriptCall { keys: Vec::new(), args: Vec::new() })
+            }
         };
-        match action {
-            Action::Set { value, only, ms } => {
-                let (number, ms) = (eval(value), ms.as_ref().map(millis));
-                let (name, only, renews) = match only {
-                    Only::Always => ("SET", SetCondition::Always, cx.state.believes(*lock)),
-                    Only::Absent if ms.is_some() => ("SET NX PX", SetCondition::Absent, false),
-                    Only::Absent => ("SET NX", SetCondition::Absent, false),
-                    Only::Equal(old) => (
-                        "SET IFEQ",
-                        SetCondition::Equal(Text::Number(eval(old))),
-                        eval(old) == number,
-                    ),
-                };
-                let (value, life) =
-                    (Text::Number(number), ms.map_or(Lifetime::Forever, Lifetime::For));
-                let set = SetCommand { key, value, only, life, reply: SetReply::Plain };
-                let command = match ms {
-                    Some(..=0) => Command::Malformed { refusal: Refusal::ExpireTime, writes: true },
-                    _ => Command::Set(Box::new(set)),
-                };
-                (
-                    call(name, if renews { Ask::Renew } else { Ask::Acquire }, Some(number), ms),
-                    command,
-                )
+        let (life, meaning) = match (&command, &instruction.action) {
+            (_, Action::Script(script, ..)) if script.returns => (None, ReplyMeaning::Script),
+            (_, Action::Script(..)) => (None, ReplyMeaning::Open),
+            (Command::Set(set), _) if set.reply == SetReply::Old => {
+                (Some(set.life), ReplyMeaning::Open)
             }
-            Action::Get(place) => {
-                let call = call("GET", Ask::Holder, None, None);
-                (NamedCall { into: Some(*place), ..call }, Command::Get(key))
-            }
-            Action::Delete => (call("DEL", Ask::Release, None, None), Command::Del(vec![key])),
-            Action::DeleteIf(value) => {
-                let command = Command::DelIf(key, SetCondition::Equal(Text::Number(eval(value))));
-                (call("DELEX IFEQ", Ask::Release, Some(eval(value)), None), command)
-            }
-            Action::Expire(ms) => {
-                let (life, only) = (Lifetime::For(millis(ms)), Bounds::default());
-                (
-                    call("PEXPIRE", Ask::Renew, None, Some(millis(ms))),
-                    Command::Expire { key, life, only },
-                )
-            }
+            (Command::Set(set), _) => (Some(set.life), ReplyMeaning::Plain),
+            (Command::Expire { life, .. }, _) => (Some(*life), ReplyMeaning::Plain),
+            _ => (None, ReplyMeaning::Plain),
+        };
+        let ttl = if let Some(Lifetime::For(ms)) = life {
+            Some(Micros::from_millis(ms.max(0).cast_unsigned()))
+        } else {
+            None
+        };
+        // An earlier reply must not pass for that of a call which gets none. A `GET` keeps it, as a `read` does.
+        if let Some(place) = instruction.into.filter(|_| instruction.verb() != "GET") {
+            cx.set_local(place, 0);
         }
+        let (name, value) = (message_name(instruction), set.or(expected).filter(|_| ask.is_some()));
+        let call = NamedCall { name, ask, value, ttl, meaning, into: instruction.into };
+        (
+            call,
+            NamedRequest { instruction: instruction.clone(), values, command: command.into(), ask },
+        )
+    }
+
+    /// Ends the call without a reply.
+    pub fn failed(self, cx: &mut ClientCx, (task, lock): (usize, LockId), outcome: Outcome) {
+        match self.ask {
+            Some(ask) => cx.answer(task, lock, ask, outcome),
+            None => cx.finish(task, outcome),
+        }
+    }
+
+    /// The same call with the value that its script has given to the key, if any.
+    pub fn with_value_set(self, cx: &mut ClientCx, lock: LockId) -> NamedCall {
+        let grant =
+            (self.name == "EVAL" && self.ask == Some(Ask::Acquire)).then(|| new_grant(cx, lock));
+        let set =
+            grant.flatten().and_then(|grant| cx.observer::<RedisObserver>().value_of(lock, grant));
+        NamedCall { value: self.value.or(set), ..self }
     }
 
     /// Ends the call. `own` is the latest value that this client has set, or may have set.
@@ -89,55 +128,77 @@ impl NamedCall {
         own: Option<i64>,
         deadline: Option<Local>,
     ) {
-        match (self.ask, reply) {
-            (ask, Reply::Error(_)) => cx.answer(task, lock, ask, Outcome::Rejected),
-            (Ask::Holder, _) => self.looked(cx, (task, lock), reply, own),
-            (Ask::Renew, Reply::Nil | Reply::Number(0)) => cx.refused(task, lock, Ask::Renew),
-            (ask, Reply::Nil | Reply::Number(0)) => cx.answer(task, lock, ask, Outcome::Refused),
+        let outcome = outcome_of(reply);
+        if let Some(place) = self.into.filter(|_| outcome != Outcome::Rejected && cx.waits(task)) {
+            cx.set_local(
+                place,
+                match reply {
+                    Reply::Number(number) => *number,
+                    Reply::Bulk(text) => text.number().unwrap_or(0),
+                    _ => (outcome == Outcome::Ok).into(),
+                },
+            );
+        }
+        let is_open = self.meaning == ReplyMeaning::Open;
+        match (self.ask, outcome) {
+            (None, _) | (_, Outcome::Rejected) => self.failed(cx, (task, lock), outcome),
+            (Some(Ask::Holder), _) => looked(cx, (task, lock), reply, own),
+            (Some(Ask::Renew), Outcome::Refused) if !is_open => cx.refused(task, lock, Ask::Renew),
+            (Some(Ask::Acquire), _) if self.meaning != ReplyMeaning::Plain && cx.waits(task) => {
+                self.may_have_taken(cx, (task, lock), outcome);
+            }
+            (Some(ask), Outcome::Refused) if !is_open => cx.answer(task, lock, ask, outcome),
             // The task was stopped, so no client code consumes the grant.
-            (Ask::Acquire, _) if !cx.waits(task) => {
+            (Some(Ask::Acquire), _) if !cx.waits(task) => {
                 cx.answer(task, lock, Ask::Acquire, Outcome::Closed)
             }
-            (Ask::Acquire, _) => {
+            (Some(Ask::Acquire), _) => {
                 let (mode, token) = (Mode::Exclusive, self.value.map(Token));
                 // Setting the holder's value once more makes no new holder.
                 let grant =
                     new_grant(cx, lock).unwrap_or_else(|| cx.assume_grant(lock, mode, token));
                 cx.acquired((task, lock), mode, grant, token, deadline);
             }
-            (Ask::Renew, _) => {
-                cx.note(Testimony::Answer(lock, Ask::Renew, Outcome::Ok));
-                if self.value.is_some() && !cx.state.believes(lock) {
-                    adopt(cx, (task, lock), self.value);
+            (Some(ask), _) => {
+                cx.note(Testimony::Answer(lock, ask, Outcome::Ok));
+                if ask == Ask::Renew {
+                    if self.value.is_some() && !cx.state.believes(lock) {
+                        adopt(cx, (task, lock), self.value);
+                    }
+                    cx.extend(lock, deadline);
                 }
-                cx.extend(lock, deadline);
-                cx.finish(task, Outcome::Ok);
+                cx.finish(task, outcome);
             }
-            (ask, _) => cx.answer(task, lock, ask, Outcome::Ok),
         }
     }
 
-    /// The program learns whether the key exists. The judge learns whether it is the client's own.
-    fn looked(
-        self,
-        cx: &mut ClientCx,
-        (task, lock): (usize, LockId),
-        reply: &Reply,
-        own: Option<i64>,
-    ) {
-        let found = if let Reply::Bulk(text) = reply { text.number() } else { None };
-        if found.is_some() && found == own {
-            cx.note(Testimony::Answer(lock, Ask::Holder, Outcome::Ok));
-            adopt(cx, (task, lock), own);
-        } else {
-            cx.note(Testimony::Answer(lock, Ask::Holder, Outcome::Refused));
-            cx.doubt(lock, BeliefEnd::Refused);
+    /// The server's record says whether a script or a `GETSET` has set the key.
+    fn may_have_taken(self, cx: &mut ClientCx, (task, lock): (usize, LockId), outcome: Outcome) {
+        let has_set = new_grant(cx, lock).is_some();
+        cx.note(Testimony::Answer(
+            lock,
+            Ask::Acquire,
+            if has_set { Outcome::Ok } else { Outcome::Refused },
+        ));
+        let says_yes = self.meaning == ReplyMeaning::Script && outcome == Outcome::Ok;
+        if says_yes || cx.state.declares(lock) {
+            adopt(cx, (task, lock), self.value);
         }
-        if let Some(place) = self.into.filter(|_| cx.waits(task)) {
-            cx.set_local(place, found.unwrap_or(0));
-        }
-        cx.finish(task, if found.is_some() { Outcome::Ok } else { Outcome::Refused });
+        cx.finish(task, outcome);
     }
+}
+
+/// The program learns whether the key exists. The judge learns whether it is the client's own.
+fn looked(cx: &mut ClientCx, (task, lock): (usize, LockId), reply: &Reply, own: Option<i64>) {
+    let found = if let Reply::Bulk(text) = reply { text.number() } else { None };
+    if found.is_some() && found == own {
+        cx.note(Testimony::Answer(lock, Ask::Holder, Outcome::Ok));
+        adopt(cx, (task, lock), own);
+    } else {
+        cx.note(Testimony::Answer(lock, Ask::Holder, Outcome::Refused));
+        cx.doubt(lock, BeliefEnd::Refused);
+    }
+    cx.finish(task, outcome_of(reply));
 }
 
 /// The client's latest grant, unless the client has consumed it already.

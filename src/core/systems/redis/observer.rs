@@ -171,6 +171,11 @@ impl RedisObserver {
         self.of(lock).grants.iter().rev().find(|g| g.client == client).map(|g| g.grant)
     }
 
+    /// The value that a grant has set, if it is a number.
+    pub(super) fn value_of(&mut self, lock: LockId, grant: Grant) -> Option<i64> {
+        self.of(lock).grants.iter().rev().find(|g| g.grant == grant)?.value.number()
+    }
+
     /// Records the client's own deadline for an attempt or extension with this value. Its requests
     /// have numbers above `after`.
     pub(super) fn promise(&mut self, lock: LockId, value: Text, until: Micros, after: u64) {

@@ -1,4 +1,4 @@
-//! Redis commands that locks do not use. Only transcripts need them.
+//! The Redis commands that no lock library sends. Programs and transcripts name them.
 
 use std::collections::VecDeque;
 

@@ -1,4 +1,4 @@
-//! Runs the lock scripts. Rust code takes the place of a Lua interpreter.
+//! Runs the scripts of the lock libraries, which Rust code stands for. A program's own script is [Lua](super::lua).
 
 use super::commands::Engine;
 use super::keyspace::{KeyEvent, KeyValue};

@@ -1,7 +1,7 @@
 //! The Lua scripts for Redis locks: their texts, hashes and names.
 //!
 //! Three scripts are recognised by their exact text. The others stand for the scripts of libraries,
-//! and have no text. There is no Lua interpreter, so any other text is not modelled.
+//! and have no text. A program's own `EVAL` is none of these: its script is evaluated.
 
 /// A script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::commands::Engine;
 use super::config::{Config, Start};
 use super::connection::{Blocked, Connection};
+use super::instruction::{Action, NamedRequest};
 use super::keyspace::Keyspace;
 use super::persistence::Files;
 use super::protocol::{Command, Packet, Refusal, Reply};
@@ -33,6 +34,8 @@ pub struct Server {
     pub(super) sessions: Vec<Connection>,
     /// Which scripts are in the script cache.
     pub(super) scripts: [bool; Script::COUNT],
+    /// The programs' own scripts that have arrived and not run, each with its connection and request.
+    typed: Vec<((ConnId, u64), Rc<NamedRequest>)>,
     /// The replication offset.
     pub(super) offset: u64,
     pub(super) upstream: Option<Upstream>,
@@ -105,6 +108,7 @@ impl Server {
             files: Files::empty(),
             sessions: Vec::new(),
             scripts: Default::default(),
+            typed: Vec::new(),
             offset: 0,
             upstream: None,
             replicas: Vec::new(),
@@ -272,7 +276,11 @@ impl Server {
             Admission::Run => {
                 let before = self.offset;
                 self.context = Some(CommandContext::of(peer, &command, request));
-                let reply = self.perform(cx, conn, peer, request, &command);
+                let typed = self.typed.iter().position(|own| own.0 == (conn, request));
+                let reply = match typed.map(|index| self.typed.remove(index).1) {
+                    Some(named) => self.run_script(cx, (peer, request), &named),
+                    None => self.perform(cx, conn, peer, request, &command),
+                };
                 self.context = None;
                 let (offset, all) = (self.offset, self.start.version.waits_for_all());
                 if offset != before || all {
@@ -371,6 +379,12 @@ impl Server {
             cx.send(conn, body.with_token(Some(*token)), None);
             return;
         }
+        if let Some(named) = body.get::<Rc<NamedRequest>>() {
+            if let Action::Script(..) = named.instruction.action {
+                self.typed.push(((conn, body.request), named.clone()));
+            }
+            return self.receive(cx, conn, from, body.request, named.command.clone());
+        }
         match body.get::<Packet>() {
             Some(Packet::Ask(command)) => {
                 self.receive(cx, conn, from, body.request, command.clone())
@@ -392,6 +406,7 @@ impl Server {
         self.replicas.clear();
         self.postponed.clear();
         self.scripts = Default::default();
+        self.typed.clear();
         (self.paused, self.handing_to, self.saves_on_exit) = (None, None, None);
         self.alarms = Timers::default();
         self.upstream = None;

@@ -7,7 +7,7 @@
 use super::events::HOLD_COUNT;
 use super::keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
 use super::observer::{Agreed, MasterVote, RedisObserver};
-use super::protocol::{Command, Reply, SetCondition};
+use super::protocol::{Command, Reply, SetCondition, SetReply};
 use super::scripts::Script;
 use super::string::Text;
 use crate::judge::{Ask, Grant, LockId, Mode, OwnEvent, Reason, Testimony, Token, TruthEnd};
@@ -181,10 +181,12 @@ impl Witness {
         let error = match reply {
             Reply::Nil | Reply::Number(0) => None,
             _ if reply.taken_for().is_some() => None,
-            Reply::Error(refusal) => Some(Reason::Error(refusal.text())),
+            Reply::Error(refusal) => Some(refusal.text()),
             _ => return,
         };
         let (key, ask) = match command {
+            // Nil is the old value here, and no refusal.
+            Command::Set(set) if set.reply == SetReply::Old && error.is_none() => return,
             Command::Set(set) => match &set.only {
                 SetCondition::Equal(old) if *old == set.value => (Some(&set.key), Ask::Renew),
                 SetCondition::Absent | SetCondition::Equal(_) => (Some(&set.key), Ask::Acquire),
@@ -205,14 +207,25 @@ impl Witness {
         };
         let seat = self.seats.iter().position(|seat| Some(&seat.keys.lock) == key);
         if let Some(index) = seat {
-            let lock = LockId(index as u16);
-            let held = self.seats[index].held.as_ref();
-            let why = error.unwrap_or(held.map_or(Reason::Free, |held| Reason::Held(held.client)));
-            match self.masters {
-                1 => cx.note(Testimony::Refuse(lock, by, ask, why)),
-                _ => cx.note(Testimony::Decline(lock, by, ask)),
-            };
+            self.refuses(cx, (LockId(index as u16), by), ask, error);
         }
+    }
+
+    /// Reports a refusal. Without an error, the state of the key is its reason.
+    pub(super) fn refuses(
+        &self,
+        cx: &mut Cx<'_, Locks>,
+        (lock, by): (LockId, ProcId),
+        ask: Ask,
+        error: Option<&'static str>,
+    ) {
+        let held = self.seats.get(usize::from(lock.0)).and_then(|seat| seat.held.as_ref());
+        let why = error
+            .map_or(held.map_or(Reason::Free, |held| Reason::Held(held.client)), Reason::Error);
+        match self.masters {
+            1 => cx.note(Testimony::Refuse(lock, by, ask, why)),
+            _ => cx.note(Testimony::Decline(lock, by, ask)),
+        };
     }
 
     /// Reports the locks after a restart. While the server was down, no client could see a change.

@@ -15,7 +15,6 @@ fn spell(body: &Body, locks: &[String]) -> Option<String> {
         Command::Set(set) => set_in_full(set, &key(&set.key)),
         Command::Get(of) => format!("GET {}", key(of)),
         Command::Del(keys) => format!("DEL {}", key(keys.first()?)),
-        Command::DelIf(of, SetCondition::Equal(value)) => format!("DELEX {} IFEQ {value}", key(of)),
         Command::Expire { key: of, life: Lifetime::For(ms), .. } => {
             format!("PEXPIRE {} {ms}", key(of))
         }
@@ -41,10 +40,9 @@ fn set_in_full(set: &SetCommand, key: &str) -> String {
         return format!("SETNX {key} {}", set.value);
     }
     let only = match &set.only {
-        SetCondition::Absent => " NX".into(),
-        SetCondition::Present => " XX".into(),
-        SetCondition::Equal(old) => format!(" IFEQ {old}"),
-        _ => String::new(),
+        SetCondition::Absent => " NX",
+        SetCondition::Present => " XX",
+        _ => "",
     };
     let life = match set.life {
         Lifetime::For(ms) => format!(" PX {ms}"),

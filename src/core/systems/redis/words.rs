@@ -1,146 +1,272 @@
-//! Parses the Redis commands that a program writes by name. Each key is a lock of the scenario.
+//! Parses the Redis commands that a program writes by name, and `EVAL` with its script.
 
+use std::rc::Rc;
+
+use super::instruction::{Action, Argument, Instruction};
+use super::key_names::{lock_named, stored_key};
+use super::lua::{self, KeyArgument};
+use super::protocol::{Command, Refusal};
+use super::signatures::{Effect, Signature, Slot};
+use super::string::Text;
 use super::version::Version;
 use crate::judge::{Ask, LockId};
 use crate::sim::Outcome::{self, Closed, Refused, Rejected, Timeout};
-use crate::sim::{Expr, LineError, LocalNames, Micros, Scanner, local_name};
+use crate::sim::{
+    Expr, LineError, LocalNames, Micros, Scanner, is_quote, list, local_name, meant, script_in,
+};
 use crate::systems::{OwnOp, OwnWord, Vocabulary, WordDoc, WorkRole};
 
-/// A command on a lock's key.
-#[derive(Clone, Debug)]
-pub(super) struct Instruction(pub LockId, pub Action);
-
-#[derive(Clone, Debug)]
-pub(super) enum Action {
-    Set {
-        value: Expr,
-        only: Only,
-        ms: Option<Expr>,
-    },
-    /// Reads into this local.
-    Get(usize),
-    Delete,
-    DeleteIf(Expr),
-    Expire(Expr),
-}
-
-#[derive(Clone, Debug)]
-pub(super) enum Only {
-    Always,
-    Absent,
-    Equal(Expr),
-}
+type Parsed<T> = Result<T, LineError>;
 
 const fn doc(form: &'static str, about: &'static str) -> Option<WordDoc> {
     Some(WordDoc { form, outcomes: &[Outcome::Ok, Refused, Rejected, Timeout, Closed], about })
 }
 
+macro_rules! word {
+    ($name:literal, $doc:expr) => {
+        OwnWord {
+            keywords: &[$name],
+            parse: |s, names, known| command($name, s, names, known),
+            doc: $doc,
+        }
+    };
+}
+
 pub(super) const WORDS: &[OwnWord] = &[
+    word!(
+        "SET",
+        doc(
+            "SET KEY VALUE [NX|XX|IFEQ VALUE] [GET] [EX SECONDS|PX MILLISECONDS|EXAT TIME|PXAT TIME|KEEPTTL]",
+            "Sets the key: with `NX` only if it is absent, with `XX` only if it exists, with `IFEQ` only if it has that value. Without a TTL, the key never expires. The options can have any order."
+        )
+    ),
+    word!("SETNX", doc("SETNX KEY VALUE", "Sets the key only if it is absent. It never expires.")),
+    word!(
+        "SETEX",
+        doc(
+            "SETEX KEY SECONDS VALUE",
+            "Sets the key with a TTL, whoever has set it. `PSETEX` takes milliseconds."
+        )
+    ),
+    word!("PSETEX", None),
+    word!(
+        "GETSET",
+        doc("GETSET KEY VALUE", "Sets the key without a TTL, and replies with its old value.")
+    ),
+    word!(
+        "GET",
+        doc("GET KEY [as LOCAL]", "Reads the key. Refused: it is absent, and the local is 0.")
+    ),
+    word!("DEL", doc("DEL KEY", "Deletes the key, whoever has set it.")),
+    word!("DELEX", doc("DELEX KEY IFEQ VALUE", "Deletes the key only if it has that value.")),
+    word!(
+        "EXPIRE",
+        doc("EXPIRE KEY SECONDS [NX|XX|GT|LT]", "Gives the key a new TTL, whoever has set it.")
+    ),
+    word!(
+        "PEXPIRE",
+        doc("PEXPIRE KEY MILLISECONDS [NX|XX|GT|LT]", "Does the same in milliseconds.")
+    ),
+    word!(
+        "TTL",
+        doc(
+            "TTL KEY",
+            "Replies with the seconds that are left: -1 without a TTL, and -2 without a key. `PTTL` counts milliseconds."
+        )
+    ),
+    word!("PTTL", None),
+    word!("EXISTS", doc("EXISTS KEY", "Replies 1 if the key exists, and otherwise 0.")),
+    word!(
+        "INCR",
+        doc(
+            "INCR KEY",
+            "Adds 1, and replies with the sum. There are also `DECR`, `INCRBY` and `DECRBY`."
+        )
+    ),
+    word!("DECR", None),
+    word!("INCRBY", None),
+    word!("DECRBY", None),
     OwnWord {
-        keywords: &["SET"],
-        parse: set,
+        keywords: &["EVAL"],
+        parse: eval,
         doc: doc(
-            "SET LOCK VALUE [NX|IFEQ VALUE] [PX MILLISECONDS]",
-            "Sets the key: with `NX` only if it is absent, with `IFEQ` only if it has that value. \
-             Without `PX`, the key never expires.",
+            "EVAL \"SCRIPT\" NUMBER [KEY…] [VALUE…]",
+            "Runs a Lua script atomically, with that many keys. It can have several lines.",
         ),
-    },
-    OwnWord {
-        keywords: &["GET"],
-        parse: |s, names, known| {
-            let lock = known.lock(s)?;
-            if !s.accept("as") {
-                return Err(s.expected("a local for the value, as in `GET lock as owner`"));
-            }
-            let place = names.local(local_name(s)?);
-            Ok(OwnOp { sets: vec![place], ..op(lock, Action::Get(place), Ask::Holder) })
-        },
-        doc: doc("GET LOCK as LOCAL", "Reads the key. Refused: it is absent, and the local is 0."),
-    },
-    OwnWord {
-        keywords: &["DEL"],
-        parse: |s, _, known| Ok(op(known.lock(s)?, Action::Delete, Ask::Release)),
-        doc: doc("DEL LOCK", "Deletes the key, whoever has set it."),
-    },
-    OwnWord {
-        keywords: &["DELEX"],
-        parse: |s, names, known| {
-            let lock = known.lock(s)?;
-            if !s.accept_keyword("IFEQ") {
-                return Err(s.expected("a comparison, as in `DELEX lock IFEQ me`"));
-            }
-            Ok(op(lock, Action::DeleteIf(value(s, names)?), Ask::Release))
-        },
-        doc: doc("DELEX LOCK IFEQ VALUE", "Deletes the key only if it has that value."),
-    },
-    OwnWord {
-        keywords: &["PEXPIRE"],
-        parse: |s, names, known| {
-            Ok(op(known.lock(s)?, Action::Expire(milliseconds(s, names)?), Ask::Renew))
-        },
-        doc: doc("PEXPIRE LOCK MILLISECONDS", "Gives the key a new TTL, whoever has set it."),
     },
 ];
 
 /// The reason why a server of this version cannot run a command.
 pub(super) fn missing(version: Version, op: &OwnOp) -> Option<&'static str> {
-    let is_known = match op.get::<Instruction>()?.1 {
-        Action::Set { only: Only::Equal(_), .. } => version.compares(),
-        Action::DeleteIf(_) => version.since(804, 902),
-        _ => true,
+    let instruction = op.get::<Rc<Instruction>>()?;
+    let is_known = if instruction.verb() == "DELEX" {
+        version.since(804, 902)
+    } else {
+        !instruction.has("IFEQ") || version.compares()
     };
     (!is_known)
         .then_some("this server is too old for that `IFEQ`; set `redis.version` to `redis-8.4`")
 }
 
-fn op(lock: LockId, action: Action, ask: Ask) -> OwnOp {
-    OwnOp {
-        acquires: ask == Ask::Acquire,
-        ends_section: matches!(ask, Ask::Acquire | Ask::Release),
-        role: WorkRole { ask: Some(ask), ..WorkRole::default() },
-        ..OwnOp::new(Instruction(lock, action))
-    }
-}
-
-fn set(
-    s: &mut Scanner<'_>,
-    names: &mut LocalNames,
-    known: &mut Vocabulary,
-) -> Result<OwnOp, LineError> {
-    let (lock, new) = (known.lock(s)?, value(s, names)?);
-    let (mut only, mut ms) = (Only::Always, None);
-    while s.peek().is_some() {
-        let is_open = matches!(only, Only::Always);
-        if is_open && s.accept_keyword("NX") {
-            only = Only::Absent;
-        } else if is_open && s.accept_keyword("IFEQ") {
-            only = Only::Equal(value(s, names)?);
-        } else if ms.is_none() && s.accept_keyword("PX") {
-            ms = Some(milliseconds(s, names)?);
-        } else {
-            return Err(s.expected("at most one of `NX` and `IFEQ VALUE`, and a TTL as `PX 5000`"));
-        }
+fn op(mut instruction: Instruction, s: &mut Scanner<'_>, names: &mut LocalNames) -> Parsed<OwnOp> {
+    if s.accept_keyword("as") {
+        instruction.into = Some(names.local(local_name(s)?));
     }
     let ask =
-        if matches!(&only, Only::Equal(old) if *old == new) { Ask::Renew } else { Ask::Acquire };
-    Ok(op(lock, Action::Set { value: new, only, ms }, ask))
-}
-
-fn value(s: &mut Scanner<'_>, names: &LocalNames) -> Result<Expr, LineError> {
-    let is_missing = ["", "NX", "PX", "IFEQ"].iter().any(|w| w.eq_ignore_ascii_case(s.peek_text()));
-    Expr::parse(s, &names.locals).map_err(|error| match is_missing {
-        true => s.expected("a value for the key: a number or a local"),
-        false => error,
+        instruction.ask(false, instruction.slot(Slot::Expected) == instruction.slot(Slot::Value));
+    Ok(OwnOp {
+        sets: Vec::from_iter(instruction.into),
+        acquires: ask == Some(Ask::Acquire),
+        ends_section: matches!(ask, Some(Ask::Acquire | Ask::Release)),
+        role: WorkRole { ask, ..WorkRole::default() },
+        ..OwnOp::new(Rc::new(instruction))
     })
 }
 
-fn milliseconds(s: &mut Scanner<'_>, names: &LocalNames) -> Result<Expr, LineError> {
-    let text = s.peek_text();
-    match Micros::parse(text).filter(|_| text.ends_with(char::is_alphabetic)) {
-        Some(span) => {
-            Err(s.expected(&format!("milliseconds without a unit: `{}`", span.0 / 1_000)))
-        }
-        None if text.is_empty() => Err(s.expected("milliseconds, such as `5000`")),
-        None => Expr::parse(s, &names.locals),
+fn ends(s: &Scanner<'_>) -> bool {
+    s.peek().is_none() || s.peek_text().eq_ignore_ascii_case("as")
+}
+
+fn command(
+    name: &str,
+    s: &mut Scanner<'_>,
+    names: &mut LocalNames,
+    known: &Vocabulary,
+) -> Parsed<OwnOp> {
+    let signature = Signature::of(name).ok_or_else(|| s.expected("a command"))?;
+    let mut at_key = s.clone();
+    let key = key(s, known, matches!(signature.effect, Effect::Other | Effect::Gets))?;
+    let mut arguments = Vec::new();
+    for slot in signature.slots {
+        arguments.push(argument(*slot, s, names)?);
     }
+    let first_option = s.clone();
+    while !ends(s) && !signature.options.is_empty() {
+        let Some((option, slot)) =
+            signature.options.iter().find(|option| s.accept_keyword(option.0))
+        else {
+            return Err(s.expected(&format!(
+                "an option; there are {}",
+                list(signature.options.iter().map(|option| option.0))
+            )));
+        };
+        arguments.push(Argument::Option(option));
+        arguments.extend(slot.map(|slot| argument(slot, s, names)).transpose()?);
+    }
+    let (lock, action) = (
+        lock_named(&key, &known.locks),
+        Action::Command(signature, stored_key(&key, &known.locks)),
+    );
+    let instruction =
+        Instruction { action, keys: vec![Text::new(&key)], arguments, lock, into: None };
+    if name == "DELEX" && !instruction.has("IFEQ") {
+        return Err(s.expected("a comparison, as in `DELEX lock IFEQ me`"));
+    } else if instruction.takes_free_key() && lock.is_none() {
+        let locks = list(known.locks.iter().map(String::as_str));
+        return Err(at_key
+            .take("")
+            .map(|token| s.wrong(token, format!("no lock `{key}`; the locks are {locks}")))?);
+    }
+    let sample = [instruction.keys.clone(), instruction.values(&[])].concat();
+    if let Command::Malformed { refusal: Refusal::Syntax | Refusal::Options, .. } =
+        signature.command(&sample, Version::REDIS_8_4)
+    {
+        return Err(first_option.expected(
+            "at most one condition such as `NX`, and at most one TTL such as `PX 5000`",
+        ));
+    }
+    op(instruction, s, names)
+}
+
+/// A lock, or another key such as `lock:count`. Any name may be a counter, unless it looks like a typo.
+fn key(s: &mut Scanner<'_>, known: &Vocabulary, may_be_new: bool) -> Parsed<String> {
+    let is_quoted = s.peek_text().starts_with(is_quote) && s.accept(s.peek_text());
+    let first = s.peek_text();
+    let is_name = first.starts_with(char::is_alphabetic) && !ends(s) && !known.is_only_cell(first);
+    let is_typo = !meant(first, known.locks.iter().map(String::as_str)).is_empty();
+    if is_name && (s.peek_second() == ":" || may_be_new && !is_typo) {
+        s.accept(first);
+    } else {
+        known.lock(s)?;
+    }
+    let mut name = first.to_owned();
+    while s.accept(":") {
+        name.extend([":", s.take("the rest of the key’s name")?.text]);
+    }
+    if is_quoted && !(s.peek_text().starts_with(is_quote) && s.accept(s.peek_text())) {
+        return Err(s.expected("the key’s closing quote"));
+    }
+    Ok(name)
+}
+
+fn argument(slot: Slot, s: &mut Scanner<'_>, names: &LocalNames) -> Parsed<Argument> {
+    let text = s.peek_text();
+    let (wanted, unit) = match slot {
+        Slot::Seconds => ("seconds, such as `10`", 1_000_000),
+        Slot::Milliseconds => ("milliseconds, such as `5000`", 1_000),
+        Slot::Value | Slot::Expected => ("a value for the key: a number or a local", 0),
+        Slot::Number => ("a number or a local", 0),
+    };
+    if let Some(span) =
+        Micros::parse(text).filter(|_| unit > 0 && text.ends_with(char::is_alphabetic))
+    {
+        let name = wanted.split(',').next().unwrap_or_default();
+        return Err(s.expected(&format!("{name} without a unit: `{}`", span.0.div_ceil(unit))));
+    }
+    let is_missing = text.is_empty()
+        || text.starts_with(is_quote)
+        || ["NX", "XX", "EX", "PX", "IFEQ"].iter().any(|word| word.eq_ignore_ascii_case(text));
+    let missing = s.expected(wanted);
+    let expr =
+        Expr::parse(s, &names.locals).map_err(|error| if is_missing { missing } else { error })?;
+    Ok(Argument::Number(slot, expr))
+}
+
+fn eval(s: &mut Scanner<'_>, names: &mut LocalNames, known: &mut Vocabulary) -> Parsed<OwnOp> {
+    let code = s.line();
+    let Some((text, after)) = script_in(code).filter(|_| s.peek_text().starts_with(is_quote))
+    else {
+        return Err(s.expected("a script in quotes and its number of keys, as in `EVAL \"return redis.call('del', KEYS[1])\" 1 lock`"));
+    };
+    let before = code[..text.start].chars().count();
+    let script =
+        lua::parse(&code[text]).map_err(|error| LineError { at: before + error.at, ..error })?;
+    s.skip_to(after);
+    let mut keys = Vec::new();
+    for _ in 0..s.number("the number of keys")? {
+        let is_first = keys.is_empty();
+        keys.push(key(s, known, !is_first)?);
+    }
+    let mut arguments = Vec::new();
+    while !ends(s) {
+        arguments.push(match s.peek_text().starts_with(is_quote) && s.accept(s.peek_text()) {
+            true => quoted_word(s)?,
+            false => argument(Slot::Number, s, names)?,
+        });
+    }
+    let lock_of = |key: &KeyArgument| -> Option<LockId> {
+        let name = match key {
+            KeyArgument::Named(name) => &**name,
+            KeyArgument::Given(number) => keys.get(usize::try_from(number - 1).ok()?)?,
+            KeyArgument::Computed => keys.first()?,
+        };
+        lock_named(name, &known.locks)
+    };
+    let lock = script.calls.iter().find_map(|call| lock_of(&call.1));
+    let on_lock = script.calls.iter().filter(|call| lock_of(&call.1) == lock);
+    let effects = on_lock.map(|call| call.0.effect).collect();
+    let (action, keys) = (
+        Action::Script(script, effects, known.locks.clone()),
+        keys.iter().map(|key| Text::new(key)).collect(),
+    );
+    op(Instruction { action, keys, arguments, lock, into: None }, s, names)
+}
+
+/// The rest of an argument such as `"NX"`.
+fn quoted_word(s: &mut Scanner<'_>) -> Parsed<Argument> {
+    let word = s.take("a word")?.text;
+    if !(s.peek_text().starts_with(is_quote) && s.accept(s.peek_text())) {
+        return Err(s.expected("a closing quote after one word"));
+    }
+    Ok(Argument::Word(Text::new(word)))
 }

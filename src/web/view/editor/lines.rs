@@ -1,6 +1,6 @@
 //! The coloured and numbered lines that show through the text field.
 
-use lockscope_editor::{Ink, LineMark, MarkKind, Mistake, Note, Word, highlight, strings};
+use lockscope_editor::{Ink, LineMark, MarkKind, Mistake, Note, Span, Word, highlight, strings};
 use lockscope_narrate::isolated;
 use yew::prelude::*;
 
@@ -11,15 +11,15 @@ pub fn lines(text: &str, words: &[Word], marks: &[LineMark], notes: &[Note]) -> 
             if Mistake::of_size(text).is_some() {
                 <div>{ text }{ "\n" }</div>
             } else {
-                for (index, code) in text.split('\n').enumerate() {
-                    { line(index, code, words, marks, notes.iter().any(|note| note.line == index)) }
+                for (index, spans) in highlight(text, words).iter().enumerate() {
+                    { line(index, spans, marks, notes.iter().any(|note| note.line == index)) }
                 }
             }
         </div>
     }
 }
 
-fn line(index: usize, code: &str, words: &[Word], marks: &[LineMark], is_wrong: bool) -> Html {
+fn line(index: usize, spans: &[Span<'_>], marks: &[LineMark], is_wrong: bool) -> Html {
     let here = || marks.iter().filter(|mark| mark.line == index);
     let has = |kind| here().any(|mark| mark.kind == kind);
     // A client's letter after a fault's words would read as a part of them.
@@ -32,11 +32,11 @@ fn line(index: usize, code: &str, words: &[Word], marks: &[LineMark], is_wrong: 
     );
     html! {
         <div {class} data-line={(index + 1).to_string()}>
-            for span in highlight(code, words) {
+            for span in spans {
                 <span class={class_of(span.ink)}>{ span.text }</span>
             }
             if !labels.is_empty() {
-                <div class="editor-label" data-code={code.to_owned()}><b>{ isolated(&labels) }</b></div>
+                <div class="editor-label" data-code={String::from_iter(spans.iter().map(|span| span.text))}><b>{ isolated(&labels) }</b></div>
             }
         </div>
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lockscope_editor::{Change, Mistake, Note, Word, notes, strings};
+use lockscope_editor::{Change, Dialect, Mistake, Note, Word, notes, strings};
 use yew::prelude::*;
 
 use super::code_text::with_code;
@@ -19,11 +19,14 @@ const MOST_LISTED: usize = 3;
 pub fn use_notes(
     text: &AttrValue,
     mistakes: &[Mistake],
-    words: Option<Rc<Vec<Word>>>,
+    words: &Rc<Vec<Word>>,
+    compiles: Option<&Callback<String, bool>>,
 ) -> Vec<Note> {
-    let now = use_memo((text.clone(), mistakes.to_vec(), words), |(text, mistakes, words)| {
-        notes(text, mistakes, words.as_ref().map(|words| words.as_slice()))
-    });
+    let now =
+        use_memo((text.clone(), mistakes.to_vec(), words.clone()), |(text, mistakes, words)| {
+            let ask = |text: &str| compiles.is_some_and(|compiles| compiles.emit(text.into()));
+            notes(text, mistakes, compiles.map(|_| Dialect { words, compiles: &ask }))
+        });
     let rested = use_state_eq(|| now.clone());
     let rest = rested.setter();
     use_effect_with((text.clone(), now.clone()), |(_, now)| {
@@ -55,13 +58,20 @@ fn item(note: &Note, words: Rc<Vec<Word>>, field: &Field) -> Html {
         .clone()
         .map(|mend| (mend.label(), field.on_press(move |text, _| mend.change(text, &words))));
     html! {
-        <p class="editor-note">
+        <div class="editor-note">
             <button type="button" class="link" onclick={go}>{ strings::line(line) }</button>
             { ": " }
             { with_code(&note.message) }
             if let Some((label, onclick)) = mend {
                 <button type="button" class="plain" {onclick}>{ with_code(&label) }</button>
             }
-        </p>
+            if let Some(comparison) = note.comparison {
+                <div class="editor-comparison" dir="ltr" translate="no">
+                    for (name, code) in comparison {
+                        <figure><figcaption>{ name }</figcaption><pre>{ code }</pre></figure>
+                    }
+                </div>
+            }
+        </div>
     }
 }

@@ -31,9 +31,9 @@ pub struct ProgramEditorProps {
     pub mistakes: Vec<Mistake>,
     #[prop_or_default]
     pub marks: Vec<LineMark>,
-    /// Whether to offer rewrites. A text that is no program needs none.
-    #[prop_or(true)]
-    pub rewrites: bool,
+    /// Says whether a rewrite would compile. A text that is no program has none.
+    #[prop_or_default]
+    pub compiles: Option<Callback<String, bool>>,
 }
 
 #[component]
@@ -45,7 +45,7 @@ pub fn ProgramEditor(props: &ProgramEditorProps) -> Html {
         has_caret.set(false);
     }
     let field = Field { node, has_caret: has_caret.clone(), on_change: props.on_change.clone() };
-    let notes = use_notes(text, mistakes, props.rewrites.then(|| words.clone()));
+    let notes = use_notes(text, mistakes, words, props.compiles.as_ref());
     let on_submit = props.on_submit.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
@@ -73,7 +73,7 @@ pub fn ProgramEditor(props: &ProgramEditorProps) -> Html {
                     {onkeydown}
                 />
             </div>
-            <div id={format!("{id}-notes")}>
+            <div id={format!("{id}-notes")} class={(!notes.is_empty()).then_some("has-notes")}>
                 { note_list(&notes, words, &field) }
                 { marks_in_words(marks) }
             </div>

@@ -21,6 +21,12 @@ pub struct WordsProps {
 #[component]
 pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
     let (chosen, explains_all) = (use_state_eq(|| None::<usize>), use_state_eq(|| false));
+    let label = if words.iter().any(|word| word.is_folded) {
+        strings::ALL_WORDS
+    } else {
+        strings::EXPLAIN_WORDS
+    };
+    let words = Vec::from_iter(words.iter().filter(|word| *explains_all || !word.is_folded));
     let current = chosen.filter(|index| *index < words.len());
     // Only the focus moves the stop for Tab. A resting pointer must not.
     let focused = use_state_eq(|| 0);
@@ -45,7 +51,7 @@ pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
     };
     let (all, explain) = (*explains_all, explains_all.setter());
     let help = match current.filter(|_| !all) {
-        Some(index) => help_of(&words[index]),
+        Some(index) => help_of(words[index]),
         None if words.iter().any(|word| word.group == Group::Flow) => {
             strings::ABOUT_OUTCOMES.into()
         }
@@ -64,7 +70,7 @@ pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
             <p class="editor-help">
                 <span>{ with_code(&help) }</span>
                 <button type="button" class="link" aria-expanded={all.to_string()} onclick={move |_| explain.set(!all)}>
-                    { strings::EXPLAIN_WORDS }
+                    { label }
                 </button>
             </p>
         </>

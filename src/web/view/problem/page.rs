@@ -81,20 +81,16 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
                         if !is_wide {
                             { rules(problem) }
                         }
-                        { programs.editors(problem, &marks, &on_attack) }
+                        { programs.editors(packed, &marks, &on_attack) }
                         <Hints {packed} />
-                        // The report has taken their place.
-                        if is_wide && attempt.is_some() {
-                            { rules(problem) }
-                        }
                     </div>
                     { controls(&programs, running, is_outdated, on_attack) }
                 </div>
                 <div class="problem-answer" id="answer">
-                    <div class="problem-words" role="region" aria-label={RESULT} tabindex={is_wide.then_some("0")}>
-                        if is_wide && attempt.is_none() {
-                            { rules(problem) }
-                        }
+                    if is_wide {
+                        <div class="problem-brief" role="region" aria-label={strings::TASK} tabindex="0">{ rules(problem) }</div>
+                    }
+                    <div class="problem-words" role="region" aria-label={RESULT} tabindex={(is_wide && attempt.is_some()).then_some("0")}>
                         { Answer { packed, link, attempt, report, sample: &sample, is_outdated, on_adopt }.view() }
                         if !is_wide && report.is_some() {
                             <button type="button" class="link" onclick={|_| _ = browser::focus(&field_id(0))}>{ strings::TO_PROGRAM }</button>
@@ -163,8 +159,8 @@ fn controls(
                 { label }
             </button>
             <p class="quiet">
-                if let Some(mistake) = programs.mistakes.first() {
-                    { strings::mend_first(mistake) }
+                if !programs.mistakes.is_empty() {
+                    { strings::FIX_FIRST }
                 } else if is_outdated {
                     { strings::OUTDATED }
                 }

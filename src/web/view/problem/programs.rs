@@ -5,11 +5,12 @@ use std::rc::Rc;
 use lockscope_editor::Word;
 use lockscope_narrate::isolated;
 use lockscope_problem::{Problem, RoleMark, RoleMistake};
-use lockscope_state::problem::ProblemLink;
+use lockscope_state::problem::{PackedProblem, ProblemLink};
 use lockscope_state::strings::problem as strings;
 use yew::prelude::*;
 
 use crate::browser;
+use crate::browser::dispatch::Shared;
 use crate::browser::drafts::use_drafts;
 use crate::browser::versioned_draft::VersionedDraft;
 use crate::view::editor::{ProgramEditor, earlier_versions, storage_note};
@@ -43,9 +44,15 @@ pub fn field_id(role: usize) -> String {
 }
 
 impl Programs {
-    pub fn editors(&self, problem: &Problem, marks: &[RoleMark], on_submit: &Callback<()>) -> Html {
+    pub fn editors(
+        &self,
+        packed: &Shared<PackedProblem>,
+        marks: &[RoleMark],
+        on_submit: &Callback<()>,
+    ) -> Html {
         let editor = |role: usize| {
-            let label = strings::editor_title(problem, role);
+            let (label, packed) = (strings::editor_title(&packed.problem, role), packed.clone());
+            let compiles = Callback::from(move |text: String| packed.problem.compiles(role, &text));
             let mistakes = self.mistakes.iter().filter(|one| one.role == role);
             let marks = marks.iter().filter(|one| one.role == role);
             html! {
@@ -58,6 +65,7 @@ impl Programs {
                         text={self.texts[role].clone()}
                         on_change={self.typing(role)}
                         {on_submit}
+                        {compiles}
                         words={&self.words}
                         mistakes={Vec::from_iter(mistakes.map(|one| one.mistake.clone()))}
                         marks={Vec::from_iter(marks.map(|one| one.mark.clone()))}

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use lockscope_editor::{LineMark, Word};
-use lockscope_lesson::sandbox::{Mistakes, data_words, program_words};
+use lockscope_editor::{LineMark, Mistake, Word, rewritten};
+use lockscope_lesson::sandbox::{Mistakes, data_words, program_words, service_for};
 use lockscope_state::strings;
 use yew::prelude::*;
 
@@ -36,9 +36,16 @@ impl Texts {
     pub fn program(&self, draft: &Draft, client: usize) -> Html {
         let label = strings::program_title(&draft.setup, client);
         let marks = self.marks.get(client).filter(|_| !draft.is_ahead());
+        let (setup, sandbox) = (draft.setup.clone(), draft.page.state.lesson.clone());
+        let compiles = Callback::from(move |text: String| {
+            let mut setup = (*setup).clone();
+            setup.clients[client].program = Some(text);
+            setup.mistakes(&sandbox).programs[client].is_empty()
+        });
         html! {
             <div>
                 { head(draft, &label) }
+                { other_service(draft, client, &self.mistakes.programs[client]) }
                 <ProgramEditor
                     id={format!("{}-program-{client}", self.id)}
                     {label}
@@ -47,6 +54,7 @@ impl Texts {
                     on_submit={draft.running(|_, _, ()| ())}
                     words={&self.words}
                     mistakes={self.mistakes.programs[client].clone()}
+                    {compiles}
                     marks={marks.cloned().unwrap_or_default()}
                 />
             </div>
@@ -66,10 +74,28 @@ impl Texts {
                     on_submit={draft.running(|_, _, ()| ())}
                     words={Rc::new(data_words())}
                     mistakes={self.mistakes.data.clone()}
-                    rewrites=false
                 />
             </div>
         }
+    }
+}
+
+/// Offers the service that has a command which this one refuses, also if a rewrite would send it.
+fn other_service(draft: &Draft, client: usize, mistakes: &[Mistake]) -> Html {
+    let (sandbox, setup) = (&draft.page.state.lesson, &draft.setup);
+    let program =
+        if mistakes.is_empty() { String::new() } else { rewritten(setup.program(client), &[]) };
+    let Some(service) = program.lines().find_map(|line| service_for(sandbox, &setup.system, line))
+    else {
+        return html! {};
+    };
+    let name = service.name.clone();
+    let onclick = draft.running(move |setup, lesson, _| *setup = setup.on_system(&name, lesson));
+    html! {
+        <p class="note">
+            { strings::NEEDS_OTHER_SERVICE }{ " " }
+            <button type="button" class="plain" {onclick}>{ strings::switch_service(&service.title) }</button>
+        </p>
     }
 }
 

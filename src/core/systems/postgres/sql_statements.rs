@@ -1,0 +1,352 @@
+//! Parses `SELECT`, `INSERT`, `UPDATE` and `DELETE` on one table.
+//!
+//! Version 0.3.0 had a short spelling of its own: small letters, `==`, and `insert into … set`.
+//! It still works, and its `select` still means `ORDER BY id LIMIT 1`.
+
+use super::engine::{Order, WaitPolicy};
+use super::rows::{Assignments, RowStatement, RowVerb};
+use super::sql_expressions::{Moment, Parsed, Scope, expression, position, qualified};
+use crate::sim::{Expr, LocalNames, Scanner, instead, local_name};
+use crate::systems::Vocabulary;
+
+const KEYWORDS: [&str; 15] = [
+    "select",
+    "insert",
+    "update",
+    "delete",
+    "into",
+    "from",
+    "set",
+    "where",
+    "and",
+    "or",
+    "not",
+    "for",
+    "on",
+    "as",
+    "returning",
+];
+
+pub(super) type ParseStatement =
+    fn(&mut Scanner<'_>, &mut LocalNames, &Vocabulary) -> Parsed<RowStatement>;
+
+/// Whether nothing in a statement shows that it is meant as PostgreSQL's SQL.
+fn is_short(code: &str) -> bool {
+    let mut s = Scanner::new(code);
+    let (mut before, mut is_condition) = ("", false);
+    while let Ok(token) = s.take("") {
+        let word = token.text;
+        let is_standard = match (before, word) {
+            (_, ":" | ";" | "'") | ("<", ">") | ("select", "*" | "1") | ("order", "by") => true,
+            ("values" | "conflict" | "now", "(") => true,
+            (_, "=") => is_condition,
+            ("limit", _) => word.parse::<u64>().is_ok(),
+            _ => position(&KEYWORDS, word).is_some_and(|at| KEYWORDS[at] != word),
+        };
+        if is_standard {
+            return false;
+        }
+        (before, is_condition) = (word, is_condition || word == "where");
+    }
+    !code.contains('\n')
+}
+
+/// Takes all these keywords if the first one comes next.
+pub(super) fn phrase(s: &mut Scanner<'_>, words: &[&str]) -> Parsed<bool> {
+    let found = s.peek_text().eq_ignore_ascii_case(words[0]);
+    for word in words.iter().filter(|_| found) {
+        demand(s, word)?;
+    }
+    Ok(found)
+}
+
+fn demand(s: &mut Scanner<'_>, keyword: &str) -> Parsed<()> {
+    if s.accept_keyword(keyword) { Ok(()) } else { Err(s.expected(&format!("`{keyword}`"))) }
+}
+
+pub(super) fn select(
+    s: &mut Scanner<'_>,
+    names: &mut LocalNames,
+    known: &Vocabulary,
+) -> Parsed<RowStatement> {
+    // The columns can only be resolved once the table is known.
+    let mut columns = s.clone();
+    while !s.accept_keyword("FROM") {
+        s.take("`FROM` and a table")?;
+    }
+    let mut table = TableParser::new(s, names, known)?;
+    table.filter(s, None)?;
+    if phrase(s, &["ORDER", "BY"])? {
+        table.order(s)?;
+    }
+    let limit = limit(s)?;
+    let mut policy = None;
+    if phrase(s, &["FOR", "UPDATE"])? {
+        policy = Some(if phrase(s, &["SKIP", "LOCKED"])? {
+            WaitPolicy::SkipLocked
+        } else if s.accept_keyword("NOWAIT") {
+            WaitPolicy::NoWait
+        } else {
+            WaitPolicy::Wait
+        });
+    }
+    let limit =
+        if limit.is_some() { limit } else { self::limit(s)? }.or(table.is_short.then_some(1));
+    if !columns.accept("1") {
+        table.outputs(&mut columns)?;
+    }
+    demand(&mut columns, "FROM")?;
+    Ok(RowStatement { limit, ..table.finish(RowVerb::Select(policy)) })
+}
+
+fn limit(s: &mut Scanner<'_>) -> Parsed<Option<usize>> {
+    s.accept_keyword("LIMIT")
+        .then(|| s.number("a number of rows").map(|rows| rows as usize))
+        .transpose()
+}
+
+pub(super) fn insert(
+    s: &mut Scanner<'_>,
+    names: &mut LocalNames,
+    known: &Vocabulary,
+) -> Parsed<RowStatement> {
+    let mut table = TableParser::new(s, names, known)?;
+    let values = table.values(s)?;
+    let mut on_conflict = None;
+    if phrase(s, &["ON", "CONFLICT"])? {
+        let has_target = s.accept("(");
+        if has_target && !(s.accept_keyword("ID") && s.accept(")")) {
+            return Err(s.expected("`(id)`, because only that column is unique here"));
+        }
+        demand(s, "DO")?;
+        let untargeted =
+            s.expected("`NOTHING`; PostgreSQL updates only after `ON CONFLICT (id) DO`");
+        if phrase(s, &["UPDATE", "SET"])? {
+            if !has_target && !table.is_short {
+                return Err(untargeted);
+            }
+            on_conflict = Some(table.assignments(s, table.columns, Some(&values))?);
+            table.filter(s, Some(&values))?;
+        } else {
+            demand(s, "NOTHING")?;
+            on_conflict = Some(Vec::new());
+        }
+    }
+    table.returning(s, RowVerb::Insert(values, on_conflict))
+}
+
+pub(super) fn update(
+    s: &mut Scanner<'_>,
+    names: &mut LocalNames,
+    known: &Vocabulary,
+) -> Parsed<RowStatement> {
+    let mut table = TableParser::new(s, names, known)?;
+    demand(s, "SET")?;
+    let set = table.assignments(s, table.columns, None)?;
+    table.filter(s, None)?;
+    table.returning(s, RowVerb::Update(set))
+}
+
+pub(super) fn delete(
+    s: &mut Scanner<'_>,
+    names: &mut LocalNames,
+    known: &Vocabulary,
+) -> Parsed<RowStatement> {
+    demand(s, "FROM")?;
+    let mut table = TableParser::new(s, names, known)?;
+    table.filter(s, None)?;
+    table.returning(s, RowVerb::Delete)
+}
+
+type Excluded<'e> = Option<&'e [(usize, Expr)]>;
+
+/// Parses the clauses of a statement on one table.
+struct TableParser<'a> {
+    table: usize,
+    name: &'a str,
+    columns: &'a [String],
+    names: &'a mut LocalNames,
+    is_short: bool,
+    moment: Option<Moment>,
+    filter: Option<Expr>,
+    order: Vec<Order>,
+    outputs: Vec<(usize, usize)>,
+}
+
+impl<'a> TableParser<'a> {
+    fn new(s: &mut Scanner<'_>, names: &'a mut LocalNames, known: &'a Vocabulary) -> Parsed<Self> {
+        let tables = &known.stored.tables;
+        let table =
+            match position(&Vec::from_iter(tables.iter().map(|own| &*own.name)), s.peek_text()) {
+                Some(table) => s.take("a table").map(|_| table)?,
+                None => known.table(s)?,
+            };
+        let (name, columns, is_short) =
+            (&*tables[table].name, &tables[table].columns, is_short(s.line()));
+        let (order, outputs) = (Vec::new(), Vec::new());
+        Ok(TableParser {
+            table,
+            name,
+            columns,
+            names,
+            is_short,
+            moment: None,
+            filter: None,
+            order,
+            outputs,
+        })
+    }
+
+    fn column(&self, s: &mut Scanner<'_>) -> Parsed<usize> {
+        let token = s.take("the name of a column")?;
+        let found = position(self.columns, token.text);
+        found.or_else(|| position(self.columns, qualified(token.text, self.name)?)).ok_or_else(
+            || {
+                let known = instead(token.text, "columns", self.columns.iter().map(String::as_str));
+                s.wrong(token, format!("no column `{}`{known}", token.text))
+            },
+        )
+    }
+
+    /// A column that is not among those before it.
+    fn further_column(
+        &self,
+        s: &mut Scanner<'_>,
+        mut before: impl Iterator<Item = usize>,
+    ) -> Parsed<usize> {
+        let twice = s.expected("each column at most once");
+        let column = self.column(s)?;
+        if !self.is_short && before.any(|other| other == column) { Err(twice) } else { Ok(column) }
+    }
+
+    fn expression(
+        &mut self,
+        s: &mut Scanner<'_>,
+        columns: &[String],
+        excluded: Excluded<'_>,
+    ) -> Parsed<Expr> {
+        let scope = Scope {
+            table: self.name,
+            columns,
+            locals: &self.names.locals,
+            excluded,
+            is_short: self.is_short,
+        };
+        expression(s, &scope, &mut self.moment)
+    }
+
+    fn assignments(
+        &mut self,
+        s: &mut Scanner<'_>,
+        row: &[String],
+        excluded: Excluded<'_>,
+    ) -> Parsed<Assignments> {
+        let mut set: Assignments = Vec::new();
+        while set.is_empty() || s.accept(",") {
+            let column = self.further_column(s, set.iter().map(|own| own.0))?;
+            s.demand_set(&self.columns[column])?;
+            set.push((column, self.expression(s, row, excluded)?));
+        }
+        Ok(set)
+    }
+
+    /// What an insert gives its columns. The others get 0, or the next `id`.
+    fn values(&mut self, s: &mut Scanner<'_>) -> Parsed<Assignments> {
+        if s.accept_keyword("SET") {
+            return self.assignments(s, &[], None);
+        } else if phrase(s, &["DEFAULT", "VALUES"])? || self.is_short {
+            return Ok(Vec::new());
+        }
+        let mut columns = Vec::new();
+        if s.accept("(") {
+            while columns.is_empty() || s.accept(",") {
+                columns.push(self.further_column(s, columns.iter().copied())?);
+            }
+            s.demand(")")?;
+        }
+        demand(s, "VALUES")?;
+        s.demand("(")?;
+        let named = columns.len();
+        let columns = if named == 0 { (0..self.columns.len()).collect() } else { columns };
+        let mut values = Vec::new();
+        for (index, column) in columns.into_iter().enumerate() {
+            if index > 0 && !s.accept(",") {
+                match index < named {
+                    true => {
+                        return Err(
+                            s.expected(&format!("`,` and a value for `{}`", self.columns[column]))
+                        );
+                    }
+                    false => break,
+                }
+            }
+            if !s.accept_keyword("DEFAULT") {
+                values.push((column, self.expression(s, &[], None)?));
+            }
+        }
+        if !s.accept(")") {
+            return Err(s.expected("`)`, with one value for each column"));
+        } else if s.peek_text() == "," {
+            return Err(s.expected("one row; give each further row an `INSERT` of its own"));
+        }
+        Ok(values)
+    }
+
+    fn filter(&mut self, s: &mut Scanner<'_>, excluded: Excluded<'_>) -> Parsed<()> {
+        if s.accept_keyword("WHERE") {
+            self.filter = Some(self.expression(s, self.columns, excluded)?);
+        }
+        Ok(())
+    }
+
+    fn order(&mut self, s: &mut Scanner<'_>) -> Parsed<()> {
+        while self.order.is_empty() || s.accept(",") {
+            let column = self.column(s)?;
+            let descends = !s.accept_keyword("ASC") && s.accept_keyword("DESC");
+            self.order.push(if descends {
+                Order::Descending(column)
+            } else {
+                Order::Ascending(column)
+            });
+        }
+        Ok(())
+    }
+
+    fn outputs(&mut self, s: &mut Scanner<'_>) -> Parsed<()> {
+        if s.accept("*") {
+            self.outputs =
+                self.columns.iter().map(|column| self.names.local(column)).enumerate().collect();
+            return Ok(());
+        }
+        while self.outputs.is_empty() || s.accept(",") {
+            let column = self.column(s)?;
+            let local = if s.accept_keyword("AS") { local_name(s)? } else { &self.columns[column] };
+            self.outputs.push((column, self.names.local(local)));
+        }
+        Ok(())
+    }
+
+    fn returning(mut self, s: &mut Scanner<'_>, verb: RowVerb) -> Parsed<RowStatement> {
+        if s.accept_keyword("RETURNING") {
+            self.outputs(s)?;
+        }
+        Ok(self.finish(verb))
+    }
+
+    fn finish(self, verb: RowVerb) -> RowStatement {
+        let TableParser { table, columns, filter, mut order, outputs, moment, .. } = self;
+        // PostgreSQL leaves the order of equal rows open. A run must be the same each time.
+        order.push(Order::Ascending(0));
+        let has_transaction_time = moment == Some(Moment::TransactionStart);
+        RowStatement {
+            table,
+            width: columns.len(),
+            verb,
+            filter,
+            order,
+            limit: None,
+            outputs,
+            has_transaction_time,
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! Redis commands, Lua and SQL as people type them. `tests/snippets` compares random ones with real servers.
+
+use lockscope::narrate::{headline, log};
+use lockscope::run::{ClientSpec, compile};
+use lockscope::systems::Registry;
+
+use crate::support::{Case, Draws, seeds};
+
+const RELEASE: &str = "EVAL \"\n  if redis.call(\"GET\", KEYS[1])\n    ~= ARGV[1] then return 0 end -- not ours\n  \
+    return redis.call(\"DEL\", KEYS[1])\n\" 1 lock me as freed";
+
+/// One client with this text as its program, on Redis or with the table `jobs`.
+fn typed(system: &str, text: &str) -> Case {
+    let mut case = Case::new(&[("x", 0)]).system(system);
+    if system == "postgres" {
+        case.scenario.tables.insert("jobs".into(), vec!["state".into(), "ends".into()]);
+    }
+    with_client(case, ("client-a", "0s", 1), text)
+}
+
+fn with_client(mut case: Case, (id, start, me): (&str, &str, i64), text: &str) -> Case {
+    let (start, program) = (Some(start.into()), text.lines().map(String::from).collect());
+    let inputs = [("me".into(), me)].into();
+    case.scenario
+        .clients
+        .insert(id.into(), ClientSpec { start, program, inputs, ..ClientSpec::default() });
+    case
+}
+
+/// The first error, with its line and column from 1.
+fn error(case: &Case) -> Option<String> {
+    let first = compile(&case.scenario, &[], &Registry::standard()).err()?.remove(0);
+    let line = first.place.path.last()?.parse::<usize>().ok()?;
+    Some(format!("{}:{}: {}", line + 1, first.place.at + 1, first.message))
+}
+
+#[test]
+fn the_lua_release_deletes_only_its_own_key() {
+    let program = format!("set lock me ex 10 nx\n{RELEASE}\nwrite x = freed");
+    typed("redis", &program).expect("x == 1; grant client-a before free client-a");
+    let late = with_client(
+        typed("redis", &program),
+        ("client-b", "11s", 2),
+        "SET lock me NX\nwork 5s\nDEL lock",
+    );
+    late.edits("pause client-a before EVAL#1 for 12s")
+        .expect("x == 0; foreign_release == 0; refuse client-a");
+}
+
+#[test]
+fn a_script_that_sets_the_key_is_a_grant_whatever_its_text() {
+    let takes = "EVAL 'local key = KEYS[1] if redis.call(\"exists\", key) == 0 then \
+        redis.call(\"psetex\", key, ARGV[2], ARGV[1]) return redis.call(\"incr\", KEYS[2]) end' 2 lock lock:token me 5000 as token";
+    let program = format!("loop\n{takes}\nif ok break\nsleep 1s\nend\nwrite x = token\n{RELEASE}");
+    let case = with_client(typed("redis", &program), ("client-b", "10ms", 2), &program);
+    case.expect(
+        "x == 2; grant client-a before refuse client-b before believe client-b; verdict Safe",
+    );
+}
+
+#[test]
+fn a_failing_script_keeps_its_writes_and_says_why_it_stopped() {
+    let case = typed(
+        "redis",
+        "EVAL \"redis.call('set', 'lock', 5) return ARGV[1] < 3\" 0 me\nif rejected\nGET lock as x\nwrite x = x\nend",
+    );
+    case.expect("x == 5");
+    assert!(log(&case.run()).contains("compares values of different types"));
+}
+
+#[test]
+fn a_client_reads_its_own_clock_without_losing_an_outcome() {
+    let case = typed(
+        "redis",
+        "let start = now()\nwhile now < start + 3000\nsleep 1s\nend\nGET lock\nlet end = now()\nif refused\nwrite x = end\nend",
+    );
+    case.expect("x == 3100");
+    case.edits("at 500ms clock client-a +1h").expect("x == 3601100");
+    typed("redis", "let now = 4\nwrite x = now").expect("x == 4");
+}
+
+#[test]
+fn a_lock_with_a_timestamp_is_held_where_the_program_says() {
+    let program = "loop\nSETNX lock now() + 5000\nif ok break\nGET lock as ends\nif ok and ends < now()\n\
+        GETSET lock now() + 5000 as old\nif old == ends break\nend\nsleep 1s\nend\nlocked\nread x\nwrite x = x + 1\nunlocked\nDEL lock";
+    let case = |text| {
+        with_client(typed("redis", text), ("client-b", "1s", 2), text)
+            .edits("kill client-a before read#1")
+    };
+    case(program).expect("x == 1; believe client-b; overlap_us == 0");
+    let said = headline(&case(&program.replace("\nlocked", "")).run()).rest;
+    assert!(said.contains("Write “locked”"), "{said}");
+}
+
+#[test]
+fn sql_can_have_several_lines_and_a_line_several_statements() {
+    let program = "-- two jobs\nSTART TRANSACTION; INSERT INTO jobs (id, state) VALUES (1, :me); insert into JOBS values (2, me);\n\
+        UPDATE jobs /* both */\n   SET state = state-5 -- a comment\n\n WHERE NOT id = 3 AND state <> 0\n RETURNING *;\n\
+        let changed = rowcount\nCOMMIT;\nSELECT id AS last FROM jobs ORDER BY id DESC LIMIT 1\nwrite x = changed * 100 + last * 10 - state";
+    typed("postgres", program).expect("x == 224; verdict Safe");
+}
+
+#[test]
+fn now_is_the_start_of_the_transaction() {
+    let program = |time| {
+        format!(
+            "BEGIN\nsleep 3s\nINSERT INTO jobs (ends) VALUES ({time} + interval '10 seconds') RETURNING ends\nCOMMIT\nwrite x = ends"
+        )
+    };
+    typed("postgres", &program("now()")).expect("x > 10000; x < 11000");
+    typed("postgres", &program("clock_timestamp()")).expect("x > 13000");
+}
+
+#[test]
+fn for_update_locks_every_row_unless_it_has_a_limit_or_the_short_spelling() {
+    let skips = "SELECT id FROM jobs FOR UPDATE SKIP LOCKED\nwrite x = rowcount";
+    for (locks, left) in [
+        ("SELECT id FROM jobs FOR UPDATE", 0),
+        ("SELECT id FROM jobs LIMIT 1 FOR UPDATE", 1),
+        ("select id from jobs for update", 1),
+    ] {
+        let holds = format!("insert into jobs\ninsert into jobs\nBEGIN\n{locks}\nwork 3s\nCOMMIT");
+        with_client(typed("postgres", &holds), ("client-b", "2s", 2), skips)
+            .expect(&format!("x == {left}"));
+    }
+}
+
+#[test]
+fn a_programs_own_names_stay_its_own() {
+    let keywords = "let from = 3\nlet by = 2\ninsert into jobs set id = from\nupdate jobs set state = state + by\nwhere:\nselect state from jobs\nwrite x = state";
+    typed("postgres", keywords).expect("x == 2");
+    typed("postgres", "let rowcount = 7\ninsert into jobs\nwrite x = rowcount").expect("x == 7");
+}
+
+#[test]
+fn what_is_not_simulated_is_refused_by_name_at_its_place() {
+    let deep = format!("EVAL \"return {}1{}\" 0", "(".repeat(40), ")".repeat(40));
+    let long = format!("EVAL \"{}\" 0", "local a = 1\n".repeat(170));
+    for (system, text, said) in [
+        ("redis", "EVAL \"\nlocal n = 0\n  for i = 1, 3 do end\n\" 0", "3:3: a loop in a script"),
+        (
+            "redis",
+            "EVAL \"return redis.call('hget', KEYS[1], 'a')\" 1 lock",
+            "1:25: the command `HGET`",
+        ),
+        ("redis", "EVAL \"return ARGV[1] / 1000\" 0 me", "1:22: numbers are whole"),
+        ("redis", "EVAL \"return math.floor(1 / 2 + 1)\" 0", "1:27: numbers are whole"),
+        ("redis", "EVAL \"return 1.5\" 0", "1:14: found `1.5`"),
+        ("redis", "EVAL \"return me\" 0", "1:14: the script has no `me`"),
+        ("redis", "EVAL \"if 1 != 2 then end\" 0", "1:12: Lua writes `~=`"),
+        (
+            "redis",
+            "EVAL \"\nreturn 1\n\"\nsleep 1s",
+            "1:6: found `\"`, expected a script in quotes and its number",
+        ),
+        ("redis", &deep, "1:45: a script nests at most 32"),
+        ("redis", &long, "1:1: a statement has at most 2000"),
+        ("redis", "EXPIRE lock 10s", "1:13: found `10s`, expected seconds without a unit: `10`"),
+        ("redis", "SET lock:7 me NX", "1:5: no lock `lock:7`"),
+        ("postgres", "SELECT count(*) FROM jobs", "1:8: `count` is not simulated"),
+        (
+            "postgres",
+            "BEGIN; DELETE FROM jobs\n  WHERE id IN (1, 2)",
+            "2:12: `IN` is not simulated",
+        ),
+        (
+            "postgres",
+            "UPDATE jobs SET state = 1 WHERE id = (SELECT id FROM jobs)",
+            "1:38: a subquery",
+        ),
+        ("postgres", "UPDATE jobs SET state = 'done'", "1:25: found `'`, expected a whole number"),
+        ("postgres", "SELECT id FROM jobs WHERE ends IS NULL", "1:35: `NULL`"),
+        ("postgres", "UPDATE jobs SET ends = now() + 10", "1:32: found `10`, expected an interval"),
+        (
+            "postgres",
+            "BEGIN ISOLATION LEVEL SERIALIZABLE",
+            "1:7: a transaction’s own isolation level",
+        ),
+        (
+            "postgres",
+            "INSERT INTO jobs VALUES (1) ON CONFLICT (id) DO UPDATE SET state = state + 1",
+            "1:68: PostgreSQL finds `state` ambiguous",
+        ),
+    ] {
+        let found = error(&typed(system, text)).unwrap_or_default();
+        assert!(found.starts_with(said), "{text}\n{found}");
+    }
+}
+
+#[test]
+fn no_mixture_of_these_languages_causes_a_panic() {
+    let texts = [
+        ("redis", RELEASE),
+        (
+            "redis",
+            "EVAL 'local a, b = math.ceil(#ARGV / 0), \"x\" .. -9007199254740992 % 7 do return redis.pcall(\"incrby\", a, b).ok end' 1 lock \"NX\"",
+        ),
+        (
+            "redis",
+            "SET \"lock\" now() - 9223372036854775807 PXAT 9223372036854775807 GET as a\nEXPIRE lock:a -9223372036854775807 GT",
+        ),
+        (
+            "postgres",
+            "INSERT INTO jobs (id, ends) VALUES (:me, now() + '1 h'::interval)\nON CONFLICT (id) DO UPDATE SET state = excluded.ends-1; /* a */ COMMIT",
+        ),
+        (
+            "postgres",
+            "SELECT * FROM jobs -- all\nWHERE NOT (id <> 1 OR TRUE) ORDER BY ends DESC LIMIT 2 FOR UPDATE;\nwrite x = rowcount",
+        ),
+    ];
+    let odd = [
+        "é", "🔒", "“", "”", "\"\"\"", "'", "\\", "\n", ";", "(", "-", "--", "/*", " 1 ", "\r",
+        " # ", "[[", "",
+    ];
+    for seed in seeds(3_000) {
+        let mut draws = Draws::new(seed);
+        let (system, text) = draws.pick(&texts);
+        let mut parts = Vec::from_iter(text.split_inclusive(|c: char| !c.is_alphanumeric()));
+        for _ in 0..draws.up_to(3) {
+            let other = draws.pick(&parts);
+            let at = draws.up_to(parts.len() as u64 - 1) as usize;
+            parts[at] = if draws.up_to(1) == 0 { other } else { draws.pick(&odd) };
+        }
+        let (text, mut case) = (parts.concat(), typed(system, &parts.concat()));
+        case.scenario.typed = true;
+        match compile(&case.scenario, &[], &Registry::standard()) {
+            Ok(_) => assert!(!log(&case.run()).is_empty()),
+            Err(errors) => {
+                assert!(errors.iter().all(|error| error.place.at <= text.chars().count()), "{text}")
+            }
+        }
+    }
+}
