@@ -1,7 +1,8 @@
 //! What to say about real code that the language lacks: its name, and the nearest thing that works.
 
 use crate::catalogue::{Group, Word};
-use crate::tokens::tokens;
+use crate::mistake::Mistake;
+use crate::tokens::{split_first, tokens};
 
 const SCRIPT: &str = "a script is atomic too: `EVAL \"…\" 1 lock me`";
 const POLL: &str = "try again in a loop, with `sleep`";
@@ -22,7 +23,7 @@ const COMMANDS: [(&str, &str); 12] = [
     ("UNLINK DELIFEQ", "there are `DEL`, and `EVAL` with a comparison"),
     ("EXPIREAT PEXPIREAT PERSIST", "there are `EXPIRE` and `PEXPIRE`, and `SET` without a TTL"),
     ("TIME", "`now()` reads the client’s clock in milliseconds"),
-    ("WAIT WAITAOF", "`acquire` sends `WAIT` if the setting `lock.wait` asks for it"),
+    ("WAIT WAITAOF", "leave it out; only the library behind `acquire` can wait for replicas"),
     ("KEYS SCAN TYPE", "`EXISTS` tests one key"),
 ];
 
@@ -59,7 +60,7 @@ const CALLS: [(&[&str], &str); 6] = [
 ];
 
 /// A better message for a statement that does not compile.
-pub(crate) fn advice(code: &str, words: &[Word]) -> Option<String> {
+pub(crate) fn advice(code: &str, mistake: &Mistake, words: &[Word]) -> Option<String> {
     let has = |group| words.iter().any(|word| word.group == group);
     let tokens = Vec::from_iter(tokens(code).into_iter().map(str::to_ascii_uppercase));
     let tokens = Vec::from_iter(tokens.iter().map(String::as_str));
@@ -72,9 +73,19 @@ pub(crate) fn advice(code: &str, words: &[Word]) -> Option<String> {
         [_, "=", "SELECT" | "UPDATE" | "INSERT" | "DELETE", ..] | ["LET", _, "=", "SELECT" | "UPDATE" | "INSERT" | "DELETE", ..] => {
             Some("a statement has no value; its first row goes into locals of the columns’ names, and `rowcount` has the number of rows".into())
         }
+        [_, "=", call, ..] | ["LET", _, "=", call, ..] if let Some(word) = step(call, words) => {
+            Some(format!("`{}` gives no value, only an outcome that the next line tests with `if ok`; {}", word.label, word.help))
+        }
         [_, "=", ..] => None,
+        ["WATCH" | "AWAIT" | "LIST" | "ENTER", _, ..] if has(Group::Recipe) && let Some(word) = step(tokens[0], words) => {
+            Some(format!("write `{}` alone; {}", word.label, word.help))
+        }
+        ["IF" | "WHILE" | "UNTIL", .., "OK", "\"" | "'"] => Some("a reply of `OK` is the outcome `ok`, so write `if ok`".into()),
+        ["IF" | "WHILE" | "UNTIL", ..] if has(Group::Sql) && !code.contains(['<', '>', '.']) && is_unknown_name(code, mistake) => {
+            Some(format!("{}; after a statement, `if ok` or `if rowcount > 0` tests for a row", mistake.message.split(';').next()?))
+        }
         ["DELETE", _] if has(Group::Keys) => Some("Redis calls this command `DEL`".into()),
-        ["SET", "LOCAL" | "TRANSACTION" | "SESSION", ..] if has(Group::Sql) => {
+        ["SET", "LOCAL" | "TRANSACTION" | "SESSION", ..] | ["SET", _, "=" | "TO", ..] if has(Group::Sql) => {
             Some("a session’s own settings are not simulated, so leave this line out".into())
         }
         _ if has(Group::Keys) => named(&COMMANDS, "a Redis command"),
@@ -83,4 +94,20 @@ pub(crate) fn advice(code: &str, words: &[Word]) -> Option<String> {
     };
     let call = || CALLS.iter().find(|call| call.0.iter().any(|part| code.contains(part)));
     said.or_else(|| call().map(|call| call.1.into()))
+}
+
+/// The offered step of a lock's recipe or library with this verb.
+fn step<'w>(verb: &str, words: &'w [Word]) -> Option<&'w Word> {
+    words.iter().find(|word| {
+        matches!(word.group, Group::Recipe | Group::Lock) && word.lines.eq_ignore_ascii_case(verb)
+    })
+}
+
+/// Whether a mistake lies at a name that is tested alone, as in `if found`.
+fn is_unknown_name(code: &str, mistake: &Mistake) -> bool {
+    let rest = String::from_iter(code.chars().skip(mistake.at));
+    let (name, after) = split_first(&rest);
+    name.starts_with(char::is_alphabetic)
+        && !mistake.message.ends_with('?')
+        && ["", "break", "continue", "stop"].contains(&after)
 }

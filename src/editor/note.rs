@@ -5,12 +5,15 @@ use crate::catalogue::Word;
 use crate::change::Change;
 use crate::mistake::Mistake;
 use crate::pasted_file::{Comparison, pasted_file};
-use crate::rewrite::{LABEL_ONLY, rewrite, rewritten};
+use crate::rewrite::{LABEL_ONLY, QUOTES, rewrite, rewritten};
 use crate::tokens::{is_name, replace_word, split_first};
 use crate::warning::warnings;
 
 const PASTED: &str = "This is a file of another language, which cannot run here. A program has no imports, \
     functions or exceptions. Write one client’s steps from top to bottom:";
+
+const BARE_LUA: &str = "This is Lua, which runs on the server. Write `EVAL \"` above the script, and `\" 1 lock me` \
+    below it. Then `KEYS[1]` is `lock`, and `ARGV[1]` is `me`.";
 
 /// What the editor must know about the place where a program runs.
 #[derive(Clone, Copy)]
@@ -91,6 +94,18 @@ pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> 
             comparison: Some(comparison),
         }];
     }
+    let is_bare_lua =
+        |own: &&Mistake| text.split('\n').nth(own.line).is_some_and(|code| code.contains(".call("));
+    if let Some(first) =
+        mistakes.iter().find(is_bare_lua).filter(|_| !text.to_ascii_uppercase().contains("EVAL"))
+    {
+        return vec![Note {
+            line: first.line,
+            message: BARE_LUA.into(),
+            mend: None,
+            comparison: None,
+        }];
+    }
     let (new, mut reasons) = rewrite(text, words);
     // What compiles needs no rewrite, unless it means something else than it seems to.
     reasons.retain(|(_, reason)| !mistakes.is_empty() || *reason == LABEL_ONLY);
@@ -101,9 +116,14 @@ pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> 
     for (line, code) in lines {
         let here = |own: &&Mistake| own.line == line;
         let said = |message| Note { line, message, mend: None, comparison: None };
-        let advice =
-            mistakes.iter().find(here).filter(|_| !can_rewrite).and_then(|_| advice(code, words));
-        let reason = reasons.iter().find(|(at, _)| *at == line).map(|own| own.1);
+        let advice = mistakes
+            .iter()
+            .find(here)
+            .filter(|_| !can_rewrite)
+            .and_then(|own| advice(code, own, words));
+        // Quotes are seldom the cause, if a rewrite cannot help.
+        let helps = |own: &&(usize, &str)| own.0 == line && (can_rewrite || own.1 != QUOTES);
+        let reason = reasons.iter().find(helps).map(|own| own.1);
         notes.extend(match (advice, reason) {
             (Some(advice), _) => Some(said(sentences(&advice))),
             (_, Some(reason)) if can_rewrite => Some(Note {

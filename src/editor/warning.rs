@@ -12,7 +12,7 @@ pub(crate) fn warnings(text: &str) -> Vec<Mistake> {
         let message = match statement.language {
             Language::Sql => self_comparison(&tokens).or_else(|| early_negation(&tokens))?,
             _ if tokens.first()?.eq_ignore_ascii_case("getset") && !mentions(text, "locked") => {
-                "the reply of `GETSET` does not show who holds the lock; write `locked` on the line from which this client has it".into()
+                "the reply of `GETSET` does not show who holds the lock; for a true picture, add a line `locked` before the work, and a line `unlocked` after it".into()
             }
             _ => return None,
         };

@@ -15,7 +15,7 @@ pub struct Ledger {
     /// The write that made each version of a cell, if it was computed from an earlier one.
     updates: Table<(CellId, u32), Update>,
     first_redelivery: Option<EventId>,
-    /// The writes that add a sum of money for the second time.
+    /// The sum of money that each event of duplicate work has added for the second time.
     doubled: Table<EventId, i64>,
     /// The events after which a cell holds another value than it should, with the right value.
     pub expected: Table<EventId, (CellId, i64)>,
@@ -29,6 +29,31 @@ struct Update {
     client: ProcId,
     worth: i64,
     builds_on: u32,
+}
+
+/// Whether a cell has the scenario's currency. A further cell may count something else, such as emails.
+fn is_money(run: &Run, cell: CellId) -> bool {
+    let (scenario, names) = (&run.compiled.scenario, run.names());
+    let is_main = scenario.cells.len() == 1 && scenario.cells.contains_key(names.cell(cell));
+    scenario.currency.is_some() && (names.cells.len() == 1 || is_main)
+}
+
+/// The event of the duplicate work that an accepted write belongs to: its own, or its commit's.
+fn repeat_at(run: &Run, accepted: EventId, client: ProcId) -> Option<EventId> {
+    let (record, write) = (&run.record, run.record.event(accepted));
+    let is_its_commit = |id: EventId| {
+        let event = record.event(id);
+        (event.at, event.node) == (write.at, write.node)
+            && matches!(event.note(), Some(Testimony::Own(own)) if own.client == Some(client))
+    };
+    run.judgement.findings.iter().find_map(|finding| match *finding {
+        Finding::Duplicate { event, .. }
+            if event == accepted || event < accepted && is_its_commit(event) =>
+        {
+            Some(event)
+        }
+        _ => None,
+    })
 }
 
 impl Ledger {
@@ -116,7 +141,6 @@ impl Ledger {
         let mut read: Table<(ProcId, CellId), (u32, i64)> = Table::new();
         let mut totals: Vec<_> = run.compiled.setup.cells.iter().copied().map(Some).collect();
         let (mut counted, mut values) = (Set::new(), run.compiled.setup.cells.clone());
-        let is_money = run.compiled.scenario.currency.is_some();
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             match event.note() {
                 Some(Testimony::Learn(served)) => {
@@ -139,15 +163,14 @@ impl Ledger {
                         self.updates.insert((op.cell, *version), update);
                     }
                     let Some(total) = totals.get_mut(usize::from(op.cell.0)) else { continue };
-                    let is_repeat =
-                        |f: &Finding| matches!(f, Finding::Duplicate { event, .. } if *event == id);
-                    let repeats = run.judgement.findings.iter().any(is_repeat);
+                    let repeat = repeat_at(run, id, op.section.client);
+                    let repeats = repeat.is_some();
                     let old = std::mem::replace(&mut values[usize::from(op.cell.0)], write.value);
                     // A copy of a write stores the same value again, which adds nothing.
                     let added = self
                         .change(op, write)
                         .filter(|sum| *sum != 0 && old.checked_add(*sum) == Some(write.value));
-                    self.doubled.extend(added.filter(|_| repeats && is_money).map(|sum| (id, sum)));
+                    self.doubled.extend(repeat.zip(added).filter(|_| is_money(run, op.cell)));
                     if counted.insert((op.section, write.number)) && !repeats {
                         *total = total.and_then(|sum| sum.checked_add(self.worth(id, op, write)?));
                     }

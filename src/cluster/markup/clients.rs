@@ -184,12 +184,13 @@ fn steps(client: &Client) -> Element {
     let tasks = client.tasks.iter().take(TASKS);
     // Each further line of the current step replaces another step.
     let further = client.step.map_or(0, |step| (client.steps[step].len().max(1) - 1) / LINE[0]);
-    let further = further.min(TASKS - tasks.len());
+    let further = further.min(STEPS - 1 - tasks.len());
     let room = STEPS - tasks.len() - further;
     let last_start = client.steps.len().saturating_sub(room);
     let is_over = client.belief == Belief::Done;
-    let start =
-        client.step.map_or(usize::from(is_over) * last_start, |step| step.saturating_sub(room - 2));
+    let start = client.step.map_or(usize::from(is_over) * last_start, |step| {
+        step.saturating_sub(room.saturating_sub(2))
+    });
     let shown = client.steps.iter().enumerate().skip(start.min(last_start)).take(room);
     let items = shown.map(|(index, step)| match client.step == Some(index) {
         true => tag("li", "is-current", vec![aloud("Current step: "), words("", step)]),

@@ -13,6 +13,7 @@ impl<'r> Teller<'r> {
         let text = match client.progress {
             _ if !self.is_client(node) => "It answers no message.",
             Progress::HasRead => "It has sent its read, but not its write.",
+            Progress::MayWriteMore => "It has already sent a write.",
             Progress::HasWritten => "It has already sent its write.",
             Progress::Nothing => "It is not between a read and a write.",
         };

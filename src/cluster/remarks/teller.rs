@@ -35,6 +35,8 @@ pub(super) enum Progress {
     #[default]
     Nothing,
     HasRead,
+    /// It has sent a write, and its program may have another.
+    MayWriteMore,
     HasWritten,
 }
 
@@ -101,8 +103,9 @@ impl<'r> Teller<'r> {
                 (client.progress, client.watched) = (Progress::Nothing, None);
             }
             (_, Some(Testimony::Read(_))) => client.progress = Progress::HasRead,
-            (_, Some(Testimony::Write(_, write))) if !write.more => {
-                client.progress = Progress::HasWritten
+            (_, Some(Testimony::Write(_, write))) => {
+                client.progress =
+                    if write.more { Progress::MayWriteMore } else { Progress::HasWritten }
             }
             (What::Halt(..), _) => (client.is_paused, client.was_paused) = (true, true),
             (What::Resume, _) => client.is_paused = false,

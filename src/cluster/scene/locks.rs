@@ -40,7 +40,8 @@ impl<'r> Reading<'r> {
         if holds_data && self.run.judgement.metrics.attempts == 0 {
             return;
         }
-        for lock in (0..self.run.names().locks.len() as u16).map(LockId) {
+        let locks = (0..self.run.names().locks.len() as u16).map(LockId);
+        for lock in locks.filter(|lock| !self.run.is_in_table(*lock)) {
             if self.tiers.has_queue {
                 server.queues.push((lock, self.queue(lock, facts)));
             } else {

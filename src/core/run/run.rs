@@ -7,7 +7,7 @@ use super::event;
 use super::fnv::Fnv;
 use super::interval_index::IntervalIndex;
 use super::names::Names;
-use crate::judge::{Grant, Interval, Judge, Judgement, SessionState, Testimony, Token};
+use crate::judge::{Grant, Interval, Judge, Judgement, LockId, SessionState, Testimony, Token};
 use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, Table, What, World};
 use crate::systems::{Locks, is_unordered};
 
@@ -167,6 +167,12 @@ impl Run {
     pub fn maybe_locks(&self) -> impl Iterator<Item = &str> {
         let names = (0..).zip(self.compiled.scenario.tables.keys());
         names.filter(|(table, _)| self.maybe_locks.contains(table)).map(|(_, name)| name.as_str())
+    }
+
+    /// Whether a program has declared a table to be this lock. No server knows its holder then.
+    #[doc(hidden)]
+    pub fn is_in_table(&self, lock: LockId) -> bool {
+        self.compiled.setup.lock_tables.values().any(|own| *own == lock)
     }
 
     /// The limit that ended the run, and the node whose program reached it.

@@ -6,7 +6,7 @@ use crate::catalogue::{FLOW, is_verb};
 use crate::tokens::{is_name, split_first};
 
 const OWN_LINE: &str = "A call stands on a line of its own. The next line tests how it ended, \
-    as in `if ok` or `if not ok`.";
+    as in `if ok`. A Redis command keeps its reply with `as`: `GET lock as owner`.";
 const JUMPS: [&str; 3] = [" break", " continue", " stop"];
 
 /// The statements, with each call on its own.

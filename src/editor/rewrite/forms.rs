@@ -13,10 +13,10 @@ pub(super) const CAPITALS: &str =
 pub(super) const RULES: [(&str, Rule); 9] = [
     ("Write `else if` as two words.", else_if),
     ("`loop` repeats forever, and `repeat 3` three times.", loops),
-    ("`end` closes every block, and `stop` ends the program.", endings),
+    ("Write `stop` for `return` or `exit`, and `end` to close any block.", endings),
     ("Write `==` for equal and `!=` for unequal, and use the words `and`, `or`, `not`.", operators),
     ("Write 1 for true, and 0 for false.", truth),
-    ("The name of a result follows its call: `read balance as old`.", result),
+    ("The name of a result follows its call: `read balance as old`, `GET lock as owner`.", result),
     ("Set a local with `let`, as in `let x = x + 1`.", assignment),
     ("This step has no parentheses, as in `sleep 1s` or `read balance`.", call),
     ("A duration has a unit, as in `1s` or `500ms`.", duration),

@@ -14,7 +14,7 @@ const COLON: &str = "A block has no colon, and `end` closes it.";
 const BRACES: &str = "A block has no braces, and `end` closes it.";
 const OWN_LINE: &str = "Each step has a line of its own, without a semicolon.";
 const COMMENT: &str = "A comment starts with `#`, between spaces.";
-const QUOTES: &str = "A name needs no quotes, and all values are numbers.";
+pub(crate) const QUOTES: &str = "A name needs no quotes, and all values are numbers.";
 const SIGNS: &str = "This sign only looks like `-`, `*` or a comparison.";
 const FULL_WIDTH: &str = "This line has a full-width sign, such as `（` for `(`.";
 

@@ -2,7 +2,7 @@
 //! they never disturb a solution.
 
 use lockscope_core::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
-use lockscope_core::sim::{Event, EventId, Instr, Line, Micros, Outcome, ProcId, Set, Table};
+use lockscope_core::sim::{Event, EventId, Expr, Instr, Line, Micros, Outcome, ProcId, Set, Table};
 use lockscope_core::systems::Op;
 use lockscope_editor::{MarkKind, mentions};
 use lockscope_narrate::adversary::capital;
@@ -82,9 +82,13 @@ impl Scene<'_> {
     /// A write by one of these clients, which does not even think it holds the lock.
     fn unlocked_write(&mut self, writers: &[ProcId]) -> Clue {
         let mut flaws = Table::new();
+        // Only the program knows what it makes of these replies.
+        let verbs = self.run.names().verbs.iter().flatten().flatten();
+        let is_open = verbs.clone().any(|verb| *verb == "GETSET")
+            && verbs.clone().all(|verb| *verb != "locked");
         self.events().find_map(|(id, event)| {
             match event.note()? {
-                Testimony::Ask { ask: Ask::Acquire, .. } => {
+                Testimony::Ask { ask: Ask::Acquire, .. } if !is_open => {
                     flaws.insert(event.node, "although nothing has told it that it holds the lock")
                 }
                 Testimony::Doubt(_, BeliefEnd::Released) => {
@@ -292,11 +296,22 @@ fn in_order<const N: usize>(clues: [Clue; N]) -> Vec<String> {
 /// Whether any way from this instruction to the next call tells the outcome from `ok`.
 fn is_tested(lines: &[Line<Op>], from: usize, outcome: Outcome) -> bool {
     let (mut open, mut seen) = (vec![from], Set::new());
+    // The call's reply, such as `rowcount`, tells that too.
+    let reply = match lines.get(from.wrapping_sub(1)).map(|line| &line.instr) {
+        Some(Instr::Call(Op::Own(_, own))) => &own.sets[..],
+        _ => &[],
+    };
+    let uses_reply = |test: &Expr| {
+        let mut uses = false;
+        test.places(&mut |place| uses |= reply.contains(&place));
+        uses
+    };
     while let Some(place) = open.pop() {
         match lines.get(place).filter(|_| seen.insert(place)).map(|line| &line.instr) {
             Some(Instr::OnOutcome(tested, ..)) if [outcome, Outcome::Ok].contains(tested) => {
                 return true;
             }
+            Some(Instr::If(test, _)) if uses_reply(test) => return true,
             None | Some(Instr::Call(_) | Instr::Given(_) | Instr::Stop(None)) => {}
             Some(Instr::Goto(to) | Instr::Again(to)) => open.push(*to),
             Some(Instr::If(_, to) | Instr::OnOutcome(_, _, to)) => open.extend([*to, place + 1]),

@@ -88,6 +88,11 @@ fn real_code_beyond_the_language_is_told_the_nearest_thing_that_works() {
         (Group::Keys, "r.eval(RELEASE, 1, 'lock', me)", "`EVAL"),
         (Group::Keys, "threading.Thread(target=beat).start()", "`spawn heartbeat`"),
         (Group::Sql, "rows = SELECT id FROM jobs", "`rowcount`"),
+        (Group::Recipe, "children = list", "`list` gives no value"),
+        (Group::Recipe, "watch predecessor", "Write `watch` alone"),
+        (Group::Keys, "return redis.call('del', KEYS[1])", "Write `EVAL"),
+        (Group::Keys, "if result == \"OK\"", "`if ok`"),
+        (Group::Sql, "SET lock_timeout = '2s'", "leave this line out"),
         (Group::Sql, "WITH next AS (SELECT 1)", "`WITH` is SQL"),
     ] {
         let found = notes_on(line, 0, group, false);

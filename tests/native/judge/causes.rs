@@ -150,6 +150,19 @@ fn a_deposit_that_counts_twice_is_told_with_its_sum() {
         .client("client-b", "2s", deposits);
     case.scenario.currency = Some("$".into());
     says(&case, "Duplicate work", &["$10 counted twice"]);
+    let sends = "job mail 1; read emails; write emails = emails + 1";
+    let mut mails = counters("lease", sends, "2s");
+    (mails.scenario.currency, mails.scenario.invariant) = (Some("$".into()), None);
+    mails.scenario.cells.insert("emails".into(), 0);
+    assert!(!headline(&mails.run()).rest.contains('$'));
+    let in_database =
+        counters("postgres", "BEGIN; job deposit 1; read x; write x = x + 10; COMMIT", "2s");
+    let scenario = lockscope::run::Scenario {
+        currency: Some("$".into()),
+        invariant: None,
+        ..in_database.scenario
+    };
+    says(&Case { scenario, edits: Vec::new() }, "Duplicate work", &["$10 counted twice"]);
     let builds = "job build 1; write x = 1";
     let said =
         headline(&case.client("client-a", "0s", builds).client("client-b", "2s", builds).run());

@@ -69,6 +69,11 @@ fn a_failing_script_keeps_its_writes_and_says_why_it_stopped() {
 }
 
 #[test]
+fn get_sets_a_local_of_its_keys_name() {
+    typed("redis", "SET lock 7\nGET lock\nwrite x = lock").expect("x == 7");
+}
+
+#[test]
 fn a_client_reads_its_own_clock_without_losing_an_outcome() {
     let case = typed(
         "redis",

@@ -203,7 +203,12 @@ impl<'a> TableParser<'a> {
         found.or_else(|| position(self.columns, qualified(token.text, self.name)?)).ok_or_else(
             || {
                 let known = instead(token.text, "columns", self.columns.iter().map(String::as_str));
-                s.wrong(token, format!("no column `{}`{known}", token.text))
+                let alias = if token.text.contains('.') {
+                    "; a table’s alias is not simulated"
+                } else {
+                    ""
+                };
+                s.wrong(token, format!("no column `{}`{alias}{known}", token.text))
             },
         )
     }

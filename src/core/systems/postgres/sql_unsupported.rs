@@ -36,7 +36,7 @@ const FEATURES: &[(&[&str], &str, &str)] = &[
     (
         &["isolation"],
         "a transaction’s own isolation level",
-        "the setting `postgres.isolation` has one for all",
+        "leave it out, because the scenario has one level for all",
     ),
     (&["savepoint"], "a savepoint", "`ROLLBACK` undoes the whole transaction"),
     (&["pg_advisory_lock"], "this function", ADVISORY),

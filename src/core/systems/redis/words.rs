@@ -55,7 +55,10 @@ pub(super) const WORDS: &[OwnWord] = &[
     ),
     word!(
         "GET",
-        doc("GET KEY [as LOCAL]", "Reads the key. Refused: it is absent, and the local is 0.")
+        doc(
+            "GET KEY [as LOCAL]",
+            "Reads the key into a local of the same name, or of the name after `as`. Refused: it is absent, and the local is 0."
+        )
     ),
     word!("DEL", doc("DEL KEY", "Deletes the key, whoever has set it.")),
     word!("DELEX", doc("DELEX KEY IFEQ VALUE", "Deletes the key only if it has that value.")),
@@ -105,12 +108,17 @@ pub(super) fn missing(version: Version, op: &OwnOp) -> Option<&'static str> {
         !instruction.has("IFEQ") || version.compares()
     };
     (!is_known)
-        .then_some("this server is too old for that `IFEQ`; set `redis.version` to `redis-8.4`")
+        .then_some("this server is too old for that `IFEQ`; use a Lua script, or Redis 8.4, which is `redis-8.4` in a scenario’s `redis.version`")
 }
 
 fn op(mut instruction: Instruction, s: &mut Scanner<'_>, names: &mut LocalNames) -> Parsed<OwnOp> {
     if s.accept_keyword("as") {
         instruction.into = Some(names.local(local_name(s)?));
+    } else if instruction.verb() == "GET" {
+        // Like `read`, it sets a local of the same name.
+        let key = instruction.keys[0].to_string();
+        instruction.into =
+            (local_name(&mut Scanner::new(&key)) == Ok(&key)).then(|| names.local(&key));
     }
     let ask =
         instruction.ask(false, instruction.slot(Slot::Expected) == instruction.slot(Slot::Value));

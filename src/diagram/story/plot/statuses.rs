@@ -1,6 +1,6 @@
 //! The line under each name: what the node thinks or has.
 
-use lockscope_core::judge::{Ask, CellId, Interval, IntervalKind, Testimony};
+use lockscope_core::judge::{Ask, CellId, Interval, IntervalKind, LockId, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, ProcId, What, sort_by_key};
 use lockscope_narrate as narrate;
@@ -102,8 +102,9 @@ impl<'r> Plot<'r> {
         let run = self.run;
         let client = kind == NodeKind::Client;
         let grants = run.names().of_kind(NodeKind::Service).next() == Some(nodes[0]);
+        let free = if run.is_in_table(LockId(0)) { "" } else { "free" };
         let first = if grants {
-            "free"
+            free
         } else if client && run.judgement.metrics.attempts > 0 {
             NO_LOCK
         } else {
@@ -119,7 +120,7 @@ impl<'r> Plot<'r> {
             let change = match (&event.what, event.note()) {
                 (_, Some(Testimony::Lead(_))) if own != deciding => {
                     deciding = own;
-                    Change::Idle(if own { "free" } else { REPLACED })
+                    Change::Idle(if own { free } else { REPLACED })
                 }
                 _ if !own => continue,
                 (What::Crash(_), _) => Change::Down(true),

@@ -73,7 +73,7 @@ pub fn ProgramEditor(props: &ProgramEditorProps) -> Html {
                     {onkeydown}
                 />
             </div>
-            <div id={format!("{id}-notes")} class={(!notes.is_empty()).then_some("has-notes")}>
+            <div id={format!("{id}-notes")} class={notes.first().is_some_and(|note| note.comparison.is_none()).then_some("has-notes")}>
                 { note_list(&notes, words, &field) }
                 { marks_in_words(marks) }
             </div>

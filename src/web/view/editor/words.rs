@@ -52,6 +52,9 @@ pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
     let (all, explain) = (*explains_all, explains_all.setter());
     let help = match current.filter(|_| !all) {
         Some(index) => help_of(words[index]),
+        None if words.first().is_some_and(|word| word.group == Group::Sql) => {
+            strings::ABOUT_STATEMENTS.into()
+        }
         None if words.iter().any(|word| word.group == Group::Flow) => {
             strings::ABOUT_OUTCOMES.into()
         }

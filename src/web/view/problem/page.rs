@@ -47,22 +47,19 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
     let (report, sample) = (use_report(problem, (*attempt).clone()), use_state_eq(|| 0));
     let has_passed =
         report.as_ref().is_some_and(|report| matches!(report.verdict, Verdict::Passed(_)));
-    use_kept_pass(
-        &problem.id,
-        &programs,
-        (*attempt).clone().filter(|_| has_passed && link.programs.is_empty()),
-    );
-    use_kept_change(
-        problem,
-        (*attempt).clone().filter(|one| !link.programs.is_empty() && one.programs != link.programs),
-    );
+    let (last, is_own) = ((*attempt).clone(), link.programs.is_empty());
+    use_kept_pass(&problem.id, &programs, last.clone().filter(|_| has_passed && is_own));
+    use_kept_change(problem, last.filter(|one| !is_own && one.programs != link.programs));
     let run = report.as_ref().and_then(|report| shown_run(report, *sample));
     let (stage, marks) = use_stage(packed, &programs, attempt.as_ref(), run);
-    let is_wide = browser::use_media(TWO_COLUMNS);
+    let (is_wide, shows_task) =
+        (browser::use_media(TWO_COLUMNS), use_state_eq(|| attempt.is_none()));
+    let (has_tabs, show_task) = (is_wide && attempt.is_some(), shows_task.setter());
     let (attacked, start, choose) = (packed.clone(), attempt.setter(), sample.setter());
     let on_attack = programs.if_they_compile(move |texts| {
         start.set(Attempt::start(&attacked.problem, &texts));
         choose.set(0);
+        show_task.set(false);
         browser::reveal("answer");
     });
     let is_outdated = attempt.as_ref().is_some_and(|attempt| attempt.programs != programs.texts);
@@ -87,11 +84,16 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
                     { controls(&programs, running, is_outdated, on_attack) }
                 </div>
                 <div class="problem-answer" id="answer">
-                    if is_wide {
-                        <div class="problem-brief" role="region" aria-label={strings::TASK} tabindex="0">{ rules(problem) }</div>
+                    if has_tabs {
+                        { tabs(&shows_task) }
                     }
-                    <div class="problem-words" role="region" aria-label={RESULT} tabindex={(is_wide && attempt.is_some()).then_some("0")}>
-                        { Answer { packed, link, attempt, report, sample: &sample, is_outdated, on_adopt }.view() }
+                    <div class="problem-words" role="region" aria-label={if is_wide && *shows_task { strings::TASK } else { RESULT }} tabindex={is_wide.then_some("0")}>
+                        if is_wide && *shows_task {
+                            { rules(problem) }
+                        }
+                        <div hidden={has_tabs && *shows_task}>
+                            { Answer { packed, link, attempt, report, sample: &sample, is_outdated, on_adopt }.view() }
+                        </div>
                         if !is_wide && report.is_some() {
                             <button type="button" class="link" onclick={|_| _ = browser::focus(&field_id(0))}>{ strings::TO_PROGRAM }</button>
                         }
@@ -101,6 +103,15 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
             </main>
         </div>
     }
+}
+
+/// The task keeps its place beside the program. After an attack, the result shares that place.
+fn tabs(shows_task: &UseStateHandle<bool>) -> Html {
+    let tab = |name: &'static str, is_task: bool| {
+        let (is_shown, show) = (**shows_task == is_task, shows_task.setter());
+        html! { <button type="button" aria-pressed={is_shown.to_string()} onclick={move |_| show.set(is_task)}>{ name }</button> }
+    };
+    html! { <div class="picture-tabs problem-tabs">{ tab(strings::TASK, true) }{ tab(RESULT, false) }</div> }
 }
 
 /// Keeps the learner's own programs apart from the draft once they have passed.
