@@ -86,7 +86,10 @@ pub(crate) fn advice(code: &str, mistake: &Mistake, words: &[Word]) -> Option<St
         }
         ["DELETE", _] if has(Group::Keys) => Some("Redis calls this command `DEL`".into()),
         ["SET", "LOCAL" | "TRANSACTION" | "SESSION", ..] | ["SET", _, "=" | "TO", ..] if has(Group::Sql) => {
-            Some("a session’s own settings are not simulated, so leave this line out".into())
+            Some("a session’s own settings are not simulated, so leave this line out; a statement waits as long as the scenario allows".into())
+        }
+        [verb, _, ..] if !has(Group::Keys) && code.contains(verb) && Group::of_command(verb) == Some(Group::Keys) => {
+            Some(format!("`{verb}` is a Redis command, and this program talks to another service"))
         }
         _ if has(Group::Keys) => named(&COMMANDS, "a Redis command"),
         _ if has(Group::Sql) => named(&STATEMENTS, "SQL"),

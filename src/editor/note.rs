@@ -10,7 +10,7 @@ use crate::tokens::{is_name, replace_word, split_first};
 use crate::warning::warnings;
 
 const PASTED: &str = "This is a file of another language, which cannot run here. A program has no imports, \
-    functions or exceptions. Write one client’s steps from top to bottom:";
+    functions or exceptions. Write one client’s steps from top to bottom, as in the example below it.";
 
 const BARE_LUA: &str = "This is Lua, which runs on the server. Write `EVAL \"` above the script, and `\" 1 lock me` \
     below it. Then `KEYS[1]` is `lock`, and `ARGV[1]` is `me`.";

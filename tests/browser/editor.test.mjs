@@ -71,3 +71,22 @@ test("on a phone, the field and its colours wrap alike, also past the size limit
   }
   await tab.getByRole("status").getByText(/too long/).waitFor();
 }));
+
+test("a pasted file and a command of another service each get help in sight", page(async ({ open }) => {
+  const tab = await openToday(open, SANDBOX);
+  await program(tab).fill(`import redis\n${"x = 1\n".repeat(40)}`);
+  const note = tab.locator(".editor-note");
+  await note.getByText("This is a file of another language").waitFor();
+  await program(tab).press("Control+Home");
+  const box = await note.boundingBox();
+  assert.ok(box.y > 0 && box.y + box.height <= tab.viewportSize().height, JSON.stringify(box));
+  assert.deepEqual(await tab.locator(".editor-comparison figcaption").allInnerTexts(), ["Python", "Here"]);
+  await accessible(tab);
+  const typed = "SETNX lock me\nEVAL \"\nreturn redis.call('del', KEYS[1])\n\" 1 lock";
+  await program(tab).fill(typed);
+  const before = await tab.locator("[data-run-hash]").first().getAttribute("data-run-hash");
+  await button(tab, "Switch to Redis").click();
+  await tab.locator(`[data-run-hash]:not([data-run-hash="${before}"])`).waitFor();
+  await holds(tab, typed);
+  assert.equal(await note.count(), 0);
+}));

@@ -40,6 +40,10 @@ test("an attack is the terminal's, marks its line and plays to the harm", page(a
   await tab.locator(".problem-remark .word-harm").waitFor({ timeout: 60_000 });
   await accessible(tab);
   await shot(tab, "problem-failed");
+  await button(tab, "Task").click();
+  await tab.getByRole("region", { name: "Task" }).getByText("Goal", { exact: true }).waitFor();
+  await button(tab, "Result").click();
+  assert.equal(plain(await tab.locator("#report").innerText()), report);
   await field(tab).press("Enter");
   assert.equal(await tab.locator(".editor-lines .has-fault").count(), 0);
 }));

@@ -39,6 +39,10 @@ pub enum Binary {
 /// The name of the local that has the client's clock while a line with `now()` is parsed.
 pub(super) const CLOCK: &str = "now()";
 
+/// [`Binary`] is released without a division. So `a / b` is `a * (ONE_OVER * b)`, and only a `let`
+/// has it, as its whole value.
+const ONE_OVER: Expr = Expr::Var(usize::MAX - 1);
+
 impl Expr {
     /// As the whole value of a `let`, the process's wall clock in milliseconds.
     pub(crate) const WALL_CLOCK: Expr = Expr::Var(usize::MAX);
@@ -97,6 +101,15 @@ impl Expr {
             Expr::Const(n) => *n,
             Expr::Var(place) => vars.get(*place).copied().unwrap_or(0),
             Expr::Not(inner) => i64::from(inner.eval(vars) == 0),
+            Expr::Binary(Binary::Mul, left, right)
+                if let Expr::Binary(_, sign, by) = &**right
+                    && **sign == ONE_OVER =>
+            {
+                match by.eval(vars) {
+                    0 => 0,
+                    by => left.eval(vars).saturating_div(by),
+                }
+            }
             Expr::Binary(op, left, right) => {
                 let (l, r) = (left.eval(vars), right.eval(vars));
                 match op {
@@ -122,6 +135,20 @@ impl Expr {
     /// An unknown name, with a list of valid names, or an unexpected token in place of an operand.
     pub fn parse(scanner: &mut Scanner<'_>, names: &[String]) -> Result<Expr, LineError> {
         ExprParser { scanner, names, depth: 0, other: None }.level(0)
+    }
+
+    /// Parses `a / b`, if that is the rest of the line.
+    pub(super) fn parse_quotient(scanner: &mut Scanner<'_>, names: &[String]) -> Option<Expr> {
+        let mut s = scanner.rest().contains('/').then(|| scanner.clone())?;
+        let mut parser = ExprParser { scanner: &mut s, names, depth: 0, other: None };
+        let left = parser.operand().ok().filter(|_| parser.scanner.accept("/"))?;
+        let right = parser.operand().ok().filter(|_| parser.scanner.peek().is_none())?;
+        *scanner = s;
+        Some(Expr::Binary(
+            Binary::Mul,
+            left.into(),
+            Expr::Binary(Binary::Mul, ONE_OVER.into(), right.into()).into(),
+        ))
     }
 
     /// Like `parse`. An operand such as `f(…)` or `a.b` goes to `other`, which returns its index.

@@ -135,7 +135,12 @@ impl<Op> Parser<'_, Op> {
         let clock = reads_clock.then(|| self.names.local(CLOCK));
         let outer = std::mem::replace(&mut self.clock, clock);
         if let Err(error) = self.one_line(&mut s, *language) {
-            let cause = full_width_sign(code).or_else(|| self.misplaced_step(&s));
+            let divides =
+                *language == Language::Own && s.peek_text() == "/" && s.peek_second() != "/";
+            let division = divides.then(|| {
+                s.expected("a division on a line of its own, as in `let half = (a + b) / 2`")
+            });
+            let cause = full_width_sign(code).or_else(|| self.misplaced_step(&s)).or(division);
             let (line, error) = statement.locate(cause.unwrap_or(error));
             self.report(line, error);
             self.declare_locals(code);
@@ -204,7 +209,8 @@ impl<Op> Parser<'_, Op> {
             if s.peek_second() == "(" && !is_clock && local_name(&mut s.clone()).is_ok() {
                 return self.call_step(s, Some(name));
             }
-            let expr = Expr::parse(s, &self.names.locals)?;
+            let quotient = Expr::parse_quotient(s, &self.names.locals);
+            let expr = quotient.map_or_else(|| Expr::parse(s, &self.names.locals), Ok)?;
             Instr::Let(self.names.local(name), expr)
         } else {
             Instr::Call((self.word)(s, self.names)?)

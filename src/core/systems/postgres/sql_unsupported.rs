@@ -7,7 +7,7 @@ const ONE_TABLE: &str = "a statement has one table here, so use one statement fo
 const AGGREGATE: &str =
     "select the rows, and test `rowcount`; `ORDER BY` finds the least or the greatest";
 const NO_NULL: &str = "columns hold whole numbers here, and start at 0, so compare with 0";
-const ADVISORY: &str = "`acquire`, `try-acquire` and `release` send the advisory lock functions";
+const ADVISORY: &str = "write `acquire` for an advisory lock, and `release` to give it back";
 
 /// Each feature's first tokens, its name, and what to write.
 const FEATURES: &[(&[&str], &str, &str)] = &[

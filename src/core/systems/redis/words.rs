@@ -173,7 +173,7 @@ fn command(
         let locks = list(known.locks.iter().map(String::as_str));
         return Err(at_key
             .take("")
-            .map(|token| s.wrong(token, format!("no lock `{key}`; the locks are {locks}")))?);
+            .map(|token| s.wrong(token, format!("no lock `{key}`; only a key of the scenario can be taken, so write {locks} in its place")))?);
     }
     let sample = [instruction.keys.clone(), instruction.values(&[])].concat();
     if let Command::Malformed { refusal: Refusal::Syntax | Refusal::Options, .. } =

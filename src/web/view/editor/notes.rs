@@ -58,20 +58,26 @@ fn item(note: &Note, words: Rc<Vec<Word>>, field: &Field) -> Html {
         .clone()
         .map(|mend| (mend.label(), field.on_press(move |text, _| mend.change(text, &words))));
     html! {
-        <div class="editor-note">
+        <p class="editor-note">
             <button type="button" class="link" onclick={go}>{ strings::line(line) }</button>
             { ": " }
             { with_code(&note.message) }
             if let Some((label, onclick)) = mend {
                 <button type="button" class="plain" {onclick}>{ with_code(&label) }</button>
             }
-            if let Some(comparison) = note.comparison {
-                <div class="editor-comparison" dir="ltr" translate="no">
-                    for (name, code) in comparison {
-                        <figure><figcaption>{ name }</figcaption><pre>{ code }</pre></figure>
-                    }
-                </div>
-            }
-        </div>
+        </p>
+    }
+}
+
+/// The code that a note refers to. It is too long to stay in sight with the notes.
+pub fn comparison(notes: &[Note]) -> Html {
+    html! {
+        if let Some(comparison) = notes.iter().find_map(|note| note.comparison) {
+            <div class="editor-comparison" dir="ltr" translate="no">
+                for (name, code) in comparison {
+                    <figure><figcaption>{ name }</figcaption><pre>{ code }</pre></figure>
+                }
+            </div>
+        }
     }
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::field::Field;
 use super::lines::{lines, marks_in_words};
-use super::notes::{note_list, use_notes};
+use super::notes::{comparison, note_list, use_notes};
 use super::words::Words;
 
 #[derive(Properties, PartialEq)]
@@ -73,10 +73,11 @@ pub fn ProgramEditor(props: &ProgramEditorProps) -> Html {
                     {onkeydown}
                 />
             </div>
-            <div id={format!("{id}-notes")} class={notes.first().is_some_and(|note| note.comparison.is_none()).then_some("has-notes")}>
+            <div id={format!("{id}-notes")} class={(!notes.is_empty()).then_some("has-notes")}>
                 { note_list(&notes, words, &field) }
                 { marks_in_words(marks) }
             </div>
+            { comparison(&notes) }
             if !words.is_empty() {
                 <Words {id} {words} {field} />
             }
