@@ -1,7 +1,7 @@
 //! What the compiled programs do. The picture never searches their text, which may have comments.
 
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Instr, Lexeme, Line, ProcId, Scanner, script_in, statements};
+use lockscope_core::sim::{Instr, Lexeme, Line, ProcId, Scanner};
 use lockscope_core::systems::{Condition, Op};
 
 /// The compiled lines of all tasks of a node.
@@ -21,21 +21,16 @@ pub(crate) fn conditions(run: &Run) -> impl Iterator<Item = &Condition> {
 /// The words and signs of a line, as the compiler reads them. A script and a quoted text are one
 /// token each.
 pub(crate) fn tokens(line: &str) -> Vec<&str> {
-    let lines = [line];
-    let code = statements(&lines).last().map_or(0, |last| last.code.chars().count());
-    let mut scanner =
-        Scanner::new(line.char_indices().nth(code).map_or(line, |(end, _)| &line[..end]));
-    let mut all = Vec::new();
+    let (mut scanner, mut all) = (Scanner::new(line), Vec::new());
     loop {
         let rest = scanner.rest();
         let Ok(Lexeme { text, .. }) = scanner.take("") else { return all };
         let (token, after) = match text {
             "#" => return all,
-            _ if let Some((_, after)) = script_in(rest).filter(
-                |_| matches!(all[..], [verb] if str::eq_ignore_ascii_case(verb, "eval")),
-            ) =>
-            {
-                ("\"…\"", after)
+            _ if matches!(all[..], [verb] if str::eq_ignore_ascii_case(verb, "eval")) => {
+                let last =
+                    rest.char_indices().rfind(|(_, sign)| ['"', '\'', '”', '’'].contains(sign));
+                ("\"…\"", last.map_or(rest.len(), |(at, quote)| at + quote.len_utf8()))
             }
             "'" if let Some(length) = rest[1..].find('\'') => (&rest[..length + 2], length + 2),
             _ => (text, text.len()),

@@ -21,7 +21,9 @@ pub fn turned(edge: &Threshold) -> Option<String> {
 /// Says why a pause that is shorter than the TTL is enough.
 pub fn lease_used(edge: &Threshold) -> Option<String> {
     let (run, events) = (&edge.harmful_run, &edge.harmful_run.record.events);
-    let pause = events.iter().find(|e| e.what == What::Halt(Halt::Pause, edge.harmful))?;
+    let pause = events
+        .iter()
+        .find(|e| matches!(e.what, What::Halt(Halt::Pause, lasts) if lasts == edge.harmful))?;
     let lease = run.judgement.intervals.iter().find(|i| {
         (i.kind, i.client) == (IntervalKind::Truth, pause.node)
             && (i.from..i.to).contains(&pause.at)

@@ -95,13 +95,13 @@ fn blocker(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
     let last = EventId(world.events().checked_sub(1)?);
     let me = narrator.name(node);
     if world.is_down(node) {
-        let decides = narrator.next(node, last, |w| *w == What::Restart);
+        let decides = narrator.next(node, last, |w| matches!(w, What::Restart));
         let words = format!("{me} is down until it is restarted.");
         let because = narrator.previous(node, last, |w| matches!(w, What::Crash(_)));
         return Some(Missing { words, because, decides });
     }
     if let Some((how, until)) = world.halt(node) {
-        let decides = narrator.next(node, last, |w| *w == What::Resume);
+        let decides = narrator.next(node, last, |w| matches!(w, What::Resume));
         let (how, at) = (stopped(how), moment(until));
         let words = format!("{me} is {how} until {at}, so it cannot run code or handle messages.");
         let because = narrator.previous(node, last, |w| matches!(w, What::Halt(..)));
@@ -244,7 +244,7 @@ impl Narrator<'_> {
         let is_session = |what: &What<Testimony>| matches!(what, What::Note(Testimony::Session(_)));
         let has_session = |i: &&Interval| self.previous(i.client, last, is_session).is_some();
         let has_exited =
-            |i: &&Interval| self.previous(i.client, last, |w| *w == What::End(0)).is_some();
+            |i: &&Interval| self.previous(i.client, last, |w| matches!(w, What::End(0))).is_some();
         let by_session = wording.held_by_session;
         let end = match (is_down, by_time) {
             (_, false) if by_session && (is_down || holders.iter().all(has_exited)) => {
@@ -344,7 +344,7 @@ impl Narrator<'_> {
             .map(|(how, until)| format!(" {peer} is {} until {}.", stopped(how), moment(until)));
         if let (None, Some(stopped)) = (answered, &stopped) {
             let because = self.previous(waiting.on, last, |w| matches!(w, What::Halt(..)));
-            let decides = self.next(waiting.on, last, |w| *w == What::Resume);
+            let decides = self.next(waiting.on, last, |w| matches!(w, What::Resume));
             let words = format!("{peer} has not read {what} yet.{stopped}");
             return Some(Missing { words, because, decides });
         }
@@ -462,10 +462,10 @@ impl Narrator<'_> {
             };
             return Some(Missing { words, because: Some(lost), decides: None });
         }
-        let held = self.previous(info.from, last, |w| *w == What::Hold(msg));
+        let held = self.previous(info.from, last, |w| matches!(*w, What::Hold(own) if own == msg));
         if let Some(held) = held.filter(|_| world.is_cut(info.from, info.to)) {
             let words = format!("{what} is held up until the link to {to} is back up.");
-            let healed = |w: &What<Testimony>| *w == What::Heal(info.to);
+            let healed = |w: &What<Testimony>| matches!(*w, What::Heal(own) if own == info.to);
             let decides = self.next(info.from, last, healed);
             return Some(Missing { words, because: Some(held), decides });
         }

@@ -212,7 +212,7 @@ type Gist = (&'static str, Option<ProcId>, Option<i64>, Option<u16>, [i64; 3]);
 fn gist(run: &Run, id: EventId) -> Gist {
     let event = run.record.event(id);
     // A process cannot tell a first start from a restart.
-    let kind = if event.what == What::Restart { "start" } else { event::kind(event) };
+    let kind = if matches!(event.what, What::Restart) { "start" } else { event::kind(event) };
     let client = event::client(&run.record, event);
     let token = event::token(&run.record, event).map(|t| t.0);
     let lock = event::lock(&run.record, id, event).map(|l| l.0);

@@ -42,10 +42,12 @@ pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerI
 pub use expr::{Binary, Expr};
 pub use interpreter::MOST_STEPS;
 pub use kernel::Execution;
-pub(crate) use parser::{Given, GivenStep, Mistake, is_quote, parse_task, spawned_name};
-pub use parser::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, MOST_NESTED, parse};
 #[doc(hidden)]
-pub use parser::{Language, Statement, narrow_form, script_in, statements};
+pub use parser::{Cut, Language, Statement, narrow_form, statements};
+pub(crate) use parser::{
+    Given, GivenStep, Mistake, is_quote, one_per_line, parse_task, script_in, spawned_name,
+};
+pub use parser::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, MOST_NESTED, parse};
 pub use plan::{Fault, MessageFault, Plan, ProcPlan, Stop, StopEffect};
 pub use process::{TaskState, Waiting};
 pub use program::{Instr, Line, LocalNames, Outcome, Pc, Task, Trigger, local_name};

@@ -9,7 +9,7 @@ use super::rules::Rules;
 use super::settings::{Preset, Setting, Settings};
 use super::wording::Wording;
 use crate::judge::{EventSpec, Hearing};
-use crate::sim::{Actor, ProcId};
+use crate::sim::{Actor, Cut, ProcId, one_per_line};
 
 /// A named lock service: its servers and its client library.
 pub trait System: Sync {
@@ -48,6 +48,12 @@ pub trait System: Sync {
     /// The system's own program words, which its library executes in [`LockClient::call`].
     fn words(&self) -> &'static [OwnWord] {
         &[]
+    }
+    /// How programs are cut into statements. The system names the function, so that a page loads
+    /// the one for SQL and scripts only with a system that has them.
+    #[doc(hidden)]
+    fn cut(&self) -> Cut {
+        one_per_line
     }
     /// The reason why servers with these settings cannot run one of those words.
     #[doc(hidden)]

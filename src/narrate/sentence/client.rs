@@ -110,7 +110,8 @@ impl Narrator<'_> {
     pub(super) fn stops(&self, id: EventId, node: ProcId, why: BeliefEnd) -> bool {
         let lost = |e: &Event<Testimony>| matches!(e.note(), Some(Testimony::Doubt(_, why)) if why.is_loss());
         let before = self.run.record.events.iter().take(id.0 as usize).rev();
-        let mut since = before.filter(|e| e.node == node).take_while(|e| e.what != What::Restart);
+        let mut since =
+            before.filter(|e| e.node == node).take_while(|e| !matches!(e.what, What::Restart));
         // The program stops only once, but its last handler may lose another lock afterwards.
         why.is_loss() && self.setting("renew.failure", id) != "carry-on" && !since.any(lost)
     }

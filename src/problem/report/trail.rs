@@ -141,7 +141,7 @@ impl Scene<'_> {
 
     fn has_started(&self, node: ProcId, before: EventId) -> bool {
         let mut earlier = self.run.record.events[..before.0 as usize].iter();
-        earlier.any(|event| event.node == node && event.what == What::Start)
+        earlier.any(|event| event.node == node && matches!(event.what, What::Start))
     }
 
     fn deed(&self, id: EventId, event: &Event<Testimony>) -> Option<Deed> {

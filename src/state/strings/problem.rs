@@ -1,6 +1,6 @@
 //! A problem's page.
 
-use lockscope_problem::Problem;
+use lockscope_problem::{Problem, RoleMistake};
 
 pub const LADDER: &str = "Problems";
 pub const THE_PROBLEM: &str = "The problem";
@@ -53,6 +53,11 @@ pub fn editor_title(problem: &Problem, role: usize) -> String {
 
 pub fn next_hint(shown: usize, all: usize) -> String {
     format!("Show hint {} of {all}", shown + 1)
+}
+
+/// Only programs for 0.3.0 call this. The page says [`FIX_FIRST`].
+pub fn mend_first(mistake: &RoleMistake) -> String {
+    format!("Fix line {} first.", mistake.mistake.line + 1)
 }
 
 pub const FIX_FIRST: &str = "Fix the marked lines first.";

@@ -82,7 +82,7 @@ impl Builder<'_> {
         }
         let (mut names, mut vocabulary) = self.names(system, &settings);
         let initial = self.cells(&mut names, &mut vocabulary);
-        let programs = self.programs(&mut names, &mut vocabulary, system.words());
+        let programs = self.programs(&mut names, &mut vocabulary, system);
         let conditions = self.conditions(&vocabulary);
         let texts = edits;
         let edits = self.edits(texts, &names, &|order| system.cannot(&settings, order));

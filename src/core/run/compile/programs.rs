@@ -12,7 +12,7 @@ use crate::sim::{
     spawned_name,
 };
 use crate::systems::{
-    Op, OwnOp, OwnWord, Vocabulary, link_lock_tables, link_origins, link_writes, lock_tables,
+    Op, OwnOp, System, Vocabulary, link_lock_tables, link_origins, link_writes, lock_tables,
     parse_word,
 };
 
@@ -32,14 +32,14 @@ impl Builder<'_> {
         &mut self,
         names: &mut Names,
         vocabulary: &mut Vocabulary,
-        own_words: &[OwnWord],
+        system: &dyn System,
     ) -> Programs {
         let scenario = self.scenario;
         let mut programs = Vec::new();
         let steps = self.given_steps();
         self.check_inputs();
         for (id, client) in &scenario.clients {
-            let (tasks, texts, locals) = self.program(id, client, &steps, vocabulary, own_words);
+            let (tasks, texts, locals) = self.program(id, client, &steps, vocabulary, system);
             names.tasks.push(tasks.iter().map(|t| t.name.clone()).collect());
             let verbs =
                 |t: &Task<Op>| t.lines.iter().filter_map(|l| l.instr.verb(Op::verb)).collect();
@@ -120,7 +120,7 @@ impl Builder<'_> {
         client: &ClientSpec,
         steps: &[GivenStep<'_>],
         vocabulary: &mut Vocabulary,
-        own_words: &[OwnWord],
+        system: &dyn System,
     ) -> (Vec<Task<Op>>, Vec<Vec<String>>, sim::LocalNames) {
         for name in client.on.keys().filter(|name| *name != "lost" && *name != "undo") {
             let message = "found an unknown handler, expected `lost` or `undo`";
@@ -136,10 +136,10 @@ impl Builder<'_> {
         let mut cells = Vec::from_iter(vocabulary.cells.iter().map(shown));
         let mut word = |s: &mut Scanner<'_>, names: &mut sim::LocalNames| {
             if names.in_step {
-                return parse_word(s, names, vocabulary, own_words);
+                return parse_word(s, names, vocabulary, system.words());
             }
             std::mem::swap(&mut vocabulary.cells, &mut cells);
-            let mut op = parse_word(s, names, vocabulary, own_words);
+            let mut op = parse_word(s, names, vocabulary, system.words());
             std::mem::swap(&mut vocabulary.cells, &mut cells);
             if let Ok(Op::Own(_, own)) = &mut op
                 && own.role.table.is_some()
@@ -154,7 +154,7 @@ impl Builder<'_> {
         let mut tasks = Vec::from_iter(locals.tasks.iter().map(empty));
         let mut texts = vec![Vec::new(); tasks.len()];
         for (index, source) in sources.into_iter().enumerate() {
-            let given = Given { inputs: &inputs, steps };
+            let given = Given { cut: system.cut(), inputs: &inputs, steps };
             let (lines, spawned, mistakes) =
                 parse_task(source.lines, given, &mut locals, &mut word);
             if mistakes.is_empty() {

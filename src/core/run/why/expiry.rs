@@ -17,13 +17,13 @@ use crate::sim::{Event, EventId, Micros, MsgId, Outcome, ProcId, Set, Table, Wha
 /// by all locks is reported under the first lock.
 pub fn forgotten(run: &Run, restart: EventId) -> Vec<(LockId, Token)> {
     let Some(event) = run.record.events.get(restart.0 as usize) else { return Vec::new() };
-    if event.what != What::Restart || !in_memory(run, restart) {
+    if !matches!(event.what, What::Restart) || !in_memory(run, restart) {
         return Vec::new();
     }
     let mut marks: Table<LockId, Token> = Table::new();
     let walk = Walk { run, id: restart, event };
     let own = walk.before().filter(|(_, e)| e.node == event.node);
-    for (id, earlier) in own.take_while(|(_, e)| e.what != What::Restart) {
+    for (id, earlier) in own.take_while(|(_, e)| !matches!(e.what, What::Restart)) {
         if let Some((lock, token)) = raised(run, id, earlier) {
             let mark = marks.entry(lock).or_insert(token);
             *mark = token.max(*mark);
@@ -144,8 +144,9 @@ impl Walk<'_> {
             found = self.stood_still(me, heard, allowed);
             found.extend([me, client].into_iter().filter_map(clock));
             // A client that considers its session over sends heartbeats for a new session only.
-            let over =
-                |e: &Event<Testimony>| e.note() == Some(&Testimony::Session(SessionState::Over));
+            let over = |e: &Event<Testimony>| {
+                matches!(e.note(), Some(Testimony::Session(SessionState::Over)))
+            };
             found.extend(self.last(client, over));
         }
         found
@@ -200,8 +201,9 @@ impl Walk<'_> {
     pub(super) fn let_in(&self, op: &Operation) -> Option<EventId> {
         let token = op.token.filter(|_| in_memory(self.run, self.id))?;
         let lock = shared_mark(self.run, self.id, op.lock);
-        let mut starts =
-            self.before().filter(|(_, e)| e.node == self.event.node && e.what == What::Restart);
+        let mut starts = self
+            .before()
+            .filter(|(_, e)| e.node == self.event.node && matches!(e.what, What::Restart));
         let kept_out = |id: EventId| {
             let marks = forgotten(self.run, id);
             marks.iter().any(|(of, mark)| *of == lock && *mark > token)

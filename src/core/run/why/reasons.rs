@@ -154,7 +154,7 @@ impl Walk<'_> {
         let earlier = match self.event.what {
             // Overlapping pauses merge, and each one is a reason.
             What::Resume => {
-                let woken = self.last(me, |e| e.what == What::Resume).map_or(0, |e| e.0);
+                let woken = self.last(me, |e| matches!(e.what, What::Resume)).map_or(0, |e| e.0);
                 let paused = |(_, e): &(EventId, &Event<Testimony>)| {
                     e.node == me && matches!(e.what, What::Halt(..))
                 };
@@ -237,10 +237,13 @@ impl Walk<'_> {
 
     /// The events that delayed a message in flight.
     fn delayed(&self, msg: MsgId) -> Vec<EventId> {
-        let held = self.before().find(|(_, e)| e.what == What::Hold(msg)).map(|(id, _)| id);
+        let held = self
+            .before()
+            .find(|(_, e)| matches!(e.what, What::Hold(own) if own == msg))
+            .map(|(id, _)| id);
         let info = self.run.record.message(msg);
         let healed = held.and_then(|held| {
-            let healed = |e: &Event<Testimony>| e.what == What::Heal(info.to);
+            let healed = |e: &Event<Testimony>| matches!(e.what, What::Heal(own) if own == info.to);
             self.last(info.from, healed).filter(|heal| *heal > held)
         });
         held.into_iter().chain(healed).collect()
@@ -266,7 +269,10 @@ impl Walk<'_> {
         let answer = answer(self.run, asked, self.id);
         let of_message = |msg: MsgId| {
             let lost = self.run.record.message(msg).lost;
-            let held = self.before().find(|(_, e)| e.what == What::Hold(msg)).map(|(id, _)| id);
+            let held = self
+                .before()
+                .find(|(_, e)| matches!(e.what, What::Hold(own) if own == msg))
+                .map(|(id, _)| id);
             lost.into_iter().chain(held)
         };
         let mut found: Vec<EventId> =

@@ -42,7 +42,7 @@ impl<'r> Walk<'r> {
     pub(super) fn holding_cut(&self) -> Option<EventId> {
         let What::Hold(msg) = self.event.what else { return None };
         let to = self.run.record.message(msg).to;
-        self.last(self.event.node, |e| e.what == What::Cut(to))
+        self.last(self.event.node, |e| matches!(e.what, What::Cut(own) if own == to))
     }
 
     pub(super) fn lock_of(&self, grant: Grant) -> Option<LockId> {

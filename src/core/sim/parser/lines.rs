@@ -2,7 +2,7 @@
 
 use super::blocks::MOST_NESTED;
 use super::state::{Given, Mistake, Parsed, Parser, Scope, Spawned, Word};
-use super::statements::{LONGEST_LINE, Language, Statement, statements};
+use super::statements::{LONGEST_LINE, Language, Statement, one_per_line};
 use crate::sim::expr::{CLOCK, Expr};
 use crate::sim::program::{Instr, Line, LocalNames, local_name};
 use crate::sim::scanner::{LineError, Scanner};
@@ -22,7 +22,8 @@ pub fn parse<Op>(
     names: &mut LocalNames,
     word: &mut dyn FnMut(&mut Scanner<'_>, &mut LocalNames) -> Result<Op, LineError>,
 ) -> Result<Vec<Line<Op>>, (usize, LineError)> {
-    let (code, _, mistakes) = parse_task(lines, Given::default(), names, word);
+    let (code, _, mistakes) =
+        parse_task(lines, Given { cut: one_per_line, inputs: &[], steps: &[] }, names, word);
     mistakes.into_iter().next().map_or(Ok(code), |first| Err((first.line, first.error)))
 }
 
@@ -98,12 +99,20 @@ impl<Op> Parser<'_, Op> {
             return self.refuse(line, "a line has", LONGEST_LINE, "characters");
         }
         let outer = self.open_scope();
-        for statement in statements(lines) {
+        let statements = (self.given.cut)(lines);
+        for statement in &statements {
             let line = statement.lines.start;
             if is_too_long(&statement.code) {
                 return self.refuse(line, "a statement has", LONGEST_LINE, "characters");
             }
-            self.statement(&statement);
+            // The instructions of a given step have the text of their call.
+            if self.call.is_none() {
+                let is_alone =
+                    || statements.iter().filter(|own| own.lines == statement.lines).count() == 1;
+                let is_joined = statement.language != Language::Own && is_alone();
+                self.joined = is_joined.then(|| statement.code.replace('\n', " "));
+            }
+            self.statement(statement);
             if self.blocks.len() > MOST_NESTED {
                 return self.refuse(line, "blocks nest", MOST_NESTED, "deep");
             }
@@ -126,11 +135,6 @@ impl<Op> Parser<'_, Op> {
         let Statement { lines, code, language } = statement;
         let mut s = Scanner::new(code);
         self.line = lines.start;
-        // The instructions of a given step have the text of their call.
-        if self.call.is_none() {
-            self.joined =
-                (lines.len() > 1).then(|| Vec::from_iter(code.split_whitespace()).join(" "));
-        }
         let reads_clock = *language != Language::Sql && self.reads_clock(&s);
         let clock = reads_clock.then(|| self.names.local(CLOCK));
         let outer = std::mem::replace(&mut self.clock, clock);

@@ -13,5 +13,5 @@ pub use blocks::MOST_NESTED;
 pub use lines::{MOST_INSTRUCTIONS, MOST_LINES, narrow_form, parse};
 pub(crate) use lines::{parse_task, spawned_name};
 pub(crate) use state::{Given, GivenStep, Mistake};
-pub(crate) use statements::is_quote;
-pub use statements::{LONGEST_LINE, Language, Statement, script_in, statements};
+pub use statements::{Cut, LONGEST_LINE, Language, Statement, statements};
+pub(crate) use statements::{is_quote, one_per_line, script_in};

@@ -1,5 +1,6 @@
 //! The parser's state: the instructions so far, the open blocks, and the targets of jumps.
 
+use super::statements::Cut;
 use crate::sim::expr::Expr;
 use crate::sim::program::{Instr, Line, LocalNames, Pc};
 use crate::sim::scanner::{LineError, Scanner};
@@ -12,8 +13,9 @@ pub(super) type Word<'w, Op> =
 pub(super) type Parsed<T = ()> = Result<T, LineError>;
 
 /// What a scenario gives to a program.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 pub(crate) struct Given<'g> {
+    pub cut: Cut,
     /// The first locals, which no line may set.
     pub inputs: &'g [(&'g str, i64)],
     pub steps: &'g [GivenStep<'g>],
@@ -72,7 +74,7 @@ pub(super) struct Parser<'p, Op> {
     pub names: &'p mut LocalNames,
     pub word: &'p mut Word<'p, Op>,
     pub line: usize,
-    /// The current statement as one line, if it has several.
+    /// The current statement as one line and without comments, if it is SQL or a script.
     pub joined: Option<String>,
     /// The hidden local through which the current statement reads the clock.
     pub clock: Option<usize>,

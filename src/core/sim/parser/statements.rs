@@ -74,21 +74,33 @@ pub fn statements<T: AsRef<str>>(lines: &[T]) -> Vec<Statement<'_>> {
     let mut next = 0;
     while let Some(line) = lines.get(next) {
         match language(line) {
-            Language::Own => {
-                let code =
-                    if line.trim_start().starts_with("--") { "" } else { before_comment(line) };
-                all.push(Statement {
-                    lines: next..next + 1,
-                    code: code.into(),
-                    language: Language::Own,
-                });
-            }
+            Language::Own => all.push(own_statement(
+                next,
+                if line.trim_start().starts_with("--") { "" } else { line },
+            )),
             Language::Lua => all.push(script_statement(&lines, next)),
             Language::Sql => sql_statements(&lines, next, &mut all),
         }
         next = all.last().map_or(next + 1, |last| last.lines.end);
     }
     all
+}
+
+/// A way to cut a program into statements.
+#[doc(hidden)]
+pub type Cut = for<'t> fn(&'t [String]) -> Vec<Statement<'t>>;
+
+/// The statements for a system without SQL or scripts.
+pub(crate) fn one_per_line(lines: &[String]) -> Vec<Statement<'_>> {
+    lines.iter().enumerate().map(|(index, line)| own_statement(index, line)).collect()
+}
+
+fn own_statement(index: usize, line: &str) -> Statement<'_> {
+    Statement {
+        lines: index..index + 1,
+        code: before_comment(line).into(),
+        language: Language::Own,
+    }
 }
 
 fn before_comment(line: &str) -> &str {
@@ -133,8 +145,7 @@ pub(crate) fn is_quote(c: char) -> bool {
 /// The bytes of the script in `EVAL "…" 1 lock`, and the byte after its closing quote.
 ///
 /// The script ends at the quote before the number of keys. So quotes inside it need no backslash.
-#[doc(hidden)]
-pub fn script_in(code: &str) -> Option<(Range<usize>, usize)> {
+pub(crate) fn script_in(code: &str) -> Option<(Range<usize>, usize)> {
     let opening = code.find(is_quote)?;
     let is_triple = ["\"\"\"", "'''"].iter().any(|triple| code[opening..].starts_with(triple));
     let start = opening + if is_triple { 3 } else { code[opening..].chars().next()?.len_utf8() };

@@ -7,7 +7,7 @@ use super::settings::{SETTINGS, keeps_cells};
 use super::state::{Role, Server};
 use super::words::WORDS;
 use crate::judge::{EventSpec, Hearing};
-use crate::sim::ProcId;
+use crate::sim::{Cut, ProcId, statements};
 use crate::systems::{
     AdminCommand, Example, LockClient, OwnWord, Rules, ServerSpec, Setting, Settings, System,
     Wording,
@@ -52,6 +52,10 @@ impl System for Postgres {
 
     fn words(&self) -> &'static [OwnWord] {
         WORDS
+    }
+
+    fn cut(&self) -> Cut {
+        statements
     }
 
     fn examples(&self) -> &'static [Example] {

@@ -19,7 +19,7 @@ use super::version::Version;
 use super::wording::wording;
 use super::words::{WORDS, missing};
 use crate::judge::EventSpec;
-use crate::sim::ProcId;
+use crate::sim::{Cut, ProcId, statements};
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, OwnOp, OwnWord, Preset, Rules,
     ServerSpec, Setting, Settings, System, UNORDERED, Wording,
@@ -65,6 +65,10 @@ impl System for Redis {
 
     fn words(&self) -> &'static [OwnWord] {
         WORDS
+    }
+
+    fn cut(&self) -> Cut {
+        statements
     }
 
     fn cannot_run(&self, settings: &Settings, op: &OwnOp) -> Option<&'static str> {
