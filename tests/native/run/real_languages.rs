@@ -106,6 +106,13 @@ fn a_lock_with_a_timestamp_is_held_where_the_program_says() {
 }
 
 #[test]
+fn a_holder_keeps_its_lock_when_it_stores_a_later_time() {
+    let renews = "SETNX lock now() + 5000\nlocked\nsleep 3s\nGETSET lock now() + 5000\nsleep 3s\nunlocked\nDEL lock";
+    typed("redis", renews).expect("grants == 1; broken_promises == 0; verdict Safe");
+    typed("redis", "SET lock 1 NX PX 1000\nsleep 2s\nSET lock 2").expect("grants == 2");
+}
+
+#[test]
 fn sql_can_have_several_lines_and_a_line_several_statements() {
     let program = "-- two jobs\nSTART TRANSACTION; INSERT INTO jobs (id, state) VALUES (1, :me); insert into JOBS values (2, me);\n\
         UPDATE jobs /* both */\n   SET state = state-5 -- a comment\n\n WHERE NOT id = 3 AND state <> 0\n RETURNING *;\n\

@@ -171,6 +171,25 @@ impl RedisObserver {
         self.of(lock).grants.iter().rev().find(|g| g.client == client).map(|g| g.grant)
     }
 
+    /// The present grant goes on with another value. Returns false if it has expired by now.
+    pub(super) fn revalue(
+        &mut self,
+        (lock, now): (LockId, Micros),
+        old: &Text,
+        new: &Text,
+    ) -> bool {
+        let Poll { seated, grants, .. } = self.of(lock);
+        let lasts =
+            |own: &&mut MajorityValue| own.value == *old && own.ends.is_none_or(|end| end > now);
+        let Some(seated) = seated.as_mut().filter(lasts) else { return false };
+        seated.value = new.clone();
+        grants
+            .iter_mut()
+            .filter(|own| own.grant == seated.grant)
+            .for_each(|own| own.value = new.clone());
+        true
+    }
+
     /// The value that a grant has set, if it is a number.
     pub(super) fn value_of(&mut self, lock: LockId, grant: Grant) -> Option<i64> {
         self.of(lock).grants.iter().rev().find(|g| g.grant == grant)?.value.number()

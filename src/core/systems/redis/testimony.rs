@@ -316,11 +316,26 @@ impl LockKeyState {
         let (holds, held_before) = (holds(there), old.as_ref().and_then(|held| held.holds));
         // An owner keeps its value, so only the count tells a new grant from a re-entry.
         let old = old.filter(|_| !(context.asks && holds == Some(1)));
+        let now = cx.now();
         let is_recount = old.is_some() && holds.is_some() && holds != held_before;
         self.held = text(there).cloned().map(|value| match old {
             // Programs may all use one value. A successful `NX` still makes its sender the holder.
             Some(held) if held.value == value && (own || !context.asks) => {
                 HeldKey { expires, holds, ..held }
+            }
+            // A holder that gives its living key a new value, such as a later time, keeps the lock.
+            Some(held)
+                if own
+                    && !context.asks
+                    && lock.1 == 1
+                    && held.holds.is_none()
+                    && cx.observer::<RedisObserver>().revalue(
+                        (lock.0, now),
+                        &held.value,
+                        &value,
+                    ) =>
+            {
+                HeldKey { token: value.number().map(Token), value, expires, ..held }
             }
             _ => {
                 let count = keys.raw(&self.keys.counter);
