@@ -18,15 +18,13 @@ fn words(text: &str) -> usize {
 }
 
 #[test]
-fn every_lesson_is_a_short_story_with_a_deed_and_an_answer_to_say() {
+fn every_lesson_is_a_short_story_with_an_action_and_an_answer_to_say() {
     // A debate has points in the place of a story. The story of a race only introduces its designs.
     for lesson in
         lessons().iter().filter(|lesson| lesson.debate.is_empty() && lesson.race.is_none())
     {
         let (id, story) = (&lesson.id, lesson.story());
-        // This lesson first draws the classic figure, in two parts.
-        let figure = if id == "lease-expiration" { 2 } else { 0 };
-        assert!((5..=8).contains(&(story.len() - figure)), "{id}");
+        assert!((5..=8).contains(&story.len()), "{id}");
         assert!(story.iter().any(|part| part.deed.is_some()), "{id}");
         assert!(story.len() < lesson.beats.len(), "{id} needs `# Go deeper`");
         assert!((1..=2).contains(&lesson.predictions.len()), "{id}");
@@ -123,6 +121,20 @@ fn what_the_released_course_covered_stays_covered() {
     for (folder, today) in [("lessons", lessons()), ("lessons/cases", cases())] {
         let lost = &covered(lessons_in(&format!("{RELEASED}/{folder}"))) - &covered(today);
         assert!(lost.is_empty(), "{folder}: {lost:?}");
+    }
+}
+
+/// A link names a part by its id. So a part may leave the story for `# Go deeper`, but not its lesson.
+#[test]
+fn every_part_of_a_released_lesson_still_has_its_address() {
+    let today = [lessons(), cases()].concat();
+    for line in include_str!("../../released/parts.tsv").lines() {
+        let [id, edition, parts] = Vec::from_iter(line.split('\t'))[..] else { panic!("{line}") };
+        let lesson = today.iter().find(|lesson| lesson.id == id).expect(id);
+        // An earlier edition keeps its own file.
+        for part in parts.split(' ').filter(|_| lesson.edition.to_string() == edition) {
+            assert!(lesson.beats.iter().any(|beat| beat.id == part), "{id} #{part}");
+        }
     }
 }
 
