@@ -135,8 +135,8 @@ impl Situation<'_> {
             match self.scene.cuts[..] {
                 [] => String::new(),
                 [_] if told.is_some_and(|told| told.ends_with("is cut.")) => String::new(),
-                [_] => "One link is cut.".into(),
-                ref many => format!("{} links are cut.", many.len()),
+                [_] => "A network partition cuts one link.".into(),
+                ref many => format!("A network partition cuts {} links.", many.len()),
             },
         ]
     }

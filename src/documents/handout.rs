@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use lockscope_core::run::Run;
 use lockscope_diagram::{Element, Picture, blank, defs};
+use lockscope_lesson::language::Summary;
 use lockscope_lesson::{CaseReport, Lesson};
 
 use super::debate::{self, RunLinks};
@@ -80,16 +81,17 @@ pub fn told(prose: Prose<'_>, story: &[PrintedRun<'_>], deeper: &[PrintedRun<'_>
     sections.extend(remember(prose));
     if !deeper.is_empty() {
         let strips = deeper.iter().map(|p| film_strip::strip(prose, p.run, p.picture, &p.frames));
-        sections.push(tag("section", "scene", [said("h2", "", DEEPER)]).holding(strips));
+        let heading = Summary::of(prose.lesson).deeper_heading.unwrap_or(DEEPER);
+        sections.push(tag("section", "scene", [said("h2", "", heading)]).holding(strips));
     }
     sections
 }
 
 /// The lesson's summary.
 pub fn remember(prose: Prose<'_>) -> Option<Element> {
-    let lines = &prose.lesson.remember;
+    let Summary { heading, lines, .. } = Summary::of(prose.lesson);
     let list = (!lines.is_empty()).then(|| tag("div", "prose", prose.blocks(lines)))?;
-    Some(tag("section", "to-remember", [said("h2", "", REMEMBER), list]))
+    Some(tag("section", "to-remember", [said("h2", "", heading.unwrap_or(REMEMBER)), list]))
 }
 
 /// The last pages on paper: the recall questions, then all answers.

@@ -78,7 +78,7 @@ pub const FIGURES: &[Figure] = &[
     ),
     verdict(
         "missed_work",
-        "Missed work: jobs and messages that nobody has done at the end, with no living client on its way to them.",
+        "Missed work: jobs and messages that nobody has done at the end, and that no running client is about to do.",
     ),
     verdict("lost_commits", "Critical sections whose committed writes a failover lost."),
     verdict("final_broken", "1 if the scenario's final condition is false at the end, else 0."),

@@ -16,6 +16,7 @@ mod exercise;
 mod figures;
 mod file;
 pub mod input;
+pub mod language;
 pub mod live;
 mod misconception;
 mod model;

@@ -24,7 +24,7 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::Kill => "crashes for good",
         Kind::Drop => "lost messages",
         Kind::Delay => "late messages",
-        Kind::Cut => "cut links",
+        Kind::Cut => "network partitions",
         Kind::ClockForward => "forward clock jumps",
         Kind::ClockBack => "backward clock jumps",
         Kind::Restart => "server restarts",

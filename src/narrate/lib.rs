@@ -70,7 +70,7 @@ pub use perspective::{
 pub use phases::{Phase, phases};
 pub use result::{Headline, Tone, result, result_at};
 pub use sentence::{fill, sentence, sentence_then};
-pub use short_verdict::{holders, short_verdict};
+pub use short_verdict::{holders, short_verdict, shown_tone};
 pub use summary::summary;
 pub use sweep_export::{plan_json, sweep_csv, sweep_json};
 pub use terminal_log::{folded_log, log};

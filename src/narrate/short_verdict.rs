@@ -25,13 +25,11 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
     let is = |ending: Ending| headline.word == ending.tone_and_word().1;
     let is_over = is_final && run.cut_off.is_empty();
     let (result, detail) = match headline.tone {
-        Tone::Harm if is(Ending::Duplicate) => {
-            let detail = narrator.duplicated().map(|(_, work, n)| match work.job {
-                Work::UNNAMED => format!("done {}", times(n)),
-                _ => format!("job ran {}", times(n)),
-            });
-            (word, narrator.counted_twice().or(detail))
-        }
+        // The lessons keep “duplicate work” for a repeat that leaves nothing to repair.
+        Tone::Harm if is(Ending::Duplicate) => match narrator.counted_twice() {
+            Some(sum) => ("Wrong data", Some(sum)),
+            None => (word, narrator.repeats()),
+        },
         Tone::Harm if is(Ending::Missed) || is(Ending::CommitLost) => (word, None),
         Tone::Harm => narrator.short_harm(word),
         Tone::Fenced => match (narrator.has_retried(), is_over) {
@@ -56,6 +54,15 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
     // A long name can leave no room for the detail.
     let both = detail.map(|detail| format!("{result}: {detail}"));
     both.filter(|both| is_short(both)).unwrap_or_else(|| result.into())
+}
+
+/// The tone in which to show a verdict. Red is kept for damage, so work that was only repeated is a warning.
+#[doc(hidden)]
+pub fn shown_tone(run: &Run, headline: &Headline, last: EventId) -> Tone {
+    let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
+    let is_repeat = headline.word == Ending::Duplicate.tone_and_word().1
+        && Narrator { events, ..Narrator::of(run) }.counted_twice().is_none();
+    if is_repeat { Tone::Near } else { headline.tone }
 }
 
 fn is_short(words: &str) -> bool {
@@ -139,10 +146,18 @@ impl Narrator<'_> {
                 ("Lost updates", Some(format!("{} writes are gone", count(more + 1))))
             }
             (None, _) if self.findings_so_far().any(|f| matches!(f, Finding::Torn { .. })) => {
-                (word, None)
+                (word, self.repeats())
             }
             (None, _) => (word, self.only_value()),
         }
+    }
+
+    /// `job ran twice`, if any work was repeated.
+    fn repeats(&self) -> Option<String> {
+        self.duplicated().map(|(_, work, n)| match work.job {
+            Work::UNNAMED => format!("done {}", times(n)),
+            _ => format!("job ran {}", times(n)),
+        })
     }
 
     /// The line has room for the sum or for its owner. A bare 1 would read as a count of updates.

@@ -91,7 +91,7 @@ impl Narrator<'_> {
             }
         };
         let words =
-            format!("{} is waiting for a majority. {needs}, but {}.", self.name(node), and(&why));
+            format!("{} is waiting for a quorum. {needs}, but {}.", self.name(node), and(&why));
         let events = || self.run.record.events.iter().enumerate();
         let of_one = |node: ProcId| servers.contains(&node);
         let because = events().take(last.0 as usize + 1).rev().find(|(_, e)| match e.what {

@@ -57,6 +57,9 @@ fn guided_round(file: &Lesson, tab: usize) -> Result<(), String> {
     }
     match at_next_stop(play.press(Press::Switch, play.state.head.at)).is_free {
         true => Ok(()),
-        false => Err(format!("“{}” rejects no write; expected tokens that rise", fix::TITLE)),
+        false => Err(format!(
+            "“{}” rejects no write; expected monotonically increasing tokens",
+            fix::TITLE
+        )),
     }
 }

@@ -32,6 +32,10 @@ pub struct Release<'r> {
     pub playground: Option<&'r Playground>,
     /// The site's public address, if the course names it.
     pub address: Option<&'r str>,
+    /// The language of the course, if it names one.
+    pub language: Option<&'r str>,
+    /// The pages of lessons in that language.
+    pub translated: &'r BTreeSet<String>,
     /// Whether the pages save the site for offline use.
     pub offline: bool,
 }
@@ -94,7 +98,12 @@ pub fn complete(
     files: &Files,
 ) -> Result<String, String> {
     let stamp = html(&meta("name", "lockscope-build", id));
-    Ok(page.replacen(BUILD_TAGS, &(stamp + &tags_of(path, release, files)?), 1))
+    let page = page.replacen(BUILD_TAGS, &(stamp + &tags_of(path, release, files)?), 1);
+    let is_translated = path == "index.html" || release.translated.contains(path);
+    Ok(match release.language.filter(|_| is_translated) {
+        Some(tag) => page.replacen("<html lang=\"en\"", &format!("<html lang=\"{tag}\""), 1),
+        None => page,
+    })
 }
 
 /// The tags that start a page's scripts. A page that is only read has none.

@@ -6,13 +6,13 @@ use lockscope_lesson::{self as lesson, Lesson, Located, NextLesson};
 
 use super::files::{Files, content_hash};
 use super::folder::Folder;
-use crate::pages;
 use crate::pages::first_slide::first_slide;
+use crate::pages::{self, Course};
 use crate::unwritten::Unwritten;
 
-/// Puts each edition of each lesson into `files`, as the JSON that the page fetches.
+/// Each edition of each lesson of the folders.
 /// A lesson of an earlier folder hides those with its id in later ones. The flag says whether one does.
-pub fn pack_lessons(folders: &[&Folder], files: &mut Files) -> Result<(Vec<Lesson>, bool), String> {
+pub fn gather(folders: &[&Folder]) -> Result<(Vec<Lesson>, bool), String> {
     let (mut lessons, mut hides) = (Vec::<Lesson>::new(), false);
     for folder in folders {
         let mut more = read(folder)?;
@@ -23,11 +23,15 @@ pub fn pack_lessons(folders: &[&Folder], files: &mut Files) -> Result<(Vec<Lesso
         lessons.append(&mut more);
     }
     mark_outdated(&mut lessons);
-    link_course(&mut lessons);
-    for lesson in &lessons {
+    Ok((lessons, hides))
+}
+
+/// Puts each edition into `files`, as the JSON that the page fetches.
+pub fn pack(lessons: &mut [Lesson], course: &Course, files: &mut Files) {
+    link_course(lessons, course);
+    for lesson in lessons {
         files.insert(format!("lessons/{}.json", lesson.stem()), lesson::pack(lesson).into());
     }
-    Ok((lessons, hides))
 }
 
 /// Each edition of each lesson of a folder.
@@ -55,13 +59,14 @@ fn mark_outdated(lessons: &mut [Lesson]) {
     }
 }
 
-/// Tells every edition of a lesson which lesson follows. Cases are outside the course.
-fn link_course(lessons: &mut [Lesson]) {
-    let course = lessons.iter().filter(|l| l.newest_edition.is_none() && l.report.is_none());
-    let course: Vec<_> =
-        course.map(|l| NextLesson { id: l.id.clone(), title: l.title.clone() }).collect();
+/// Tells every edition of a lesson which lesson follows it on the start page. Cases are outside the course.
+fn link_course(lessons: &mut [Lesson], course: &Course) {
+    let listed = lessons.iter().filter(|l| l.newest_edition.is_none() && l.report.is_none());
+    let mut listed: Vec<_> =
+        listed.map(|l| NextLesson { id: l.id.clone(), title: l.title.clone() }).collect();
+    listed.sort_by_key(|lesson| course.place_of(&lesson.id));
     for lesson in lessons {
-        lesson.next = course.iter().skip_while(|other| other.id != lesson.id).nth(1).cloned();
+        lesson.next = listed.iter().skip_while(|other| other.id != lesson.id).nth(1).cloned();
     }
 }
 
@@ -85,13 +90,19 @@ pub fn version(files: &Files) -> String {
 
 /// Adds each lesson's static page `lessons/ID.html`, its teacher's sheet `lessons/ID-teacher.html`,
 /// its hand-out and the picture on its card. A lesson `ID-teacher` keeps that address.
-pub fn add_pages(lessons: Vec<Lesson>, unwritten: &mut Unwritten, warnings: &mut Vec<String>) {
+pub fn add_pages(
+    lessons: Vec<Lesson>,
+    course: &Course,
+    unwritten: &mut Unwritten,
+    warnings: &mut Vec<String>,
+) {
     let stems = Vec::from_iter(lessons.iter().map(Lesson::stem));
     for lesson in lessons.into_iter().map(Arc::new) {
         let stem = lesson.stem();
         if lesson.report.is_none() && lesson.newest_edition.is_none() {
             let (path, lesson) = (pages::card_picture_file(&lesson), lesson.clone());
-            unwritten.add(path, move |_| Ok(pages::card_picture(&lesson)));
+            let picture = course.picture_of(&lesson.id);
+            unwritten.add(path, move |_| Ok(picture.draw(&lesson)));
         }
         // A case is for self-study, so it has no hand-out and no teacher's sheet.
         if lesson.report.is_none() {
@@ -115,6 +126,13 @@ pub fn add_pages(lessons: Vec<Lesson>, unwritten: &mut Unwritten, warnings: &mut
     }
 }
 
+/// The paths of a lesson's page, teacher's sheet and hand-out.
+pub fn pages_of(lesson: &Lesson) -> [String; 3] {
+    let stem = lesson.stem();
+    let sheet = format!("lessons/{stem}-teacher.html");
+    [format!("lessons/{stem}.html"), sheet, pages::worksheet_file(lesson)]
+}
+
 /// The errors of a lesson file, one to a line.
 pub fn complaint(file: &str, errors: &[Located]) -> String {
     errors.iter().map(|error| format!("{file}:{error}")).collect::<Vec<_>>().join("\n")
@@ -134,10 +152,13 @@ mod tests {
             ..any.clone()
         });
         mark_outdated(&mut lessons);
-        link_course(&mut lessons);
-        let lessons = lessons.each_ref();
-        assert_eq!(lessons.map(|l| l.newest_edition), [None, None, Some(3), Some(3)]);
-        let next = lessons.map(|l| l.next.as_ref().map_or("", |next| &next.id));
-        assert_eq!(next, ["b", "", "b", "b"]);
+        link_course(&mut lessons, &Course::default());
+        assert_eq!(lessons.each_ref().map(|l| l.newest_edition), [None, None, Some(3), Some(3)]);
+        let next = |lessons: &[Lesson; 4]| lessons.clone().map(|l| l.next.map(|next| next.id));
+        let [a, b] = ["a", "b"].map(|id| Some(id.to_owned()));
+        assert_eq!(next(&lessons), [b.clone(), None, b.clone(), b]);
+        let course = Course::parse("groups = [{ title = 'First', lessons = ['b'] }]").unwrap();
+        link_course(&mut lessons, &course);
+        assert_eq!(next(&lessons), [None, a, None, None]);
     }
 }

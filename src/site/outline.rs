@@ -1,5 +1,6 @@
 //! Reads a folder of lessons, and decides which files and pages its site has.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use lockscope_lesson::Lesson;
@@ -31,6 +32,8 @@ pub struct Outline {
 /// What the pages' tags need to know of a site, besides its lessons.
 pub(crate) struct Layout {
     pub course: Course,
+    /// The pages of the lessons that are in the course's language. Built-in ones stay English.
+    translated: BTreeSet<String>,
     tools: Tools,
     problems: Vec<Problem>,
     playground: Option<Playground>,
@@ -46,14 +49,22 @@ impl Outline {
         let Base { mut files, mut unwritten } = base;
         let mut course = index_page::course(folder)?;
         let folders = if course.built_in_lessons { vec![folder, built_in] } else { vec![folder] };
-        let (editions, hides) = lessons::pack_lessons(&folders, &mut files)?;
-        let newest = editions.iter().filter(|lesson| lesson.newest_edition.is_none());
-        let lessons: Arc<[Lesson]> = newest.cloned().collect();
-        let mut warnings = Vec::new();
-        lessons::add_pages(editions, &mut unwritten, &mut warnings);
+        let (mut editions, hides) = lessons::gather(&folders)?;
+        let newest = |editions: &[Lesson]| {
+            let newest = editions.iter().filter(|lesson| lesson.newest_edition.is_none());
+            newest.cloned().collect::<Arc<[Lesson]>>()
+        };
         if course.built_in_lessons {
-            course.borrow_groups(index_page::course(built_in)?, &lessons);
+            course.borrow_groups(index_page::course(built_in)?, &newest(&editions));
         }
+        lessons::pack(&mut editions, &course, &mut files);
+        let lessons = newest(&editions);
+        let translated = match course.language {
+            Some(_) => lessons::read(folder)?.iter().flat_map(lessons::pages_of).collect(),
+            None => BTreeSet::new(),
+        };
+        let mut warnings = Vec::new();
+        lessons::add_pages(editions, &course, &mut unwritten, &mut warnings);
         let problem_files =
             problems::add(&folders, &lessons, &mut files, &mut unwritten, &mut warnings)?;
         let problems = Vec::from_iter(problem_files.iter().map(|file| file.problem.clone()));
@@ -80,7 +91,7 @@ impl Outline {
         files.insert(SEARCH_INDEX.into(), index.into());
         let still = playground.as_ref().map(|playground| &playground.still);
         index_page::add(&course, &lessons, &tools.all, &problems, still, &mut files)?;
-        let layout = Layout { course, tools, problems, playground, imports };
+        let layout = Layout { course, translated, tools, problems, playground, imports };
         Ok(Outline { files, unwritten, lessons, warnings, layout })
     }
 }
@@ -93,7 +104,7 @@ impl Layout {
         offline: bool,
         files: &Files,
     ) -> Release<'r> {
-        let Layout { course, tools, problems, playground, imports } = self;
+        let Layout { course, translated, tools, problems, playground, imports } = self;
         let (playground, address) = (playground.as_ref(), course.address.as_deref());
         let lessons_version = lessons::version(files);
         Release {
@@ -105,6 +116,8 @@ impl Layout {
             problems,
             playground,
             address,
+            language: course.language.as_deref(),
+            translated,
             offline,
         }
     }

@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use lockscope_core::run::Run;
+use lockscope_lesson::language::word_count;
 use lockscope_lesson::{Block, Deed, Lesson, anchor};
 use lockscope_narrate::{self as narrate, Tone};
 
@@ -166,7 +167,7 @@ impl Writer<'_> {
             return Vec::new();
         }
         let text = format!("{} {}", lesson.hook, plain_text(&lesson.intro));
-        let long = lesson.report.is_some() || text.split_whitespace().count() > OPENING_WORDS;
+        let long = lesson.report.is_some() || word_count(&text) > OPENING_WORDS;
         let intro = Slide { stops: false, ..Slide::stop(Content::Intro, 0) };
         [Slide::stop(Content::Opening, 0)].into_iter().chain(long.then_some(intro)).collect()
     }

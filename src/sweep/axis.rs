@@ -98,7 +98,10 @@ fn parse_values(text: &str, is_time: bool) -> Result<Vec<u64>, String> {
         text.split(',').map(number).collect::<Result<_, _>>()?
     };
     if !(2..=MOST_VALUES).contains(&(values.len() as u64)) || !values.is_sorted_by(|a, b| a < b) {
-        return Err(format!("found `{}`, expected 2 to {MOST_VALUES} rising values", text.trim()));
+        return Err(format!(
+            "found `{}`, expected 2 to {MOST_VALUES} increasing values",
+            text.trim()
+        ));
     }
     Ok(values)
 }

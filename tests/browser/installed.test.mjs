@@ -78,6 +78,23 @@ test("the built-in lessons are served beside one's own, and run by their names",
   await tab.locator(".stage[data-run-hash]").waitFor();
 }));
 
+test("a course in German marks its own lesson's words, and leaves the controls English", page(async ({ open, t }) => {
+  const { lockscope, serve, change } = await installed(t);
+  await lockscope("new");
+  await change("my-lessons/course.toml", '# language = "de"', 'language = "de"');
+  await change("my-lessons/course.toml", "built_in_lessons = false", "built_in_lessons = true");
+  await change(LESSON, "[10 s](live:", "[10 Sekunden](live:");
+  await change(LESSON, "# Remember", "# Merke");
+  const url = await serve("my-lessons");
+  const tab = await open("lessons/slow-deposit.html#part=expired", { url });
+  await tab.locator("#words:lang(de) .unit", { hasText: "Sekunden" }).waitFor();
+  await tab.locator("#main:lang(en)").waitFor();
+  await tab.goto(`${url}lessons/slow-deposit.html#part=end`);
+  await tab.locator("#words summary", { hasText: "Merke" }).waitFor();
+  await tab.goto(`${url}lessons/redlock.html`);
+  await tab.locator("#words:lang(en)").waitFor();
+}));
+
 test("a renamed lesson leaves a page that leads on, and that reloads when the lesson is back", page(async ({ open, trouble, t }) => {
   const { lockscope, serve, path } = await installed(t);
   await lockscope("new");

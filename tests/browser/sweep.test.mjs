@@ -63,7 +63,7 @@ test("the workbench sweeps the run on screen, stops, goes on, and explains what 
   };
   await dialog(tab).getByRole("alert").filter({ hasText: "failed to load" }).waitFor();
   await run("20s..1s");
-  await dialog(tab).getByRole("alert").filter({ hasText: "rising values" }).waitFor();
+  await dialog(tab).getByRole("alert").filter({ hasText: "increasing values" }).waitFor();
   await run("5s .. 20s:5s");
   await dialog(tab).getByRole("alert").filter({ hasText: "failed to load" }).waitFor();
   trouble.errors.length = 0;

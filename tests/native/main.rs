@@ -124,6 +124,7 @@ mod lesson {
     mod claims;
     mod course;
     mod files;
+    mod languages;
     mod manual;
     mod manual_links;
     mod race;

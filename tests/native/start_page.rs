@@ -35,10 +35,49 @@ fn the_course_names_only_lessons_that_exist() {
 }
 
 #[test]
+fn tonights_path_has_the_lesson_of_each_of_tonights_questions() {
+    let read = |text: &str| toml::from_str::<toml::Value>(text).unwrap();
+    let (course, room) = (read(COURSE), read(include_str!("../../lessons/interview.toml")));
+    let list = |value: &toml::Value, key: &str| {
+        value.get(key).and_then(toml::Value::as_array).cloned().unwrap_or_default()
+    };
+    let required =
+        list(&course["paths"][0], "groups").into_iter().filter(|g| g.get("optional").is_none());
+    let taught = Vec::from_iter(required.flat_map(|group| list(&group, "lessons")));
+    let (tonight, questions) = (list(&room, "tonight"), list(&room, "questions"));
+    assert!(tonight.len() >= 10);
+    for question in questions.iter().filter(|question| tonight.contains(&question["id"])) {
+        // A question's own lesson supplies its exercise. For these three, the core has the answer.
+        let lesson = match question["id"].as_str().unwrap() {
+            "mutex" => "lease-expiration".into(),
+            "zookeeper" => "zookeeper-recipe".into(),
+            "redlock" => "redlock".into(),
+            _ => question["lesson"].clone(),
+        };
+        assert!(taught.contains(&lesson), "{:?}", question["id"]);
+    }
+}
+
+#[test]
+fn the_core_fits_half_an_hour_and_only_its_lessons_have_pictures() {
+    let lessons = lessons();
+    let html = page(COURSE, &lessons);
+    let (start, _) = html.split_once("id=\"/path/").unwrap();
+    let has_picture = |lesson: &&Lesson| start.contains(&format!("cards/{}.svg", lesson.id));
+    let core = Vec::from_iter(lessons.iter().filter(has_picture).map(|lesson| lesson.minutes));
+    assert!(core.len() == 6 && core.iter().sum::<u32>() <= 30, "{core:?}");
+    assert_eq!(start.matches("<h2>").count(), 5);
+    for lesson in &lessons {
+        assert!(lesson.hook.ends_with('?'), "{}: {}", lesson.id, lesson.hook);
+    }
+}
+
+#[test]
 fn a_path_counts_only_its_required_lessons_that_exist() {
     let lessons = [lesson("a", 1), lesson("b", 2), lesson("c", 4)];
     let html = page(PATH, &lessons);
     assert!(html.contains(">2 lessons, 3 min<"));
+    assert!(html.contains(">2 lessons, 3 min, and 1 more if you have the time. A lead.<"));
     assert!(html.contains("Later") && !html.contains("Empty"));
     let (_, path) = html.split_once("id=\"/path/short\"").unwrap();
     assert!(path.find("Title b").unwrap() < path.find("Title a").unwrap());
@@ -66,6 +105,7 @@ fn a_mistake_in_the_course_is_named() {
         (PATH.replace("hook =", "hok ="), "line 5"),
         (PATH.replace("short", "a b"), "`a b`"),
         (format!("address = \"example.org\"{PATH}"), "`https://`"),
+        (format!("language = \"German\"{PATH}"), "such as `de`"),
         (PATH.repeat(2), "`short` twice"),
     ] {
         let error = Course::parse(&text).unwrap_err();

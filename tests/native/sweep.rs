@@ -178,8 +178,8 @@ fn ranges_get_round_values_and_mistakes_get_their_cause() {
     for (vary, edit, runs, said) in [
         ("lease.ttl", "", 1, "expected `SETTING=FROM..TO`"),
         ("lease.ttl=1..60s", "", 1, "found `1`, expected"),
-        ("lease.ttl=1s..60s:1us", "", 1, "2 to 200 rising values"),
-        ("lease.ttl=1s..2s:0s", "", 1, "2 to 200 rising values"),
+        ("lease.ttl=1s..60s:1us", "", 1, "2 to 200 increasing values"),
+        ("lease.ttl=1s..2s:0s", "", 1, "2 to 200 increasing values"),
         ("lease.tll=1s..2s", "", 1, "did you mean `lease.ttl`"),
         ("clients=2..500", "", 1, "1 to 62 clients"),
         ("lease.ttl=1s..2s", "", 0, "expected 1 to 100000"),

@@ -82,7 +82,7 @@ impl Painter<'_> {
             Belief::None if needs_lock(self.run, client.node) => format!("no {noun}"),
             Belief::None if let Some(version) = &client.version => format!("has read {version}"),
             Belief::None if let Some(column) = &client.column => format!("saw {column}"),
-            Belief::None if client.condition.halt.is_some() => "stands still".into(),
+            Belief::None if client.condition.halt.is_some() => "not running".into(),
             Belief::None => "runs".into(),
             Belief::Idle => "idle".into(),
             Belief::Done if client.steps.is_empty() && !self.tiers.is_crowd => "idle".into(),

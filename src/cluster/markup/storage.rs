@@ -4,16 +4,20 @@ use lockscope_core::sim::ProcId;
 use lockscope_diagram::Element;
 use lockscope_narrate as narrate;
 
-use super::html::{aloud, nothing, tag, when, words};
+use super::html::{MAIL, aloud, icon, nothing, tag, when, words};
 use super::painter::Painter;
 use crate::scene::{Server, Table, Value, Write};
 
 /// A table shows this many rows, so that its box keeps its height.
 const ROWS: usize = 3;
+const ENVELOPES: usize = 3;
 
 impl Painter<'_> {
     pub fn data(&self, server: &Server) -> Vec<Element> {
-        let mut parts = Vec::from_iter(server.values.iter().map(|value| self.value(value)));
+        let mut parts = match &server.inbox {
+            Some(senders) => vec![self.inbox(senders)],
+            None => Vec::from_iter(server.values.iter().map(|value| self.value(value))),
+        };
         if !server.values.is_empty() {
             parts.push(tag(
                 "ol",
@@ -23,6 +27,22 @@ impl Painter<'_> {
         }
         parts.extend(server.tables.iter().map(|table| self.table(table)));
         parts
+    }
+
+    /// An envelope for each of the last emails, in its sender's colour.
+    fn inbox(&self, senders: &[ProcId]) -> Element {
+        let count = match senders.len() {
+            0 => "Inbox: empty".into(),
+            1 => "Inbox: 1 email".into(),
+            count => format!("Inbox: {count} emails"),
+        };
+        let last = &senders[senders.len().saturating_sub(ENVELOPES)..];
+        let envelopes = last.iter().map(|sender| tag("span", &self.hue(*sender), vec![icon(MAIL)]));
+        tag(
+            "div",
+            "value",
+            vec![words("value-name", &count), tag("div", "envelopes", envelopes.collect())],
+        )
     }
 
     fn value(&self, value: &Value) -> Element {

@@ -112,7 +112,8 @@ impl<'r> Teller<'r> {
             }
             _ => format!("Several links are {state}."),
         };
-        self.say(Tone::Calm, title, String::new());
+        let term = if is_cut { "This is a network partition." } else { "" };
+        self.say(Tone::Calm, title, term.into());
     }
 
     /// The names of these nodes. All servers of a group have one name.

@@ -1,8 +1,10 @@
 //! A client's card: what it thinks, its token, and the votes that it has counted.
 
 use lockscope_core::judge::{Ask, BeliefEnd, CellId, SessionState, Testimony, WaitFor};
+use lockscope_core::run::event;
 use lockscope_core::sim::{EventId, Micros, ProcId, TaskState, What, World};
 use lockscope_core::systems::{Fact, Locks};
+use lockscope_diagram::server_command;
 use lockscope_narrate as narrate;
 
 use super::model::{Belief, Client};
@@ -27,7 +29,8 @@ impl Reading<'_> {
         let before_crash = self.before_crash(node);
         let world = before_crash.as_ref().unwrap_or(self.world);
         let read = (!self.tiers.is_crowd).then(|| self.cells_read(node));
-        let Steps { words: steps, current } = steps(self.run, world, node, read.as_deref());
+        let Steps { words: mut steps, current } = steps(self.run, world, node, read.as_deref());
+        self.name_command(node, &mut steps, current);
         let (step, doing) = current.unzip();
         let belief = self.belief(node, doing);
         let asks_again = matches!(belief, Belief::True | Belief::Stale) && doing == Some("acquire");
@@ -83,6 +86,19 @@ impl Reading<'_> {
             votes,
             deadline,
             is_woken,
+        }
+    }
+
+    /// Replaces a current step such as `release` with the command that it has sent: `DEL`.
+    fn name_command(&self, node: ProcId, steps: &mut [String], current: Option<(usize, &str)>) {
+        let Some((step, verb @ ("acquire" | "release"))) = current else { return };
+        let mut requests =
+            self.own_past(node).filter(|event| event.message().is_some() && event.note().is_some());
+        let request = requests.next().filter(|request| event::kind(request) == verb);
+        if let Some(command) =
+            request.and_then(|request| server_command(self.run, request.message()?))
+        {
+            steps[step] = command;
         }
     }
 

@@ -91,6 +91,8 @@ pub struct Server {
     pub partitions: Vec<Partition>,
     /// The values of its cells.
     pub values: Vec<Value>,
+    /// The senders of the emails so far, oldest first, if it is an inbox.
+    pub inbox: Option<Vec<ProcId>>,
     /// Its tables.
     pub tables: Vec<Table>,
     /// What it checks before a write, and whether that is anything at all.

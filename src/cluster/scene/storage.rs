@@ -3,8 +3,8 @@
 use lockscope_core::judge::{CellId, Finding, Operation, Rejection, Testimony, Unmet};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
-use lockscope_core::systems::Fact;
-use lockscope_diagram::Role;
+use lockscope_core::systems::{Fact, is_unordered};
+use lockscope_diagram::{Role, is_email, is_inbox};
 use lockscope_narrate::{self as narrate, Harm};
 
 use super::model::{Server, Table, Value, Write};
@@ -63,11 +63,22 @@ impl Reading<'_> {
         if server.check.is_some() || !server.values.is_empty() {
             server.writes = self.writes(node);
         }
+        server.inbox = is_inbox(self.run, node).then(|| self.senders(node));
         if server.values.iter().all(|value| value.expected.is_none()) {
             (server.harm, server.is_damaged) = self
                 .harm(node, server.values.is_empty())
                 .map_or((None, false), |(words, is_damage)| (Some(words), is_damage));
         }
+    }
+
+    fn senders(&self, inbox: ProcId) -> Vec<ProcId> {
+        let emails = self.own_past(inbox).filter_map(|event| match event.note()? {
+            Testimony::Accept(op, ..) => Some(op.section.client),
+            _ => None,
+        });
+        let mut senders = Vec::from_iter(emails);
+        senders.reverse();
+        senders
     }
 
     /// The first harm so far, at the server where it happened. Harm without such a server stands
@@ -86,6 +97,7 @@ impl Reading<'_> {
             Finding::Missed { job: name, .. } => {
                 (data.last().copied(), format!("{} never done", job(name)))
             }
+            Finding::Duplicate { .. } if is_inbox(self.run, node) => (here, "sent twice".into()),
             Finding::Duplicate { job: name, .. } => (here, format!("{} done twice", job(name))),
             Finding::Torn { .. } => (None, "half finished".into()),
             Finding::LostCommit { .. } => (None, "commit lost".into()),
@@ -98,7 +110,7 @@ impl Reading<'_> {
             }
             _ => return None,
         };
-        let is_damage = |finding| self.ledger.harm(self.run, finding).is_none_or(Harm::is_damage);
+        let is_damage = |finding| self.is_damage(finding);
         (place.or(data.first().copied()) == Some(node)).then(|| (words, seen.any(is_damage)))
     }
 
@@ -152,7 +164,8 @@ impl Reading<'_> {
             (_, Some(mark)) => format!("only {token} {mark} or higher"),
             (_, None) => format!("compares {token}s"),
         };
-        (words, true)
+        // Comparing random values protects nothing, so that rule does not get the colour of a defence.
+        (words, !(check.starts_with("token") && is_unordered(names.wording.token)))
     }
 
     fn writes(&self, node: ProcId) -> Vec<Write> {
@@ -175,7 +188,7 @@ impl Reading<'_> {
             Testimony::Accept(op, write, ..) => {
                 let erases =
                     |f: &Finding| matches!(f, Finding::LostUpdate { lost, .. } if *lost == id);
-                let (text, role) = (self.write_text(op, write), role_of_write(findings, id));
+                let (text, role) = (self.write_text(op, write), self.role_of_write(findings, id));
                 let token = op.token.filter(|_| compares_tokens || op.fenced);
                 let write = checked(Some(op.section.client), text, token, role)?;
                 Some(Write { is_erased: findings.iter().any(erases), ..write })
@@ -218,9 +231,28 @@ impl Reading<'_> {
         writes
     }
 
+    /// Red is kept for damage. Work that was only repeated is marked like a stale write.
+    fn role_of_write(&self, findings: &[Finding], id: EventId) -> Role {
+        let mut own = findings.iter().filter(|finding| finding.event() == id);
+        if own.clone().any(|finding| self.is_damage(finding)) {
+            Role::Danger
+        } else if own.any(|f| f.is_harm() || matches!(f, Finding::StaleAccepted { .. })) {
+            Role::Stale
+        } else {
+            Role::Hold
+        }
+    }
+
+    fn is_damage(&self, finding: &Finding) -> bool {
+        finding.is_harm() && self.ledger.harm(self.run, finding).is_none_or(Harm::is_damage)
+    }
+
     fn write_text(&self, op: &Operation, write: &lockscope_core::judge::Write) -> String {
         let (names, who) = (self.run.names(), self.name(op.section.client));
         let home = names.homes.get(usize::from(op.cell.0));
+        if is_email(self.run, op.cell) {
+            return format!("{who}: email");
+        }
         let sum = self.ledger.sum(op, write);
         match names.homes.iter().filter(|other| Some(*other) == home).count() {
             0 | 1 => format!("{who}: {sum}"),
@@ -246,15 +278,4 @@ fn reason(why: Rejection) -> &'static str {
 pub(super) fn role_of_rejection(findings: &[Finding], id: EventId) -> Role {
     let is_holders = |f: &Finding| f.event() == id && matches!(f, Finding::LegitRejected { .. });
     if findings.iter().any(is_holders) { Role::Stale } else { Role::Fenced }
-}
-
-fn role_of_write(findings: &[Finding], id: EventId) -> Role {
-    let mut own = findings.iter().filter(|finding| finding.event() == id);
-    if own.clone().any(Finding::is_harm) {
-        Role::Danger
-    } else if own.any(|finding| matches!(finding, Finding::StaleAccepted { .. })) {
-        Role::Stale
-    } else {
-        Role::Hold
-    }
 }

@@ -13,7 +13,7 @@ use super::fault_spec::{EditForm, FaultEvent, FaultSpec, MenuButton, MenuSlot};
 use crate::judge::{EventMark, MarkIcon, MarkTone};
 use crate::sim::{CrashKind, Fault, Halt, MessageFault};
 
-const CUT: (&str, &str) = ("cut", "a cut link");
+const CUT: (&str, &str) = ("cut", "a network partition");
 const CRASH: (&str, &str) = ("crash", "a crash");
 const CLOCK: (&str, &str) = ("clock", "a wrong clock");
 

@@ -125,7 +125,7 @@ const LEGEND: &[LegendEntry] = &[
         help: None,
         samples: &[(Swatch::Watch(false), "watches"), (Swatch::Watch(true), "is notified")],
     },
-    LegendEntry { help: None, samples: &[(Swatch::Decides, "completes the majority")] },
+    LegendEntry { help: None, samples: &[(Swatch::Decides, "completes the quorum")] },
     LegendEntry { help: None, samples: &[(Swatch::Seats, "queue, holder first")] },
     LegendEntry {
         help: Some((

@@ -4,6 +4,7 @@ use lockscope_core::judge::{Ask, Testimony, Token};
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::MsgId;
 
+use super::inbox::{SEND_EMAIL, is_email};
 use super::messages::message_label;
 
 /// The kind of the event in which a table refuses a second row with one key.
@@ -15,14 +16,22 @@ pub fn message_words(run: &Run, id: MsgId) -> (String, Option<Token>) {
     let sending = record.event(record.sending(id));
     let (words, token, _) = message_label(run, id, record.message(id));
     let cause = sending.causes.iter().next().and_then(|cause| record.event(cause).note());
+    let is_number = words.parse::<i64>().is_ok();
     let words = match (sending.note(), cause) {
+        (Some(Testimony::Write(op, _)), _) if is_email(run, op.cell) => SEND_EMAIL.into(),
+        (Some(Testimony::Ask { .. }), _) if let Some(command) = server_command(run, id) => {
+            return (command, None);
+        }
+        (None, Some(Testimony::Free(..))) if is_number => "deleted".into(),
         (Some(Testimony::Ask { lock, .. }), _) if run.names().locks.len() > 1 => {
             format!("{} {}", event::kind(sending), run.names().lock(*lock))
         }
         (Some(Testimony::Ask { .. }), _) => return (event::kind(sending).into(), None),
         (Some(Testimony::Wake(..)), _) => "notification".into(),
         (Some(_), _) => words,
-        (None, Some(Testimony::Grant { .. } | Testimony::Mint(..))) if words.is_empty() => {
+        (None, Some(Testimony::Grant { .. } | Testimony::Mint(..)))
+            if words.is_empty() || is_number =>
+        {
             "granted".into()
         }
         (None, Some(Testimony::Accept(..))) if answers_commit(run, id) => "committed".into(),
@@ -39,6 +48,23 @@ pub fn message_words(run: &Run, id: MsgId) -> (String, Option<Token>) {
         },
     };
     (words, token)
+}
+
+/// The command that one would type, as short as a wire needs it: `SET NX PX`, `EVAL release`.
+/// The many wires to independent servers have room only for the word of the step.
+pub fn server_command(run: &Run, id: MsgId) -> Option<String> {
+    let (body, locks) = (&run.record.message(id).body, &run.names().locks);
+    let in_full = body.in_full(locks).filter(|_| !run.names().deployment.is_independent())?;
+    let sending = run.record.event(run.record.sending(id));
+    let command = match in_full.split(' ').next()? {
+        "EVAL" => format!("EVAL {}", event::kind(sending)),
+        word if word.chars().all(|c| c.is_ascii_uppercase()) && body.name.starts_with(word) => {
+            body.name.into()
+        }
+        _ => return None,
+    };
+    let lock = sending.note()?.lock().filter(|_| locks.len() > 1);
+    Some(lock.map_or(command.clone(), |lock| format!("{command} {}", run.names().lock(lock))))
 }
 
 /// The plain word for the reply to a step of the queue's recipe, in place of the protocol's.

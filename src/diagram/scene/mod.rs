@@ -6,6 +6,7 @@ pub(super) mod consensus;
 pub(super) mod crowd;
 mod exchanges;
 pub(super) mod folds;
+pub(super) mod inbox;
 pub(super) mod message_words;
 pub(super) mod messages;
 pub(super) mod model;

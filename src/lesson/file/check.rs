@@ -14,6 +14,7 @@ use crate::beat::Beat;
 use crate::debate::Pin;
 use crate::design_challenge::{Design, RunOutcome};
 use crate::exercise::{LessonTask, Level, Predict};
+use crate::language::own_seconds;
 use crate::live::{self, LiveValue};
 use crate::model::{Card, Class, Lesson};
 use crate::position::SourceText;
@@ -131,7 +132,8 @@ impl Checked {
         let Some(deed) = &beat.deed else { return };
         let Ok(after) = lesson.compile(&deed.variant, &[]).map(Run::of) else { return };
         let (from, to) = (&beat.variant, &deed.variant);
-        let same = format!("`{from}` and `{to}` have the same run; expected the deed to change it");
+        let same =
+            format!("`{from}` and `{to}` have the same run; expected the action to change it");
         let differ = before.record.events != after.record.events;
         self.count(&beat.at, if differ { Ok(()) } else { Err(same) });
         let Some(goal) = &deed.goal else { return };
@@ -316,7 +318,8 @@ fn live_number_stands(name: &str, text: &str, run: &Run) -> Result<(), String> {
         let known: Vec<&str> = names.filter(|name| live::value(run, name).is_some()).collect();
         return Err(format!("no such number{}", instead(name, "numbers", known.iter().copied())));
     };
-    if LiveValue::parse(text) != Some(value) && text != value.to_string() {
+    let stated = LiveValue::parse(text).or_else(|| Some(own_seconds(text)?.0));
+    if stated != Some(value) && text != value.to_string() {
         return Err(format!("the value is {value}; expected that as the link's text"));
     }
     let edits: Vec<String> = compiled.edits.iter().map(ToString::to_string).collect();

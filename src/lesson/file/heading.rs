@@ -99,11 +99,11 @@ fn deed(
     }
     let Some((variant, byte)) = leads_to else {
         let (_, byte) = button.or(on).or(goal)?;
-        source.wrong(byte, "found a deed that leads to no run, expected `do=\"VARIANT\"`");
+        source.wrong(byte, "found an action that leads to no run, expected `do=\"VARIANT\"`");
         return None;
     };
     let Some((button, _)) = button.filter(|(words, _)| !words.trim().is_empty()) else {
-        source.wrong(byte, "found a deed without a button, expected `button=\"WORDS\"`");
+        source.wrong(byte, "found an action without a button, expected `button=\"WORDS\"`");
         return None;
     };
     let goal = goal.map(|(text, byte)| SourceText { text: text.into(), place: source.place(byte) });

@@ -3,6 +3,7 @@
 use super::heading::BeatDraft;
 use super::markdown::LessonBody;
 use super::source::Source;
+use crate::language::word_count;
 use crate::model::Lesson;
 use crate::text::Block;
 
@@ -36,14 +37,16 @@ pub fn hints(source: &mut Source<'_>, lesson: &Lesson, body: &LessonBody, say_by
 
 fn words(draft: &BeatDraft) -> usize {
     let prose = draft.beat.blocks.iter().filter(|block| !matches!(block, Block::Code(_)));
-    prose.map(|block| block.plain_text().split_whitespace().count()).sum()
+    prose.map(|block| word_count(&block.plain_text())).sum()
 }
 
 fn sentences(text: &str) -> usize {
-    let words: Vec<&str> = text.split_whitespace().collect();
+    const WIDE_STOPS: [char; 3] = ['。', '！', '？'];
+    let words = Vec::from_iter(text.split_whitespace().flat_map(|w| w.split_inclusive(WIDE_STOPS)));
     let ends = |word: &&str| {
         let word = word.trim_matches(['"', '”', '’', '(', ')']);
-        word.ends_with(['.', '!', '?']) && !["e.g.", "i.e.", "vs."].contains(&word)
+        let is_abbreviation = ["e.g.", "i.e.", "vs.", "z.B.", "d.h.", "bzw."].contains(&word);
+        word.ends_with(WIDE_STOPS) || word.ends_with(['.', '!', '?']) && !is_abbreviation
     };
     words.split_inclusive(ends).count()
 }

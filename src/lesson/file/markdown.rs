@@ -8,6 +8,7 @@ use super::heading::{self, BeatDraft};
 use super::source::Source;
 use super::toml_reader::{one_of, short};
 use crate::exercise::Level;
+use crate::language::{Summary, is_unspaced, own_heading};
 use crate::text::{Block, Inline, LinkTarget};
 
 pub const MOST_BEATS: usize = 40;
@@ -122,6 +123,7 @@ impl MarkdownReader<'_, '_> {
                 Some((_, title)) => title.push_str(&text),
                 None => self.inline(Inline::Code(text.to_string())),
             },
+            Event::SoftBreak | Event::HardBreak if self.joins_unspaced(&range) => {}
             Event::SoftBreak | Event::HardBreak => self.text(" "),
             Event::Html(html) | Event::InlineHtml(html) => {
                 let message = format!("found raw HTML `{}`, expected {KNOWN}", short(html.trim()));
@@ -130,6 +132,14 @@ impl MarkdownReader<'_, '_> {
             Event::FootnoteReference(id) => self.evidence(&id, range.start),
             _ => self.wrong(range.start, format!("found a rule or a mark, expected {KNOWN}")),
         }
+    }
+
+    /// Whether a line breaks within Chinese or Japanese, where a space would show as a gap.
+    fn joins_unspaced(&self, line_break: &Range<usize>) -> bool {
+        let text = &self.source.text[self.base..];
+        let before = text[..line_break.start].trim_end().chars().next_back();
+        let after = text[line_break.end..].trim_start().chars().next();
+        [before, after].into_iter().all(|c| c.is_some_and(is_unspaced))
     }
 
     fn start(&mut self, tag: Tag<'_>, range: Range<usize>) {
@@ -297,6 +307,12 @@ impl MarkdownReader<'_, '_> {
             _ if text.contains("://") => {
                 "an address does not become a link; sources belong in `[[evidence]]`"
             }
+            // Markdown hands over each star that it could not pair as a text of its own.
+            "*" if self.source.text[self.base + byte..].starts_with("**")
+                && !above.ends_with('\\') =>
+            {
+                "these stars make nothing bold; put punctuation outside them, as in `**Note**:`"
+            }
             _ if text.contains("~~") => "strikethrough is not supported",
             _ => return,
         };
@@ -383,14 +399,18 @@ impl MarkdownReader<'_, '_> {
         let Some((range, title)) = self.heading.take() else {
             return;
         };
-        if level == HeadingLevel::H1 && matches!(title.trim(), "Remember" | "Go deeper") {
-            return self.section_start(title.trim(), range.start);
+        let has_anchor = self.source.text[self.base..][range.clone()].contains('{');
+        if let Some(section) = self
+            .section_of(title.trim(), has_anchor, range.end)
+            .filter(|_| level == HeadingLevel::H1)
+        {
+            return self.section_start(section, title.trim(), range.start);
         }
         if level != HeadingLevel::H2 {
             let message = format!("found a heading of level {}", level as usize);
             let expected = "expected `## ` for a part, `# Remember` or `# Go deeper`";
             self.wrong(range.start, format!("{message}, {expected}"));
-            if !self.source.text[self.base..][range.clone()].contains('{') {
+            if !has_anchor {
                 self.body.headings += 1;
                 return;
             }
@@ -427,10 +447,26 @@ impl MarkdownReader<'_, '_> {
         }
     }
 
-    fn section_start(&mut self, title: &str, byte: usize) {
-        let (section, start) = match title {
-            "Remember" => (Section::Remember, &mut self.body.remember_byte),
-            _ => (Section::Deeper, &mut self.body.deeper_byte),
+    /// The section that a heading of level 1 begins. One in the author's own words is known by
+    /// what follows it: a list to remember, or a part.
+    fn section_of(&self, title: &str, has_anchor: bool, end: usize) -> Option<Section> {
+        let below = self.source.text[self.base + end..].trim_start();
+        match title {
+            "Remember" => Some(Section::Remember),
+            "Go deeper" => Some(Section::Deeper),
+            _ if has_anchor || self.body.headings == 0 || self.section == Section::Deeper => None,
+            _ if below.starts_with("## ") => Some(Section::Deeper),
+            _ => (self.section == Section::Story).then_some(Section::Remember),
+        }
+    }
+
+    fn section_start(&mut self, section: Section, title: &str, byte: usize) {
+        if !matches!(title, "Remember" | "Go deeper") {
+            self.body.remember.push(own_heading(title));
+        }
+        let start = match section {
+            Section::Remember => &mut self.body.remember_byte,
+            _ => &mut self.body.deeper_byte,
         };
         *start = Some(self.base + byte);
         if section <= self.section || self.body.headings == 0 {
@@ -442,10 +478,11 @@ impl MarkdownReader<'_, '_> {
     }
 
     fn check_sections(&mut self) {
+        let summary = Summary::of_blocks(&self.body.remember).lines;
         if let Some(byte) = self.body.remember_byte
-            && !matches!(self.body.remember.as_slice(), [Block::List(lines) | Block::Steps(lines)] if (3..=5).contains(&lines.len()))
+            && !matches!(summary, [Block::List(lines) | Block::Steps(lines)] if (3..=5).contains(&lines.len()))
         {
-            let found = match self.body.remember.as_slice() {
+            let found = match summary {
                 [] => "nothing".into(),
                 [Block::List(lines) | Block::Steps(lines)] => format!("a list of {}", lines.len()),
                 _ => "other text".into(),

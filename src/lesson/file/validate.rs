@@ -179,12 +179,12 @@ impl Checker<'_, '_, '_> {
     fn deed(&mut self, lesson: &Lesson, draft: &BeatDraft) {
         let Some(deed) = &draft.beat.deed else { return };
         if draft.beat.deeper {
-            let message = "found a deed below `# Go deeper`, expected it in the story";
+            let message = "found an action below `# Go deeper`, expected it in the story";
             self.source.wrong(draft.heading_byte, message);
         } else if let Some(message) = unknown_variant(lesson, &deed.variant) {
             self.source.wrong(draft.do_byte, message);
         } else if deed.variant == draft.beat.variant {
-            let message = "found the part's own variant, expected the one that the deed leads to";
+            let message = "found the part's own variant, expected the one that the action leads to";
             self.source.wrong(draft.do_byte, message);
         }
     }

@@ -115,7 +115,7 @@ impl Narrator<'_> {
             }
             TruthEnd::LeftGroup => format!("{me} revokes {held} because {who} has left the group."),
             TruthEnd::Expired(_) if who == me => {
-                return format!("{me}'s keys are no longer on a majority of the nodes.");
+                return format!("{me}'s keys are no longer on a quorum of the nodes.");
             }
             TruthEnd::Expired(moment) => {
                 let by_time = self.term(grant).is_some();

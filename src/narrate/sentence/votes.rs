@@ -126,11 +126,9 @@ impl Narrator<'_> {
             silent => format!(", with no reply from {silent} of the nodes"),
         };
         let so = match left {
-            Some(left) => format!("has a majority, so it may use the lock for {}", span(left)),
-            None if ballot.carried() => {
-                "has a majority, but no time is left to use the lock".into()
-            }
-            None => "has no majority, so the attempt fails".into(),
+            Some(left) => format!("has a quorum, so it may use the lock for {}", span(left)),
+            None if ballot.carried() => "has a quorum, but no time is left to use the lock".into(),
+            None => "has no quorum, so the attempt fails".into(),
         };
         let took = span(elapsed);
         format!("{me} has {did} the lock on {yes} of {of} nodes in {took}{silent}. {me} {so}.")

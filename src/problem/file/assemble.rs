@@ -180,7 +180,7 @@ fn time_limit(roles: &[Role], data_sets: &[DataSet]) -> String {
     )[..]
     {
         [] => "The work is done".into(),
-        names => format!("Every living {} ends its program", and(names)),
+        names => format!("Every {} that has not crashed ends its program", and(names)),
     };
     format!("{who} within {usual}{others}. The time counts from the last fault or late start.")
 }

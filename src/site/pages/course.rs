@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use lockscope_lesson::{self as lesson, Lesson};
 use serde::{Deserialize, Serialize};
 
+use super::card_picture::CardPicture;
+
 /// How the start page presents the lessons. The default lists them all under one heading.
 #[derive(Default, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -17,10 +19,14 @@ pub struct Course {
     pub lead: Option<String>,
     /// Whether the site also has the lessons, cases and tools of Lockscope.
     pub built_in_lessons: bool,
+    /// The language of the course's own lessons, as a tag such as `de` or `zh-Hans`.
+    pub(crate) language: Option<String>,
     pub(super) links: Vec<OwnLink>,
     pub(super) start: Option<Start>,
     pub(super) groups: Vec<Group>,
     pub(super) paths: Vec<LearningPath>,
+    /// By the id of the lesson.
+    pictures: BTreeMap<String, CardPicture>,
     pub(super) causes: Vec<Cause>,
     /// By the part of a case's thread before `#`.
     pub(super) software: BTreeMap<String, Software>,
@@ -68,7 +74,7 @@ pub(super) struct Start {
 }
 
 /// Lessons under one heading.
-#[derive(Debug, Deserialize)]
+#[derive(Default, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Group {
     pub title: String,
@@ -80,6 +86,9 @@ pub(super) struct Group {
     /// Whether a path leaves these lessons out of its length.
     #[serde(default)]
     pub optional: bool,
+    /// Whether the lessons are a list without pictures.
+    #[serde(default)]
+    pub compact: bool,
 }
 
 /// A selection of lessons for one purpose.
@@ -140,6 +149,11 @@ impl Course {
         if let Some(address) = course.address.as_ref().filter(|a| !a.starts_with("http")) {
             return Err(format!("found the address `{address}`, expected one with `https://`"));
         }
+        if let Some(language) = course.language.as_ref().filter(|tag| !is_language_tag(tag)) {
+            return Err(format!(
+                "found the language `{language}`, expected a tag such as `de`, `zh-Hans` or `pt-BR`"
+            ));
+        }
         for (index, LearningPath { id, .. }) in course.paths.iter().enumerate() {
             if id.is_empty() || !id.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-')) {
                 return Err(format!(
@@ -161,13 +175,22 @@ impl Course {
         let ids = lessons.iter().map(|lesson| lesson.id.clone());
         let own = ids.filter(|id| other.groups.iter().all(|group| !group.lessons.contains(id)));
         let title = "This course".into();
-        self.groups.push(Group {
-            title,
-            lessons: own.collect(),
-            tools: Vec::new(),
-            optional: false,
-        });
+        self.groups.push(Group { title, lessons: own.collect(), ..Group::default() });
         self.groups.extend(other.groups);
+        for (id, picture) in other.pictures {
+            self.pictures.entry(id).or_insert(picture);
+        }
+    }
+
+    /// Where a lesson stands on the start page. Lessons without a group come last.
+    pub(crate) fn place_of(&self, id: &str) -> usize {
+        let mut listed = self.groups.iter().flat_map(|group| &group.lessons);
+        listed.position(|other| other == id).unwrap_or(usize::MAX)
+    }
+
+    /// The picture on a lesson's card.
+    pub(crate) fn picture_of(&self, id: &str) -> CardPicture {
+        self.pictures.get(id).cloned().unwrap_or_default()
     }
 
     /// Adds the causes, software and search words of another course. This course's own come first.
@@ -212,6 +235,7 @@ impl Course {
             .flat_map(|group| &group.lessons)
             .chain(self.causes.iter().flat_map(|cause| &cause.cases))
             .chain(self.start.as_ref().map(|start| &start.lesson))
+            .chain(self.pictures.keys())
             .map(String::as_str)
             .filter(|id| lessons.iter().all(|lesson| lesson.id != *id))
             .collect();
@@ -219,6 +243,14 @@ impl Course {
         ids.dedup();
         ids
     }
+}
+
+/// Whether a text has the form of a BCP 47 tag. `German` and `de_DE` do not.
+fn is_language_tag(tag: &str) -> bool {
+    let mut parts = tag.split('-');
+    let is_part = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_ascii_alphanumeric());
+    parts.next().is_some_and(|first| matches!(first.len(), 2 | 3) && is_part(first))
+        && parts.all(is_part)
 }
 
 impl Software {

@@ -10,14 +10,14 @@ use lockscope_lesson::Lesson;
 use lockscope_problem::Problem;
 use lockscope_state::problem::page_id;
 
-use super::card_picture::{HEIGHT, card_picture_file};
+use super::card_picture::{HEIGHT, WIDTH, card_picture_file};
 use super::course::{Course, Group, LearningPath, Tool};
 use super::html::html;
 use super::teacher::TEACHER;
 use super::worksheet::worksheet_file;
 
 const TITLE: &str = "Break a distributed lock";
-const LEAD: &str = "Pause a client or cut a link. Does the lock still protect the data?";
+const LEAD: &str = "Pause a client or partition the network. Does the lock still protect the data?";
 const CASES: &str = "Cases from real software";
 const CASES_LEAD: &str = "Each case retells a public bug report, incident or question as a run \
     that you can change. The cases are grouped by cause.";
@@ -96,23 +96,33 @@ fn lessons_view(
         let link = tag("a", "", []).with("href", format!("#/path/{}", path.id));
         card(link, &path.title, &path.hook, length(&path.required(lessons)))
     });
-    let mut groups = course.groups.iter().filter_map(|group| {
-        section(
-            &group.title,
-            "cards",
-            group.among(lessons).into_iter().map(lesson_card).chain(tool_cards(group, tools)),
-        )
-    });
+    let (with_lessons, with_tools): (Vec<_>, Vec<_>) =
+        course.groups.iter().partition(|group| !group.among(lessons).is_empty());
+    let section_of = |group| group_section(group, lessons, tools, lesson_card);
+    let mut groups = with_lessons.into_iter().filter_map(section_of);
     let is_grouped = |lesson: &Lesson| course.groups.iter().any(|g| g.lessons.contains(&lesson.id));
     let rest: Vec<_> = lessons.iter().copied().filter(|lesson| !is_grouped(lesson)).collect();
     let rest_title = if rest.len() == lessons.len() { "Lessons" } else { "More lessons" };
     tag("div", "home-view", [hero])
+        .holding(groups.next())
         .holding((!paths.is_empty()).then(|| tag("ul", "doors", doors)))
-        // The first two groups teach what the first problems need.
-        .holding(groups.by_ref().take(2))
-        .holding(problem_section(problems))
         .holding(groups)
         .holding(section(rest_title, "cards", rest.into_iter().map(lesson_card)))
+        .holding(problem_section(problems))
+        .holding(with_tools.into_iter().filter_map(section_of))
+}
+
+/// The group's lessons and tools: as cards, or as a list if the group is compact.
+fn group_section(
+    group: &Group,
+    lessons: &[&Lesson],
+    tools: &[Tool],
+    lesson_card: fn(&Lesson) -> Element,
+) -> Option<Element> {
+    let (class, item): (_, fn(&Lesson) -> Element) =
+        if group.compact { ("lesson-list", lesson_row) } else { ("cards", lesson_card) };
+    let items = group.among(lessons).into_iter().map(item).chain(tool_cards(group, tools));
+    section(&group.title, class, items)
 }
 
 /// `static/home.js` marks the solved ones.
@@ -154,14 +164,13 @@ fn hero(course: &Course, lessons: &[&Lesson], playground: Option<&Element>) -> E
 
 fn path_view(path: &LearningPath, lessons: &[&Lesson], tools: &[Tool]) -> Element {
     let card = if path.present { class_card } else { lesson_card };
-    let groups = path.groups.iter().filter_map(|group| {
-        section(
-            &group.title,
-            "cards",
-            group.among(lessons).into_iter().map(card).chain(tool_cards(group, tools)),
-        )
-    });
-    let lead = format!("{}. {}", length(&path.required(lessons)), path.lead);
+    let groups = path.groups.iter().filter_map(|group| group_section(group, lessons, tools, card));
+    let optional = path.groups.iter().filter(|group| group.optional);
+    let more = match optional.map(|group| group.among(lessons).len()).sum() {
+        0_usize => String::new(),
+        count => format!(", and {count} more if you have the time"),
+    };
+    let lead = format!("{}{more}. {}", length(&path.required(lessons)), path.lead);
     view(&format!("/path/{}", path.id), &path.title, &lead).holding(groups)
 }
 
@@ -246,10 +255,16 @@ fn lesson_card(lesson: &Lesson) -> Element {
     card(with_picture(lesson, false), &lesson.title, &lesson.hook, minutes(&[lesson]))
 }
 
-/// A card's link. The picture only decorates it, so a screen reader skips the picture.
+fn lesson_row(lesson: &Lesson) -> Element {
+    card(lesson_link(lesson, false), &lesson.title, &lesson.hook, minutes(&[lesson]))
+}
+
+/// A card's link. The picture repeats the title, so a screen reader skips it.
+/// It does not load lazily, because print would then leave it out.
 fn with_picture(lesson: &Lesson, present: bool) -> Element {
-    let picture = tag("img", "card-picture", []).with("loading", "lazy").with("alt", "");
-    let picture = picture.with("height", HEIGHT).with("src", card_picture_file(lesson));
+    let picture = tag("img", "card-picture", []).with("fetchpriority", "low").with("alt", "");
+    let picture = picture.with("width", WIDTH).with("height", HEIGHT);
+    let picture = picture.with("src", card_picture_file(lesson));
     lesson_link(lesson, present).holding([picture])
 }
 

@@ -24,7 +24,7 @@ const BOARD: &str = "On the board";
 const VOTES: &str = "Let them vote";
 const SCRIPT_NOTE: &str = "Press “Present” in the lesson’s header. Press the main button or the right arrow key to advance by one part.";
 const VOTES_NOTE: &str = "Count hands and type the counts into the first column. Give the students 30 seconds to talk in pairs. Then count hands again and fill in the second column. Do not reveal the answer. \
-    Press “Let the run decide” to show the outcome and both votes. This sheet explains why each \
+    Press “Show the answer” to show the outcome and both votes. This sheet explains why each \
     wrong answer is tempting.";
 const ASK_AT: &str = "The page asks here: ";
 const PRESS: &str = "The main button then says: ";

@@ -2,7 +2,7 @@
 
 pub const A_QUESTION: &str = "A question";
 pub const THE_ANSWER: &str = "The answer";
-pub const LET_THE_RUN_DECIDE: &str = "Let the run decide";
+pub const LET_THE_RUN_DECIDE: &str = "Show the answer";
 pub const ROUNDS: [&str; 2] = ["first vote", "after talking"];
 pub const QUESTION_SKIPPED: &str = "The next question does not apply to the numbers you entered.";
 pub const ASK_UNCHANGED: &str = "Reset the numbers and ask";

@@ -32,6 +32,7 @@ pub const SHOW_ANSWER: &str = "Say it aloud, then see an answer";
 #[doc(hidden)]
 pub const OTHER_RUN: &str = "The picture now shows another run: ";
 pub const REMEMBER: &str = "Remember";
+pub const PRACTISE: &str = "Practise:";
 pub const GO_DEEPER: &str = "Go deeper";
 pub const RECALL: &str = "Test yourself";
 pub const START_OVER: &str = "Start again";

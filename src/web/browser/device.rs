@@ -67,6 +67,12 @@ pub fn is_narrow() -> bool {
     media("(max-width: 68rem)").is_some_and(|m| m.matches())
 }
 
+/// The language of the lesson, which the site's build has written into the page.
+pub fn page_language() -> String {
+    let root = document().and_then(|document| document.document_element());
+    root.and_then(|root| root.get_attribute("lang")).unwrap_or_default()
+}
+
 /// The window's width in pixels.
 pub fn window_width() -> i32 {
     document()

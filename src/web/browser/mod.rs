@@ -36,8 +36,8 @@ mod worker_news;
 pub(super) mod worker_pool;
 
 pub use device::{
-    apple, date_and_time, is_dark, is_framed, is_narrow, now, reduced_motion, use_media,
-    window_width,
+    apple, date_and_time, is_dark, is_framed, is_narrow, now, page_language, reduced_motion,
+    use_media, window_width,
 };
 pub use dom::{
     Listener, built, capture_pointer, confirm, document, has_pointer, marked, scroll_to_nearest,

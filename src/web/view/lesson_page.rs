@@ -50,7 +50,7 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
         (false, false) => state.tasks.level.map(|_| "with-goal"),
     };
     html! {
-        <div class={classes!("lesson", layout)}>
+        <div class={classes!("lesson", layout)} lang="en">
             { handout }
             if !state.presenter.present {
                 { lesson_header(props) }

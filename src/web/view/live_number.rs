@@ -23,12 +23,18 @@ const COUNT_PITCH: i32 = 16;
 const DRAG_THRESHOLD: i32 = 6;
 
 /// The field for `[12 s](live:NAME)` in a lesson's words. Empty if the run has no such number.
-pub fn live_number(name: &str, props: &StateProps) -> Html {
-    number_field(&props.state, &props.to, Field::Live(name.into()), format!("live-{name}"))
+/// `unit` is the lesson's own word for seconds.
+pub fn live_number(name: &str, unit: Option<&str>, props: &StateProps) -> Html {
+    field_in(unit, &props.state, &props.to, Field::Live(name.into()), format!("live-{name}"))
 }
 
 /// A field that takes typing, arrow keys and a sideways drag.
 pub(super) fn number_field(state: &State, to: &Dispatcher, field: Field, id: String) -> Html {
+    field_in(None, state, to, field, id)
+}
+
+fn field_in(unit: Option<&str>, state: &State, to: &Dispatcher, field: Field, id: String) -> Html {
+    let seconds = unit.unwrap_or("s").to_owned();
     let Some(value) = state.field_value(&field) else { return html! {} };
     let pending = state.editing.typed.as_ref().filter(|typed| typed.0 == field);
     let (typed, message) = (pending.map(|t| t.1.clone()), pending.and_then(|t| t.2));
@@ -41,6 +47,7 @@ pub(super) fn number_field(state: &State, to: &Dispatcher, field: Field, id: Str
             {field}
             {label}
             {value}
+            {seconds}
             {typed}
             {message}
             {to}
@@ -63,6 +70,8 @@ struct FieldProps {
     field: Field,
     label: String,
     value: LiveValue,
+    /// The unit of a duration.
+    seconds: String,
     /// The text that is not applied yet.
     typed: Option<String>,
     /// Why the text was not applied.
@@ -166,7 +175,9 @@ fn NumberField(props: &FieldProps) -> Html {
         props.send(DragAction::Type(props.field.clone(), text));
     });
     let (number, unit, label) = match props.value {
-        LiveValue::Duration(time) => (in_seconds(time), "s", strings::in_seconds(&props.label)),
+        LiveValue::Duration(time) => {
+            (in_seconds(time), &*props.seconds, strings::in_seconds(&props.label))
+        }
         LiveValue::Count(count) => (count.to_string(), "", props.label.clone()),
     };
     let text = props.typed.clone().unwrap_or_else(|| number.clone());

@@ -188,7 +188,7 @@ fn it_shows_the_cause_beside_an_outcome() {
         ("write-skew", "snapshot", "work client-b", "checking -50 B’s snapshot: 50"),
         ("flash-sale", "rush", "read-column client-b", "saw seats = 1"),
         ("flash-sale", "rush", "end client-b", "wrong data"),
-        ("seat-hold", "paused", "end client-b", "stands still"),
+        ("seat-hold", "paused", "end client-b", "not running"),
         ("seat-hold", "paused", "end client-a", "wrong data"),
         ("outbox", "twice", "accept mail#2", "restarted"),
         ("outbox", "early", "rollback client-a", "A’s transaction undone"),

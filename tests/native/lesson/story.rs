@@ -106,7 +106,7 @@ fn each_mistake_is_named_with_its_place() {
         ("search:base", "search:bass"),
         ("- three", ""),
         ("- three", "- [10 s](live:lease.ttl)"),
-        ("# Remember", "# Summary"),
+        ("# Remember", "### Summary"),
         ("# Go deeper", ""),
         ("# Go deeper", "# Go deeper\nWords."),
         ("Words.", "# Go deeper"),

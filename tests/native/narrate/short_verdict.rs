@@ -40,7 +40,8 @@ fn assert_result_comes_first(show: &ShownRun, place: &str) {
         let kind = word.trim_end_matches('.');
         assert!(KINDS_OF_HARM.contains(&kind), "{place}: {word}");
         let short = verdict_at(show, show.finished).expect("a verdict");
-        assert!(short.starts_with(kind), "{place}: {word}");
+        let is_damage = kind == "Duplicate work" && short.contains("counted twice");
+        assert!(short.starts_with(if is_damage { "Wrong data" } else { kind }), "{place}: {short}");
     }
     for term in ["generation", "believ", "belief", "promise", "outlived", "==", "<=", ">="] {
         assert!(!rest.contains(term), "{place}: {rest}");

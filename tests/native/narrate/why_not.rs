@@ -214,7 +214,7 @@ fn where_no_majority_of_masters_can_be_had_it_is_said_what_is_missing() {
         "client-a",
         "5s",
         expect![[r#"
-            Client A is waiting for a majority. The lock needs 3 of the 5 Redis nodes, but Redis C, Redis D and Redis E are down.
+            Client A is waiting for a quorum. The lock needs 3 of the 5 Redis nodes, but Redis C, Redis D and Redis E are down.
             because: crash at 0.00 s; decides: nothing
         "#]],
     );
@@ -253,7 +253,7 @@ fn where_an_ensemble_cannot_go_on_it_is_said_what_is_missing() {
         "client-b",
         "15s",
         expect![[r#"
-            Client B is waiting for a majority. A commit needs 2 of the 3 servers to be connected, but ZooKeeper B and ZooKeeper C are down.
+            Client B is waiting for a quorum. A commit needs 2 of the 3 servers to be connected, but ZooKeeper B and ZooKeeper C are down.
             because: crash at 2.00 s; decides: restart at 20.00 s
         "#]],
     );
@@ -263,7 +263,7 @@ fn where_an_ensemble_cannot_go_on_it_is_said_what_is_missing() {
         "client-b",
         "15s",
         expect![[r#"
-            Client B is waiting for a majority. A commit needs 2 of the 3 servers to be connected, but the links between the servers are cut.
+            Client B is waiting for a quorum. A commit needs 2 of the 3 servers to be connected, but the links between the servers are cut.
             because: cut at 2.00 s; decides: nothing
         "#]],
     );

@@ -135,8 +135,9 @@ const ON_FAULTS: &[Claim] = &[
     }),
     ("The link between {} and {} is {}", |r, w| r.links_are(w[0], w[1], w[2])),
     ("The links from {} to {} are {}", |r, w| r.links_are(w[0], w[1], w[2])),
-    ("One link is cut", |r, _| r.cut_wires() == 1),
-    ("{} links are cut", |r, w| w[0].parse() == Ok(r.cut_wires())),
+    ("This is a network partition", |r, _| r.cut_wires() > 0),
+    ("A network partition cuts one link", |r, _| r.cut_wires() == 1),
+    ("A network partition cuts {} links", |r, w| w[0].parse() == Ok(r.cut_wires())),
     ("One message from {} to {} was {}", |r, w| {
         let mut edits = r.run.compiled.edits.iter().zip(&r.run.edit_events);
         edits.any(|(edit, event)| {

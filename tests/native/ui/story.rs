@@ -64,7 +64,7 @@ fn each_press_turns_one_part_and_the_story_waits_there() {
         ("Go on", "expired"),
         ("Go on", "b-deposits"),
         ("Next: A question", "question.1"),
-        ("Let the run decide", "answer.1"),
+        ("Show the answer", "answer.1"),
         ("Next: $20 is gone", "lost"),
         ("Next: Who can stop it?", "mend"),
         ("Compare the numbers", "rejected"),

@@ -283,9 +283,9 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     }
     if run.names().deployment.is_independent() {
         return match why {
-            TruthEnd::Forgotten => "majority lost".into(),
-            TruthEnd::Removed(by) => format!("{} ends majority", short(run, by)),
-            _ => "majority ends".into(),
+            TruthEnd::Forgotten => "quorum lost".into(),
+            TruthEnd::Removed(by) => format!("{} ends quorum", short(run, by)),
+            _ => "quorum ends".into(),
         };
     }
     match why {
@@ -318,5 +318,5 @@ fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
 
 /// The server that completes a majority need not be the one that granted twice.
 fn double_grant(run: &Run) -> &'static str {
-    if run.names().deployment.is_independent() { "second majority" } else { "granted twice" }
+    if run.names().deployment.is_independent() { "second quorum" } else { "granted twice" }
 }

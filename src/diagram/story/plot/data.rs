@@ -8,6 +8,7 @@ use lockscope_core::systems::Op;
 use super::draft::Plot;
 use super::model::{Arrow, Note, Subject};
 use crate::palette::Role;
+use crate::scene::inbox::{is_email, is_inbox};
 use crate::scene::names::{short, value};
 use crate::scene::signs::SignKind;
 
@@ -88,6 +89,9 @@ impl Plot<'_> {
     fn write(&mut self, id: EventId, op: &Operation, write: &Write) {
         let record = &self.run.record;
         let Some(message) = record.event(id).message() else { return };
+        if is_email(self.run, op.cell) {
+            return self.word(Some(message), Some(id), &["sends email", "email"]);
+        }
         let sum = self.ledger.sum(op, write).replace(' ', "\u{a0}");
         let full = format!("writes {}{sum}", self.cell_prefix(op.cell));
         let brief =
@@ -138,7 +142,11 @@ impl Plot<'_> {
         harm: Option<Note>,
         found: &[Finding],
     ) -> Note {
-        let (full, brief) = (value(self.run, "", op.cell, write.value), write.value.to_string());
+        let (full, brief) = if is_email(self.run, op.cell) {
+            ("email arrives".into(), "email".into())
+        } else {
+            (value(self.run, "", op.cell, write.value), write.value.to_string())
+        };
         let sign = |kind, words: &[&str]| Note::new(self.run, id, Subject::Sign(kind), words);
         let stale = found.iter().any(|f| matches!(f, Finding::StaleAccepted { .. }));
         let words = if self.run.judgement.verdict.harmed() {
@@ -186,7 +194,9 @@ impl Plot<'_> {
             }
             Finding::Duplicate { .. } => {
                 let role = if harm?.is_damage() { Role::Danger } else { Role::Stale };
-                (3, sign(SignKind::Duplicate, &[&told?]).stressed(role))
+                let is_mail = is_inbox(run, run.record.event(id).node) && role == Role::Stale;
+                let words = if is_mail { "sent twice".into() } else { told? };
+                (3, sign(SignKind::Duplicate, &[&words]).stressed(role))
             }
             Finding::InvariantBroken { .. } => {
                 let words = self.ledger.breaches.get(&id).map_or("wrong data", String::as_str);

@@ -56,6 +56,7 @@ fn result(props: &StateProps, headline: &Headline, event: u32, step: Option<Stri
     let onclick = (!is_explained).then(|| on_click(&props.to, Action::Page(PageAction::Explain)));
     let (run, is_final) = (&state.show.run, event >= state.show.finished);
     let words = state.short_verdict().unwrap_or_default();
+    let shown = narrate::shown_tone(run, headline, EventId(event));
     // The figures count the whole run, so they would tell what is still to come.
     let counts = narrate::counts(run).into_iter().filter(|c| is_final && c.value > Some(0));
     let figures = counts.filter_map(|count| {
@@ -71,9 +72,9 @@ fn result(props: &StateProps, headline: &Headline, event: u32, step: Option<Stri
     html! {
         <>
             <button type="button" popovertarget="verdict-details" title={strings::VERDICT_DETAILS} {onclick}>
-                { tone(Some(headline.tone)) }
+                { tone(Some(shown)) }
                 <span class={step.is_some().then_some("sentence")}>
-                    <strong class={tone_class(headline.tone)}>{ isolated(&words) }</strong>
+                    <strong class={tone_class(shown)}>{ isolated(&words) }</strong>
                     if let Some(step) = step {
                         { " " }
                         { isolated(&step) }

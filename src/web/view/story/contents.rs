@@ -1,5 +1,6 @@
 //! The row above the words: the list of parts with its progress bar, and the way to the help.
 
+use lockscope_lesson::language::Summary;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, PlaybackAction, StoryAction, TaskAction};
 use lockscope_state::model::DialogKind;
@@ -27,7 +28,7 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
     });
     let place = match state.tasks.level {
         None if state.story.slide <= script.end => strings::part_number(reached, listed.len()),
-        None => strings::GO_DEEPER.into(),
+        None => Summary::of(&state.lesson).deeper_heading.unwrap_or(strings::GO_DEEPER).into(),
         level => strings::level(level).into(),
     };
     let open_help = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Help))));

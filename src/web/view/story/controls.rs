@@ -4,6 +4,7 @@ use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, PlaybackAction, PresentAction, StoryAction};
 use lockscope_state::main_button::MainEffect;
 use lockscope_state::model::Pace;
+use lockscope_state::script::Content;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
@@ -73,7 +74,9 @@ fn main_button(props: &StateProps) -> Html {
         }
     });
     // Here the button is only the way out: the learner is meant to answer or to try.
-    let is_way_out = state.asked().is_some() && !state.presenter.present
+    let is_unsorted =
+        matches!(state.slide().content, Content::Card(card) if state.answers.trays[card].is_none());
+    let is_way_out = (state.asked().is_some() || is_unsorted) && !state.presenter.present
         || state.deed().is_some_and(|deed| deed.goal.is_some()) && !state.deed_is_done();
     html! {
         <button

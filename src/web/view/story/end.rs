@@ -1,5 +1,7 @@
 //! The last slide of a story: the interview question, what to remember, and ways to go on.
 
+use lockscope_lesson::Recall;
+use lockscope_lesson::language::Summary;
 use lockscope_narrate::isolated;
 use lockscope_state::action::StoryAction;
 use lockscope_state::script::Slide;
@@ -12,7 +14,7 @@ use crate::browser::{built, site};
 use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::threshold::shortest_pause_button;
 use crate::view::header::share_button;
-use crate::view::workbench::tasks::task_links;
+use crate::view::workbench::tasks::task_buttons;
 
 /// The slide.
 pub fn story_end(props: &StateProps) -> Html {
@@ -28,15 +30,15 @@ pub fn story_end(props: &StateProps) -> Html {
     };
     let deeper = &script.slides[script.end + 1..];
     let links = deeper.iter().map(|slide| link(slide, &state.slide_title(slide.content)));
-    let recall =
-        lesson.recall.iter().map(|r| folded(&r.question, html! { <p>{ isolated(&r.answer) }</p> }));
     let in_class = state.presenter.present;
     let kicker = if in_class { strings::SUMMARY } else { strings::IN_AN_INTERVIEW };
     let say = html! { <p class="feedback">{ isolated(&lesson.say) }</p> };
+    let summary = Summary::of(lesson);
+    let mut practice = ways_to_practise(props).into_iter();
     let remember = html! {
         <div class="prose">
-            { blocks(&lesson.remember, props) }
-            { evidence(&lesson.remember, state) }
+            { blocks(summary.lines, props) }
+            { evidence(summary.lines, state) }
         </div>
     };
     let variant = state.slide().variant;
@@ -60,31 +62,49 @@ pub fn story_end(props: &StateProps) -> Html {
                 </p>
             }
             <div class="acts practice">
-                { task_links(props) }
-                { break_button(props) }
-                if let Some(route) = built("data-problem").filter(|_| state.own_file.is_none()) {
-                    <a href={site::url_of(&route)}>{ strings::problem::WRITE_IT }</a>
-                }
+                <span>{ strings::PRACTISE }</span>
+                { for practice.next() }
             </div>
-            if !lesson.remember.is_empty() {
+            if !summary.lines.is_empty() {
                 <details open=true>
-                    <summary>{ strings::REMEMBER }</summary>
+                    <summary>{ isolated(summary.heading.unwrap_or(strings::REMEMBER)) }</summary>
                     { remember }
                 </details>
             }
-            if !deeper.is_empty() {
-                { folded(strings::GO_DEEPER, links.collect()) }
-            }
-            if !lesson.recall.is_empty() {
-                { folded(strings::RECALL, recall.collect()) }
-            }
+            <details class="deeper">
+                <summary>{ isolated(summary.deeper_heading.unwrap_or(strings::GO_DEEPER)) }</summary>
+                { for links }
+                <div class="acts practice">
+                    { for practice }
+                    { shortest_pause_button(props) }
+                </div>
+                { recall(&lesson.recall) }
+            </details>
             <div class="ways-on">
-                { shortest_pause_button(props) }
                 { link(&script.slides[0], strings::START_OVER) }
                 // The class view has no header.
                 if in_class { { share_button("link", props) } }
             </div>
         </div>
+    }
+}
+
+/// The best comes first: a problem to solve, then the lesson's tasks, then the adversary.
+fn ways_to_practise(props: &StateProps) -> Vec<Html> {
+    let route = built("data-problem").filter(|_| props.state.own_file.is_none());
+    let problem = route.map(|route| {
+        html! { <a href={site::url_of(&route)}>{ strings::problem::WRITE_IT }</a> }
+    });
+    problem.into_iter().chain(task_buttons(props)).chain([break_button(props)]).collect()
+}
+
+fn recall(questions: &[Recall]) -> Html {
+    let each =
+        questions.iter().map(|r| folded(&r.question, html! { <p>{ isolated(&r.answer) }</p> }));
+    html! {
+        if !questions.is_empty() {
+            { folded(strings::RECALL, each.collect()) }
+        }
     }
 }
 

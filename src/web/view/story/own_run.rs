@@ -101,7 +101,7 @@ fn numbers(props: &StateProps) -> Html {
     let names = props.state.lesson.live_names().into_iter();
     let fields =
         names.filter(|name| live::value(&props.state.show.run, name).is_some()).map(|name| {
-            html! { <li>{ strings::setting_label(name) }{ " " }{ live_number(name, props) }</li> }
+            html! { <li>{ strings::setting_label(name) }{ " " }{ live_number(name, None, props) }</li> }
         });
     html! { <ul class="own-numbers">{ for fields }</ul> }
 }

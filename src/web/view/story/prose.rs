@@ -1,5 +1,6 @@
 //! Renders a lesson's text: paragraphs, lists, links and evidence popovers.
 
+use lockscope_lesson::language::own_seconds;
 use lockscope_lesson::{Block, Inline, LinkTarget, live};
 use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, PlaybackAction, StoryAction, TaskAction};
@@ -84,13 +85,14 @@ fn inlines(line: &[Inline], props: &StateProps) -> Html {
         Inline::Emphasis(inner) => html! { <em>{ inlines(inner, props) }</em> },
         Inline::Strong(inner) => html! { <strong>{ inlines(inner, props) }</strong> },
         Inline::Code(text) => html! { <code>{ isolated(text) }</code> },
-        Inline::Link(target, inner) => link(target, inlines(inner, props), props),
+        Inline::Link(target, inner) => link(target, inner, props),
         Inline::Evidence(id) => mark(id, props),
     };
     line.iter().map(inline).collect()
 }
 
-fn link(target: &LinkTarget, words: Html, props: &StateProps) -> Html {
+fn link(target: &LinkTarget, inner: &[Inline], props: &StateProps) -> Html {
+    let words = inlines(inner, props);
     let (state, lesson) = (&props.state, &props.state.lesson);
     let mut pressed = None;
     let action = match target {
@@ -98,7 +100,10 @@ fn link(target: &LinkTarget, words: Html, props: &StateProps) -> Html {
             return html! { <a href={url_of(&format!("#/lesson/{id}"))}>{ words }</a> };
         }
         LinkTarget::Live(name) if live::value(&state.show.run, name).is_none() => return words,
-        LinkTarget::Live(name) => return live_number(name, props),
+        LinkTarget::Live(name) => {
+            let text = String::from_iter(inner.iter().map(Inline::plain_text));
+            return live_number(name, own_seconds(&text).map(|(_, unit)| unit), props);
+        }
         LinkTarget::Beat(id) => {
             let beat = lesson.beats.iter().position(|beat| beat.id == *id).unwrap_or(0);
             Action::Story(StoryAction::Open(Content::Part(beat)))

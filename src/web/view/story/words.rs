@@ -17,6 +17,7 @@ use super::end::story_end;
 use super::own_run::own_run;
 use super::prediction::prediction;
 use super::prose::{blocks, evidence};
+use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::svg_nodes::node;
 use crate::view::dialogs::threshold::shortest_pause_button;
@@ -45,6 +46,7 @@ pub fn words(props: &StateProps) -> Html {
                 key={format!("{} {}", state.story.slide, strings::level(state.tasks.level))}
                 {class}
                 id="words"
+                lang={state.shows_slide().then(browser::page_language)}
                 tabindex="0"
                 aria-label={strings::STORY}
             >

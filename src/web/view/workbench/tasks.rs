@@ -250,11 +250,17 @@ pub fn by_hand(props: &StateProps) -> Html {
 
 /// Buttons that open the lesson's tasks, each with a mark once it is solved.
 pub fn task_links(props: &StateProps) -> Html {
-    let state = &props.state;
-    if state.lesson.tasks.is_empty() {
-        return html! {};
+    html! {
+        if !props.state.lesson.tasks.is_empty() {
+            <div class="acts task-links">{ for task_buttons(props) }</div>
+        }
     }
-    let links = state.lesson.tasks.iter().zip(&state.tasks.solved).map(|(task, solved)| {
+}
+
+/// A button for each task of the lesson.
+pub fn task_buttons(props: &StateProps) -> Vec<Html> {
+    let state = &props.state;
+    let buttons = state.lesson.tasks.iter().zip(&state.tasks.solved).map(|(task, solved)| {
         let (to, level) = (props.to.clone(), Some(task.level));
         let onclick = Callback::from(move |_: MouseEvent| {
             to.dispatch(Action::Task(TaskAction::Level(level)));
@@ -271,5 +277,5 @@ pub fn task_links(props: &StateProps) -> Html {
             </button>
         }
     });
-    html! { <div class="acts task-links">{ for links }</div> }
+    buttons.collect()
 }
