@@ -66,7 +66,8 @@ fn link_course(lessons: &mut [Lesson], course: &Course) {
         listed.map(|l| NextLesson { id: l.id.clone(), title: l.title.clone() }).collect();
     listed.sort_by_key(|lesson| course.place_of(&lesson.id));
     for lesson in lessons {
-        lesson.next = listed.iter().skip_while(|other| other.id != lesson.id).nth(1).cloned();
+        let next = listed.iter().skip_while(|other| other.id != lesson.id).nth(1);
+        lesson.next = next.filter(|_| !course.stops_after(&lesson.id)).cloned();
     }
 }
 
@@ -160,5 +161,9 @@ mod tests {
         let course = Course::parse("groups = [{ title = 'First', lessons = ['b'] }]").unwrap();
         link_course(&mut lessons, &course);
         assert_eq!(next(&lessons), [None, a, None, None]);
+        let course =
+            Course::parse("groups = [{ title = 'All', lessons = ['b'], stops = true }]").unwrap();
+        link_course(&mut lessons, &course);
+        assert_eq!(next(&lessons), [None, None, None, None]);
     }
 }

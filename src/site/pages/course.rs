@@ -89,6 +89,9 @@ pub(super) struct Group {
     /// Whether the lessons are a list without pictures.
     #[serde(default)]
     pub compact: bool,
+    /// Whether the last lesson leads to the start page, and not to the next group.
+    #[serde(default)]
+    pub stops: bool,
 }
 
 /// A selection of lessons for one purpose.
@@ -186,6 +189,13 @@ impl Course {
     pub(crate) fn place_of(&self, id: &str) -> usize {
         let mut listed = self.groups.iter().flat_map(|group| &group.lessons);
         listed.position(|other| other == id).unwrap_or(usize::MAX)
+    }
+
+    /// Whether no lesson follows this one.
+    pub(crate) fn stops_after(&self, id: &str) -> bool {
+        self.groups
+            .iter()
+            .any(|group| group.stops && group.lessons.last().is_some_and(|last| last == id))
     }
 
     /// The picture on a lesson's card.
