@@ -1,11 +1,70 @@
 //! Lockscope simulates distributed locks, judges each run, and shows it as text and diagrams.
 //!
-//! This library only re-exports the packages in `src/`. Its paths stay the same in every release,
-//! and theirs may change. `ARCHITECTURE.md` describes them. Start reading at [`run::Run::of`].
+//! # Run a scenario, pause a client, and read the verdict
+//!
+//! A scenario has clients with small programs, a lock service and a storage. An *edit* injects a
+//! fault or changes a setting. The same scenario and edits always give the same run.
+//!
+//! ```
+//! use lockscope::narrate::headline;
+//! use lockscope::run::{Run, Scenario, compile};
+//! use lockscope::systems::Registry;
+//!
+//! let deposit = ["acquire", "read balance", "work 1s", "write balance = balance + 10", "release"];
+//! let scenario: Scenario = serde_json::from_value(serde_json::json!({
+//!     "system": "lease",
+//!     "settings": { "lease.ttl": "10s" },
+//!     "cells": { "balance": 100 },
+//!     "clients": { "client-a": { "program": deposit }, "client-b": { "program": deposit } },
+//! }))?;
+//! let run = |edits: &[&str]| {
+//!     let edits = Vec::from_iter(edits.iter().map(ToString::to_string));
+//!     let compiled = compile(&scenario, &edits, &Registry::standard());
+//!     compiled.map(Run::of).map_err(|mut errors| errors.remove(0))
+//! };
+//! assert_eq!(headline(&run(&[])?).word, "Safe.");
+//!
+//! // The lease expires during the pause, so A's write erases B's.
+//! let pause = "pause client-a before write#1 for 12s";
+//! let paused = run(&[pause])?;
+//! assert_eq!(paused.judgement.verdict.lost_updates, 1);
+//! assert_eq!(headline(&paused).word, "Lost update.");
+//!
+//! // A storage that compares fencing tokens rejects that write.
+//! let fenced = run(&[pause, "set resource.check token"])?;
+//! assert_eq!(fenced.judgement.verdict.lost_updates, 0);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! # Start the adversary
+//!
+//! A lesson file has scenarios too. [`attack`] searches for a fault that breaks one.
+//!
+//! ```
+//! use lockscope::run::Run;
+//! use lockscope::{Attacked, attack};
+//!
+//! let lesson = lockscope::lesson::read("lessons/05-lease-expiration.md".as_ref())?;
+//! let compiled = lesson.compile("calm", &[]).map_err(|mut errors| errors.remove(0))?;
+//! let Attacked::Broken(edits) = attack(&compiled, "pause")? else { panic!("a pause breaks it") };
+//!
+//! let broken = lesson.compile("calm", &edits).map_err(|mut errors| errors.remove(0))?;
+//! assert!(Run::of(broken).judgement.verdict.harmed());
+//! # Ok::<(), Box<dyn std::error::Error + Send + Sync>>(())
+//! ```
+//!
+//! The modules re-export the packages in `src/`, which `ARCHITECTURE.md` describes. Their paths stay
+//! the same in every release. A deprecated item still works, but Lockscope no longer uses it.
+#![allow(deprecated, reason = "what was released stays exported")]
 
 // Exports are listed, so that what one package offers another stays out of the library.
 // `tests/released/api.txt` holds all that these lists reach.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod attack;
+
+#[cfg(not(target_arch = "wasm32"))]
+pub use attack::{Attacked, attack};
 pub use lockscope_core::{judge, run, search, sim, systems};
 pub use lockscope_lesson::{input, sandbox};
 pub use lockscope_site::parallel;

@@ -55,7 +55,7 @@ impl Arena {
         let names = compiled.names.clone();
         let servers = Vec::from_iter(names.of_kind(NodeKind::Service));
         let id = |index: usize| &names.node(servers[index]).id;
-        let latency = compiled.settings.span("link.delay");
+        let latency = compiled.settings.duration("link.delay");
         let mut arena = Arena {
             clients: target.scenario.clients.len(),
             can_fail_over: servers.len() > 1
@@ -79,7 +79,7 @@ impl Arena {
 
     fn learn_limits(&mut self, granted: Micros) {
         let (settings, until) = (&self.compiled.settings, self.compiled.plan.until);
-        let set_ttl = settings.ttl_key().map(|key| settings.span(key)).unwrap_or_default();
+        let set_ttl = settings.ttl_key().map(|key| settings.duration(key)).unwrap_or_default();
         self.ttl = if granted == Micros::ZERO { set_ttl } else { granted };
         let past_ttl = self.ttl.min(LONGEST_TTL).plus(Micros(until.0 / 2));
         self.longest = self.limits.longest_us.map_or(whole_seconds(until.max(past_ttl)), Micros);

@@ -48,7 +48,7 @@ pub(crate) fn cause(arena: &Arena, strikes: &[Strike], hit: &Hit) -> Cause {
     arena.counted(&mut world, |world| world.run(&mut record));
     let (events, is_overlap) = (&record.events, goal == Some(NamedGoal::Overlap));
     let is_fenced =
-        arena.names().fences || arena.compiled.settings.word("resource.check") != "none";
+        arena.names().fences || arena.compiled.settings.choice("resource.check") != "none";
     let loses_lease = || {
         let mut losses = ignored_losses(events, is_overlap).into_iter();
         losses.any(|loss| is_unavoidable(arena, strikes, loss))

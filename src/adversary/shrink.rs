@@ -132,7 +132,7 @@ pub(crate) fn attack(
     let mut edits = Vec::from_iter(arena.edits(strikes).iter().map(ToString::to_string));
     let overtime = arena.overtime(strikes);
     if overtime > Micros::ZERO && !ends_in_time(arena, strikes, hit.as_ref()) {
-        let given = arena.compiled.settings.span(OVERTIME);
+        let given = arena.compiled.settings.duration(OVERTIME);
         edits.push(format!("set {OVERTIME} {}", given.plus(overtime)));
     }
     Attack {

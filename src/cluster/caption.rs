@@ -5,7 +5,7 @@
 
 use lockscope_core::judge::{IntervalKind, Testimony};
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::sim::{EventId, Halt, Micros, ProcId, What};
 use lockscope_narrate::Tone;
 
 use crate::moment::Moment;
@@ -40,13 +40,12 @@ pub(crate) fn caption(run: &Run, scene: &Scene, moment: Moment, remarks: &[Remar
             return Caption { tone: news.tone, title: news.title.clone(), text: news.text.clone() };
         }
         (_, beliefs) if !beliefs.is_empty() => {
-            let news = news.map(|news| news.title.clone());
-            let faults = now.faults(news.as_deref());
-            (Tone::Near, [beliefs, Vec::from_iter(news), faults].concat())
+            let told = Vec::from_iter(news.map(|news| news.title.clone()));
+            (Tone::Near, [beliefs, told, now.faults(news)].concat())
         }
         (Some(news), _) => {
             let told = vec![news.title.clone(), news.text.clone()];
-            (news.tone, [told, now.faults(Some(&news.title)), now.holders()].concat())
+            (news.tone, [told, now.faults(Some(news)), now.holders()].concat())
         }
         (None, _) => (Tone::Calm, [now.faults(None), now.holders()].concat()),
     };
@@ -111,17 +110,22 @@ impl Situation<'_> {
         }
     }
 
-    /// The faults that last, the gravest first. `told` is a sentence that may name one of them.
-    fn faults(&self, told: Option<&str>) -> Vec<String> {
+    /// The faults that last, the gravest first. `told` is a remark that may name one of them.
+    fn faults(&self, told: Option<&Remark>) -> Vec<String> {
         let servers = self.scene.servers.iter().filter(|server| server.members.is_empty());
         let members = self.scene.servers.iter().flat_map(|server| &server.members);
         let all: Vec<(ProcId, &Condition)> = (servers.map(|s| (s.node, &s.condition)))
             .chain(members.map(|member| (member.node, &member.condition)))
             .chain(self.scene.clients.iter().map(|client| (client.node, &client.condition)))
             .collect();
+        let told = told
+            .filter(|told| told.tone != Tone::Harm)
+            .map(|told| self.run.record.event(EventId(told.event)));
         let is_told = |node| {
-            let rest = told.and_then(|told| told.strip_prefix(&capital(&self.name(node))));
-            rest.is_some_and(|rest| [" is paused.", " has crashed."].contains(&rest))
+            told.is_some_and(|told| {
+                told.node == node
+                    && matches!(told.what, What::Halt(Halt::Pause, _) | What::Crash(_))
+            })
         };
         let with = |has: &dyn Fn(ProcId, &Condition) -> bool| {
             Vec::from_iter(all.iter().filter(|(n, c)| has(*n, c) && !is_told(*n)).map(|own| own.0))
@@ -134,7 +138,7 @@ impl Situation<'_> {
             self.state(&with(&|_, own| own.halt.is_some()), ["is paused", "are paused"]),
             match self.scene.cuts[..] {
                 [] => String::new(),
-                [_] if told.is_some_and(|told| told.ends_with("is cut.")) => String::new(),
+                [_] if told.is_some_and(|told| matches!(told.what, What::Cut(_))) => String::new(),
                 [_] => "A network partition cuts one link.".into(),
                 ref many => format!("A network partition cuts {} links.", many.len()),
             },

@@ -177,7 +177,7 @@ impl Act {
 /// How far a press sets a clock forward: by the TTL, so that what the node has just granted expires.
 pub fn clock_jump(run: &Run) -> Micros {
     let settings = &run.compiled.settings;
-    let ttl = settings.ttl_key().map(|key| settings.span(key));
+    let ttl = settings.ttl_key().map(|key| settings.duration(key));
     ttl.filter(|ttl| *ttl > Micros::ZERO).unwrap_or(USUAL_JUMP)
 }
 

@@ -22,11 +22,11 @@ mod markup;
 mod moment;
 mod offer;
 mod program;
+mod released;
 mod remarks;
 pub mod scene;
 mod tempo;
 mod tiers;
-mod topology;
 mod traffic;
 mod waiting_cost;
 
@@ -36,7 +36,8 @@ pub use hand::Act;
 pub use markup::{Controls, Options};
 pub use moment::Moment;
 pub use offer::{Offer, Thing};
+#[allow(deprecated)]
+pub use released::{Spot, Topology, topology};
 pub use remarks::Remark;
 pub use tempo::Tempo;
 pub use tiers::short_name;
-pub use topology::{Spot, Topology, topology};

@@ -70,5 +70,5 @@ pub(crate) fn classify(run: &Run, tiers: &Tiers) -> Vec<Traffic> {
 /// The longest time that a message takes unless something holds it back.
 pub(crate) fn usual_travel(run: &Run) -> Micros {
     let settings = &run.compiled.settings;
-    settings.span("link.delay").plus(settings.span("link.jitter"))
+    settings.duration("link.delay").plus(settings.duration("link.jitter"))
 }

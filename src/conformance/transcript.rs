@@ -73,6 +73,14 @@ pub struct Malformed {
     pub message: String,
 }
 
+impl std::error::Error for Malformed {}
+
+impl std::fmt::Display for Malformed {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "line {}: {}", self.line, self.message)
+    }
+}
+
 /// Names a line's first unknown field. Skips `note`, which is only for readers.
 fn unknown(fields: &Value, known: &[&str]) -> Option<String> {
     let mut fields = fields.as_object()?.iter();

@@ -38,6 +38,7 @@ pub use layout::time_axis::Frozen;
 pub use layout::{layout, layout_both, layout_frozen};
 pub use paint::crop::{Still, blank, still, uncovered};
 pub use paint::header::{header, heads};
+pub use paint::html::{tag, text_tag};
 pub use paint::legend::{help_legend, legend_image};
 pub use paint::pointers::{question_mark, ring};
 pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};

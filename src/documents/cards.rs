@@ -4,7 +4,7 @@
 use lockscope_diagram::Element;
 use lockscope_lesson::{Card, Class, Lesson, misconception};
 
-use super::prose::{plain, said, tag};
+use super::prose::{plain, tag, text_tag};
 
 const CARDS: &str = "Cards to sort";
 const CARDS_NOTE: &str = "Suppose two clients do this work at once. Is that only wasteful, or is \
@@ -24,14 +24,14 @@ pub fn to_cut(lesson: &Lesson) -> Option<Element> {
         let tick = |tray: Class| {
             tag("span", "", [tag("span", "box", []), plain(format!(" {} ", tray_name(tray)))])
         };
-        tag("li", "cut", [said("p", "", &card.text), tag("p", "sure", TRAYS.map(tick))])
+        tag("li", "cut", [text_tag("p", "", &card.text), tag("p", "sure", TRAYS.map(tick))])
     };
     let page = tag(
         "section",
         "leaf",
         [
-            said("h2", "", CARDS),
-            said("p", "quiet", CARDS_NOTE),
+            text_tag("h2", "", CARDS),
+            text_tag("p", "quiet", CARDS_NOTE),
             tag("ol", "cuts", lesson.cards.iter().map(card)),
         ],
     );
@@ -40,7 +40,7 @@ pub fn to_cut(lesson: &Lesson) -> Option<Element> {
 
 /// The answer page, which gives each card's tray.
 pub fn sorted(lesson: &Lesson) -> Option<Element> {
-    let section = |table| tag("section", "leaf decided", [said("h2", "", CARDS_SORTED), table]);
+    let section = |table| tag("section", "leaf decided", [text_tag("h2", "", CARDS_SORTED), table]);
     table(lesson).map(section)
 }
 
@@ -48,12 +48,12 @@ pub fn sorted(lesson: &Lesson) -> Option<Element> {
 pub fn table(lesson: &Lesson) -> Option<Element> {
     let row = |card: &Card| {
         let title = lesson.variant(&card.variant.text).map_or("", |v| v.title.as_str());
-        let why = [said("p", "", &card.text), said("p", "quiet", &card.why)];
-        let tray = said("td", "", tray_name(card.tray));
-        let name = said("th", "", title).with("scope", "row");
+        let why = [text_tag("p", "", &card.text), text_tag("p", "quiet", &card.why)];
+        let tray = text_tag("td", "", tray_name(card.tray));
+        let name = text_tag("th", "", title).with("scope", "row");
         tag("tr", "", [name, tray, tag("td", "", why)])
     };
-    let head = CARDS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
+    let head = CARDS_HEAD.map(|w| text_tag("th", "", w).with("scope", "col"));
     let head = tag("thead", "", [tag("tr", "", head)]);
     let body = tag("tbody", "", lesson.cards.iter().map(row));
     (!lesson.cards.is_empty()).then(|| tag("table", "events trays-table", [head, body]))
@@ -67,7 +67,7 @@ pub fn tempting(lesson: &Lesson) -> Option<Element> {
             beliefs.push(belief);
         }
     }
-    let lines = beliefs.iter().map(|belief| said("li", "", belief_note(belief)));
+    let lines = beliefs.iter().map(|belief| text_tag("li", "", belief_note(belief)));
     (!lesson.cards.is_empty()).then(|| tag("ul", "quiet", lines))
 }
 
@@ -78,16 +78,16 @@ pub fn to_unfold(lesson: &Lesson) -> Option<Element> {
             "details",
             "",
             [
-                said("summary", "", SHOW_ANSWER),
-                tag("p", "", [said("strong", "", tray_name(card.tray))]),
-                said("p", "", &card.why),
+                text_tag("summary", "", SHOW_ANSWER),
+                tag("p", "", [text_tag("strong", "", tray_name(card.tray))]),
+                text_tag("p", "", &card.why),
             ],
         );
-        tag("li", "asked", [said("p", "question", &card.text), answer])
+        tag("li", "asked", [text_tag("p", "question", &card.text), answer])
     };
     let list = tag("ol", "questions", lesson.cards.iter().map(card));
-    let note = said("p", "quiet", CARDS_NOTE);
-    let page = tag("section", "screen", [said("h2", "", CARDS), note, list]);
+    let note = text_tag("p", "quiet", CARDS_NOTE);
+    let page = tag("section", "screen", [text_tag("h2", "", CARDS), note, list]);
     (!lesson.cards.is_empty()).then_some(page)
 }
 

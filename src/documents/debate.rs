@@ -4,7 +4,7 @@
 use lockscope_diagram::Element;
 use lockscope_lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
 
-use super::prose::{Prose, address, plain, run_link, said, tag};
+use super::prose::{Prose, address, plain, run_link, tag, text_tag};
 
 const DEBATE: &str = "The debate, claim by claim";
 const DEBATE_NOTE: &str = "The claims are paraphrased. Below each claim, you find the runs that test it. The figures for each run count the leases that ended early and the leases that a \
@@ -40,13 +40,13 @@ struct DebateSheet<'l> {
 /// The debate and its rulings, if the lesson has a debate.
 pub fn debate(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
     let sheet = DebateSheet { lesson, ways };
-    let body = tag("div", "debate", [said("p", "quiet", DEBATE_NOTE), sheet.claims()]);
+    let body = tag("div", "debate", [text_tag("p", "quiet", DEBATE_NOTE), sheet.claims()]);
     (!lesson.debate.is_empty()).then(|| body.holding(sheet.rulings()))
 }
 
 /// The debate on a sheet, with its heading.
 pub fn debated(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
-    let title = || said("h2", "", DEBATE);
+    let title = || text_tag("h2", "", DEBATE);
     debate(lesson, ways).map(|body| tag("section", leaf(ways, "leaf"), [title(), body]))
 }
 
@@ -65,36 +65,36 @@ impl DebateSheet<'_> {
         for (index, point) in lesson.debate.iter().enumerate().filter(|(_, p)| p.by == opens) {
             let replies = lesson.replies(&point.id).into_iter().map(|(number, reply)| {
                 if told.contains(&reply.id.as_str()) {
-                    return said("p", "quiet", answered_above(&reply.id, &reply.title));
+                    return text_tag("p", "quiet", answered_above(&reply.id, &reply.title));
                 }
                 told.push(&reply.id);
                 self.point(number, reply)
             });
             let replies: Vec<Element> = replies.collect();
             let answer = match replies.is_empty() {
-                true => said("p", "quiet", NO_ANSWER),
+                true => text_tag("p", "quiet", NO_ANSWER),
                 false => tag("div", "", replies),
             };
             rows.push(tag("tr", "", [cell(self.point(index, point)), cell(answer)]));
         }
         let rest = lesson.debate.iter().enumerate().filter(|(_, p)| p.by != opens);
         for (index, point) in rest.filter(|(_, p)| !told.contains(&p.id.as_str())) {
-            let nothing = said("p", "quiet", NO_CLAIM);
+            let nothing = text_tag("p", "quiet", NO_CLAIM);
             rows.push(tag("tr", "", [cell(nothing), cell(self.point(index, point))]));
         }
         let other = lesson.debate.iter().find(|p| p.by != opens).map_or("", |p| p.by.as_str());
-        let head = [opens, other].map(|w| said("th", "", w).with("scope", "col"));
+        let head = [opens, other].map(|w| text_tag("th", "", w).with("scope", "col"));
         tag("table", "events claims", [tag("thead", "", [tag("tr", "", head)])])
             .holding([tag("tbody", "", rows)])
     }
 
     fn point(&self, index: usize, point: &DebatePoint) -> Element {
         let prose = Prose { lesson: self.lesson, links: self.ways == RunLinks::Site };
-        let name = [said("strong", "", &point.id), plain(format!(" {}", point.title))];
+        let name = [text_tag("strong", "", &point.id), plain(format!(" {}", point.title))];
         let mark = (self.ways != RunLinks::Page).then(|| prose.mark(&point.evidence));
         let runs = point.runs.iter().map(|shown| self.shown(index, shown));
         let gave_up = point.gave_up.as_ref().map(|words| {
-            let who = said("strong", "", format!("{} ", GAVE_UP));
+            let who = text_tag("strong", "", format!("{} ", GAVE_UP));
             tag("p", "gave-up", [who, plain(words)])
         });
         tag("div", "point", [tag("p", "named", name)])
@@ -109,11 +109,11 @@ impl DebateSheet<'_> {
         let figures = self
             .lesson
             .outcome_of(variant)
-            .map(|outcome| said("span", "figures-of", format!(" {}", figures(&outcome))));
+            .map(|outcome| text_tag("span", "figures-of", format!(" {}", figures(&outcome))));
         let way = self.way(variant, Some(point));
         // A button wraps as its own block, so the description goes below it.
         let shows = match self.ways {
-            RunLinks::Page => said("span", "says", &shown.shows),
+            RunLinks::Page => text_tag("span", "says", &shown.shows),
             _ => plain(format!(": {}", shown.shows)),
         };
         tag("li", "", [way, shows]).holding(figures)
@@ -123,11 +123,11 @@ impl DebateSheet<'_> {
     fn way(&self, variant: &str, point: Option<usize>) -> Element {
         let title = self.lesson.variant(variant).map_or("", |v| v.title.as_str());
         match self.ways {
-            RunLinks::Paper => said("em", "", title),
-            RunLinks::Site => said("a", "", title)
+            RunLinks::Paper => text_tag("em", "", title),
+            RunLinks::Site => text_tag("a", "", title)
                 .with("href", address(self.lesson, run_link(self.lesson, variant))),
             RunLinks::Page => {
-                let button = said("button", "link", title).with("type", "button");
+                let button = text_tag("button", "link", title).with("type", "button");
                 let button = button.with("data-run", variant);
                 match point {
                     Some(point) => button.with("data-point", point),
@@ -141,18 +141,18 @@ impl DebateSheet<'_> {
     fn rulings(&self) -> Option<Element> {
         let came = |variant: &str| {
             let outcome = self.lesson.outcome_of(variant).unwrap_or_default();
-            let word = said("strong", "", outcome_sentence(&outcome));
+            let word = text_tag("strong", "", outcome_sentence(&outcome));
             cell(tag("div", "", [word, plain(" "), self.way(variant, None)]))
         };
         let row = |ruling: &lockscope_lesson::Ruling| {
-            let when = said("th", "", &ruling.when).with("scope", "row");
+            let when = text_tag("th", "", &ruling.when).with("scope", "row");
             let (wrong, wasteful) = (came(&ruling.correctness.text), came(&ruling.efficiency.text));
-            tag("tr", "", [when, wrong, wasteful, said("td", "", &ruling.says)])
+            tag("tr", "", [when, wrong, wasteful, text_tag("td", "", &ruling.says)])
         };
-        let head = RULINGS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
+        let head = RULINGS_HEAD.map(|w| text_tag("th", "", w).with("scope", "col"));
         let table = tag("table", "events rulings", [tag("thead", "", [tag("tr", "", head)])])
             .holding([tag("tbody", "", self.lesson.rulings.iter().map(row))]);
-        let title = said("h3", "", RULINGS);
+        let title = text_tag("h3", "", RULINGS);
         (!self.lesson.rulings.is_empty()).then(|| tag("div", "ruled", [title, table]))
     }
 }
@@ -181,24 +181,26 @@ pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
             .map(|attack| lesson.outcome_of_attack(&attack.text, design).unwrap_or_default())
             .collect();
         let stays = !outcomes.iter().any(RunOutcome::harmed);
-        let cells = outcomes.iter().map(|o| said("td", "", withstood(o)));
-        let label = tag("td", "", [said("strong", "", label_fate(stays))]);
-        tag("tr", "", [said("th", "", name).with("scope", "row")]).holding(cells).holding([label])
+        let cells = outcomes.iter().map(|o| text_tag("td", "", withstood(o)));
+        let label = tag("td", "", [text_tag("strong", "", label_fate(stays))]);
+        tag("tr", "", [text_tag("th", "", name).with("scope", "row")])
+            .holding(cells)
+            .holding([label])
     };
     let title = |attack: &lockscope_lesson::SourceText| {
         let title = lesson.variant(&attack.text).map_or("", |v| v.title.as_str());
-        said("th", "", title).with("scope", "col")
+        text_tag("th", "", title).with("scope", "col")
     };
-    let head = tag("tr", "", [said("th", "", DESIGN).with("scope", "col")])
+    let head = tag("tr", "", [text_tag("th", "", DESIGN).with("scope", "col")])
         .holding(pin.attacks.iter().map(title))
-        .holding([said("th", "", label_named(&pin.label)).with("scope", "col")]);
+        .holding([text_tag("th", "", label_named(&pin.label)).with("scope", "col")]);
     let table = tag("table", "events pinned", [tag("thead", "", [head])]).holding([tag(
         "tbody",
         "",
         designs.iter().map(row),
     )]);
-    let note = said("p", "quiet", pinned_note(pin.attacks.len()));
-    let heading = said("h2", "", PINNED);
+    let note = text_tag("p", "quiet", pinned_note(pin.attacks.len()));
+    let heading = text_tag("h2", "", PINNED);
     Some(tag("section", leaf(ways, "leaf decided"), [heading, note, table]))
 }
 

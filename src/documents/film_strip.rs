@@ -7,7 +7,7 @@ use lockscope_diagram::{Element, Picture, Still, still};
 use lockscope_lesson::{Beat, Block, Lesson};
 use lockscope_narrate as narrate;
 
-use super::prose::{Prose, address, plain, run_link, said, tag};
+use super::prose::{Prose, address, plain, run_link, tag, text_tag};
 use super::sweep::charts;
 
 const NOTHING_DONE: &str = "none.";
@@ -103,7 +103,7 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
         if frames.len() > 1 {
             moment = format!("{} · {moment}", index + 1);
         }
-        let caption = [said("p", "kicker", moment), said("h3", "", frame.title(run))];
+        let caption = [text_tag("p", "kicker", moment), text_tag("h3", "", frame.title(run))];
         let caption = tag("figcaption", "prose", caption)
             .holding(prose.blocks(frame.blocks()))
             .holding(frame.beat.and_then(|beat| prose.linked(beat)))
@@ -126,7 +126,7 @@ fn deed(lesson: &Lesson, beat: &Beat) -> Option<Element> {
         Some(_) => "Try this task before you read on.".into(),
         None => format!("{}: see the run “{}”.", deed.button, lesson.variant(&deed.variant)?.title),
     };
-    Some(tag("p", "", [said("strong", "", words)]))
+    Some(tag("p", "", [text_tag("strong", "", words)]))
 }
 
 /// The time of the next delivery to an event's node. A frame at time zero would be empty before
@@ -148,7 +148,7 @@ fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
     };
     let words =
         if beat.sweep.is_some() { MOVE_THE_PIN.into() } else { see_moment(&narrate::moment(at)) };
-    let link = said("a", "", words).with("href", address(prose.lesson, to));
+    let link = text_tag("a", "", words).with("href", address(prose.lesson, to));
     Some(tag("p", "quiet screen needs-program", [link]))
 }
 
@@ -159,7 +159,8 @@ fn window(picture: &Picture, from: Micros, to: Micros, event: EventId) -> (Still
     let crop = Still::between(picture, from, to);
     let top = crop.top.unwrap_or(0).clamp(y - MOST, y - LEAST).max(picture.header_height);
     let begins = picture.time_of(top);
-    let omission = (begins > from).then(|| said("p", "quiet", begins_at(&narrate::moment(begins))));
+    let omission =
+        (begins > from).then(|| text_tag("p", "quiet", begins_at(&narrate::moment(begins))));
     (Still { top: Some(top), highlight: vec![event], ..crop }, omission)
 }
 
@@ -179,19 +180,20 @@ pub fn log(run: &Run) -> Element {
         sort(&mut told);
     }
     let rows = told.iter().map(|id| {
-        let time = said("td", "time", narrate::moment(event(*id).at));
-        tag("tr", "", [time, said("td", "", narrate::sentence(run, *id))])
+        let time = text_tag("td", "time", narrate::moment(event(*id).at));
+        tag("tr", "", [time, text_tag("td", "", narrate::sentence(run, *id))])
     });
-    let head = [TIME, LOG].map(|w| said("th", "", w).with("scope", "col"));
+    let head = [TIME, LOG].map(|w| text_tag("th", "", w).with("scope", "col"));
     let head = tag("thead", "", [tag("tr", "", head)]);
-    let caption = (told.len() < all).then(|| said("caption", "quiet", shortened(told.len(), all)));
+    let caption =
+        (told.len() < all).then(|| text_tag("caption", "quiet", shortened(told.len(), all)));
     tag("table", "events", caption).holding([head, tag("tbody", "", rows)])
 }
 
 /// The verdict in one sentence.
 pub fn verdict(run: &Run) -> Element {
     let headline = narrate::headline(run);
-    let word = said("strong", "", headline.word);
+    let word = text_tag("strong", "", headline.word);
     tag("p", "ends", [word, plain(format!(" {}", headline.rest))])
 }
 
@@ -199,9 +201,9 @@ pub fn verdict(run: &Run) -> Element {
 pub fn edits(run: &Run) -> Element {
     let edits = &run.compiled.edits;
     if edits.is_empty() {
-        return said("p", "", NOTHING_DONE);
+        return text_tag("p", "", NOTHING_DONE);
     }
-    tag("ul", "done", edits.iter().map(|e| tag("li", "", [said("code", "", e.to_string())])))
+    tag("ul", "done", edits.iter().map(|e| tag("li", "", [text_tag("code", "", e.to_string())])))
 }
 
 fn see_moment(moment: &str) -> String {

@@ -9,7 +9,7 @@ use lockscope_lesson::{CaseReport, Lesson};
 
 use super::debate::{self, RunLinks};
 use super::film_strip::{self, LOG};
-use super::prose::{Prose, plain, said, tag};
+use super::prose::{Prose, plain, tag, text_tag};
 use super::questions::PrintedQuestion;
 use super::scenes::{PrintedRun, Scenes};
 use super::{cards, real_server};
@@ -57,7 +57,7 @@ fn pages(
         .holding(opening(prose))
         .holding(exercises(lesson, &asked, story))
         .holding(told(prose, story, deeper))
-        .holding(log(story).map(|log| tag("section", "", [said("h2", "", LOG)]).holding(log)))
+        .holding(log(story).map(|log| tag("section", "", [text_tag("h2", "", LOG)]).holding(log)))
         .holding(real_server::section(lesson))
         .holding(sources(prose))
         .holding(solutions(lesson, &asked))
@@ -82,7 +82,7 @@ pub fn told(prose: Prose<'_>, story: &[PrintedRun<'_>], deeper: &[PrintedRun<'_>
     if !deeper.is_empty() {
         let strips = deeper.iter().map(|p| film_strip::strip(prose, p.run, p.picture, &p.frames));
         let heading = Summary::of(prose.lesson).deeper_heading.unwrap_or(DEEPER);
-        sections.push(tag("section", "scene", [said("h2", "", heading)]).holding(strips));
+        sections.push(tag("section", "scene", [text_tag("h2", "", heading)]).holding(strips));
     }
     sections
 }
@@ -91,7 +91,7 @@ pub fn told(prose: Prose<'_>, story: &[PrintedRun<'_>], deeper: &[PrintedRun<'_>
 pub fn remember(prose: Prose<'_>) -> Option<Element> {
     let Summary { heading, lines, .. } = Summary::of(prose.lesson);
     let list = (!lines.is_empty()).then(|| tag("div", "prose", prose.blocks(lines)))?;
-    Some(tag("section", "to-remember", [said("h2", "", heading.unwrap_or(REMEMBER)), list]))
+    Some(tag("section", "to-remember", [text_tag("h2", "", heading.unwrap_or(REMEMBER)), list]))
 }
 
 /// The last pages on paper: the recall questions, then all answers.
@@ -110,9 +110,9 @@ pub fn opening(prose: Prose<'_>) -> Vec<Element> {
     let lesson = prose.lesson;
     let intro = tag("div", "prose", prose.blocks(&lesson.intro));
     let mut opening = vec![
-        said("p", "kicker", kicker(lesson.minutes)),
-        said("h1", "", &lesson.title),
-        said("p", "hook", &lesson.hook),
+        text_tag("p", "kicker", kicker(lesson.minutes)),
+        text_tag("h1", "", &lesson.title),
+        text_tag("p", "hook", &lesson.hook),
     ];
     opening.extend(lesson.report.as_ref().map(reported));
     opening.push(intro);
@@ -123,15 +123,15 @@ pub fn opening(prose: Prose<'_>) -> Vec<Element> {
 pub fn reported(report: &CaseReport) -> Element {
     let thread = match report.address() {
         Some(address) => {
-            said("a", "", &report.thread).with("href", address).with("rel", "noreferrer")
+            text_tag("a", "", &report.thread).with("href", address).with("rel", "noreferrer")
         }
-        None => said("span", "", &report.thread),
+        None => text_tag("span", "", &report.thread),
     };
     tag(
         "div",
         "report",
         [
-            tag("p", "", [said("strong", "", REPORTED), plain(&report.symptom)]),
+            tag("p", "", [text_tag("strong", "", REPORTED), plain(&report.symptom)]),
             tag("p", "quiet", [plain(THREAD), thread, plain(OWN_WORDS)]),
         ],
     )
@@ -139,12 +139,12 @@ pub fn reported(report: &CaseReport) -> Element {
 
 /// The section for one run: its edits, film strip and verdict.
 fn shown(prose: Prose<'_>, printed: &PrintedRun<'_>) -> Element {
-    let more = (printed.left > 0).then(|| said("p", "quiet", more_in_log(printed.left)));
+    let more = (printed.left > 0).then(|| text_tag("p", "quiet", more_in_log(printed.left)));
     tag(
         "section",
         "scene",
         [
-            said("h2", "", &printed.title),
+            text_tag("h2", "", &printed.title),
             tag("div", "done-to", [plain(DONE_TO), film_strip::edits(printed.run)]),
             film_strip::strip(prose, printed.run, printed.picture, &printed.frames),
         ],
@@ -156,13 +156,13 @@ fn shown(prose: Prose<'_>, printed: &PrintedRun<'_>) -> Element {
 /// The title and the log of the first run that does harm, or else of the first run.
 pub fn log(story: &[PrintedRun<'_>]) -> Option<[Element; 2]> {
     let printed = story.iter().find(|p| p.run.judgement.verdict.harmed()).or(story.first())?;
-    Some([said("p", "quiet", &printed.title), film_strip::log(printed.run)])
+    Some([text_tag("p", "quiet", &printed.title), film_strip::log(printed.run)])
 }
 
 /// The sources for claims that no run can show.
 pub fn sources(prose: Prose<'_>) -> Option<Element> {
     let list = prose.evidence()?;
-    Some(tag("section", "", [said("h2", "", EVIDENCE), list]))
+    Some(tag("section", "", [text_tag("h2", "", EVIDENCE), list]))
 }
 
 /// A page to draw on.
@@ -170,7 +170,11 @@ fn to_draw(picture: &Picture) -> Element {
     tag(
         "section",
         "leaf",
-        [said("h2", "", DRAW), said("p", "quiet", DRAW_NOTE), blank(picture, BLANK, BLANK_LABEL)],
+        [
+            text_tag("h2", "", DRAW),
+            text_tag("p", "quiet", DRAW_NOTE),
+            blank(picture, BLANK, BLANK_LABEL),
+        ],
     )
 }
 

@@ -2,19 +2,8 @@
 
 use lockscope_core::run::Link;
 use lockscope_diagram::Element;
+pub use lockscope_diagram::{tag, text_tag};
 use lockscope_lesson::{BASE, Beat, Block, Inline, Lesson, LinkTarget, Variant};
-
-/// An element with a class and children.
-pub fn tag(tag: &'static str, class: &str, children: impl IntoIterator<Item = Element>) -> Element {
-    let element = Element::new(tag);
-    let element = if class.is_empty() { element } else { element.with("class", class) };
-    element.holding(children)
-}
-
-/// An element with a class and text.
-pub fn said(name: &'static str, class: &str, text: impl Into<String>) -> Element {
-    Element { text: text.into(), ..tag(name, class, []) }
-}
 
 /// A text node.
 pub fn plain(text: impl Into<String>) -> Element {
@@ -54,7 +43,7 @@ impl Prose<'_> {
         let item = |variant: &Variant| {
             let shows = variant.shows.as_ref().filter(|_| variant.name != beat.variant)?;
             let told = beat.blocks.iter().any(|b| b.links_to(&variant.name));
-            let title = said("strong", "", format!("{}. ", variant.title));
+            let title = text_tag("strong", "", format!("{}. ", variant.title));
             told.then(|| tag("li", "", [title, plain(shows)]))
         };
         let items: Vec<Element> = self.lesson.variants.iter().filter_map(item).collect();
@@ -67,7 +56,7 @@ impl Prose<'_> {
             Block::Paragraph(line) => tag("p", "", self.inlines(line)),
             Block::List(items) => tag("ul", "", self.items(items)),
             Block::Steps(items) => tag("ol", "", self.items(items)),
-            Block::Code(text) => tag("pre", "", [said("code", "", text)]).with("tabindex", 0),
+            Block::Code(text) => tag("pre", "", [text_tag("code", "", text)]).with("tabindex", 0),
             Block::Quote(inner) => tag("blockquote", "", self.blocks(inner)),
         }
     }
@@ -85,7 +74,7 @@ impl Prose<'_> {
             Inline::Text(text) => plain(text),
             Inline::Emphasis(inner) => tag("em", "", self.inlines(inner)),
             Inline::Strong(inner) => tag("strong", "", self.inlines(inner)),
-            Inline::Code(text) => said("code", "", text),
+            Inline::Code(text) => text_tag("code", "", text),
             Inline::Link(target, inner) => match self.address(target) {
                 Some(to) => self.link(to, self.inlines(inner)),
                 None => tag("span", "", self.inlines(inner)),
@@ -129,8 +118,8 @@ impl Prose<'_> {
     pub fn evidence(&self) -> Option<Element> {
         let items = self.lesson.evidence.iter().map(|e| {
             let kind = format!("{}. ", e.kind.word());
-            let words = [said("strong", "", kind), plain(format!("{} ", e.says))];
-            let item = tag("li", "", words).holding([said("cite", "", &e.place)]);
+            let words = [text_tag("strong", "", kind), plain(format!("{} ", e.says))];
+            let item = tag("li", "", words).holding([text_tag("cite", "", &e.place)]);
             let id = evidence(&e.id);
             if self.links { item.with("id", id.trim_start_matches('#')) } else { item }
         });

@@ -7,7 +7,7 @@ use lockscope_diagram::Element;
 use lockscope_lesson::{Answer, Assertion, Beat, Lesson, Predict, anchor};
 use lockscope_narrate as narrate;
 
-use super::prose::{Prose, plain, said, tag};
+use super::prose::{Prose, plain, tag, text_tag};
 
 const QUESTIONS: &str = "Questions";
 const ANSWERS: &str = "Answers";
@@ -59,7 +59,7 @@ impl<'l> PrintedQuestion<'l> {
             tag("li", "asked", [])
                 .holding(run.and_then(|run| self.place(question, run)))
                 .holding([
-                    said("p", "question", &question.question),
+                    text_tag("p", "question", &question.question),
                     tag("ul", "ticks", answers),
                     tag("p", "sure", [plain(HOW_SURE)]).holding(sure),
                     tag("p", "because", [plain(WHY), tag("span", "rule", [])]),
@@ -71,8 +71,8 @@ impl<'l> PrintedQuestion<'l> {
             "paper worksheet",
             [
                 tag("div", "prose", story),
-                said("h2", "", QUESTIONS),
-                said("p", "quiet", QUESTIONS_NOTE),
+                text_tag("h2", "", QUESTIONS),
+                text_tag("p", "quiet", QUESTIONS_NOTE),
                 tag("ol", "questions", asked),
             ],
         ))
@@ -98,10 +98,10 @@ impl<'l> PrintedQuestion<'l> {
         let questions =
             self.lesson.recall.iter().map(|item| &item.question).chain(&self.lesson.ask);
         let items: Vec<Element> = questions
-            .map(|text| tag("li", "asked", [said("p", "question", text)]).holding(lines(2)))
+            .map(|text| tag("li", "asked", [text_tag("p", "question", text)]).holding(lines(2)))
             .collect();
         let list = (!items.is_empty()).then(|| tag("ol", "questions", items))?;
-        Some(tag("section", "paper", [said("h2", "", MEMORY), list]))
+        Some(tag("section", "paper", [text_tag("h2", "", MEMORY), list]))
     }
 
     /// Names the time and the run that a question refers to.
@@ -109,7 +109,7 @@ impl<'l> PrintedQuestion<'l> {
         let event = anchor(run, &question.at.text).ok()?;
         let at = narrate::moment(run.record.events.get(event.0 as usize)?.at);
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
-        Some(said("p", "kicker", asked_at(&at, title)))
+        Some(text_tag("p", "kicker", asked_at(&at, title)))
     }
 
     /// The answer page: each run's result with its explanation, and the points to remember.
@@ -123,16 +123,20 @@ impl<'l> PrintedQuestion<'l> {
             let text = answer.map_or(NONE_OF_THESE, |i| {
                 question.answers.get(i).map_or("", |a| a.text.trim_end_matches('.'))
             });
-            let words = said("strong", "", the_run_says(text));
-            tag("li", "", [tag("p", "", [words]), said("p", "", &question.why)])
+            let words = text_tag("strong", "", the_run_says(text));
+            tag("li", "", [tag("p", "", [words]), text_tag("p", "", &question.why)])
         });
-        let remembered = tag("ol", "questions", recall.iter().map(|r| said("li", "", &r.answer)));
+        let remembered =
+            tag("ol", "questions", recall.iter().map(|r| text_tag("li", "", &r.answer)));
         let answers = tag("div", "", [tag("ol", "questions", decided)])
             .holding(
-                [said("h3", "", MEMORY), remembered].into_iter().filter(|_| !recall.is_empty()),
+                [text_tag("h3", "", MEMORY), remembered].into_iter().filter(|_| !recall.is_empty()),
             )
-            .holding([said("h3", "", ask.as_deref().unwrap_or(SAY)), said("p", "say", say)]);
-        Some(tag("section", "leaf decided", [said("h2", "", ANSWERS), answers]))
+            .holding([
+                text_tag("h3", "", ask.as_deref().unwrap_or(SAY)),
+                text_tag("p", "say", say),
+            ]);
+        Some(tag("section", "leaf decided", [text_tag("h2", "", ANSWERS), answers]))
     }
 }
 

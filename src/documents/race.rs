@@ -6,7 +6,7 @@ use lockscope_diagram::{Element, Still, StoryLayout, layout_story, still};
 use lockscope_lesson::{Lesson, RACE_VIEW, Race, Standing, Standings};
 use lockscope_narrate as narrate;
 
-use super::prose::{plain, said, tag};
+use super::prose::{plain, tag, text_tag};
 use super::scoreboard::{self, COLUMNS, LEGEND, SEARCHES, Unit};
 
 const SCROLL: &str = "Scroll the table sideways for more columns.";
@@ -58,20 +58,20 @@ impl RaceSheet<'_> {
             part: part.map(|beat| beat.id.clone()),
             ..self.link.clone()
         };
-        said("a", "", title).with("href", self.url(link))
+        text_tag("a", "", title).with("href", self.url(link))
     }
 
     /// The table, and the faults that did not apply. `counts` may lack the later designs.
     pub fn scoreboard(&self, name: &str, standings: &Standings, counts: &[HarmCounts]) -> Element {
         let mut headings = Vec::new();
         for title in scoreboard::headings(self.race).iter().map(String::as_str).chain(SEARCHES) {
-            headings.push(said("th", "", title).with("scope", "col"));
+            headings.push(text_tag("th", "", title).with("scope", "col"));
         }
         let (mut rows, mut notes) = (Vec::new(), Vec::new());
         for (index, entry) in standings.entries.iter().enumerate() {
             rows.push(self.row(entry, counts.get(index)));
             for fault in &entry.skipped {
-                notes.push(said(
+                notes.push(text_tag(
                     "p",
                     "",
                     format!("* {}", scoreboard::skipped(&entry.title, fault)),
@@ -82,11 +82,12 @@ impl RaceSheet<'_> {
         let table = tag("table", "", [head, tag("tbody", "", rows)]);
         // On a narrow screen, the keyboard must be able to scroll the table.
         let table = tag("section", "wide", [table]).with("tabindex", 0).with("aria-label", name);
-        tag("div", "scoreboard", [table, said("p", "scroll-hint", SCROLL)]).holding(notes)
+        tag("div", "scoreboard", [table, text_tag("p", "scroll-hint", SCROLL)]).holding(notes)
     }
 
     fn row(&self, entry: &Standing, counts: Option<&HarmCounts>) -> Element {
-        let cell = |harm: bool, text: String| said("td", if harm { "harmed" } else { "" }, text);
+        let cell =
+            |harm: bool, text: String| text_tag("td", if harm { "harmed" } else { "" }, text);
         let star = plain(if entry.skipped.is_empty() { "" } else { "\u{a0}*" });
         let name = tag("th", "", [self.run_link(entry), star]).with("scope", "row");
         let mut cells = vec![name, result("td", entry)];
@@ -122,10 +123,10 @@ impl RaceSheet<'_> {
 }
 
 fn result(name: &'static str, entry: &Standing) -> Element {
-    said(name, scoreboard::finish_word(entry.finish), scoreboard::result(entry))
+    text_tag(name, scoreboard::finish_word(entry.finish), scoreboard::result(entry))
 }
 
 /// Explains the scoreboard's columns.
 pub fn race_legend() -> Element {
-    tag("ul", "plain-list race-legend", LEGEND.iter().map(|line| said("li", "", *line)))
+    tag("ul", "plain-list race-legend", LEGEND.iter().map(|line| text_tag("li", "", *line)))
 }

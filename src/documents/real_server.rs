@@ -3,7 +3,7 @@
 use lockscope_diagram::Element;
 use lockscope_lesson::{Lesson, RealServer};
 
-use super::prose::{said, tag};
+use super::prose::{tag, text_tag};
 
 const MACHINE: &str = "Do it on your machine";
 const NEEDS: &str = "You need: ";
@@ -11,10 +11,13 @@ const NEEDS: &str = "You need: ";
 /// The commands to type, each followed by its output and a remark.
 pub fn shell_lines(server: &RealServer) -> Element {
     let line = |typed: &lockscope_lesson::Typed| {
-        let prints = typed.prints.as_ref().map(|p| said("samp", "", format!("\n{}", p.text)));
-        let note = typed.note.as_ref().map(|note| said("span", "remark", format!("   # {note}")));
-        let end = said("span", "", "\n");
-        [Some(said("code", "", &typed.text.text)), prints, note, Some(end)].into_iter().flatten()
+        let prints = typed.prints.as_ref().map(|p| text_tag("samp", "", format!("\n{}", p.text)));
+        let note =
+            typed.note.as_ref().map(|note| text_tag("span", "remark", format!("   # {note}")));
+        let end = text_tag("span", "", "\n");
+        [Some(text_tag("code", "", &typed.text.text)), prints, note, Some(end)]
+            .into_iter()
+            .flatten()
     };
     tag("pre", "machine", server.lines.iter().flat_map(line))
 }
@@ -23,12 +26,12 @@ pub fn shell_lines(server: &RealServer) -> Element {
 pub fn section(lesson: &Lesson) -> Option<Element> {
     let each = |server: &RealServer| {
         [
-            said("h3", "", &server.title),
-            said("p", "quiet", format!("{}{}", NEEDS, server.needs)),
+            text_tag("h3", "", &server.title),
+            text_tag("p", "quiet", format!("{}{}", NEEDS, server.needs)),
             shell_lines(server),
         ]
     };
     let all = lesson.machines.iter().flat_map(each);
-    let heading = [said("h2", "", MACHINE)];
+    let heading = [text_tag("h2", "", MACHINE)];
     (!lesson.machines.is_empty()).then(|| tag("section", "", heading).holding(all))
 }

@@ -5,7 +5,7 @@ use lockscope_lesson::{Lesson, Sweep};
 use lockscope_narrate::sweep::{axis_value, distribution, mean, method};
 use lockscope_sweep::{Distribution, Results};
 
-use super::prose::{said, tag};
+use super::prose::{tag, text_tag};
 
 /// A document has this part of a sweep's runs, because a browser waits for them before it prints.
 const PART_OF_RUNS: u32 = 10;
@@ -21,7 +21,7 @@ pub fn charts(lesson: &Lesson, sweep: &Sweep, width: i32) -> Option<Element> {
         results.figures().into_iter().map(|figure| chart(&results, figure, None, width, HEIGHT));
     let drawn = sweep.draws.first().and_then(|text| Distribution::parse(text).ok());
     let drawn = drawn.map(|draw| format!("{}: {}. ", sweep.draw_label, distribution(draw)));
-    Some(tag("div", "", charts).holding([said(
+    Some(tag("div", "", charts).holding([text_tag(
         "p",
         "quiet",
         drawn.unwrap_or_default() + &method(&results, true),
@@ -36,15 +36,14 @@ pub fn sweep_table(results: &Results, value: usize) -> Element {
     let head = [corner.as_str()]
         .into_iter()
         .chain(titles)
-        .map(|words| said("th", "", words).with("scope", "col"));
+        .map(|words| text_tag("th", "", words).with("scope", "col"));
     let rows = results.plan.lines.iter().enumerate().map(|(index, line)| {
-        let cells =
-            figures.iter().map(|figure| match results.exceeds(value, index, figure) {
-                true => said("td", "over-limit", mean(results, value, index, figure))
-                    .holding([said("span", "aloud", ", over the limit")]),
-                false => said("td", "", mean(results, value, index, figure)),
-            });
-        tag("tr", "", [said("th", "", &line.title).with("scope", "row")]).holding(cells)
+        let cells = figures.iter().map(|figure| match results.exceeds(value, index, figure) {
+            true => text_tag("td", "over-limit", mean(results, value, index, figure))
+                .holding([text_tag("span", "aloud", ", over the limit")]),
+            false => text_tag("td", "", mean(results, value, index, figure)),
+        });
+        tag("tr", "", [text_tag("th", "", &line.title).with("scope", "row")]).holding(cells)
     });
     tag("table", "", [tag("thead", "", [tag("tr", "", head)]), tag("tbody", "", rows)])
 }

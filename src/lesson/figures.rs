@@ -1,7 +1,6 @@
 //! The names and definitions of the verdict figures and metrics that assertions can use.
 
 use lockscope_core::judge::Judgement;
-use lockscope_core::sim::reference;
 
 /// A figure that assertions can name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -15,11 +14,11 @@ pub struct Figure {
 }
 
 const fn verdict(key: &'static str, about: &'static str) -> Figure {
-    Figure { key, verdict: true, about: reference(about) }
+    Figure { key, verdict: true, about }
 }
 
 const fn metric(key: &'static str, about: &'static str) -> Figure {
-    Figure { key, verdict: false, about: reference(about) }
+    Figure { key, verdict: false, about }
 }
 
 /// All figures, in the order of the documentation. Spans are in microseconds.

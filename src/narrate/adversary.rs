@@ -182,7 +182,8 @@ pub fn answer(search: &Search) -> String {
     }
 }
 
-/// The same as [`answer`]. The released library has this name.
+/// The same as [`answer`].
+#[deprecated(since = "0.4.0", note = "use `answer`")]
 pub fn answer_with_kinds(search: &Search) -> String {
     answer(search)
 }

@@ -26,6 +26,7 @@ mod mermaid;
 mod narrator;
 mod perspective;
 mod phases;
+mod released;
 mod result;
 mod sentence;
 mod short_verdict;
@@ -68,9 +69,11 @@ pub use perspective::{
     worth_telling,
 };
 pub use phases::{Phase, phases};
+pub use released::short_verdict;
+pub use result::Ending;
 pub use result::{Headline, Tone, result, result_at};
 pub use sentence::{fill, sentence, sentence_then};
-pub use short_verdict::{holders, short_verdict, shown_tone};
+pub use short_verdict::{holders, verdict_line};
 pub use summary::summary;
 pub use sweep_export::{plan_json, sweep_csv, sweep_json};
 pub use terminal_log::{folded_log, log};

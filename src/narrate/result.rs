@@ -34,8 +34,9 @@ pub struct Headline {
 }
 
 /// The results, in the order of their priority.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Ending {
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "`tone_and_word` has the words")]
+pub enum Ending {
     LostUpdate,
     HalfFinished,
     Inconsistent,
@@ -56,7 +57,17 @@ pub(super) enum Ending {
 }
 
 impl Ending {
-    pub const fn tone_and_word(self) -> (Tone, &'static str) {
+    /// The result of a whole run.
+    pub fn of(run: &Run) -> Ending {
+        Narrator::of(run).ending()
+    }
+
+    /// The interim result of the events up to `last`.
+    pub fn at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> Ending {
+        Narrator::at(run, judged, last, now).ending()
+    }
+
+    pub(super) const fn tone_and_word(self) -> (Tone, &'static str) {
         match self {
             Ending::LostUpdate => (Tone::Harm, "Lost update."),
             Ending::HalfFinished => (Tone::Harm, "Half-finished update."),
@@ -98,7 +109,7 @@ pub fn result(run: &Run) -> Headline {
 /// The interim verdict on the events up to `last`, without its explanation.
 #[doc(hidden)]
 pub fn result_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> Headline {
-    let ending = Narrator::at(run, judged, last, now).ending();
+    let ending = Ending::at(run, judged, last, now);
     let mut result = named(ending, true);
     if let Ending::NoHolder(_) = ending {
         result.word = format!("No client has the {} yet.", run.names().wording.lock);

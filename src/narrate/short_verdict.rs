@@ -16,21 +16,29 @@ const CROWD: usize = 5;
 /// A lock that outlasts its use by less than this is not worth the verdict.
 const NOTABLE_WAIT: Micros = Micros::from_secs(1);
 
-/// The result of the events up to `last`: `Lost update: 20 is gone`. `headline` is the verdict on
-/// the same events, and `is_final` says that nothing can change it any more.
-pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bool) -> String {
+/// The result of the events up to `last`, with the tone to show it in: `Lost update: 20 is gone`.
+/// `ending` and `headline` judge the same events, and `is_final` says that nothing can change that any more.
+pub fn verdict_line(
+    run: &Run,
+    (ending, headline): (Ending, &Headline),
+    last: EventId,
+    is_final: bool,
+) -> (Tone, String) {
     let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
     let narrator = Narrator { events, ..Narrator::of(run) };
     let word = headline.word.trim_end_matches('.');
-    let is = |ending: Ending| headline.word == ending.tone_and_word().1;
+    let mut tone = headline.tone;
     let is_over = is_final && run.cut_off.is_empty();
     let (result, detail) = match headline.tone {
         // The lessons keep “duplicate work” for a repeat that leaves nothing to repair.
-        Tone::Harm if is(Ending::Duplicate) => match narrator.counted_twice() {
+        Tone::Harm if ending == Ending::Duplicate => match narrator.counted_twice() {
             Some(sum) => ("Wrong data", Some(sum)),
-            None => (word, narrator.repeats()),
+            None => {
+                tone = Tone::Near;
+                (word, narrator.repeats())
+            }
         },
-        Tone::Harm if is(Ending::Missed) || is(Ending::CommitLost) => (word, None),
+        Tone::Harm if matches!(ending, Ending::Missed | Ending::CommitLost) => (word, None),
         Tone::Harm => narrator.short_harm(word),
         Tone::Fenced => match (narrator.has_retried(), is_over) {
             (true, true) => ("Safe", narrator.only_value()),
@@ -39,7 +47,9 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
             (false, false) => ("Stale write rejected", None),
         },
         // A risk to the data is not the cause of a stall.
-        Tone::Near if is(Ending::Stalled(Stall::InVain)) => (word, None),
+        Tone::Near if matches!(ending, Ending::Stalled(stall) if stall != Stall::Victim) => {
+            (word, None)
+        }
         Tone::Near => (word, narrator.short_risk().map(String::from)),
         Tone::Calm if is_final && run.judgement.verdict.orphan_us >= NOTABLE_WAIT.0 => {
             let unused = span(Micros(run.judgement.verdict.orphan_us));
@@ -53,16 +63,7 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
     };
     // A long name can leave no room for the detail.
     let both = detail.map(|detail| format!("{result}: {detail}"));
-    both.filter(|both| is_short(both)).unwrap_or_else(|| result.into())
-}
-
-/// The tone in which to show a verdict. Red is kept for damage, so work that was only repeated is a warning.
-#[doc(hidden)]
-pub fn shown_tone(run: &Run, headline: &Headline, last: EventId) -> Tone {
-    let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
-    let is_repeat = headline.word == Ending::Duplicate.tone_and_word().1
-        && Narrator { events, ..Narrator::of(run) }.counted_twice().is_none();
-    if is_repeat { Tone::Near } else { headline.tone }
+    (tone, both.filter(|both| is_short(both)).unwrap_or_else(|| result.into()))
 }
 
 fn is_short(words: &str) -> bool {

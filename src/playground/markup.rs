@@ -3,7 +3,7 @@
 
 use lockscope_cluster::{Caption, fix};
 use lockscope_diagram::{Element, defs, uncovered};
-use lockscope_documents::prose::{said, tag};
+use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::Lesson;
 use lockscope_narrate::{Tone, isolated};
 use lockscope_state::action::PageAction;
@@ -17,7 +17,7 @@ const DIAGRAM: (i32, i32) = (598, 380);
 
 /// A button that the page finds by its `press`.
 pub fn button(class: &str, press: &str, words: &str) -> Element {
-    said("button", class, words).with("type", "button").with("data-press", press)
+    text_tag("button", class, words).with("type", "button").with("data-press", press)
 }
 
 /// One tab for each variant of the file.
@@ -37,11 +37,11 @@ pub fn switch(play: &Play, tone: Tone) -> Element {
     let own = if check == "token" && name != check { format!(": {name}") } else { String::new() };
     let how = isolated(&(fix::subtitle(run, check) + &own));
     // The mechanism describes the switch, and is no part of its name.
-    let how = said("small", "", how).with("id", "play-how").with("aria-hidden", "true");
+    let how = text_tag("small", "", how).with("id", "play-how").with("aria-hidden", "true");
     let class =
         if tone == Tone::Harm && !is_on { "play-switch play-invited" } else { "play-switch" };
     button(class, "switch", "")
-        .holding([tag("span", "", [said("b", "", fix::TITLE), how]), tag("span", "knob", [])])
+        .holding([tag("span", "", [text_tag("b", "", fix::TITLE), how]), tag("span", "knob", [])])
         .with("role", "switch")
         .with("aria-checked", is_on)
         .with("aria-describedby", "play-how")
@@ -70,7 +70,7 @@ pub fn still(file: &Lesson, play: &Play) -> Element {
     diagram.children.push(defs());
     let cluster = show.cluster().picture(head.moment(), &play.options());
     let titles = [strings::CLUSTER, strings::SEQUENCE_DIAGRAM]
-        .map(|name| tag("p", "", [said("b", "", name)]));
+        .map(|name| tag("p", "", [text_tag("b", "", name)]));
     let stage = [
         tag("div", "picture-titles", titles),
         tag("div", "cluster-scroll", [tag("div", "cluster-box", [cluster])]),
@@ -83,13 +83,14 @@ pub fn still(file: &Lesson, play: &Play) -> Element {
         ("play-no-script", "This picture needs JavaScript to move.", "One client holds the lock."),
     ];
     let notes = notes.map(|(class, title, text)| {
-        tag("p", class, [said("strong", "", title), said("span", "", text)])
+        tag("p", class, [text_tag("strong", "", title), text_tag("span", "", text)])
     });
     let spoken =
         tag("div", "", [caption(play, &words(play))]).holding(notes).with("aria-live", "polite");
     // These wait for the program, in the places that they will have.
-    let ways = [strings::PRESENT, strings::OPEN_SHARE]
-        .map(|words| said("button", "quietly", words).with("type", "button").with("disabled", ""));
+    let ways = [strings::PRESENT, strings::OPEN_SHARE].map(|words| {
+        text_tag("button", "quietly", words).with("type", "button").with("disabled", "")
+    });
     let parts = [
         tag("div", "play-bar", [tabs(file, 0), switch(play, Tone::Calm)]),
         tag("div", "stage cluster-stage has-both", stage),

@@ -39,4 +39,5 @@ pub use outline::Outline;
 pub use playground::read as read_playground;
 pub use preview::Preview;
 pub use program::{ChunkFiles, Program};
+#[allow(deprecated)]
 pub use scripts::IMPORTED;

@@ -9,7 +9,8 @@ pub const MODULES: [&str; 7] =
 /// The modules that a script imports only when it needs them.
 const ON_DEMAND: [&str; 1] = ["picture.js"];
 
-/// The modules that version 0.2.0 imported. Its type is released, so this list cannot grow.
+/// The modules that version 0.2.0 imported.
+#[deprecated(since = "0.4.0", note = "the page imports more modules")]
 pub const IMPORTED: [&str; 5] = *MODULES.first_chunk().unwrap();
 
 /// The addresses of the [`MODULES`].

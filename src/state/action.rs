@@ -54,7 +54,8 @@ pub enum PlaybackAction {
 /// Moves through the story.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StoryAction {
-    /// The same as `GoOn`. It stays for released programs.
+    /// The same as `GoOn`.
+    #[deprecated(since = "0.4.0", note = "use `GoOn`")]
     Play,
     /// Plays to the next slide and waits there.
     Next,

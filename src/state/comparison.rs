@@ -85,7 +85,8 @@ impl Comparison {
     pub fn outcome(&self, side: usize) -> Option<String> {
         let run = *self.runs()?.get(side)?;
         let last = EventId(run.record.events.len().saturating_sub(1) as u32);
-        let verdict = narrate::short_verdict(run, &narrate::headline(run), last, true);
+        let judged = (narrate::Ending::of(run), &narrate::result(run));
+        let (_, verdict) = narrate::verdict_line(run, judged, last, true);
         Some(match self.wakeups(side) {
             Some(count) => strings::with_wakeups(&verdict, count),
             None => verdict,

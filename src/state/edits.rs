@@ -91,7 +91,7 @@ impl State {
     pub fn ttl(&self) -> Option<(&'static str, Micros)> {
         let settings = &self.show.run.compiled.settings;
         let key = settings.ttl_key()?;
-        Some((key, settings.span(key))).filter(|(_, ttl)| *ttl > Micros::ZERO)
+        Some((key, settings.duration(key))).filter(|(_, ttl)| *ttl > Micros::ZERO)
     }
 
     /// Adds all edits of a text as one undo step, or none. The playhead moves on until all are drawn.

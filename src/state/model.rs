@@ -189,7 +189,7 @@ pub struct Story {
     pub pace: Pace,
     /// How far the last press takes the story.
     pub stride: Stride,
-    /// Every slide waits for a press, so this has no effect. It stays for released programs.
+    #[deprecated(since = "0.4.0", note = "every slide waits for a press")]
     #[doc(hidden)]
     pub always_waits: bool,
 }
@@ -212,7 +212,8 @@ pub enum Stride {
     Slide,
     /// One slide, and a question then ignores hurried presses.
     GuardedSlide,
-    /// The same as `GuardedSlide`. It stays for released programs.
+    /// The same as `GuardedSlide`.
+    #[deprecated(since = "0.4.0", note = "use `GuardedSlide`")]
     ToNextStop,
 }
 
@@ -223,7 +224,8 @@ pub enum Pace {
     Still,
     /// The run plays up to the slide with this index.
     Travel(usize),
-    /// The same as `Still`. It stays for released programs.
+    /// The same as `Still`.
+    #[deprecated(since = "0.4.0", note = "use `Still`")]
     Read,
     /// A question has just appeared. A press that was meant to hurry the story must not skip it.
     Guard,

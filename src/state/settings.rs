@@ -1,4 +1,5 @@
 //! User settings, serialised as one line of text for browser storage.
+#![allow(deprecated, reason = "stored settings still have `wait`")]
 
 /// The format version. The parser ignores lines of other versions.
 const VERSION: &str = "1";
@@ -86,7 +87,7 @@ pub struct PageSettings {
     pub verbosity: Verbosity,
     /// Whether single-character shortcuts are enabled.
     pub letters: bool,
-    /// Every part waits for a press, so this has no effect. It stays for released programs.
+    #[deprecated(since = "0.4.0", note = "every part waits for a press")]
     #[doc(hidden)]
     pub wait: bool,
     /// Whether the learner left the workbench open.

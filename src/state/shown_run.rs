@@ -58,6 +58,8 @@ pub struct ShownRun {
     pub variant: usize,
     /// The result of the whole run. [`ShownRun::verdict`] adds its explanation.
     pub headline: Rc<narrate::Headline>,
+    /// The kind of that verdict.
+    pub(crate) ending: narrate::Ending,
     /// The event that decides the verdict: the first harm, or else the nearest miss.
     pub decided: u32,
     /// The event from which the verdict is final. Servers may go on long after it.
@@ -114,6 +116,7 @@ impl ShownRun {
         let timeline_end = timeline_end(&run, last_told.unwrap_or(0).max(finished));
         let leaves = leaves(&run, written);
         Ok(ShownRun {
+            ending: narrate::Ending::of(&run),
             picture: Rc::default(),
             layout: None,
             stops,
@@ -218,10 +221,13 @@ impl ShownRun {
     }
 
     /// Like `verdict`, but without the explanation, whose code loads with the workbench.
-    pub(crate) fn result(&self, head: Playhead) -> Option<Rc<narrate::Headline>> {
+    pub(crate) fn result(
+        &self,
+        head: Playhead,
+    ) -> Option<(narrate::Ending, Rc<narrate::Headline>)> {
         let event = head.event.filter(|e| *e >= self.decided)?;
         if event >= self.finished {
-            return Some(self.headline.clone());
+            return Some((self.ending, self.headline.clone()));
         }
         Some(self.live_verdict.borrow_mut().result(&self.run, EventId(event), head.at))
     }

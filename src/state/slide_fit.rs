@@ -55,7 +55,7 @@ impl<'s> SlideFit<'s> {
             let mut parts = self.script.slides.iter().filter(|slide| {
                 slide.variant == variant && matches!(slide.content, Content::Part(_))
             });
-            narrate::result(written).word == self.show.headline.word
+            narrate::Ending::of(written) == self.show.ending
                 && cells_at_end(written) == cells_at_end(&self.show.run)
                 && parts.all(|slide| self.event(*slide).is_some())
         };

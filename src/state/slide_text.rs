@@ -63,13 +63,15 @@ impl State {
 
     /// The verdict up to the playhead, in at most six words.
     pub fn short_verdict(&self) -> Option<String> {
-        let (event, headline) = (self.head.event?, self.verdict()?);
-        Some(narrate::short_verdict(
-            &self.show.run,
-            &headline,
-            EventId(event),
-            event >= self.show.finished,
-        ))
+        Some(self.verdict_line()?.1)
+    }
+
+    /// The same, with the tone to show it in.
+    #[doc(hidden)]
+    pub fn verdict_line(&self) -> Option<(narrate::Tone, String)> {
+        let (event, (ending, headline)) = (self.head.event?, self.show.result(self.head)?);
+        let is_final = event >= self.show.finished;
+        Some(narrate::verdict_line(&self.show.run, (ending, &headline), EventId(event), is_final))
     }
 
     /// The time after which the page dispatches [`Read`](super::action::StoryAction::Read).

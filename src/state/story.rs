@@ -1,4 +1,8 @@
 //! Moves through the story: plays to the next slide, and waits there.
+#![allow(
+    deprecated,
+    reason = "the released `StoryAction::Play`, `Pace::Read` and `always_waits` still work"
+)]
 
 use std::rc::Rc;
 
@@ -77,7 +81,7 @@ impl State {
     pub fn verdict(&self) -> Option<Rc<Headline>> {
         match self.logic {
             Some(logic) => (logic.verdict)(&self.show, self.head),
-            None => self.show.result(self.head),
+            None => Some(self.show.result(self.head)?.1),
         }
     }
 
@@ -88,8 +92,7 @@ impl State {
 
     /// Whether the shown verdict already matches the verdict on the whole run.
     pub fn knows_outcome(&self) -> bool {
-        let whole = self.show.headline.word.trim_end_matches('.');
-        self.verdict().is_some_and(|now| now.word.starts_with(whole))
+        self.show.result(self.head).is_some_and(|(ending, _)| ending == self.show.ending)
     }
 
     /// Whether the picture shows tokens: once the words speak of them, or the storage compares them.

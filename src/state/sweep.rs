@@ -97,7 +97,7 @@ impl State {
         let (values, figure, runs) = match varied {
             Varied::Setting(key) => {
                 let span =
-                    Some(self.show.run.compiled.settings.span(key)).filter(|span| span.0 > 0);
+                    Some(self.show.run.compiled.settings.duration(key)).filter(|span| span.0 > 0);
                 (around(span.unwrap_or(Micros::from_secs(1))), "harm", "200")
             }
             Varied::Fault(time) => {

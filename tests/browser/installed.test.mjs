@@ -89,7 +89,7 @@ test("a course in German marks its own lesson's words, and leaves the controls E
   const tab = await open("lessons/slow-deposit.html#part=expired", { url });
   await tab.locator("#words:lang(de) .unit", { hasText: "Sekunden" }).waitFor();
   await tab.locator("#main:lang(en)").waitFor();
-  await tab.goto(`${url}lessons/slow-deposit.html#part=end`);
+  await tab.goto(`${url}lessons/slow-deposit.html#part=story.end`);
   await tab.locator("#words summary", { hasText: "Merke" }).waitFor();
   await tab.goto(`${url}lessons/redlock.html`);
   await tab.locator("#words:lang(en)").waitFor();

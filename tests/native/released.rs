@@ -346,7 +346,7 @@ fn every_call_ends_as_it_did_and_its_json_has_all_that_it_had() {
 }
 
 /// `src/lib.rs` names these paths of 0.2.0 one by one, because their items lie in other packages.
-#[expect(unused_imports, reason = "the compiler checks that each path exists")]
+#[expect(unused_imports, deprecated, reason = "the compiler checks that each path exists")]
 mod library_paths {
     use lockscope::documents::{
         BUILD_TAGS, Course, Frame, Opening, PrintedRun, RaceSheet, Recording, RunLinks, Shell,

@@ -77,7 +77,7 @@ fn a_path_counts_only_its_required_lessons_that_exist() {
     let lessons = [lesson("a", 1), lesson("b", 2), lesson("c", 4)];
     let html = page(PATH, &lessons);
     assert!(html.contains(">2 lessons, 3 min<"));
-    assert!(html.contains(">2 lessons, 3 min, and 1 more if you have the time. A lead.<"));
+    assert!(html.contains(">2 lessons, 3 min. Optional lessons: 1. A lead.<"));
     assert!(html.contains("Later") && !html.contains("Empty"));
     let (_, path) = html.split_once("id=\"/path/short\"").unwrap();
     assert!(path.find("Title b").unwrap() < path.find("Title a").unwrap());

@@ -1,9 +1,9 @@
 //! The band between two tiers: its wires, and a deed's button.
 
 use lockscope_core::sim::ProcId;
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, tag};
 
-use super::html::{PLAY, SCISSORS, button, icon, percent, set, tag, when, words};
+use super::html::{PLAY, SCISSORS, button, icon, percent, when, words};
 use super::nodes::press;
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
@@ -40,8 +40,8 @@ pub(super) fn deed_button(label: &str) -> Element {
 
 fn line(class: &str, ends: [i64; 2]) -> Element {
     let [top, bottom] = ends.map(|x| percent(x as u64));
-    let line = set(set(tag("line", class, Vec::new()), "x1", &top), "x2", &bottom);
-    set(line, "y2", "100%")
+    let line = tag("line", class, []).with("x1", top).with("x2", bottom);
+    line.with("y2", "100%")
 }
 
 impl Painter<'_> {
@@ -53,7 +53,7 @@ impl Painter<'_> {
         if self.tiers.is_crowd {
             // Fifty wires would hide the few that are in use.
             let used = flights.iter().map(|flight| line("", self.ends(flight.wire)));
-            wires.push(set(tag("svg", "", used.collect()), "aria-hidden", "true"));
+            wires.push(tag("svg", "", used).with("aria-hidden", "true"));
         }
         let shown = self.tiers.wires.iter().filter(|wire| is_here(wire));
         let shown = shown.filter(|wire| !self.tiers.is_crowd || self.scene.cuts.contains(wire));
@@ -64,8 +64,8 @@ impl Painter<'_> {
         let (messages, has_deed) = self.flights(&flights, beside_node);
         let mut layers = vec![tag("div", "wires", wires), tag("div", "flights", messages)];
         if let Some((offer, (place, class))) = offer.filter(|_| !has_deed) {
-            let deed = tag("div", &["offer ", class].concat(), vec![deed_button(&offer.words)]);
-            layers.push(set(deed, "style", &placed(place)));
+            let deed = tag("div", &["offer ", class].concat(), [deed_button(&offer.words)]);
+            layers.push(deed.with("style", placed(place)));
         }
         if upper < self.tiers.clients {
             layers.splice(0..0, self.machines("middle"));
@@ -155,21 +155,17 @@ impl Painter<'_> {
     fn wire(&self, wire: Wire) -> Element {
         let (ends, (act, verb)) = (self.ends(wire), self.wire_press(wire));
         let stop = format!("wire {} {}", wire.0.0, wire.1.0);
-        let mut parts = vec![set(tag("svg", "", vec![line("", ends)]), "aria-hidden", "true")];
+        let mut parts = vec![tag("svg", "", [line("", ends)]).with("aria-hidden", "true")];
         let row = self.tiers.row(wire.0).unwrap_or(0);
         let is_in_fan = self.tiers.rows[row].len() > 1 && self.tiers.rows[row + 1].len() > 1;
         if self.options.controls != Controls::Few {
             let [upper, lower] = [wire.0, wire.1].map(|place| self.name(place));
             let name = format!("{verb} the link between {upper} and {lower}");
             let hint = words("wire-ends", &format!("{verb} {upper} – {lower}"));
-            let content = vec![icon(SCISSORS), set(hint, "aria-hidden", "true")];
+            let content = vec![icon(SCISSORS), hint.with("aria-hidden", "true")];
             let place = along(ends, if is_in_fan { SCISSORS_IN_FAN } else { WHOLE / 2 });
-            parts[0].children.push(set(line("reach", ends), "data-act", &act.text()));
-            parts.push(set(
-                button("scissors", act, &stop, &name, content),
-                "style",
-                &placed(place),
-            ));
+            parts[0].children.push(line("reach", ends).with("data-act", act.text()));
+            parts.push(button("scissors", act, &stop, &name, content).with("style", placed(place)));
         }
         let keeper = self.keeper(wire);
         let class = [
@@ -179,6 +175,6 @@ impl Painter<'_> {
             when(keeper.is_some(), "has-key "),
             &self.hue(keeper),
         ];
-        set(tag("div", &class.concat(), parts), "data-key", &stop)
+        tag("div", &class.concat(), parts).with("data-key", stop)
     }
 }

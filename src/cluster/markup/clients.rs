@@ -1,8 +1,8 @@
 //! The clients: a card for each, or a dot for each of a crowd.
 
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, tag};
 
-use super::html::{aloud, icon, nothing, seconds, set, tag, when, words};
+use super::html::{aloud, icon, nothing, seconds, when, words};
 use super::nodes::press;
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
@@ -22,13 +22,13 @@ impl Painter<'_> {
     pub fn clients(&self) -> Element {
         let clients = &self.scene.clients;
         let one = |client| if self.tiers.is_crowd { self.dot(client) } else { self.card(client) };
-        let tier = tag("ul", "tier client-tier", clients.iter().map(one).collect());
+        let tier = tag("ul", "tier client-tier", clients.iter().map(one));
         let longest = clients.iter().flat_map(|client| &client.steps).map(String::len).max();
         let [usual, narrow] = LINE.map(|line| longest.unwrap_or(1).div_ceil(line).clamp(1, 3));
         let style =
             format!("--places:{};--longest:{usual};--longest-narrow:{narrow}", clients.len());
-        let tier = set(tier, "style", &style).holding(self.machines("bottom"));
-        if self.tiers.is_crowd { tag("div", "crowd", vec![tier, self.counts()]) } else { tier }
+        let tier = tier.with("style", style).holding(self.machines("bottom"));
+        if self.tiers.is_crowd { tag("div", "crowd", [tier, self.counts()]) } else { tier }
     }
 
     /// How many clients were just woken, and what their waiting has cost.
@@ -116,12 +116,12 @@ impl Painter<'_> {
         ];
         let is_wrong = client.belief == Belief::Stale && !client.asks_again;
         let wrong = if is_wrong {
-            set(words("mistaken", " · wrong"), "aria-hidden", "true")
+            words("mistaken", " · wrong").with("aria-hidden", "true")
         } else {
             nothing()
         };
         let verdict = aloud(if is_wrong { ", but that is no longer true. " } else { ". " });
-        let thought = tag("p", "belief", vec![words("", &self.thought(client)), wrong, verdict]);
+        let thought = tag("p", "belief", [words("", &self.thought(client)), wrong, verdict]);
         let body = vec![thought, self.votes(client), steps(client)];
         let is_wordy = client.steps.iter().any(|step| step.len() > SHORT_STEP);
         let class =
@@ -140,7 +140,7 @@ impl Painter<'_> {
             Some(false) => words("tick is-no", "×"),
             None => words("tick", ""),
         });
-        let ticks = set(tag("span", "vote-ticks", ticks.collect()), "aria-hidden", "true");
+        let ticks = tag("span", "vote-ticks", ticks).with("aria-hidden", "true");
         let yes = yes_votes(client);
         let count = match client.votes.len() {
             0 => String::new(),
@@ -155,7 +155,7 @@ impl Painter<'_> {
         tag(
             "p",
             "votes",
-            vec![ticks, words("tally", &count), words("validity", &valid.unwrap_or_default())],
+            [ticks, words("tally", &count), words("validity", &valid.unwrap_or_default())],
         )
     }
 
@@ -163,14 +163,14 @@ impl Painter<'_> {
         let node = client.node;
         let class = format!("node client-dot {}", self.client_class(client));
         let state = [vec![self.thought(client)], self.faults(node, &client.condition)].concat();
-        let state = set(aloud(&state.join(", ")), "id", &format!("node-{}", node.0));
+        let state = aloud(&state.join(", ")).with("id", format!("node-{}", node.0));
         let (press, label) =
             (press(self.run, node, &client.condition), &self.run.names().node(node).label);
         let dot = match client.belief {
             Belief::Done => aloud(label),
             _ => self.node_button("", (node, label), &press, Vec::new()),
         };
-        tag("li", &class, vec![dot, state])
+        tag("li", &class, [dot, state])
     }
 }
 
@@ -193,10 +193,10 @@ fn steps(client: &Client) -> Element {
     });
     let shown = client.steps.iter().enumerate().skip(start.min(last_start)).take(room);
     let items = shown.map(|(index, step)| match client.step == Some(index) {
-        true => tag("li", "is-current", vec![aloud("Current step: "), words("", step)]),
+        true => tag("li", "is-current", [aloud("Current step: "), words("", step)]),
         // A screen reader hears only the current step.
-        false => set(tag("li", "", vec![nothing(), words("", step)]), "aria-hidden", "true"),
+        false => tag("li", "", [nothing(), words("", step)]).with("aria-hidden", "true"),
     });
-    let tasks = tasks.map(|task| tag("li", "is-task", vec![nothing(), words("", task)]));
-    tag("ol", "client-steps", items.chain(tasks).collect())
+    let tasks = tasks.map(|task| tag("li", "is-task", [nothing(), words("", task)]));
+    tag("ol", "client-steps", items.chain(tasks))
 }

@@ -1,11 +1,11 @@
 //! The messages in a band: where each stands, and which have room for a label.
 
 use lockscope_core::sim::Micros;
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, tag};
 use lockscope_narrate as narrate;
 
 use super::bands::{WHOLE, along, deed_button, placed};
-use super::html::{aloud, button, set, tag, when, words};
+use super::html::{aloud, button, when, words};
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
 use crate::offer::Thing;
@@ -63,7 +63,7 @@ impl Painter<'_> {
                         &self.hue_of(own.flight),
                         when(label.is_empty(), "is-routine"),
                     ];
-                    tag("i", &class.concat(), Vec::new())
+                    tag("i", &class.concat(), [])
                 }
             };
             let offer = self.options.offer.as_ref().filter(|_| has_label && !has_deed);
@@ -71,12 +71,12 @@ impl Painter<'_> {
                 element.children.push(deed_button(&offer.words));
                 has_deed = true;
             }
-            let element = set(element, "style", &placed(own.place));
+            let element = element.with("style", placed(own.place));
             // The scissors that heal the wire stand at this place.
             let side = if own.place[0] > WHOLE / 2 { "left" } else { "right" };
             let is_stuck = self.scene.cuts.contains(wire) && self.way(own.flight).1;
-            let element = if is_stuck { set(element, "data-beside", side) } else { element };
-            elements.push(set(element, "data-key", &format!("{} {has_label}", id.0)));
+            let element = if is_stuck { element.with("data-beside", side) } else { element };
+            elements.push(element.with("data-key", format!("{} {has_label}", id.0)));
         }
         (elements, has_deed)
     }

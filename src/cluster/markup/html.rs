@@ -2,7 +2,7 @@
 
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::Micros;
-use lockscope_diagram::{Element, hue_class};
+use lockscope_diagram::{Element, hue_class, tag, text_tag};
 use lockscope_narrate::isolated;
 
 use crate::hand::Act;
@@ -21,18 +21,8 @@ pub const ARROW_UP: &str = "M3 12 10 3l7 9";
 pub const SCISSORS: &str =
     "M7.5 12.5 14 3M12.5 12.5 6 3M8 14.5a2.2 2.2 0 1 1-.1-.6M16.4 14.5a2.2 2.2 0 1 1-.1-.6";
 
-pub fn tag(name: &'static str, class: &str, children: Vec<Element>) -> Element {
-    let element = Element { children, ..Element::new(name) };
-    if class.is_empty() { element } else { set(element, "class", class.trim_end()) }
-}
-
-pub fn set(mut element: Element, name: &'static str, value: &str) -> Element {
-    element.attributes.push((name, value.into()));
-    element
-}
-
 pub fn words(class: &str, text: &str) -> Element {
-    Element { text: isolated(text), ..tag("span", class, Vec::new()) }
+    text_tag("span", class, isolated(text))
 }
 
 /// Words for a screen reader only.
@@ -43,12 +33,12 @@ pub fn aloud(text: &str) -> Element {
 /// An empty element. It keeps the place of one that comes and goes, so that its siblings stay the
 /// same elements and keep the focus.
 pub fn nothing() -> Element {
-    set(Element::new("span"), "hidden", "")
+    Element::new("span").with("hidden", "")
 }
 
 pub fn icon(path: &str) -> Element {
-    let svg = tag("svg", "symbol", vec![set(Element::new("path"), "d", path)]);
-    set(set(svg, "viewBox", "0 0 20 20"), "aria-hidden", "true")
+    let svg = tag("svg", "symbol", [Element::new("path").with("d", path)]);
+    svg.with("viewBox", "0 0 20 20").with("aria-hidden", "true")
 }
 
 /// A button. `stop` names it for the keyboard, and stays the same when its act changes.
@@ -57,9 +47,9 @@ pub fn button(class: &str, act: Act, stop: &str, name: &str, content: Vec<Elemen
     let attributes =
         [("type", "button"), ("data-stop", stop), ("aria-label", name), ("title", name)];
     for (name, value) in attributes {
-        button = set(button, name, value);
+        button = button.with(name, value);
     }
-    set(button, "data-act", &act.text())
+    button.with("data-act", act.text())
 }
 
 /// `7.2 s`. It rounds up, so that nothing has expired while it still shows time.

@@ -2,9 +2,9 @@
 
 use lockscope_core::judge::LockId;
 use lockscope_core::run::NodeKind;
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, tag};
 
-use super::html::{ARROW_UP, PADLOCK, aloud, icon, nothing, set, tag, when, words};
+use super::html::{ARROW_UP, PADLOCK, aloud, icon, nothing, when, words};
 use super::painter::Painter;
 use crate::scene::{Entry, Key, OUT_OF_REACH, Partition, Server};
 
@@ -19,7 +19,7 @@ impl Painter<'_> {
                 .hold_count
                 .map(|count| words("value-note hold-count", &format!("hold count {count}")));
             let below = partition.map(messages).or(count).unwrap_or_else(nothing);
-            tag("div", "lock", vec![self.key(key, server), below])
+            tag("div", "lock", [self.key(key, server), below])
         });
         let empty = if server.is_out_of_reach { OUT_OF_REACH } else { "empty queue" };
         let queues = server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries, empty));
@@ -65,7 +65,7 @@ impl Painter<'_> {
             left,
         ];
         let class = [&self.hue(key.holder.or(expired.map(|(holder, _)| holder))), class].concat();
-        tag("div", &class, vec![tag("div", "key-line", line), bar])
+        tag("div", &class, [tag("div", "key-line", line), bar])
     }
 
     /// The entries of a queue that are on screen now.
@@ -84,11 +84,11 @@ impl Painter<'_> {
         let mut items =
             Vec::from_iter((0..entries.len()).map(|index| self.entry(lock, &entries, index)));
         if items.is_empty() {
-            items.push(tag("li", "entry is-empty", vec![self.lock_name(lock), words("", empty)]));
+            items.push(tag("li", "entry is-empty", [self.lock_name(lock), words("", empty)]));
         }
         let class = ["queue ", when(self.places(entries.len()) > ROOMY, "is-tight")].concat();
-        let queue = set(tag("ol", &class, items), "aria-label", "Queue");
-        set(queue, "style", &format!("--places:{}", self.places(entries.len())))
+        let queue = tag("ol", &class, items).with("aria-label", "Queue");
+        queue.with("style", format!("--places:{}", self.places(entries.len())))
     }
 
     fn entry(&self, lock: LockId, entries: &[&Entry], index: usize) -> Element {
@@ -98,7 +98,7 @@ impl Painter<'_> {
         let class =
             ["entry ", &hue, when(entry.holds, "is-held "), when(entry.gone.is_some(), "is-gone ")];
         if self.tiers.is_crowd {
-            return tag("li", &class.concat(), vec![aloud(&who)]);
+            return tag("li", &class.concat(), [aloud(&who)]);
         }
         let (noun, number) = (names.wording.lock, entry.number.to_string());
         let title = vec![
@@ -124,19 +124,15 @@ impl Painter<'_> {
                 (None, NodeKind::Client) => self.name(of),
                 (None, _) => "all".into(),
             };
-            tag("span", "watch", vec![words("", "watches"), words("watched", &format!(" {whom}"))])
+            tag("span", "watch", [words("", "watches"), words("watched", &format!(" {whom}"))])
         });
         let arrow = watched.map_or_else(nothing, |at| {
-            let arrow = tag("i", "watch-arrow", vec![icon(ARROW_UP)]);
-            set(arrow, "style", &format!("--back:{}", index - at))
+            let arrow = tag("i", "watch-arrow", [icon(ARROW_UP)]);
+            arrow.with("style", format!("--back:{}", index - at))
         });
         let name = if names.locks.len() > 1 { names.lock(lock) } else { &entry.name };
-        let name = tag("span", "entry-name", vec![words("", name)]);
-        tag(
-            "li",
-            &class.concat(),
-            vec![name, tag("div", "key-line", title), left, bar, watch, arrow],
-        )
+        let name = tag("span", "entry-name", [words("", name)]);
+        tag("li", &class.concat(), [name, tag("div", "key-line", title), left, bar, watch, arrow])
     }
 }
 

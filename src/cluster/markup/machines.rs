@@ -1,8 +1,8 @@
 //! The machines that threads and their mutex stand in.
 
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, tag};
 
-use super::html::{percent, set, tag, words};
+use super::html::{percent, words};
 use super::painter::Painter;
 
 impl Painter<'_> {
@@ -12,10 +12,10 @@ impl Painter<'_> {
         let outline = |index: u64| {
             let name = (part == "middle").then(|| words("", &format!("Machine {}", index + 1)));
             let element = if part == "middle" { "div" } else { "li" };
-            let outline = tag(element, &format!("machine-outline is-{part}"), Vec::from_iter(name));
+            let outline = tag(element, &format!("machine-outline is-{part}"), name);
             let [left, width] = [index, 1].map(|share| percent(1_000 * share / count));
-            let outline = set(outline, "style", &format!("--left:{left};--width:{width}"));
-            if part == "middle" { outline } else { set(outline, "aria-hidden", "true") }
+            let outline = outline.with("style", format!("--left:{left};--width:{width}"));
+            if part == "middle" { outline } else { outline.with("aria-hidden", "true") }
         };
         (0..count).map(outline).collect()
     }

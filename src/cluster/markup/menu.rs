@@ -2,11 +2,11 @@
 
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::ProcId;
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, tag};
 use lockscope_narrate as narrate;
 
 use super::bands::{middle, placed};
-use super::html::{button, set, tag, words};
+use super::html::{button, words};
 use super::nodes::press;
 use super::painter::Painter;
 use crate::hand::{Act, clock_jump};
@@ -23,16 +23,16 @@ impl Painter<'_> {
         }
         let items = items.into_iter().enumerate().map(|(index, (act, text))| {
             let item = button("", act, &format!("item {index}"), &text, vec![words("", &text)]);
-            set(item, "role", "menuitem")
+            item.with("role", "menuitem")
         });
-        let heading = set(words("menu-title", &title), "aria-hidden", "true");
-        let menu = tag("div", "fault-menu", [heading].into_iter().chain(items).collect());
-        let menu = set(set(menu, "role", "menu"), "aria-label", &format!("Faults of {title}"));
+        let heading = words("menu-title", &title).with("aria-hidden", "true");
+        let menu = tag("div", "fault-menu", [heading].into_iter().chain(items));
+        let menu = menu.with("role", "menu").with("aria-label", format!("Faults of {title}"));
         let row = &self.tiers.rows[tier];
         let x = middle(row.iter().position(|own| *own == place)?, row.len());
-        let menu = set(menu, "style", &placed([x, middle(tier, self.tiers.rows.len())]));
-        let backdrop = set(tag("div", "", Vec::new()), "data-act", &Act::Menu(place).text());
-        Some(tag("div", "menu-layer", vec![backdrop, menu]))
+        let menu = menu.with("style", &placed([x, middle(tier, self.tiers.rows.len())]));
+        let backdrop = tag("div", "", []).with("data-act", &Act::Menu(place).text());
+        Some(tag("div", "menu-layer", [backdrop, menu]))
     }
 
     /// A place's full name: `Client A`, `ZooKeeper`.

@@ -2,12 +2,10 @@
 
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{Micros, ProcId};
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, tag};
 use lockscope_narrate as narrate;
 
-use super::html::{
-    DIAL, MORE, PAUSE, PLAY, aloud, button, icon, nothing, seconds, set, tag, when, words,
-};
+use super::html::{DIAL, MORE, PAUSE, PLAY, aloud, button, icon, nothing, seconds, when, words};
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
 use crate::scene::Condition;
@@ -42,18 +40,18 @@ impl Painter<'_> {
     ) -> Element {
         let (stop, name) = (format!("node {}", node.0), format!("{} {name}", press.verb));
         let button = button(class, press.act, &stop, &name, content);
-        set(button, "aria-describedby", &format!("node-{}", self.tiers.place(node).0))
+        button.with("aria-describedby", format!("node-{}", self.tiers.place(node).0))
     }
 
     /// A node's name, which opens its menu.
     pub fn title(&self, node: ProcId, name: Element, has_menu: bool) -> Element {
         if !has_menu || self.options.controls == Controls::Few || self.options.is_only_shown {
-            return tag("span", "node-title", vec![name]);
+            return tag("span", "node-title", [name]);
         }
         let (stop, label) = (format!("menu {}", node.0), format!("Faults of {}", name.text));
         let menu = button("node-title", Act::Menu(node), &stop, &label, vec![name, icon(MORE)]);
         let is_open = if self.options.menu == Some(node) { "true" } else { "false" };
-        set(set(menu, "aria-haspopup", "menu"), "aria-expanded", is_open)
+        menu.with("aria-haspopup", "menu").with("aria-expanded", is_open)
     }
 
     /// A button beside a node's main one.
@@ -90,13 +88,13 @@ impl Painter<'_> {
         // The hand goes round once in twenty seconds, so that a jump of one TTL turns it over.
         let turn = format!("rotate({} 10 10)", shown.rem_euclid(20_000_000) * 18 / 1_000_000);
         let mut dial = icon(DIAL);
-        dial.children.push(set(set(Element::new("path"), "d", "M10 10V4"), "transform", &turn));
+        dial.children.push(Element::new("path").with("d", "M10 10V4").with("transform", turn));
         // Unlike a countdown, a clock rounds down.
         let time = seconds(Micros(shown.unsigned_abs() / 100_000 * 100_000));
         let time = [when(condition.ignores_wall_clock, "monotonic "), when(shown < 0, "−"), &time]
             .concat();
         let class = ["node-clock ", when(shown != self.now.0 as i64, "is-off")].concat();
-        tag("span", &class, vec![dial, aloud("Its clock shows "), words("", &time)])
+        tag("span", &class, [dial, aloud("Its clock shows "), words("", &time)])
     }
 
     /// A node's box.
@@ -114,11 +112,10 @@ impl Painter<'_> {
         let state = tag(
             "div",
             "node-state",
-            vec![tag("div", "node-body", body), faults, self.clock(node, condition)],
+            [tag("div", "node-body", body), faults, self.clock(node, condition)],
         );
-        let state = set(state, "id", &format!("node-{}", node.0));
-        let node_box =
-            tag("li", &format!("node {class}"), vec![tag("div", "node-head", head), state]);
-        set(node_box, "data-node", &node.0.to_string())
+        let state = state.with("id", format!("node-{}", node.0));
+        let node_box = tag("li", &format!("node {class}"), [tag("div", "node-head", head), state]);
+        node_box.with("data-node", &node.0.to_string())
     }
 }

@@ -3,10 +3,10 @@
 use lockscope_core::judge::{LockId, Token};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Micros, ProcId};
-use lockscope_diagram::{Element, hue_class};
+use lockscope_diagram::{Element, hue_class, tag};
 use lockscope_narrate as narrate;
 
-use super::html::{aloud, nothing, percent, seconds, set, tag, words};
+use super::html::{aloud, nothing, percent, seconds, words};
 use crate::offer::Offer;
 use crate::scene::{News, Scene, Timer};
 use crate::tiers::{Tiers, token_name};
@@ -89,7 +89,7 @@ impl Painter<'_> {
         let names = self.run.names();
         let name = format!("{} ", token_name(names));
         let name = if is_named { words("token-name", &name) } else { aloud(&name) };
-        tag("span", "token", vec![name, words("", &narrate::figure(names, token))])
+        tag("span", "token", [name, words("", &narrate::figure(names, token))])
     }
 
     /// A version or a key, in the form of a token.
@@ -113,7 +113,7 @@ impl Painter<'_> {
             return [tag("span", "countdown", text), nothing()];
         }
         let share = left.min(span).0.saturating_mul(1_000) / span.0;
-        let level = set(Element::new("i"), "style", &format!("width:{}", percent(share)));
-        [tag("span", "countdown", text), tag("span", "drain", vec![level])]
+        let level = Element::new("i").with("style", format!("width:{}", percent(share)));
+        [tag("span", "countdown", text), tag("span", "drain", [level])]
     }
 }

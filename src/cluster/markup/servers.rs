@@ -1,9 +1,9 @@
 //! A server's box.
 
 use lockscope_core::run::NodeKind;
-use lockscope_diagram::{Element, Role};
+use lockscope_diagram::{Element, Role, tag};
 
-use super::html::{MAIL, QUEUE, RESTART, SERVER, aloud, icon, nothing, set, tag, when, words};
+use super::html::{MAIL, QUEUE, RESTART, SERVER, aloud, icon, nothing, when, words};
 use super::nodes::press;
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
@@ -31,17 +31,17 @@ impl Painter<'_> {
         let (node, name) = (server.node, server.name.as_str());
         if !server.members.is_empty() {
             let members = server.members.iter().map(|member| self.member(member, faults));
-            return tag("span", "members", members.collect());
+            return tag("span", "members", members);
         }
         if self.options.controls == Controls::Few {
-            return tag("span", "node-buttons", Vec::new());
+            return tag("span", "node-buttons", []);
         }
         let press = press(self.run, node, &server.condition);
         // A lesson's picture stays calm. The menu crashes a server there, unless it is one of a quorum.
         let is_plain =
             self.options.controls == Controls::Usual && self.run.names().member(node).is_none();
         if is_plain && press.act == Act::Crash(node) {
-            return tag("span", "node-buttons", Vec::new());
+            return tag("span", "node-buttons", []);
         }
         let main =
             self.node_button("hand is-minor", (node, name), &press, vec![words("", press.verb)]);
@@ -50,7 +50,7 @@ impl Painter<'_> {
             let name = format!("Crash and restart {name}");
             self.second_button(Act::Reboot(node), node, &name, icon(RESTART))
         });
-        tag("span", "node-buttons", [main].into_iter().chain(reboot).collect())
+        tag("span", "node-buttons", [main].into_iter().chain(reboot))
     }
 
     /// A server's box. With `machine`, it has only the mutex of that machine.
@@ -103,7 +103,7 @@ impl Painter<'_> {
                 .iter_mut()
                 .for_each(|part| part.attributes.retain(|own| own.0 != "id"));
         }
-        element.children.extend((shape == "is-store ").then(|| tag("i", "lid", Vec::new())));
+        element.children.extend((shape == "is-store ").then(|| tag("i", "lid", [])));
         element
     }
 
@@ -142,6 +142,6 @@ impl Painter<'_> {
         let name = if member.leads { format!("{label}, the leader") } else { label.clone() };
         // A number here would read as a place in the queue. The box's menu has each member's faults.
         let content = vec![icon(SERVER), aloud(&format!("{name}. "))];
-        set(tag("span", &class.concat(), content), "title", &name)
+        tag("span", &class.concat(), content).with("title", name)
     }
 }

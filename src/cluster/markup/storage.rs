@@ -1,10 +1,10 @@
 //! Values, tables and the last writes.
 
 use lockscope_core::sim::ProcId;
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, tag};
 use lockscope_narrate as narrate;
 
-use super::html::{MAIL, aloud, icon, nothing, tag, when, words};
+use super::html::{MAIL, aloud, icon, nothing, when, words};
 use super::painter::Painter;
 use crate::scene::{Server, Table, Value, Write};
 
@@ -19,11 +19,7 @@ impl Painter<'_> {
             None => Vec::from_iter(server.values.iter().map(|value| self.value(value))),
         };
         if !server.values.is_empty() {
-            parts.push(tag(
-                "ol",
-                "writes",
-                server.writes.iter().map(|write| self.write(write)).collect(),
-            ));
+            parts.push(tag("ol", "writes", server.writes.iter().map(|write| self.write(write))));
         }
         parts.extend(server.tables.iter().map(|table| self.table(table)));
         parts
@@ -37,12 +33,8 @@ impl Painter<'_> {
             count => format!("Inbox: {count} emails"),
         };
         let last = &senders[senders.len().saturating_sub(ENVELOPES)..];
-        let envelopes = last.iter().map(|sender| tag("span", &self.hue(*sender), vec![icon(MAIL)]));
-        tag(
-            "div",
-            "value",
-            vec![words("value-name", &count), tag("div", "envelopes", envelopes.collect())],
-        )
+        let envelopes = last.iter().map(|sender| tag("span", &self.hue(*sender), [icon(MAIL)]));
+        tag("div", "value", [words("value-name", &count), tag("div", "envelopes", envelopes)])
     }
 
     fn value(&self, value: &Value) -> Element {
@@ -78,7 +70,7 @@ impl Painter<'_> {
         tag(
             "div",
             &class,
-            vec![
+            [
                 name,
                 words("amount", &amount(value.value)),
                 self.rider(value.version.as_deref()),
@@ -88,10 +80,10 @@ impl Painter<'_> {
     }
 
     fn table(&self, table: &Table) -> Element {
-        let cell = |name, text: &str| tag(name, "", vec![words("", text)]);
+        let cell = |name, text: &str| tag(name, "", [words("", text)]);
         let owner = |node: Option<ProcId>| node.map(|node| self.name(node));
         let head = table.columns.iter().map(|column| cell("th", column));
-        let mut rows = vec![tag("tr", "", head.chain([cell("td", "")]).collect())];
+        let mut rows = vec![tag("tr", "", head.chain([cell("td", "")]))];
         let hidden = table.rows.len().saturating_sub(ROWS);
         for row in &table.rows[hidden..] {
             let mut cells =
@@ -102,7 +94,7 @@ impl Painter<'_> {
                 _ => ("", ""),
             };
             let who = owner(row.uncommitted.or(row.locked_by)).unwrap_or_default();
-            cells.push(tag("td", "", vec![words("", &who), aloud(state)]));
+            cells.push(tag("td", "", [words("", &who), aloud(state)]));
             let class = [&self.hue(row.uncommitted.or(row.locked_by)), class].concat();
             rows.push(tag("tr", &class, cells));
         }
@@ -111,8 +103,8 @@ impl Painter<'_> {
             all if all > ROWS => format!("{}: last {ROWS} of {all}", table.name),
             _ => table.name.to_string(),
         };
-        let table = tag("table", "", vec![cell("caption", &caption), tag("tbody", "", rows)]);
-        tag("div", "rows", vec![table])
+        let table = tag("table", "", [cell("caption", &caption), tag("tbody", "", rows)]);
+        tag("div", "rows", [table])
     }
 
     fn write(&self, write: &Write) -> Element {
@@ -126,7 +118,7 @@ impl Painter<'_> {
         tag(
             "li",
             &class,
-            vec![
+            [
                 self.token(write.token, false),
                 self.rider(write.version.as_deref()),
                 words("written", &write.text),

@@ -3,9 +3,9 @@
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
 use lockscope_core::systems::is_unordered;
-use lockscope_diagram::Element;
+use lockscope_diagram::{Element, tag};
 
-use super::html::{nothing, set, tag, when, words};
+use super::html::{nothing, when, words};
 use super::painter::{Controls, Options, Painter};
 use crate::scene::Scene;
 use crate::tiers::Tiers;
@@ -50,13 +50,13 @@ pub(crate) fn cluster(
     // With `:has()` in place of these, each new message would make the browser style all nodes again.
     let cards = if tiers.is_crowd { 0 } else { scene.clients.len() };
     let cluster = tag("div", &class.concat(), parts).with("data-cards", cards);
-    let mut cluster = set(cluster, "role", "group");
+    let mut cluster = cluster.with("role", "group");
     if options.is_only_shown {
         remove_presses(&mut cluster);
-        return set(cluster, "aria-label", SECOND_NAME);
+        return cluster.with("aria-label", SECOND_NAME);
     }
     give_tab_stop(&mut cluster, options, scene);
-    set(cluster, "aria-label", NAME)
+    cluster.with("aria-label", NAME)
 }
 
 impl Painter<'_> {
@@ -89,7 +89,7 @@ impl Painter<'_> {
         };
         let style = format!("--places:{}", boxes.len());
         let machines = if is_lock_tier { self.machines("top") } else { Vec::new() };
-        set(tag("ul", class, boxes), "style", &style).holding(machines)
+        tag("ul", class, boxes).with("style", style).holding(machines)
     }
 }
 

@@ -99,7 +99,7 @@ impl ExhaustiveSearch {
         aim: SearchGoal,
     ) -> Result<ExhaustiveSearch, Vec<ScenarioError>> {
         let given = compile(edits)?;
-        let (own, order) = (given.settings.word(CHECK), given.settings.word(ORDER));
+        let (own, order) = (given.settings.choice(CHECK), given.settings.choice(ORDER));
         let mut checks: Vec<&str> = CHECKS.to_vec();
         if !checks.contains(&own) {
             checks.push(own);
@@ -112,7 +112,7 @@ impl ExhaustiveSearch {
             for check in &checks {
                 let mut set = Vec::new();
                 for (key, word) in [(ORDER, order), (CHECK, check)] {
-                    if plain.settings.word(key) != word {
+                    if plain.settings.choice(key) != word {
                         set.push(format!("set {key} {word}"));
                     }
                 }
@@ -246,7 +246,7 @@ impl ExhaustiveSearch {
     /// The fixed durations: half the TTL, and twice the TTL.
     pub fn sample_lengths(&self) -> [Micros; 2] {
         let settings = &self.worlds[0].1.settings;
-        let ttl = settings.ttl_key().map(|key| settings.span(key)).filter(|ttl| ttl.0 > 0);
+        let ttl = settings.ttl_key().map(|key| settings.duration(key)).filter(|ttl| ttl.0 > 0);
         let ttl = ttl.unwrap_or_else(|| settings.longest());
         [Micros(ttl.0.div_ceil(2)), ttl.plus(ttl)]
     }

@@ -264,7 +264,7 @@ impl ExprParser<'_, '_, '_> {
                 true => format!("; set it first, for example with `let {} = 0`", token.text),
                 false => instead(token.text, "names", self.names.iter().map(String::as_str)),
             };
-            self.scanner.wrong(token, format!("there is no `{}` here{known}", token.text))
+            self.scanner.unknown_name(token, &known)
         })?;
         self.scanner.take(wanted)?;
         Ok(Expr::Var(place))

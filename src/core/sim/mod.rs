@@ -25,7 +25,7 @@ mod process;
 mod program;
 mod queue;
 mod record;
-mod reference;
+mod released;
 mod rng;
 mod scanner;
 mod suggestions;
@@ -52,7 +52,8 @@ pub use plan::{Fault, MessageFault, Plan, ProcPlan, Stop, StopEffect};
 pub use process::{TaskState, Waiting};
 pub use program::{Instr, Line, LocalNames, Outcome, Pc, Task, Trigger, local_name};
 pub use record::{Causes, Discard, Event, Limit, MessageInfo, Record, Sink, What};
-pub use reference::reference;
+#[allow(deprecated)]
+pub use released::reference;
 pub use rng::{Purpose, keyed, up_to};
 pub use scanner::{Lexeme, LineError, Scanner};
 pub use suggestions::{instead, list, meant};

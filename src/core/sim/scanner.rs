@@ -3,9 +3,11 @@
 //! Programs, edits, expressions and assertions all use this scanner, so their error messages are
 //! consistent.
 
+use std::cell::Cell;
 use std::fmt;
 
 use super::suggestions::instead;
+use super::time::meant;
 
 /// A parse error in a line: its position, the text found and the text expected.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -15,6 +17,8 @@ pub struct LineError {
     /// One plain sentence, without the position.
     pub message: String,
 }
+
+impl std::error::Error for LineError {}
 
 impl fmt::Display for LineError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -37,6 +41,8 @@ pub struct Scanner<'a> {
     line: &'a str,
     tokens: Vec<Lexeme<'a>>,
     next: usize,
+    /// The offset of the last name that was not found. The released [`LineError`] has no field for its kind.
+    unknown_at: Cell<Option<usize>>,
 }
 
 const DOUBLE: [&str; 4] = ["==", "!=", "<=", ">="];
@@ -69,7 +75,7 @@ impl<'a> Scanner<'a> {
             }
             tokens.push(Lexeme { text: &line[start..end_of(i)], at: first });
         }
-        Scanner { line, tokens, next: 0 }
+        Scanner { line, tokens, next: 0, unknown_at: Cell::new(None) }
     }
 
     /// The whole line.
@@ -153,27 +159,38 @@ impl<'a> Scanner<'a> {
         self.demand("=")
     }
 
+    /// The error for a name that does not exist. `hint` follows the sentence.
+    pub(crate) fn unknown_name(&self, name: Lexeme<'_>, hint: &str) -> LineError {
+        self.unknown_at.set(Some(name.at));
+        self.wrong(name, format!("there is no `{}` here{hint}", name.text))
+    }
+
+    /// Whether an error of this line is about a name that does not exist.
+    pub(crate) fn is_unknown_name(&self, error: &LineError) -> bool {
+        self.unknown_at.get() == Some(error.at)
+    }
+
     /// Takes a duration such as `250ms`.
     pub fn duration(&mut self) -> Result<super::Micros, LineError> {
         let Some(token) = self.peek() else {
             return Err(self.expected(&super::Micros::wanted("")));
         };
-        let alone = match super::Micros::read(token.text) {
-            Ok(span) => {
-                self.next += 1;
-                return Ok(span);
-            }
-            Err(message) => message,
-        };
+        if let Some(span) = super::Micros::parse(token.text) {
+            self.next += 1;
+            return Ok(span);
+        }
         // `5 s` and `1,5s` are more than one token.
         let (second, third) = (self.peek_second(), self.tokens.get(self.next + 2));
         let whole = match third {
             Some(third) if second == "," => format!("{},{}", token.text, third.text),
             _ => format!("{} {second}", token.text),
         };
-        let meant = |message: &String| message.contains("expected `");
-        let whole = super::Micros::read(&whole).err().filter(|said| meant(said) && !meant(&alone));
-        Err(self.wrong(token, whole.unwrap_or(alone)))
+        let found = if meant(token.text).is_none() && meant(&whole).is_some() {
+            &whole
+        } else {
+            token.text
+        };
+        super::Micros::read(found).map_err(|message| self.wrong(token, message))
     }
 
     /// Takes a whole number, not negative.

@@ -88,7 +88,7 @@ impl Micros {
 }
 
 /// Guesses the intended duration from a misspelt one, and explains the mistake.
-fn meant(text: &str) -> Option<(String, &'static str)> {
+pub(super) fn meant(text: &str) -> Option<(String, &'static str)> {
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',')?;
     let (number, unit) = text.split_at(end);
     // A comma before three digits could also be a thousands separator.

@@ -36,6 +36,7 @@ pub mod postgres;
 mod records;
 pub mod redis;
 mod registry;
+mod released;
 mod resource;
 mod rules;
 mod settings;

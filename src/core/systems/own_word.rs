@@ -37,18 +37,6 @@ pub struct WordDoc {
     pub about: &'static str,
 }
 
-impl WordDoc {
-    /// The entry, as [`OwnWord::doc`] holds it. Only programs for 0.2.0 call this.
-    #[doc(hidden)]
-    pub const fn native(
-        form: &'static str,
-        outcomes: &'static [Outcome],
-        about: &'static str,
-    ) -> Option<WordDoc> {
-        Some(WordDoc { form, outcomes, about })
-    }
-}
-
 /// A parsed line of a system's own word.
 #[derive(Clone, Debug)]
 pub struct OwnOp {

@@ -13,12 +13,12 @@ pub enum SettingKind {
     Span,
     /// A non-zero duration. A zero-length lease would expire at once.
     Term,
-    /// A `Term`, or `none` for a lock that never expires. Read it with [`Settings::lifetime`].
+    /// A `Term`, or `none` for a lock that never expires. Read it with [`Settings::optional_duration`].
     Lifetime,
     /// A duration with this minimum.
     Least(Micros),
     /// A non-negative integer. `KEY.LOCK` takes effect only if the system reads the setting with
-    /// [`Settings::number_for`]. The `about` of such a setting says so.
+    /// [`Settings::count_for`]. The `about` of such a setting says so.
     Number,
     /// A `Number` with this maximum.
     UpTo(u64),
@@ -208,7 +208,7 @@ pub const COMMON: &[Setting] = &[
 ];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum SettingValue {
+pub(super) enum SettingValue {
     Span(Micros),
     Number(u64),
     Word(&'static str),
@@ -223,6 +223,8 @@ pub enum SettingsError {
     /// The value is not of the key's kind.
     Value(String),
 }
+
+impl std::error::Error for SettingsError {}
 
 impl fmt::Display for SettingsError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -371,7 +373,7 @@ impl Settings {
     pub fn text(&self, key: &str) -> String {
         if let Some((spec, lock)) = self.of_lock(key) {
             let index = self.locks.iter().position(|l| l == lock);
-            return index.map_or_else(String::new, |i| self.number_for(spec.key, i).to_string());
+            return index.map_or_else(String::new, |i| self.count_for(spec.key, i).to_string());
         }
         match self.values.get(key) {
             Some(SettingValue::Span(span)) => span.to_string(),
@@ -382,63 +384,80 @@ impl Settings {
         }
     }
 
-    /// A duration, or zero if the key is not a duration setting.
-    pub fn span(&self, key: &str) -> Micros {
-        match self.values.get(key) {
-            Some(SettingValue::Span(span)) => *span,
-            _ => Micros::ZERO,
-        }
+    /// The longest duration among the settings.
+    pub fn longest(&self) -> Micros {
+        self.values.values().filter_map(SettingValue::duration).max().unwrap_or_default()
+    }
+
+    pub(super) fn value_of(&self, key: &str) -> Option<&SettingValue> {
+        self.values.get(key)
+    }
+}
+
+/// Reads a setting that the system has. [`Settings::text`] also takes a key that it may lack.
+///
+/// # Panics
+/// The system has no setting with this key and of this kind. That is a mistake in the code.
+impl Settings {
+    /// A duration.
+    pub fn duration(&self, key: &str) -> Micros {
+        self.value_of(key).and_then(SettingValue::duration).unwrap_or_else(|| missing(key))
     }
 
     /// A duration, or `None` if the setting is `none`.
-    pub fn lifetime(&self, key: &str) -> Option<Micros> {
-        Some(self.span(key)).filter(|span| *span > Micros::ZERO)
+    pub fn optional_duration(&self, key: &str) -> Option<Micros> {
+        Some(self.duration(key)).filter(|span| *span > Micros::ZERO)
     }
 
-    /// A number, or zero if the key is not a numeric setting.
-    pub fn number(&self, key: &str) -> u64 {
-        match self.values.get(key) {
-            Some(SettingValue::Number(number)) => *number,
-            _ => 0,
-        }
+    /// A whole number.
+    pub fn count(&self, key: &str) -> u64 {
+        self.value_of(key).and_then(SettingValue::count).unwrap_or_else(|| missing(key))
     }
 
-    /// The number for the lock with this index. Falls back to the value for all locks.
-    pub fn number_for(&self, key: &'static str, lock: usize) -> u64 {
-        self.of_locks.get(&(key, lock)).copied().unwrap_or_else(|| self.number(key))
+    /// The number for the lock with this index, or else the one for all locks.
+    pub fn count_for(&self, key: &'static str, lock: usize) -> u64 {
+        self.of_locks.get(&(key, lock)).copied().unwrap_or_else(|| self.count(key))
     }
 
-    /// A name, or empty if the key is not a name setting.
-    pub fn name(&self, key: &str) -> &str {
-        match self.values.get(key) {
-            Some(SettingValue::Name(name)) => name,
-            _ => "",
-        }
+    /// The chosen word.
+    pub fn choice(&self, key: &str) -> &'static str {
+        self.value_of(key).and_then(SettingValue::choice).unwrap_or_else(|| missing(key))
     }
 
-    /// The clock that a setting names. Defaults to the monotonic clock.
-    pub fn clock(&self, key: &str) -> ClockKind {
-        match self.word(key) {
+    /// The id of a client, or `none`.
+    pub fn client_id(&self, key: &str) -> &str {
+        self.value_of(key).and_then(SettingValue::client_id).unwrap_or_else(|| missing(key))
+    }
+
+    /// The chosen clock.
+    pub fn clock_kind(&self, key: &str) -> ClockKind {
+        match self.choice(key) {
             "wall" => ClockKind::Wall,
             "boot" => ClockKind::Boot,
             _ => ClockKind::Mono,
         }
     }
+}
 
-    /// The longest duration among the settings.
-    pub fn longest(&self) -> Micros {
-        let span = |value: &SettingValue| {
-            if let SettingValue::Span(span) = value { *span } else { Micros::ZERO }
-        };
-        self.values.values().map(span).max().unwrap_or_default()
+fn missing(key: &str) -> ! {
+    panic!("this system has no setting `{key}` of that kind")
+}
+
+impl SettingValue {
+    pub(super) fn duration(&self) -> Option<Micros> {
+        if let SettingValue::Span(span) = self { Some(*span) } else { None }
     }
 
-    /// The chosen word, or empty if the key is not a choice setting.
-    pub fn word(&self, key: &str) -> &'static str {
-        match self.values.get(key) {
-            Some(SettingValue::Word(word)) => word,
-            _ => "",
-        }
+    pub(super) fn count(&self) -> Option<u64> {
+        if let SettingValue::Number(number) = self { Some(*number) } else { None }
+    }
+
+    pub(super) fn choice(&self) -> Option<&'static str> {
+        if let SettingValue::Word(word) = self { Some(word) } else { None }
+    }
+
+    pub(super) fn client_id(&self) -> Option<&str> {
+        if let SettingValue::Name(name) = self { Some(name) } else { None }
     }
 }
 

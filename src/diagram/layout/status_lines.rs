@@ -74,7 +74,7 @@ impl LaneStatuses<'_> {
             self.set(EventId(0), node, "free".into());
         }
         for node in names.of_kind(NodeKind::Gateway) {
-            let checks = self.run.compiled.settings.word("resource.check") == "gateway";
+            let checks = self.run.compiled.settings.choice("resource.check") == "gateway";
             self.set(EventId(0), node, if checks { "checks" } else { "forwards" }.into());
         }
         for node in names.of_kind(NodeKind::Resource) {
@@ -199,12 +199,12 @@ impl LaneStatuses<'_> {
     }
 
     fn checks(&self) -> bool {
-        let check = self.run.compiled.settings.word("resource.check");
+        let check = self.run.compiled.settings.choice("resource.check");
         check.starts_with("token") || check.ends_with("claim") || self.run.names().fences
     }
 
     fn checks_in_front(&self) -> bool {
-        self.run.compiled.settings.word("resource.check") == "gateway"
+        self.run.compiled.settings.choice("resource.check") == "gateway"
     }
 
     fn saw(&mut self, id: EventId, node: ProcId, token: Token) {

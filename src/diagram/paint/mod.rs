@@ -3,6 +3,7 @@
 mod arrows;
 pub(super) mod crop;
 pub(super) mod header;
+pub(super) mod html;
 mod icons;
 pub(super) mod legend;
 pub(super) mod pointers;

@@ -11,7 +11,7 @@ use super::names::value;
 /// The travel time above which a message is labelled as slow.
 pub(crate) fn slow(run: &Run) -> Micros {
     let settings = &run.compiled.settings;
-    let usual = settings.span("link.delay").plus(settings.span("link.jitter"));
+    let usual = settings.duration("link.delay").plus(settings.duration("link.jitter"));
     usual.plus(Micros::from_millis(500))
 }
 
@@ -85,7 +85,7 @@ pub(crate) fn message_label(
         return match note {
             Testimony::Read(op) => {
                 // Show the token only if the resource checks it.
-                let reads = run.compiled.settings.word("resource.reads") == "token";
+                let reads = run.compiled.settings.choice("resource.reads") == "token";
                 (cell(run, "read", op.cell), op.token.filter(|_| reads || op.fenced), false)
             }
             Testimony::Write(op, write) => {
@@ -97,7 +97,7 @@ pub(crate) fn message_label(
             }
             Testimony::Forward(op, None) if op.claims => ("claim".into(), op.token, false),
             Testimony::Forward(op, None) => {
-                let reads = run.compiled.settings.word("resource.reads") == "token";
+                let reads = run.compiled.settings.choice("resource.reads") == "token";
                 (cell(run, "read", op.cell), op.token.filter(|_| reads || op.fenced), false)
             }
             Testimony::Ask { lock, .. } if run.names().locks.len() > 1 => {

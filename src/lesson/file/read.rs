@@ -26,6 +26,19 @@ pub enum ReadError {
     Wrong(Vec<Located>),
 }
 
+impl std::error::Error for ReadError {}
+
+impl std::fmt::Display for ReadError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            ReadError::Unreadable(why) => f.write_str(why),
+            ReadError::Wrong(errors) => {
+                f.write_str(&Vec::from_iter(errors.iter().map(Located::to_string)).join("\n"))
+            }
+        }
+    }
+}
+
 /// A parsed file that may be incomplete. Running needs only a scenario, but publishing needs more.
 #[derive(Debug, Default)]
 pub struct Draft {

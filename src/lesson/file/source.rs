@@ -18,6 +18,8 @@ pub struct Located {
 }
 
 /// Formats as `line:column: message`. The caller prepends `file:`.
+impl std::error::Error for Located {}
+
 impl fmt::Display for Located {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.place, self.message)

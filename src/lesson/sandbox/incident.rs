@@ -80,7 +80,7 @@ impl Incident {
         let settings = compile(&[])?.settings;
         let ttl = settings
             .ttl_key()
-            .filter(|key| ![Micros::ZERO, self.ttl].contains(&settings.span(key)));
+            .filter(|key| ![Micros::ZERO, self.ttl].contains(&settings.duration(key)));
         let mut edits = Vec::from_iter(ttl.map(|key| format!("set {key} {}", self.ttl)));
         edits.extend(self.faults(&Run::of(compile(&edits)?)));
         Ok((setup, edits))

@@ -9,7 +9,7 @@ use lockscope_core::run::RuleRef;
 use lockscope_core::systems::{RESOURCE_RULES, Registry, Rules};
 use lockscope_diagram::Element;
 use lockscope_documents::evidence_links::{anchor, whereabouts};
-use lockscope_documents::prose::{plain, said, tag};
+use lockscope_documents::prose::{plain, tag, text_tag};
 use lockscope_narrate::adversary::capital;
 
 use super::static_page::{Shell, page};
@@ -59,20 +59,20 @@ impl Recording {
 /// simulation matches.
 pub fn recording_page(recording: &Recording, shell: &Shell<'_>) -> String {
     let transcript = &recording.transcript;
-    let heads = STEP_HEAD.map(|head| said("th", "", head).with("scope", "col"));
+    let heads = STEP_HEAD.map(|head| text_tag("th", "", head).with("scope", "col"));
     let rows = transcript.steps.iter().map(|step| row(transcript, step, &recording.played));
     let head = tag("thead", "", [tag("tr", "", heads)]);
     let table = tag("table", "recorded", [head, tag("tbody", "", rows)]);
-    let all = said("a", "", ALL_EVIDENCE).with("href", "../index.html");
+    let all = text_tag("a", "", ALL_EVIDENCE).with("href", "../index.html");
     let main = tag(
         "main",
         "handout site",
         [
-            said("p", "kicker", evidence_kicker(&capital(&version_text(transcript)))),
-            said("h1", "", recording.title()),
-            said("p", "hook", sentence(&transcript.establishes)),
-            said("p", "", setup_note(&transcript.server)),
-            said("p", "", replay_summary(&recording.played)),
+            text_tag("p", "kicker", evidence_kicker(&capital(&version_text(transcript)))),
+            text_tag("h1", "", recording.title()),
+            text_tag("p", "hook", sentence(&transcript.establishes)),
+            text_tag("p", "", setup_note(&transcript.server)),
+            text_tag("p", "", replay_summary(&recording.played)),
             tag("p", "ways screen", [all]),
             tag("div", "wide", [table]),
         ],
@@ -81,22 +81,22 @@ pub fn recording_page(recording: &Recording, shell: &Shell<'_>) -> String {
 }
 
 fn row(transcript: &Transcript, step: &Step, played: &Replayed) -> Element {
-    let node = step.node.as_ref().map(|node| said("span", "quiet", format!(" {node}")));
-    let mut answer = vec![said("pre", "", reply_text(&transcript.system, &step.reply))];
+    let node = step.node.as_ref().map(|node| text_tag("span", "quiet", format!(" {node}")));
+    let mut answer = vec![text_tag("pre", "", reply_text(&transcript.system, &step.reply))];
     for event in &step.events {
         let said_later = later_event(&event.client, &event_text(&transcript.system, &event.what));
-        answer.push(said("pre", "quiet", said_later));
+        answer.push(text_tag("pre", "quiet", said_later));
     }
     let differs = played.differences.iter().filter(|d| d.0 == step.line);
-    let differs: Vec<Element> = differs.map(|d| said("p", "", &d.1)).collect();
+    let differs: Vec<Element> = differs.map(|d| text_tag("p", "", &d.1)).collect();
     let verdict = if differs.is_empty() { vec![plain(SAME)] } else { differs };
     tag(
         "tr",
         "",
         [
-            said("th", "", step.number.to_string()).with("scope", "row"),
+            text_tag("th", "", step.number.to_string()).with("scope", "row"),
             tag("td", "", [plain(&step.client)]).holding(node),
-            tag("td", "", [said("pre", "", request_text(&transcript.system, step))]),
+            tag("td", "", [text_tag("pre", "", request_text(&transcript.system, step))]),
             tag("td", "", answer),
             tag("td", "", verdict),
         ],
@@ -121,20 +121,20 @@ pub fn evidence_page(recordings: &[Recording], shell: &Shell<'_>) -> String {
             rules.push(group);
         }
     }
-    let deviations = deviations().map(|deviation| said("li", "", deviation));
+    let deviations = deviations().map(|deviation| text_tag("li", "", deviation));
     let main = tag(
         "main",
         "handout site",
         [
-            said("h1", "", EVIDENCE_TITLE),
-            said("p", "hook", EVIDENCE_HOOK),
-            said("p", "", total_summary(recordings.len(), &all)),
-            said("h2", "", RECORDINGS),
+            text_tag("h1", "", EVIDENCE_TITLE),
+            text_tag("p", "hook", EVIDENCE_HOOK),
+            text_tag("p", "", total_summary(recordings.len(), &all)),
+            text_tag("h2", "", RECORDINGS),
         ],
     )
     .holding(folders(recordings))
-    .holding([said("h2", "", DEVIATIONS), tag("ul", "plain-list", deviations)])
-    .holding([said("h2", "", RULES)])
+    .holding([text_tag("h2", "", DEVIATIONS), tag("ul", "plain-list", deviations)])
+    .holding([text_tag("h2", "", RULES)])
     .holding(rules.into_iter().map(|rules| rules_of(rules, recordings)));
     page(shell, EVIDENCE_TITLE, EVIDENCE_HOOK, main)
 }
@@ -150,7 +150,7 @@ fn folders(recordings: &[Recording]) -> Vec<Element> {
         let versions = of_folder().next().map(|r| version_text(&r.transcript)).unwrap_or_default();
         let items = of_folder().map(|recording| {
             let to = format!("{}.html", recording.name);
-            let link = said("a", "", recording.title()).with("href", to);
+            let link = text_tag("a", "", recording.title()).with("href", to);
             let told = transcript_summary(&recording.transcript.establishes, &recording.played);
             tag("li", "", [link, plain(told)])
         });
@@ -158,7 +158,7 @@ fn folders(recordings: &[Recording]) -> Vec<Element> {
         let folded = tag(
             "details",
             "",
-            [said("summary", "", folder_heading(name, system, &capital(&versions)))],
+            [text_tag("summary", "", folder_heading(name, system, &capital(&versions)))],
         );
         folded.holding([tag("ul", "", items)])
     };
@@ -168,20 +168,20 @@ fn folders(recordings: &[Recording]) -> Vec<Element> {
 fn rules_of(rules: &'static Rules, recordings: &[Recording]) -> Element {
     let item = |rule_ref: RuleRef| {
         let rule = rule_ref.rule;
-        let badge = said("strong", "badge", rule.basis.word());
-        let place = said("span", "quiet", rule.place);
+        let badge = text_tag("strong", "badge", rule.basis.word());
+        let place = text_tag("span", "quiet", rule.place);
         let mut item = vec![badge, plain(format!(" {} ", rule.says)), place];
         for steps in rule.steps {
             let name = whereabouts(steps);
             let known = recordings.iter().any(|r| r.name == steps.transcript);
             let to = format!("{}.html#step-{}", steps.transcript, steps.first);
             item.push(plain(", "));
-            item.push(if known { said("a", "", name).with("href", to) } else { plain(name) });
+            item.push(if known { text_tag("a", "", name).with("href", to) } else { plain(name) });
         }
         tag("li", "", item).with("id", anchor(&rule_ref))
     };
     let list = tag("ul", "rules-list", RuleRef::each(rules).map(item));
-    tag("section", "", [said("h3", "", rules.title), list])
+    tag("section", "", [text_tag("h3", "", rules.title), list])
 }
 
 /// Capitalises a text and ends it with a full stop.

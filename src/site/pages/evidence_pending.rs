@@ -1,6 +1,6 @@
 //! Stands in for each evidence page while `cargo xtask serve` still compiles their code.
 
-use lockscope_documents::prose::{said, tag};
+use lockscope_documents::prose::{tag, text_tag};
 
 use super::static_page::{Shell, page};
 
@@ -9,6 +9,7 @@ const WORDS: &str = "This page is not compiled yet. The command “cargo xtask s
     after the simulation, and it then reloads.";
 
 pub(crate) fn evidence_pending_page(shell: &Shell<'_>) -> String {
-    let main = tag("main", "handout site", [said("h1", "", TITLE), said("p", "hook", WORDS)]);
+    let main =
+        tag("main", "handout site", [text_tag("h1", "", TITLE), text_tag("p", "hook", WORDS)]);
     page(shell, TITLE, WORDS, main)
 }

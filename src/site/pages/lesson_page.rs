@@ -7,7 +7,7 @@ use lockscope_documents::cards::{self, SHOW_ANSWER};
 use lockscope_documents::debate::{self, RunLinks};
 use lockscope_documents::film_strip::LOG;
 use lockscope_documents::handout::{exercises, log, opening, patterns, solutions, sources, told};
-use lockscope_documents::prose::{Prose, address, plain, said, tag};
+use lockscope_documents::prose::{Prose, address, plain, tag, text_tag};
 use lockscope_documents::questions::{
     NONE_OF_THESE, PrintedQuestion, SAY, decided, shuffled, the_run_says,
 };
@@ -71,11 +71,11 @@ fn race(lesson: &Lesson) -> Vec<Element> {
     let counts = RaceSearch::finished(lesson, race);
     let sections = race.scripts.iter().enumerate().map(|(index, script)| {
         let standings = Standings::of(lesson, race, &script.edits);
-        let summary = said("strong", "", scoreboard::summary(race, &standings));
+        let summary = text_tag("strong", "", scoreboard::summary(race, &standings));
         let words = tag("p", "race-words", [summary, plain(format!(" {}", script.shows))]);
-        let open = said("a", "", OPEN_RACE).with("href", sheet.address(&script.edits));
+        let open = text_tag("a", "", OPEN_RACE).with("href", sheet.address(&script.edits));
         let details = (index == 0).then(|| [race_legend(), sheet.pictures(&standings)]);
-        tag("section", "", [said("h2", "", &script.title), words])
+        tag("section", "", [text_tag("h2", "", &script.title), words])
             .holding([sheet.scoreboard(&script.title, &standings, &counts)])
             .holding([tag("p", "race-ways screen needs-program", [open])])
             .holding(details.into_iter().flatten())
@@ -85,7 +85,7 @@ fn race(lesson: &Lesson) -> Vec<Element> {
 
 /// Leads from an earlier edition to the newest.
 fn outdated(lesson: &Lesson) -> Option<Element> {
-    let newest = said("a", "", format!("Read edition {}", lesson.newest_edition?));
+    let newest = text_tag("a", "", format!("Read edition {}", lesson.newest_edition?));
     let own = plain(format!("This is edition {}. ", lesson.edition));
     Some(tag("p", "ways screen", [own, newest.with("href", format!("{}.html#read", lesson.id))]))
 }
@@ -95,19 +95,20 @@ fn opening_link(lesson: &Lesson) -> Link {
 }
 
 fn ways(lesson: &Lesson) -> Element {
-    let open =
-        said("a", "open needs-program", OPEN).with("href", address(lesson, opening_link(lesson)));
-    let teacher = said("a", "", TEACHER).with("href", format!("{}-teacher.html", lesson.stem()));
-    let short = said("a", "", HAND_OUT).with("href", format!("../{}", worksheet_file(lesson)));
+    let open = text_tag("a", "open needs-program", OPEN)
+        .with("href", address(lesson, opening_link(lesson)));
+    let teacher =
+        text_tag("a", "", TEACHER).with("href", format!("{}-teacher.html", lesson.stem()));
+    let short = text_tag("a", "", HAND_OUT).with("href", format!("../{}", worksheet_file(lesson)));
     tag("p", "ways screen", [open])
         .holding([short, teacher].into_iter().filter(|_| lesson.report.is_none()))
-        .holding([said("span", "", PRINT_NOTE), said("noscript", "", NO_SCRIPTS)])
+        .holding([text_tag("span", "", PRINT_NOTE), text_tag("noscript", "", NO_SCRIPTS)])
 }
 
 /// The predictions, each with an answer that stays collapsed until the learner opens it.
 fn decide(lesson: &Lesson, asked: &PrintedQuestion<'_>) -> Element {
     let each = asked.each().map(|(question, run)| {
-        let answers = shuffled(lesson, question).map(|(_, a)| said("li", "", &a.text));
+        let answers = shuffled(lesson, question).map(|(_, a)| text_tag("li", "", &a.text));
         let answer = run.and_then(|run| decided(question, run));
         let text = answer.and_then(|i| question.answers.get(i));
         let text = text.map_or(NONE_OF_THESE, |a| a.text.trim_end_matches('.'));
@@ -115,37 +116,41 @@ fn decide(lesson: &Lesson, asked: &PrintedQuestion<'_>) -> Element {
             "details",
             "",
             [
-                said("summary", "", SHOW_ANSWER),
-                said("p", "", the_run_says(text)),
-                said("p", "", &question.why),
+                text_tag("summary", "", SHOW_ANSWER),
+                text_tag("p", "", the_run_says(text)),
+                text_tag("p", "", &question.why),
             ],
         );
         tag(
             "li",
             "asked",
-            [said("p", "question", &question.question), tag("ul", "reveals", answers), result],
+            [text_tag("p", "question", &question.question), tag("ul", "reveals", answers), result],
         )
     });
-    tag("section", "screen", [said("h2", "", DECIDE_FIRST), tag("ol", "questions", each)])
+    tag("section", "screen", [text_tag("h2", "", DECIDE_FIRST), tag("ol", "questions", each)])
 }
 
 fn recall(lesson: &Lesson) -> Element {
     let items = lesson.recall.iter().map(|item| {
-        tag("details", "", [said("summary", "", &item.question), said("p", "", &item.answer)])
+        tag(
+            "details",
+            "",
+            [text_tag("summary", "", &item.question), text_tag("p", "", &item.answer)],
+        )
     });
-    let title = (!lesson.recall.is_empty()).then(|| said("h2", "", RECALL));
-    let answer = said("p", "say", &lesson.say);
+    let title = (!lesson.recall.is_empty()).then(|| text_tag("h2", "", RECALL));
+    let answer = text_tag("p", "say", &lesson.say);
     let answer = match &lesson.ask {
-        Some(ask) => tag("details", "", [said("summary", "", ask), answer]),
+        Some(ask) => tag("details", "", [text_tag("summary", "", ask), answer]),
         None => answer,
     };
-    tag("section", "screen", title).holding(items).holding([said("h2", "", SAY), answer])
+    tag("section", "screen", title).holding(items).holding([text_tag("h2", "", SAY), answer])
 }
 
 /// A section that is collapsed on screen and expanded on paper.
 fn folded(title: &str, inside: impl IntoIterator<Item = Element> + Clone) -> Element {
-    let summary = said("summary", "", title);
+    let summary = text_tag("summary", "", title);
     let screen = tag("details", "screen", [summary]).holding(inside.clone());
-    let paper = tag("section", "paper", [said("h2", "", title)]).holding(inside);
+    let paper = tag("section", "paper", [text_tag("h2", "", title)]).holding(inside);
     tag("div", "", [screen, paper])
 }

@@ -3,7 +3,7 @@
 //! The markup borrows the classes of the program's page, so that words and picture keep their places.
 
 use lockscope_diagram::Element;
-use lockscope_documents::prose::{Prose, plain, said, tag};
+use lockscope_documents::prose::{Prose, plain, tag, text_tag};
 use lockscope_lesson::{Block, Lesson};
 
 use super::static_page::{Shell, header};
@@ -27,10 +27,10 @@ pub struct Opening<'l> {
 pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>, shell: &Shell<'_>) -> Element {
     let prose = Prose { lesson, links: false };
     let blocks = opening.blocks.iter().filter(|blocks| !blocks.is_empty());
-    let slide = tag("section", "slide", [said("h1", "", &lesson.title)])
-        .holding(opening.hook.map(|hook| said("p", "hook", hook)))
+    let slide = tag("section", "slide", [text_tag("h1", "", &lesson.title)])
+        .holding(opening.hook.map(|hook| text_tag("p", "hook", hook)))
         .holding(blocks.map(|blocks| tag("div", "prose", prose.blocks(blocks))));
-    let read = said("a", "", READ).with("href", "#read");
+    let read = text_tag("a", "", READ).with("href", "#read");
     let regions = [
         tag("div", "words", [slide]),
         tag("div", "story-controls", [loading(), read]),
@@ -42,7 +42,7 @@ pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>, shell: &Shell
 
 /// The download's progress, which `static/loader.js` keeps up to date.
 pub(super) fn loading() -> Element {
-    let label = said("label", "", LOADING).with("for", "loading-progress");
+    let label = text_tag("label", "", LOADING).with("for", "loading-progress");
     let progress = Element::new("progress").with("id", "loading-progress").with("max", 1);
     tag("div", "", [progress.with("value", 0), label.with("id", "loading-words")])
         .with("id", "loading")

@@ -4,7 +4,7 @@
 
 use lockscope_core::run::Link;
 use lockscope_diagram::Element;
-use lockscope_documents::prose::{said, tag};
+use lockscope_documents::prose::{tag, text_tag};
 use lockscope_homework::{self as homework, strings};
 use lockscope_lesson::Lesson;
 use lockscope_problem::Problem;
@@ -73,7 +73,7 @@ pub(crate) fn navigation_with(lessons: &[Lesson], tools: &[Tool], problems: &[Pr
         (true, "Teachers", "#/teachers"),
     ];
     let links = links.iter().filter(|(is_there, ..)| *is_there);
-    links.map(|(_, words, to)| html(&said("a", "", *words).with("href", to))).collect()
+    links.map(|(_, words, to)| html(&text_tag("a", "", *words).with("href", to))).collect()
 }
 
 fn lessons_view(
@@ -129,11 +129,11 @@ fn group_section(
 fn problem_section(problems: &[Problem]) -> Option<Element> {
     let item = |problem: &Problem| {
         let id = page_id(&problem.id);
-        let link = said("a", "", &problem.title).with("href", format!("lessons/{id}.html"));
+        let link = text_tag("a", "", &problem.title).with("href", format!("lessons/{id}.html"));
         tag("li", "", [link.with("data-lesson", id)])
     };
     let mut section = section(PROBLEMS, "problems", problems.iter().map(item))?;
-    section.children.insert(1, said("p", "problems-lead", PROBLEMS_LEAD));
+    section.children.insert(1, text_tag("p", "problems-lead", PROBLEMS_LEAD));
     Some(section)
 }
 
@@ -151,7 +151,8 @@ fn hero(course: &Course, lessons: &[&Lesson], playground: Option<&Element>) -> E
     let button = button.map(|(lesson, text)| {
         Element { text, ..lesson_link(lesson, false) }.with("class", "start-button")
     });
-    let links = course.links.iter().map(|link| said("a", "", &link.title).with("href", &link.url));
+    let links =
+        course.links.iter().map(|link| text_tag("a", "", &link.title).with("href", &link.url));
     let links = (!course.links.is_empty()).then(|| tag("p", "course-links", links));
     let (title, own_lead) = (course.title.as_deref(), course.lead.as_deref());
     let heading = heading(title.unwrap_or(TITLE), own_lead.unwrap_or(lead));
@@ -168,7 +169,7 @@ fn path_view(path: &LearningPath, lessons: &[&Lesson], tools: &[Tool]) -> Elemen
     let optional = path.groups.iter().filter(|group| group.optional);
     let more = match optional.map(|group| group.among(lessons).len()).sum() {
         0_usize => String::new(),
-        count => format!(", and {count} more if you have the time"),
+        count => format!(". Optional lessons: {count}"),
     };
     let lead = format!("{}{more}. {}", length(&path.required(lessons)), path.lead);
     view(&format!("/path/{}", path.id), &path.title, &lead).holding(groups)
@@ -194,10 +195,10 @@ fn cases_view(course: &Course, cases: &[&Lesson]) -> Element {
 fn case_card(course: &Course, case: &Lesson) -> Option<Element> {
     let (report, software) = (case.report.as_ref()?, course.software_of(case)?);
     let words = [
-        said("span", "card-title", &case.title),
-        said("b", "", software.label()),
-        said("span", "card-hook", &report.symptom),
-        said("span", "card-facts", &report.thread),
+        text_tag("span", "card-title", &case.title),
+        text_tag("b", "", software.label()),
+        text_tag("span", "card-hook", &report.symptom),
+        text_tag("span", "card-facts", &report.thread),
     ];
     let link = lesson_link(case, false).with("class", "card-link").holding(words);
     Some(tag("li", "", [link]).with("data-system", software.system.unwrap_or_default()))
@@ -242,13 +243,13 @@ fn view(fragment: &str, title: &str, lead: &str) -> Element {
 }
 
 fn heading(title: &str, lead: &str) -> Element {
-    tag("hgroup", "", [said("h1", "", title).with("tabindex", "-1"), said("p", "", lead)])
+    tag("hgroup", "", [text_tag("h1", "", title).with("tabindex", "-1"), text_tag("p", "", lead)])
 }
 
 /// A list under a heading, or nothing if the list is empty.
 fn section(title: &str, class: &str, items: impl Iterator<Item = Element>) -> Option<Element> {
     let list = tag("ol", class, items);
-    (!list.children.is_empty()).then(|| tag("section", "", [said("h2", "", title), list]))
+    (!list.children.is_empty()).then(|| tag("section", "", [text_tag("h2", "", title), list]))
 }
 
 fn lesson_card(lesson: &Lesson) -> Element {
@@ -307,9 +308,9 @@ fn class_card(lesson: &Lesson) -> Element {
 
 fn card(link: Element, title: &str, hook: &str, facts: String) -> Element {
     let words = [
-        said("span", "card-title", title),
-        said("span", "card-hook", hook),
-        said("span", "card-facts", facts),
+        text_tag("span", "card-title", title),
+        text_tag("span", "card-hook", hook),
+        text_tag("span", "card-facts", facts),
     ];
     tag("li", "", [link.with("class", "card-link").holding(words)])
 }

@@ -2,7 +2,7 @@
 
 use lockscope_diagram::Element;
 use lockscope_documents::handout::patterns;
-use lockscope_documents::prose::{said, tag};
+use lockscope_documents::prose::{tag, text_tag};
 
 use super::html::html;
 
@@ -36,14 +36,14 @@ pub(super) fn header(shell: &Shell<'_>) -> Element {
     let wave = Element::new("path").with("d", "M4 14.5h3.5v-6h4.5v8h4v-6h4");
     let logo = tag("svg", "logo", [frame.with("width", 21).with("height", 21), wave]);
     let logo = logo.with("viewBox", "0 0 24 24").with("width", 24).with("height", 24);
-    let brand = [logo.with("aria-hidden", "true"), said("span", "", "Lockscope")];
+    let brand = [logo.with("aria-hidden", "true"), text_tag("span", "", "Lockscope")];
     tag("header", "top", [tag("a", "brand", brand).with("href", shell.home)])
 }
 
 /// The header of a page that no program takes over.
 pub(super) fn header_with_search(shell: &Shell<'_>) -> Element {
     let link =
-        |words, route| said("a", "to-home", words).with("href", [shell.home, route].concat());
+        |words, route| text_tag("a", "to-home", words).with("href", [shell.home, route].concat());
     header(shell).holding([link("Lessons", "#/"), link("Search", "#/search")])
 }
 
@@ -63,7 +63,7 @@ pub(super) fn document(
         meta("http-equiv", "Content-Security-Policy", POLICY),
         meta("name", "viewport", "width=device-width, initial-scale=1, viewport-fit=cover"),
         meta("name", "color-scheme", "light dark"),
-        said("title", "", format!("{title} · Lockscope")),
+        text_tag("title", "", format!("{title} · Lockscope")),
         link("stylesheet", shell.style),
         link("icon", shell.icon).with("type", "image/svg+xml"),
         meta("name", "description", about),

@@ -4,7 +4,7 @@ use lockscope_core::run::{Link, Run};
 use lockscope_diagram::{Element, Picture};
 use lockscope_documents::cards::{self, CARDS_SORTED, belief_note};
 use lockscope_documents::debate::{self, RunLinks};
-use lockscope_documents::prose::{Prose, address, plain, run_link, said, tag};
+use lockscope_documents::prose::{Prose, address, plain, run_link, tag, text_tag};
 use lockscope_documents::questions::{PrintedQuestion, decided, shuffled};
 use lockscope_documents::scenes::{self, Scenes};
 use lockscope_documents::{handout, real_server};
@@ -37,28 +37,28 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], _picture: &Pi
     let sheet = TeacherSheet { lesson, runs };
     let prose = Prose { lesson, links: true };
     let asked = PrintedQuestion::of(lesson, runs);
-    let heading = |text: &str| said("h2", "", text);
+    let heading = |text: &str| text_tag("h2", "", text);
     // An author may leave out each of these parts.
     let part = |size: usize, title, body: Vec<Element>| {
         [heading(title)].into_iter().chain(body).filter(move |_| size > 0)
     };
     let teach = &lesson.teach;
-    let board = said("pre", "board", &teach.board).with("tabindex", 0);
+    let board = text_tag("pre", "board", &teach.board).with("tabindex", 0);
     let votes = asked.each().zip(1..).map(|((q, run), n)| sheet.vote(n, q, run));
-    let votes = vec![said("p", "quiet", VOTES_NOTE), tag("ol", "questions", votes)];
+    let votes = vec![text_tag("p", "quiet", VOTES_NOTE), tag("ol", "questions", votes)];
     let (answers, answered) = worksheet::answers(lesson, runs);
     let discussion = sheet.discussion(&answered);
     tag("main", "handout teacher", [])
         .holding([
-            said("p", "kicker", teacher_kicker(lesson.minutes)),
-            said("h1", "", &lesson.title),
-            said("p", "hook", &lesson.hook),
+            text_tag("p", "kicker", teacher_kicker(lesson.minutes)),
+            text_tag("h1", "", &lesson.title),
+            text_tag("p", "hook", &lesson.hook),
             sheet.ways(),
         ])
         .holding(part(
             teach.script.len(),
             SCRIPT,
-            vec![said("p", "quiet", SCRIPT_NOTE), sheet.script()],
+            vec![text_tag("p", "quiet", SCRIPT_NOTE), sheet.script()],
         ))
         .holding(part(teach.board.len(), BOARD, vec![board]))
         .holding(part(lesson.predictions.len(), VOTES, votes))
@@ -98,14 +98,14 @@ impl TeacherSheet<'_> {
                 .and_then(|show| self.lesson.beats.iter().find(|b| b.id == show.text));
             let shown = beat.map(|beat| tag("p", "show", [plain(SHOW), self.beat(beat)]));
             let deed = beat.and_then(|beat| beat.deed.as_ref());
-            let press = deed.map(|deed| said("p", "show", format!("{PRESS}“{}”", deed.button)));
-            [Some(said("p", "", &cue.say)), shown, press].into_iter().flatten()
+            let press = deed.map(|deed| text_tag("p", "show", format!("{PRESS}“{}”", deed.button)));
+            [Some(text_tag("p", "", &cue.say)), shown, press].into_iter().flatten()
         };
         let row = |cues: &[Cue]| {
-            let minute = said("td", "time", format!("{}:00", cues[0].minute));
+            let minute = text_tag("td", "time", format!("{}:00", cues[0].minute));
             tag("tr", "", [minute, tag("td", "", cues.iter().flat_map(cue))])
         };
-        let head = [MINUTE, SAY_THIS].map(|w| said("th", "", w).with("scope", "col"));
+        let head = [MINUTE, SAY_THIS].map(|w| text_tag("th", "", w).with("scope", "col"));
         let head = tag("thead", "", [tag("tr", "", head)]);
         let body = tag(
             "tbody",
@@ -139,7 +139,11 @@ impl TeacherSheet<'_> {
         tag(
             "span",
             "",
-            [link(&to, &named), plain(" "), said("code", "paper", to.trim_start_matches("../"))],
+            [
+                link(&to, &named),
+                plain(" "),
+                text_tag("code", "paper", to.trim_start_matches("../")),
+            ],
         )
     }
 
@@ -161,10 +165,10 @@ impl TeacherSheet<'_> {
             "li",
             "asked",
             [
-                said("p", "question", &question.question),
+                text_tag("p", "question", &question.question),
                 tag("p", "kicker", [plain(ASK_AT), ask]),
                 tag("ul", "reveals", answers),
-                said("p", "", &question.why),
+                text_tag("p", "", &question.why),
             ],
         )
     }
@@ -176,7 +180,7 @@ impl TeacherSheet<'_> {
         let recall = self.lesson.recall.iter().map(|r| (&r.question, &r.answer));
         let left = own.chain(recall).filter(|(question, _)| !answered.contains(question));
         let items = left.map(|(question, answer)| {
-            tag("li", "asked", [said("p", "question", question), said("p", "", answer)])
+            tag("li", "asked", [text_tag("p", "question", question), text_tag("p", "", answer)])
         });
         tag("ol", "questions", items)
     }
@@ -188,17 +192,17 @@ impl TeacherSheet<'_> {
 }
 
 fn came_true() -> Element {
-    said("strong", "", CAME_TRUE)
+    text_tag("strong", "", CAME_TRUE)
 }
 
 fn behind(answer: &Answer) -> Element {
     let thought = answer.misconception.as_deref().map(mistaken_belief).map(belief_note);
     let reply = answer.why.as_ref().map(|why| format!(" Your reply: {why}")).unwrap_or_default();
-    said("span", "quiet", thought.unwrap_or_default() + &reply)
+    text_tag("span", "quiet", thought.unwrap_or_default() + &reply)
 }
 
 fn link(to: &str, text: &str) -> Element {
-    said("a", "", text).with("href", to)
+    text_tag("a", "", text).with("href", to)
 }
 
 /// The teacher's sheet of a lesson.

@@ -21,11 +21,6 @@ pub fn allowed_faults(allowed: usize, all: usize) -> String {
     format!("Kinds of faults: {allowed} of {all}")
 }
 
-/// Only the released library needs this text.
-pub fn more_failed_reads(count: usize) -> String {
-    format!("Other faults that make a read fail: {count}")
-}
-
 pub fn folded_attacks(heading: &str, count: usize) -> String {
     format!("{heading}: {count}")
 }

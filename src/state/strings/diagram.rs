@@ -9,8 +9,6 @@ pub const SELECTED: &str = "selected";
 pub const DIAGRAM: &str = "Diagram";
 pub const CLUSTER: &str = "Cluster";
 pub const SEQUENCE_DIAGRAM: &str = "Sequence diagram";
-/// The name of releases up to 0.3.0.
-pub const HISTORY: &str = SEQUENCE_DIAGRAM;
 pub const BOTH_PICTURES: &str = "Side by side";
 pub const ENLARGE: &str = "Enlarge";
 pub const REPLAY: &str = "Replay";
@@ -53,15 +51,6 @@ pub fn diagram_name(step: usize, all: usize) -> String {
         "Sequence diagram, step {step} of {all}. The “What happened” list describes the same \
          events."
     )
-}
-
-#[doc(hidden)]
-pub fn topology_name(step: usize, all: usize) -> String {
-    format!("{CLUSTER}, step {step} of {all}")
-}
-
-pub fn show_picture(name: &str) -> String {
-    format!("Show the {}", name.to_ascii_lowercase())
 }
 
 /// The name of the story's picture, with the sentence of its newest event.

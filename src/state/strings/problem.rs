@@ -1,6 +1,9 @@
 //! A problem's page.
 
-use lockscope_problem::{Problem, RoleMistake};
+use lockscope_problem::Problem;
+
+#[allow(deprecated)]
+pub use super::released::{NOT_KEPT, UNDO_MY_FAULTS, mend_first};
 
 pub const LADDER: &str = "Problems";
 pub const THE_PROBLEM: &str = "The problem";
@@ -12,8 +15,6 @@ pub const TO_MODEL_ANSWER: &str = "Next: Model answer";
 pub const FROM_LINK: &str = "This program came with the link.";
 pub const OPEN_MY_OWN: &str = "Open my own";
 pub const LINK_CUT_OFF: &str = "The link is cut off or changed, so its program may be incomplete.";
-/// The page no longer says this. It stays for released programs.
-pub const NOT_KEPT: &str = "This browser stores nothing. To keep your program, copy its link.";
 
 pub const GOAL: &str = "Goal";
 pub const WORLD: &str = "What you have";
@@ -34,8 +35,6 @@ pub const PLAY: &str = "Play";
 pub const ENDED: &str = "The run has ended.";
 pub use super::REPLAY;
 pub const BEFORE_PLAYING: &str = "Play the program, and pause a client yourself.";
-// A name of release 0.3.0.
-pub const UNDO_MY_FAULTS: &str = "Undo my faults";
 
 pub fn link_refused(why: &str) -> String {
     format!("The link’s program was not opened: {why}.")
@@ -53,11 +52,6 @@ pub fn editor_title(problem: &Problem, role: usize) -> String {
 
 pub fn next_hint(shown: usize, all: usize) -> String {
     format!("Show hint {} of {all}", shown + 1)
-}
-
-/// Only programs for 0.3.0 call this. The page says [`FIX_FIRST`].
-pub fn mend_first(mistake: &RoleMistake) -> String {
-    format!("Fix line {} first.", mistake.mistake.line + 1)
 }
 
 pub const FIX_FIRST: &str = "Fix the marked lines first.";

@@ -10,8 +10,6 @@ pub const RACE_AGAIN: &str = "Race again";
 pub const RACE_MENU_HINT: &str =
     "You can also open a design, add faults in its workbench, and press “Race all designs”.";
 pub const SCOREBOARD: &str = "Scoreboard";
-#[doc(hidden)]
-pub const RACE_LEGEND: &str = "What the columns mean";
 pub const RACE_STORY: &str = "How each design works";
 pub const RACE_PRINT: &str = "Print";
 pub const RACE_NOT_COPIED: &str =

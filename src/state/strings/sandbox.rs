@@ -110,18 +110,3 @@ pub fn setup_changed(dropped: usize, verdict: &str) -> String {
         _ => format!("{dropped} faults or settings no longer fit, and were removed. {verdict}"),
     }
 }
-
-// The names of release 0.2.0.
-#[doc(hidden)]
-pub const NO_STEPS: &str = "What does it do?";
-#[doc(hidden)]
-pub const ADD_STEP: &str = "Add a step…";
-#[doc(hidden)]
-pub const MOVE_UP: &str = "Move up";
-#[doc(hidden)]
-pub fn job_button(job: Job) -> &'static str {
-    match job {
-        Job::Deposit => "Make a deposit",
-        Job::Email => "Send an email",
-    }
-}

@@ -10,7 +10,5 @@ pub const VERBOSITY: &str = "Tell a screen reader";
 pub const VERBOSITIES: &[(&str, &str)] =
     &[("off", "Nothing"), ("decisions", "Decisions"), ("events", "Every event")];
 pub const LETTERS: &str = "Single-letter keys";
-#[doc(hidden)]
-pub const WAIT_AFTER_PARTS: &str = "Wait after every part";
 pub const FORGETS: &str =
     "This browser does not allow saving, so settings last only until you leave this lesson.";

@@ -21,7 +21,6 @@ pub const NOT_IN_THE_STORY: &str = "The story does not describe this run.";
 pub const RUN_IS_OVER: &str = "The run is over. Go back in time to change it.";
 pub const DELIVER: &str = "Deliver the message";
 pub const EARLIER_REMARKS: &str = "Before that";
-pub const UNDO_CHANGE: &str = "Undo";
 pub const PAUSE_BEFORE: &str = "Pause it just before:";
 pub const GOAL_MET: &str = "You did it.";
 pub const CHANGE_THE_RUN: &str = "Add a fault";
@@ -63,11 +62,6 @@ pub fn next_lesson(title: &str) -> String {
 
 pub fn back_to_value(value: &str) -> String {
     format!("Back to {value}")
-}
-
-#[doc(hidden)]
-pub fn part_of(part: usize, all: usize) -> String {
-    format!("{}. {ALL_PARTS}", part_number(part, all))
 }
 
 #[doc(hidden)]

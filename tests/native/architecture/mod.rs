@@ -3,7 +3,7 @@
 mod imports;
 mod source;
 
-use lockscope::systems::Registry;
+use lockscope::systems::{Registry, Settings};
 use source::{files, sources};
 
 /// The parts of a package from the bottom up. A part may use only the parts before it.
@@ -15,7 +15,7 @@ const LAYERS: [(&str, &str); 4] = [
     ),
     (
         "src/cluster",
-        "moment program tiers traffic waiting_cost hand offer tempo fix scene markup remarks caption cluster topology lib",
+        "moment program tiers traffic waiting_cost hand offer tempo fix scene markup remarks caption cluster released lib",
     ),
     ("src/web", "browser view lib"),
 ];
@@ -116,6 +116,31 @@ fn only_its_own_folders_name_a_system() {
         }
     }
     assert!(found.is_empty(), "ask the trait `System` instead: {found:#?}");
+}
+
+/// Reading a setting that does not exist panics. This finds the mistake in code that no test runs, too.
+#[test]
+fn every_setting_that_the_code_reads_exists() {
+    let registry = Registry::standard();
+    let all =
+        Vec::from_iter(registry.iter().map(|system| Settings::defaults(system.settings(), &[])));
+    let mut count = 0;
+    for (file, text) in files("src") {
+        for getter in
+            ["duration", "count", "count_for", "choice", "client_id", "clock_kind", "setting_at"]
+        {
+            for rest in text.split(&format!("{getter}(\"")).skip(1) {
+                let Some(key) =
+                    rest.split('"').next().filter(|key| key.contains('.') && !key.contains(' '))
+                else {
+                    continue;
+                };
+                assert!(all.iter().any(|own| !own.text(key).is_empty()), "{file}: {key}");
+                count += 1;
+            }
+        }
+    }
+    assert!(count > 100, "{count}");
 }
 
 #[test]

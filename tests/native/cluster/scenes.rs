@@ -226,6 +226,7 @@ fn a_message_takes_long_enough_to_be_read_and_a_wait_runs_faster() {
 }
 
 #[test]
+#[expect(deprecated)]
 fn the_released_topology_still_places_every_node() {
     let run = race().run();
     let lanes = lockscope::diagram::layout(&run, &Default::default()).lanes;

@@ -134,8 +134,8 @@ fn schedule(seed: u64, tame: bool) -> Case {
 fn causes(run: &Run) -> Vec<Cause> {
     let is_server = |node: ProcId| run.names().node(node).kind == NodeKind::Service;
     let setting = |key: &str| run.compiled.settings.text(key);
-    let (files, ttl) = (setting("redis.files"), run.compiled.settings.span("lock.ttl"));
-    let stays_out = run.compiled.settings.span("redis.restart_delay") > ttl;
+    let (files, ttl) = (setting("redis.files"), run.compiled.settings.duration("lock.ttl"));
+    let stays_out = run.compiled.settings.duration("redis.restart_delay") > ttl;
     let mut found = Vec::new();
     for event in &run.record.events {
         found.extend(match &event.what {

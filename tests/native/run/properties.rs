@@ -237,7 +237,7 @@ fn no_message_comes_from_nowhere_and_none_is_faster_than_its_link() {
             let message = run.record.message(id);
             let sent = run.record.event(message.sent);
             assert_eq!((sent.node, event.node), (message.from, message.to));
-            assert!(event.at.since(sent.at) >= run.compiled.settings.span("link.delay"));
+            assert!(event.at.since(sent.at) >= run.compiled.settings.duration("link.delay"));
             assert!(!std::mem::replace(&mut seen[id.0 as usize], true), "{}", replay_hint(seed));
         }
     }

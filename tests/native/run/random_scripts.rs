@@ -289,7 +289,7 @@ fn streams_deliver_prefixes(run: &Run) -> Checked {
         demand(!*broken && *last < Some(event), || format!("{event:?} is out of order"))?;
         *last = Some(event);
         let (sent, here) = (run.record.event(message.sent), run.record.event(event));
-        let least = run.compiled.settings.span("link.delay");
+        let least = run.compiled.settings.duration("link.delay");
         demand(here.at.since(sent.at) >= least, || format!("{event:?} comes too fast"))?;
         demand((sent.node, here.node) == (message.from, message.to), || "lost its way".into())?;
     }

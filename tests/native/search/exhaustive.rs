@@ -180,7 +180,7 @@ fn every_schedule_replays_from_its_edits_to_what_was_counted() {
             for schedule in 0..proof.schedules.len() {
                 let run = compiled(&case, &proof.edits(schedule, index));
                 assert!(run.unused_edits.is_empty(), "{:?}", proof.edits(schedule, index));
-                assert_eq!(run.compiled.settings.word("resource.check"), row.check);
+                assert_eq!(run.compiled.settings.choice("resource.check"), row.check);
                 let harm = harm(&run.judgement.verdict);
                 harmful += usize::from(harm.contains(&true));
                 kinds.iter_mut().zip(harm).for_each(|(n, h)| *n += usize::from(h));

@@ -66,7 +66,7 @@ impl System for Yes {
         &[Example::COUNTER]
     }
     fn servers(&self, settings: &Settings, _: usize, _: ProcId) -> Vec<ServerSpec> {
-        let server = Server { patience: settings.span(PATIENCE.key) };
+        let server = Server { patience: settings.duration(PATIENCE.key) };
         vec![ServerSpec::new("yes-1", "Yes", Box::new(server))]
     }
     fn client(&self, _: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {

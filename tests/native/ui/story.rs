@@ -253,7 +253,7 @@ fn random_action(state: &State, draws: &mut Draws) -> Action {
         8 => Action::Page(PageAction::Workbench(!state.workbench)),
         9 => Action::Story(StoryAction::Read(state.story.slide)),
         10 | 11 => Action::Story(StoryAction::GoOn),
-        _ => Action::Story(StoryAction::Play),
+        _ => Action::Story(StoryAction::GoOn),
     }
 }
 

@@ -64,6 +64,13 @@ pub const EVERYDAY: &[Stage] = &[
         needs: prerequisites::lint_tools,
     },
     Stage {
+        name: "doctests",
+        about: "the examples on the library's front page run",
+        after: &["clippy"],
+        check: || counted(native_build::command("test").arg("--doc"), cargo_count),
+        needs: prerequisites::lint_tools,
+    },
+    Stage {
         name: "api",
         about: "the library keeps what it has released",
         after: &["clippy"],

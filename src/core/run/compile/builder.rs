@@ -21,6 +21,8 @@ pub struct ScenarioError {
     pub message: String,
 }
 
+impl std::error::Error for ScenarioError {}
+
 impl std::fmt::Display for ScenarioError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(

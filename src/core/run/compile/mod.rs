@@ -105,17 +105,17 @@ impl Builder<'_> {
         let (procs, actors) =
             self.procs(system, &settings, &names, &vocabulary, &programs, &initial);
         let mut plan = Plan {
-            latency: vec![settings.span("link.delay"); procs.len() * procs.len()],
+            latency: vec![settings.duration("link.delay"); procs.len() * procs.len()],
             procs,
-            jitter: settings.span("link.jitter"),
+            jitter: settings.duration("link.jitter"),
             seed: self.scenario.seed,
             settings: settings.clone(),
-            timers_first: settings.word("resume.order") == "timers-first",
+            timers_first: settings.choice("resume.order") == "timers-first",
             faults: Vec::new(),
             stops: Vec::new(),
             message_faults: Vec::new(),
             edits: Vec::new(),
-            until: until.plus(settings.span("run.overtime")).min(LONGEST),
+            until: until.plus(settings.duration("run.overtime")).min(LONGEST),
         };
         place_edits(&mut plan, &names, &edits, settings_then);
         Some(Compiled {

@@ -179,7 +179,7 @@ impl Builder<'_> {
         &mut self,
         (id, client): (&str, &ClientSpec),
         (task, source): (usize, &Source<'_>),
-        Mistake { step, line, mut error }: Mistake,
+        Mistake { step, line, mut error, is_unknown_name }: Mistake,
     ) {
         let (scenario, number) = (self.scenario, line.to_string());
         let path = match step {
@@ -189,8 +189,7 @@ impl Builder<'_> {
             Some(name) => vec!["steps", name, "program", &number],
             None => [&["clients", id][..], &source.keys, &[&number]].concat(),
         };
-        let is_unknown = step.is_none() && error.message.starts_with("there is no");
-        if let Some(text) = source.lines.get(line).filter(|_| is_unknown) {
+        if let Some(text) = source.lines.get(line).filter(|_| step.is_none() && is_unknown_name) {
             let name = word_at(text, error.at);
             if scenario.hidden.contains(&name) {
                 error.message = format!("only the given steps can use `{name}`");

@@ -29,7 +29,7 @@ impl<Op> Parser<'_, Op> {
 
     /// Lists the locals and the outcomes apart.
     fn unknown_name(&self, s: &mut Scanner<'_>, error: LineError) -> LineError {
-        if !error.message.starts_with("there is no") {
+        if !s.is_unknown_name(&error) {
             return error;
         }
         let is_alone =

@@ -145,8 +145,9 @@ impl<Op> Parser<'_, Op> {
                 s.expected("a division on a line of its own, as in `let half = (a + b) / 2`")
             });
             let cause = full_width_sign(code).or_else(|| self.misplaced_step(&s)).or(division);
+            let is_unknown_name = cause.is_none() && s.is_unknown_name(&error);
             let (line, error) = statement.locate(cause.unwrap_or(error));
-            self.report(line, error);
+            self.report_as(line, error, is_unknown_name);
             self.declare_locals(code);
         }
         self.clock = outer;

@@ -33,6 +33,8 @@ pub(crate) struct Mistake {
     pub step: Option<&'static str>,
     pub line: usize,
     pub error: LineError,
+    /// Whether the error is about a name that does not exist.
+    pub is_unknown_name: bool,
 }
 
 /// An index into [`Parser::targets`]. Jumps hold these until their task is complete.
@@ -120,10 +122,14 @@ impl<Op> Parser<'_, Op> {
 
     /// Keeps one mistake for each line, in the order of the lines.
     pub fn report(&mut self, line: usize, error: LineError) {
+        self.report_as(line, error, false);
+    }
+
+    pub fn report_as(&mut self, line: usize, error: LineError, is_unknown_name: bool) {
         let step = self.call.map(|call| call.0);
         if !self.mistakes.iter().any(|known| known.line == line && known.step == step) {
             let place = self.mistakes.partition_point(|known| known.line <= line);
-            self.mistakes.insert(place, Mistake { step, line, error });
+            self.mistakes.insert(place, Mistake { step, line, error, is_unknown_name });
         }
     }
 

@@ -54,9 +54,9 @@ pub(super) struct OwnDeadline {
 impl OwnDeadline {
     pub(super) fn of(settings: &Settings) -> OwnDeadline {
         OwnDeadline {
-            clock: settings.clock("client.clock"),
-            margin: settings.span("client.margin"),
-            timer: settings.word("deadline.rule") == "timer",
+            clock: settings.clock_kind("client.clock"),
+            margin: settings.duration("client.margin"),
+            timer: settings.choice("deadline.rule") == "timer",
         }
     }
 }
@@ -81,7 +81,7 @@ pub(super) enum OnLoss {
 
 impl OnLoss {
     pub(super) fn of(settings: &Settings) -> OnLoss {
-        match settings.word("renew.failure") {
+        match settings.choice("renew.failure") {
             "stop" => OnLoss::Stop,
             "stop-and-undo" => OnLoss::StopAndUndo,
             _ => OnLoss::CarryOn,

@@ -80,10 +80,10 @@ impl Client {
             homes: vocabulary.homes.as_slice().into(),
             database: vocabulary.database,
             gateway: vocabulary.gateway,
-            bypasses: settings.name("gateway.bypass") == id,
+            bypasses: settings.client_id("gateway.bypass") == id,
             fences_claims: vocabulary.fences,
             id: id.into(),
-            timeout: settings.span("request.timeout"),
+            timeout: settings.duration("request.timeout"),
         }
     }
 
@@ -362,9 +362,9 @@ impl Actor<Locks> for Client {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.timeout = settings.span("request.timeout");
+        self.timeout = settings.duration("request.timeout");
         self.state.configure(settings);
-        self.bypasses = settings.name("gateway.bypass") == &*self.id;
+        self.bypasses = settings.client_id("gateway.bypass") == &*self.id;
         self.library.on_settings(settings);
     }
 

@@ -18,7 +18,7 @@ pub enum Version {
 
 impl Version {
     pub(super) fn of(settings: &Settings) -> Version {
-        match settings.word("etcd.version") {
+        match settings.choice("etcd.version") {
             "etcd-3.4" => Version::V3_4,
             "etcd-3.5.1" => Version::V3_5_1,
             _ => Version::V3_5_13,

@@ -36,7 +36,7 @@ impl System for Etcd {
     }
 
     fn deployment(&self, settings: &Settings) -> Deployment {
-        if settings.word("etcd.servers") == "1" {
+        if settings.choice("etcd.servers") == "1" {
             return Deployment::Coordinator { beats: &[KEEPALIVE] };
         }
         Deployment::Consensus {
@@ -66,7 +66,7 @@ impl System for Etcd {
     }
 
     fn renews_itself(&self, settings: &Settings) -> bool {
-        settings.word("lease.keepalive") == "session"
+        settings.choice("lease.keepalive") == "session"
     }
 
     fn exclusive(&self) -> Option<&'static str> {
@@ -84,12 +84,12 @@ impl System for Etcd {
     }
 
     fn servers(&self, settings: &Settings, _: usize, first: ProcId) -> Vec<ServerSpec> {
-        let count: u8 = settings.word("etcd.servers").parse().unwrap_or(1);
+        let count: u8 = settings.choice("etcd.servers").parse().unwrap_or(1);
         let config = Rc::new(Config {
             servers: (0..count).map(|index| ProcId(first.0 + u16::from(index))).collect(),
             version: Version::of(settings),
-            heartbeat: settings.span("etcd.heartbeat"),
-            election: settings.span("etcd.election"),
+            heartbeat: settings.duration("etcd.heartbeat"),
+            election: settings.duration("etcd.election"),
             locks: settings.locks().into(),
         });
         let server = |index: u8| {

@@ -378,8 +378,8 @@ impl LockClient for KafkaClient {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.timeout = settings.span("request.timeout");
-        self.heartbeat = settings.span("consumer.heartbeat");
-        self.max_poll_interval = settings.span("consumer.max_poll_interval");
+        self.timeout = settings.duration("request.timeout");
+        self.heartbeat = settings.duration("consumer.heartbeat");
+        self.max_poll_interval = settings.duration("consumer.max_poll_interval");
     }
 }

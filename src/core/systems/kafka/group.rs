@@ -53,10 +53,10 @@ impl ConsumerGroup {
     pub fn new(settings: &Settings, partitions: usize) -> ConsumerGroup {
         ConsumerGroup {
             members: Vec::new(),
-            generation: Token(settings.number("lock.first_token").cast_signed() - 1),
+            generation: Token(settings.count("lock.first_token").cast_signed() - 1),
             rebalancing: false,
             committed: vec![0; partitions],
-            session_timeout: settings.span("session.timeout"),
+            session_timeout: settings.duration("session.timeout"),
         }
     }
 

@@ -340,12 +340,12 @@ impl LockClient for LeaseClient {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.queue = settings.word("acquire.wait") == "queue";
-        self.retry = settings.span("acquire.retry");
-        self.timeout = settings.span("request.timeout");
-        self.counts = DeadlineStart::of(settings.word("lease.deadline"));
-        self.careless_renewal = settings.word("renew.rule") == "careless";
-        self.release = match settings.word("release.rule") {
+        self.queue = settings.choice("acquire.wait") == "queue";
+        self.retry = settings.duration("acquire.retry");
+        self.timeout = settings.duration("request.timeout");
+        self.counts = DeadlineStart::of(settings.choice("lease.deadline"));
+        self.careless_renewal = settings.choice("renew.rule") == "careless";
+        self.release = match settings.choice("release.rule") {
             "careless" => Release::Careless,
             "get-then-del" => Release::GetThenDel,
             _ => Release::Correct,

@@ -15,7 +15,7 @@ pub(super) enum TokenRule {
 
 impl TokenRule {
     pub(super) fn of(settings: &Settings) -> TokenRule {
-        match settings.word("lease.token") {
+        match settings.choice("lease.token") {
             "random" => TokenRule::Random,
             "set-then-incr" => TokenRule::SetThenIncr,
             "timestamp" => TokenRule::Timestamp,

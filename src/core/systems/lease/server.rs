@@ -28,7 +28,7 @@ impl Server {
         let mut service = Server {
             ttl: None,
             rule: TokenRule::Generation,
-            firsts: (0..locks).map(|lock| settings.number_for("lock.first_token", lock)).collect(),
+            firsts: (0..locks).map(|lock| settings.count_for("lock.first_token", lock)).collect(),
             clock: ClockKind::Mono,
             delay: Micros::ZERO,
             store: Store::Durable,
@@ -40,11 +40,11 @@ impl Server {
     }
 
     fn configure(&mut self, settings: &Settings) {
-        self.ttl = settings.lifetime("lease.ttl");
+        self.ttl = settings.optional_duration("lease.ttl");
         self.rule = TokenRule::of(settings);
-        self.delay = settings.span("lock.delay");
+        self.delay = settings.duration("lock.delay");
         self.store = Store::of(settings);
-        self.clock = settings.clock("lease.clock");
+        self.clock = settings.clock_kind("lease.clock");
     }
 
     fn state(&mut self, lock: LockId) -> &mut LockState {

@@ -63,7 +63,7 @@ pub(super) enum Store {
 
 impl Store {
     pub(super) fn of(settings: &Settings) -> Store {
-        match settings.word("lease.store") {
+        match settings.choice("lease.store") {
             "memory" => Store::Memory,
             "cached" => Store::Cached,
             _ => Store::Durable,

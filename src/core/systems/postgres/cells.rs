@@ -53,7 +53,7 @@ impl Server {
         Precondition {
             op,
             terms: terms.clone(),
-            check: self.settings.word("resource.check"),
+            check: self.settings.choice("resource.check"),
             cells,
         }
     }

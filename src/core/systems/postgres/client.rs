@@ -91,7 +91,7 @@ impl PostgresClient {
     }
 
     fn timeout(&self) -> Micros {
-        self.settings.span("request.timeout")
+        self.settings.duration("request.timeout")
     }
 
     fn lock(
@@ -102,7 +102,7 @@ impl PostgresClient {
         kind: CallKind,
     ) -> Flow {
         let LockCall { task, lock, mode, within } = call;
-        let scoped = self.in_transaction && self.settings.word("lock.scope") == "auto";
+        let scoped = self.in_transaction && self.settings.choice("lock.scope") == "auto";
         let scope = if scoped { Scope::Transaction } else { Scope::Session };
         let command = Command::Lock(Hold { lock, mode, scope }, patience);
         let note = asks(lock, Ask::Acquire, true, within);
@@ -148,7 +148,7 @@ impl PostgresClient {
 
     /// A program that repeats a failed statement has seen the failure.
     fn reconnects_for(&self, call: &Call) -> bool {
-        self.settings.word("postgres.reconnect") == "retry"
+        self.settings.choice("postgres.reconnect") == "retry"
             && self.failed.contains(&call.statement())
     }
 
@@ -258,7 +258,7 @@ impl PostgresClient {
         let retries = outcome == Outcome::Refused || outcome.unknown() && !self.interrupted;
         match (&call.command, call.kind) {
             (Command::Lock(hold, _), CallKind::Acquire(until)) if retries => {
-                let pause = self.settings.span("acquire.retry");
+                let pause = self.settings.duration("acquire.retry");
                 if until.is_some_and(|until| cx.clock(ClockKind::Mono).plus(pause) >= until) {
                     return cx.too_late(call.task, hold.lock, outcome);
                 }
@@ -340,7 +340,7 @@ impl LockClient for PostgresClient {
     }
 
     fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
-        let queues = self.settings.word("acquire.wait") == "queue";
+        let queues = self.settings.choice("acquire.wait") == "queue";
         let patience = if queues { Patience::Wait(call.within) } else { Patience::Try };
         self.lock(cx, call, patience, CallKind::Acquire(call.deadline(cx)))
     }

@@ -98,7 +98,7 @@ impl Server {
                 OwnEvent { other, report: meaning.sealed(), ..events::ROW_WAIT.event() },
             );
         }
-        let delay = self.settings.span("postgres.deadlock_timeout");
+        let delay = self.settings.duration("postgres.deadlock_timeout");
         self.set_timer(cx, Alarm::Deadlock(session), delay);
     }
 

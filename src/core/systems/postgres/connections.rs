@@ -13,7 +13,7 @@ pub(super) struct Connections {
 
 impl Connections {
     pub fn new(settings: &Settings, servers: &[ProcId]) -> Connections {
-        let is_per_task = settings.word("postgres.connections") == "per-task";
+        let is_per_task = settings.choice("postgres.connections") == "per-task";
         Connections { all: vec![PostgresClient::new(settings, servers)], is_per_task }
     }
 

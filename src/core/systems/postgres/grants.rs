@@ -17,7 +17,7 @@ type Caller = (ProcId, SessionId);
 
 impl Server {
     fn key(&self, lock: LockId) -> AdvisoryKey {
-        let setting = |key| self.settings.number_for(key, usize::from(lock.0)) as i32;
+        let setting = |key| self.settings.count_for(key, usize::from(lock.0)) as i32;
         let key = match setting("lock.key") {
             0 => i32::from(lock.0) + 1,
             key => key,
@@ -34,7 +34,7 @@ impl Server {
             Patience::Try => Function::TryLock(self.key(lock), mode, scope),
             Patience::Wait(_) => Function::Lock(self.key(lock), mode, scope),
         };
-        let fenced = self.settings.word("lock.token") == "sequence";
+        let fenced = self.settings.choice("lock.token") == "sequence";
         let sequence = self.token_sequence(lock);
         let take: Expr = Rc::new(move |context, _| match context.call(function)? {
             Value::Bool(true) if fenced => context.call(Function::NextValue(sequence)),

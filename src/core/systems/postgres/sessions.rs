@@ -46,7 +46,7 @@ impl Server {
             report(cx, client, OwnEvent { report: meaning, ..POOL_WAIT.event() });
         }
         self.cancel_probe(cx, id);
-        let keepalive = self.settings.span("postgres.keepalive");
+        let keepalive = self.settings.duration("postgres.keepalive");
         if keepalive > Micros::ZERO {
             let interval = Micros(keepalive.0 / u64::from(KEEPALIVE_INTERVALS));
             self.set_timer(cx, Alarm::Probe(id, 0), interval.max(SHORTEST_INTERVAL));
@@ -54,12 +54,12 @@ impl Server {
     }
 
     fn has_pool(&self) -> bool {
-        self.settings.word("pool.mode") != "none"
+        self.settings.choice("pool.mode") != "none"
     }
 
     fn pool_is_full(&self) -> bool {
         let lent = self.connections.iter().filter(|c| c.session.is_some()).count();
-        self.has_pool() && (1..=lent as u64).contains(&self.settings.number("pool.size"))
+        self.has_pool() && (1..=lent as u64).contains(&self.settings.count("pool.size"))
     }
 
     /// Starts the oldest command that has a session or can get one. Returns false if there is none.
@@ -94,7 +94,7 @@ impl Server {
     pub(super) fn rest(&mut self, cx: &mut Cx<'_, Locks>, index: usize, session: SessionId) {
         let limit = if self.db.status(session) != Some(TransactionStatus::Idle) {
             "postgres.idle_in_transaction"
-        } else if self.settings.word("pool.mode") == "transaction" {
+        } else if self.settings.choice("pool.mode") == "transaction" {
             self.connections[index].session = None;
             self.pooled.push(session);
             "pool.idle_timeout"
@@ -102,7 +102,7 @@ impl Server {
             "postgres.idle_timeout"
         };
         self.cancel_session_timers(cx, session);
-        let span = self.settings.span(limit);
+        let span = self.settings.duration(limit);
         if span > Micros::ZERO {
             self.set_timer(cx, Alarm::Idle(session), span);
         }

@@ -3,7 +3,7 @@
 use crate::systems::{Setting, SettingKind, Settings};
 
 pub(super) fn keeps_cells(settings: &Settings) -> bool {
-    settings.word("postgres.cells") == "inside"
+    settings.choice("postgres.cells") == "inside"
 }
 
 pub(super) const SETTINGS: &[Setting] = &[

@@ -11,7 +11,7 @@ use crate::systems::Locks;
 
 impl Server {
     pub(super) fn isolation(&self) -> Isolation {
-        match self.settings.word("postgres.isolation") {
+        match self.settings.choice("postgres.isolation") {
             "repeatable-read" => Isolation::RepeatableRead,
             _ => Isolation::ReadCommitted,
         }

@@ -231,10 +231,7 @@ impl ExpressionParser<'_, '_> {
 
     fn unknown(&self, token: Lexeme<'_>, columns: &[String]) -> LineError {
         let names = columns.iter().chain(self.scope.locals).map(String::as_str);
-        self.s.wrong(
-            token,
-            format!("there is no `{}` here{}", token.text, instead(token.text, "names", names)),
-        )
+        self.s.unknown_name(token, &instead(token.text, "names", names))
     }
 
     fn time(&mut self, token: Lexeme<'_>, moment: Moment, is_timestamp: bool) -> Parsed<Expr> {

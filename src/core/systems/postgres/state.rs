@@ -164,7 +164,7 @@ impl Server {
         }
         db.create_table(TableDef::default(), cells);
         for lock in 0..settings.locks().len() {
-            db.create_sequence(settings.number_for("lock.first_token", lock).cast_signed());
+            db.create_sequence(settings.count_for("lock.first_token", lock).cast_signed());
         }
         Server {
             settings: Rc::new(settings.clone()),

@@ -18,7 +18,7 @@ use crate::systems::{
 pub struct Postgres;
 
 fn has_standby(settings: &Settings) -> bool {
-    settings.word("postgres.standby") == "yes"
+    settings.choice("postgres.standby") == "yes"
 }
 
 impl System for Postgres {

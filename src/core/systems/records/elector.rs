@@ -51,18 +51,18 @@ struct Options {
 
 impl Options {
     fn of(settings: &Settings) -> Options {
-        let renew_deadline = settings.span("leader.renew_deadline");
+        let renew_deadline = settings.duration("leader.renew_deadline");
         let half = Micros(renew_deadline.0 / 2).max(Micros::from_secs(1));
         Options {
-            duration: Micros::from_secs(settings.span("lease.ttl").0 / 1_000_000),
+            duration: Micros::from_secs(settings.duration("lease.ttl").0 / 1_000_000),
             renew_deadline,
-            retry_period: settings.span("leader.retry_period"),
-            jitter_percent: settings.number("leader.jitter"),
-            request_timeout: (settings.word("leader.timeout") == "half-deadline").then_some(half),
-            is_old_loop: settings.word("leader.timeout") == "none",
-            shares_identity: settings.word("leader.identity") == "shared",
-            releases: settings.word("leader.release") == "on-cancel",
-            has_epoch: settings.word("lock.token") == "transitions",
+            retry_period: settings.duration("leader.retry_period"),
+            jitter_percent: settings.count("leader.jitter"),
+            request_timeout: (settings.choice("leader.timeout") == "half-deadline").then_some(half),
+            is_old_loop: settings.choice("leader.timeout") == "none",
+            shares_identity: settings.choice("leader.identity") == "shared",
+            releases: settings.choice("leader.release") == "on-cancel",
+            has_epoch: settings.choice("lock.token") == "transitions",
         }
     }
 

@@ -308,10 +308,10 @@ impl LockClient for DynamoLockClient {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.ttl = settings.lifetime("lease.ttl");
-        self.period = settings.span("heartbeat.period");
-        self.poll = settings.span("acquire.retry");
-        self.timeout = settings.span("request.timeout");
-        self.accepts_own_version = settings.word("heartbeat.condition") == "either-version";
+        self.ttl = settings.optional_duration("lease.ttl");
+        self.period = settings.duration("heartbeat.period");
+        self.poll = settings.duration("acquire.retry");
+        self.timeout = settings.duration("request.timeout");
+        self.accepts_own_version = settings.choice("heartbeat.condition") == "either-version";
     }
 }

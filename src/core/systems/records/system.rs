@@ -63,7 +63,7 @@ impl System for Kubernetes {
     }
 
     fn servers(&self, settings: &Settings, locks: usize, _: ProcId) -> Vec<ServerSpec> {
-        let transitions = settings.number("lock.first_token").cast_signed() - 1;
+        let transitions = settings.count("lock.first_token").cast_signed() - 1;
         let free = Record { holder: None, duration: Some(Micros::ZERO), version: 1, transitions };
         let store = RecordStore::numbered(locks, (transitions >= 0).then_some(free));
         vec![ServerSpec::new("api-server", "Kubernetes", Box::new(store))]

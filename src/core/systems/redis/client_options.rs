@@ -65,21 +65,21 @@ impl RedisOptions {
 
     pub(super) fn of(settings: &Settings) -> RedisOptions {
         RedisOptions {
-            ttl: settings.lifetime("lock.ttl"),
-            retry: settings.span("acquire.retry"),
-            jitter: settings.span("acquire.jitter"),
-            timeout: settings.span("request.timeout"),
-            replicas: settings.word("lock.wait").parse().unwrap_or(0),
-            wait: settings.span("lock.wait_timeout"),
-            minds: settings.word("lock.wait_rule") != "careless",
-            is_redis_py: settings.word("redis.profile") == "redis-py",
-            tries: settings.number("lock.tries"),
-            has_watchdog: settings.word("lock.watchdog") == "on",
-            subscribes: settings.word("acquire.wait") == "queue",
-            shortest_hold: settings.span("lock.shortest_hold"),
-            cleans: settings.word("lock.unknown") == "delete",
-            counts: DeadlineStart::of(settings.word("lock.deadline")),
-            taking: match settings.word("lock.acquire") {
+            ttl: settings.optional_duration("lock.ttl"),
+            retry: settings.duration("acquire.retry"),
+            jitter: settings.duration("acquire.jitter"),
+            timeout: settings.duration("request.timeout"),
+            replicas: settings.choice("lock.wait").parse().unwrap_or(0),
+            wait: settings.duration("lock.wait_timeout"),
+            minds: settings.choice("lock.wait_rule") != "careless",
+            is_redis_py: settings.choice("redis.profile") == "redis-py",
+            tries: settings.count("lock.tries"),
+            has_watchdog: settings.choice("lock.watchdog") == "on",
+            subscribes: settings.choice("acquire.wait") == "queue",
+            shortest_hold: settings.duration("lock.shortest_hold"),
+            cleans: settings.choice("lock.unknown") == "delete",
+            counts: DeadlineStart::of(settings.choice("lock.deadline")),
+            taking: match settings.choice("lock.acquire") {
                 "setnx-then-expire" => AcquireMethod::SetnxThenExpire,
                 "set-then-incr" => AcquireMethod::SetThenIncr,
                 "script" => AcquireMethod::Script,
@@ -87,12 +87,12 @@ impl RedisOptions {
                 "reentrant-fenced" => AcquireMethod::ReentrantFenced,
                 _ => AcquireMethod::SetNxPx,
             },
-            giving: match settings.word("lock.release") {
+            giving: match settings.choice("lock.release") {
                 "del" => ReleaseMethod::Del,
                 "get-then-del" => ReleaseMethod::GetThenDel,
                 _ => ReleaseMethod::Compare,
             },
-            extending: match settings.word("lock.extend") {
+            extending: match settings.choice("lock.extend") {
                 "pexpire" => ExtendMethod::Pexpire,
                 "set" => ExtendMethod::Set,
                 "set-xx" => ExtendMethod::SetIfPresent,

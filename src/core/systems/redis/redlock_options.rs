@@ -70,7 +70,7 @@ pub(super) struct RedlockOptions {
 
 impl RedlockOptions {
     pub fn of(settings: &Settings) -> RedlockOptions {
-        let (word, span) = (|key| settings.word(key), |key| settings.span(key));
+        let (word, span) = (|key| settings.choice(key), |key| settings.duration(key));
         let ttl = span("lock.ttl");
         RedlockOptions {
             ttl,
@@ -85,8 +85,8 @@ impl RedlockOptions {
                 "none" => Micros::ZERO,
                 _ => drift(ttl),
             },
-            most_extensions: settings.number("redlock.extensions"),
-            most_tries: settings.number("redlock.tries"),
+            most_extensions: settings.count("redlock.extensions"),
+            most_tries: settings.count("redlock.tries"),
             in_turn: word("redlock.order") == "sequential",
             deciding: match word("redlock.decide") {
                 "quorum" => Deciding::Same,

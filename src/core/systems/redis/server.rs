@@ -507,7 +507,7 @@ impl Actor<Locks> for Server {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.ttl = settings.span("lock.ttl");
+        self.ttl = settings.duration("lock.ttl");
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {

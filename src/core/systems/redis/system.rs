@@ -41,7 +41,7 @@ impl System for Redis {
 
     fn wording(&self, settings: &Settings) -> Wording {
         let counts = matches!(
-            settings.word("lock.acquire"),
+            settings.choice("lock.acquire"),
             "script" | "set-then-incr" | "reentrant-fenced"
         );
         wording(if counts { "token" } else { UNORDERED })
@@ -60,7 +60,7 @@ impl System for Redis {
     }
 
     fn renews_itself(&self, settings: &Settings) -> bool {
-        settings.word("lock.watchdog") == "on"
+        settings.choice("lock.watchdog") == "on"
     }
 
     fn words(&self) -> &'static [OwnWord] {
@@ -92,7 +92,7 @@ impl System for Redis {
     }
 
     fn cannot(&self, settings: &Settings, order: AdminCommand) -> Option<&'static str> {
-        let alone = settings.word("redis.replicas") == "0";
+        let alone = settings.choice("redis.replicas") == "0";
         match order {
             AdminCommand::Lead { .. } => {
                 alone.then_some("there is no replica; add one with `redis.replicas`")
@@ -104,7 +104,7 @@ impl System for Redis {
 
     fn servers(&self, settings: &Settings, locks: usize, first: ProcId) -> Vec<ServerSpec> {
         let server = || Server::new(start(settings)).with_locks(locks, 1, settings);
-        let replicas: u16 = settings.word("redis.replicas").parse().unwrap_or(0);
+        let replicas: u16 = settings.choice("redis.replicas").parse().unwrap_or(0);
         if replicas == 0 {
             return vec![ServerSpec::new("redis-a", "Redis", Box::new(server()))];
         }
@@ -178,7 +178,7 @@ impl System for Redlock {
     }
 
     fn servers(&self, settings: &Settings, locks: usize, _first: ProcId) -> Vec<ServerSpec> {
-        let count: usize = settings.word("redlock.masters").parse().unwrap_or(5);
+        let count: usize = settings.choice("redlock.masters").parse().unwrap_or(5);
         let master = |place| {
             let server = Server::new(start(settings));
             ServerSpec::lettered(
@@ -200,18 +200,18 @@ impl System for Redlock {
 const EXCLUSIVE: &str = "a Redis lock is one key with a single holder";
 
 fn start(settings: &Settings) -> Start {
-    let version = match settings.word("redis.version") {
+    let version = match settings.choice("redis.version") {
         "redis-8.4" => Version::REDIS_8_4,
         "valkey-9.1" => Version::VALKEY_9_1,
         _ => Version::REDIS_7_0,
     };
-    let stays_out = settings.span("redis.restart_delay");
+    let stays_out = settings.duration("redis.restart_delay");
     Start { version, persistence: persistence(settings), master: None, stays_out }
 }
 
 fn persistence(settings: &Settings) -> Persistence {
     let log = |fsync| Persistence { append_only: true, fsync, ..Persistence::none() };
-    match settings.word("redis.files") {
+    match settings.choice("redis.files") {
         "rdb" => Persistence { save: default_save(), ..Persistence::none() },
         "aof-everysec" => log(Fsync::EverySecond),
         "aof-always" => log(Fsync::Always),

@@ -82,7 +82,7 @@ impl Guard {
     }
 
     pub fn configure(&mut self, settings: &Settings) {
-        let word = settings.word("resource.check");
+        let word = settings.choice("resource.check");
         self.check = match (self.place, word) {
             (CheckedBy::Gateway, "gateway") => Check::Token(Tokens::Plain),
             (CheckedBy::Gateway, _) => Check::None,
@@ -97,8 +97,8 @@ impl Guard {
             (_, "gateway") => Check::Gateway,
             _ => Check::None,
         };
-        self.reads_carry_token = settings.word("resource.reads") == "token";
-        self.shared = settings.word("resource.marks") == "shared";
+        self.reads_carry_token = settings.choice("resource.reads") == "token";
+        self.shared = settings.choice("resource.marks") == "shared";
     }
 
     /// Whether it compares tokens with a mark of its own.

@@ -221,9 +221,9 @@ impl Actor<Locks> for Gateway {
 
     fn on_settings(&mut self, settings: &Settings) {
         self.guard.configure(settings);
-        self.gap = settings.span("resource.gap");
-        self.timeout = settings.span("request.timeout");
-        self.serial = settings.word("gateway.order") == "serial";
+        self.gap = settings.duration("resource.gap");
+        self.timeout = settings.duration("request.timeout");
+        self.serial = settings.choice("gateway.order") == "serial";
     }
 
     /// Busy while an operation has yet to be forwarded.

@@ -78,8 +78,8 @@ impl Resource {
         let cells = cells.into_iter().map(|(id, value)| (id, Cell { value, version: 0 })).collect();
         Resource {
             guard: Guard::new(CheckedBy::Resource, settings),
-            gap: settings.span("resource.gap"),
-            timeout: settings.span("request.timeout"),
+            gap: settings.duration("resource.gap"),
+            timeout: settings.duration("request.timeout"),
             data: Disk::new(cells),
             services,
             at: 0,
@@ -278,8 +278,8 @@ impl Actor<Locks> for Resource {
 
     fn on_settings(&mut self, settings: &Settings) {
         self.guard.configure(settings);
-        self.gap = settings.span("resource.gap");
-        self.timeout = settings.span("request.timeout");
+        self.gap = settings.duration("resource.gap");
+        self.timeout = settings.duration("request.timeout");
     }
 
     /// Busy while a received operation still needs a reply.

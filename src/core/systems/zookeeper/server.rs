@@ -339,7 +339,7 @@ impl Actor<Locks> for Server {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.token = TokenSource::of(settings.word("lock.token"));
+        self.token = TokenSource::of(settings.choice("lock.token"));
     }
 
     fn busy(&self) -> bool {

@@ -78,18 +78,18 @@ impl System for ZooKeeper {
     }
 
     fn servers(&self, settings: &Settings, _locks: usize, first: ProcId) -> Vec<ServerSpec> {
-        let number = |key| settings.word(key).parse::<u32>().unwrap_or(1);
+        let number = |key| settings.choice(key).parse::<u32>().unwrap_or(1);
         let count = number("zookeeper.servers") as u16;
         let servers: Rc<[ProcId]> = (first.0..first.0 + count).map(ProcId).collect();
         let timing = Timing {
-            tick: settings.span("zookeeper.tick"),
+            tick: settings.duration("zookeeper.tick"),
             init_limit: number("zookeeper.init_limit"),
             sync_limit: number("zookeeper.sync_limit"),
         };
         let locks: Rc<[Path]> = settings.locks().iter().map(|name| Path::of_lock(name)).collect();
         let counter = |lock| {
             // The setting is limited to `i32::MAX`.
-            let created = settings.number_for("zookeeper.created", lock);
+            let created = settings.count_for("zookeeper.created", lock);
             i32::try_from(created).unwrap_or(i32::MAX)
         };
         let parents = locks.iter().enumerate().map(|(lock, path)| (path.clone(), counter(lock)));
@@ -100,7 +100,7 @@ impl System for ZooKeeper {
                 servers: servers.clone(),
                 place,
                 timing,
-                runs_over: settings.word("zookeeper.version") == "zookeeper-3.5",
+                runs_over: settings.choice("zookeeper.version") == "zookeeper-3.5",
                 locks: locks.clone(),
                 installed: installed.clone(),
             };

@@ -29,7 +29,7 @@ pub(super) fn spell(body: &Body, _locks: &[String]) -> Option<String> {
 
 /// ZooKeeper's words. The settings choose which number serves as the token.
 pub(super) fn wording(settings: &Settings) -> Wording {
-    let (token, token_format) = match settings.word("lock.token") {
+    let (token, token_format) = match settings.choice("lock.token") {
         "sequence" => ("number", NumberFormat::Decimal),
         word @ ("version" | "cversion") => (word, NumberFormat::Decimal),
         "session" => ("session", NumberFormat::Hex),

@@ -4,7 +4,7 @@
 
 use lockscope_diagram::{Element, Still, StoryLayout, layout_story, still};
 use lockscope_documents::film_strip::verdict;
-use lockscope_documents::prose::{plain, said, tag};
+use lockscope_documents::prose::{plain, tag, text_tag};
 use lockscope_lesson::{BASE, Lesson};
 use serde_json::{Value, json};
 
@@ -53,12 +53,12 @@ pub fn advisor_page(
         main.children.push(writer.limit(limit)?);
     }
     main.children.push(
-        tag("section", "answered", [said("h2", "", "Your answers"), tag("ol", "", [])])
+        tag("section", "answered", [text_tag("h2", "", "Your answers"), tag("ol", "", [])])
             .with("hidden", ""),
     );
     let comparison = [
-        said("h2", "", SIDE_BY_SIDE),
-        said("p", "quiet", LINKS_ARE_RUNS),
+        text_tag("h2", "", SIDE_BY_SIDE),
+        text_tag("p", "quiet", LINKS_ARE_RUNS),
         advisor.comparison.table(lessons)?,
     ];
     main.children.push(tag("section", "comparison", comparison));
@@ -101,7 +101,7 @@ impl Writer<'_> {
                 self.advisor.words.get(word).ok_or_else(|| format!("`[words]` lacks `{word}`"))?;
             element
                 .children
-                .extend([plain(before), said("span", "", usual).with("data-word", word)]);
+                .extend([plain(before), text_tag("span", "", usual).with("data-word", word)]);
             rest = after;
         }
         Ok(element.holding([plain(rest)]))
@@ -123,17 +123,21 @@ impl Writer<'_> {
         let own = [
             field(OWN_ACTION, "action", "ship the order"),
             field(OWN_RESOURCE, "resource", "the warehouse system"),
-            said("button", "plain", "Go on"),
+            text_tag("button", "plain", "Go on"),
         ];
-        let own = tag("details", "own-job", [said("summary", "", OWN_JOB), tag("form", "", own)]);
-        let asking =
-            tag("div", "", [said("h2", "asks", WHICH_JOB), tag("ul", "choices jobs", jobs), own]);
+        let own =
+            tag("details", "own-job", [text_tag("summary", "", OWN_JOB), tag("form", "", own)]);
+        let asking = tag(
+            "div",
+            "",
+            [text_tag("h2", "asks", WHICH_JOB), tag("ul", "choices jobs", jobs), own],
+        );
         tag(
             "section",
             "",
             [
-                heading(said("h1", "", TITLE)),
-                said("p", "lead", ABOUT),
+                heading(text_tag("h1", "", TITLE)),
+                text_tag("p", "lead", ABOUT),
                 asking.with("class", "needs-script"),
             ],
         )
@@ -142,13 +146,13 @@ impl Writer<'_> {
 
     fn question(&self, question: &Question) -> Result<Element, String> {
         let hints = self.advisor.jobs.iter().filter_map(|job| {
-            Some(said("p", "note", job.hints.get(&question.id)?).with("data-job", &job.id))
+            Some(text_tag("p", "note", job.hints.get(&question.id)?).with("data-job", &job.id))
         });
         let answers = question.answers.iter().map(|answer| choice(&answer.id, &answer.text));
         let top = [
             tag("p", "kicker", []),
             heading(self.filled("h1", "asks", &question.text)?),
-            said("p", "lead", &question.why),
+            text_tag("p", "lead", &question.why),
         ];
         let section =
             tag("section", "", top).holding(hints).holding([tag("ul", "choices", answers)]);
@@ -175,20 +179,20 @@ impl Writer<'_> {
             for claim in &claims {
                 line.children.extend([self.claim(design, claim)?, plain(" ")]);
             }
-            statement.children.extend([said("dt", "", title), line]);
+            statement.children.extend([text_tag("dt", "", title), line]);
         }
-        let copy = said("button", "plain needs-script", "Copy the statement")
+        let copy = text_tag("button", "plain needs-script", "Copy the statement")
             .with("type", "button")
             .with("data-copy", "");
         let status = tag("p", "quiet", []).with("role", "status");
-        let head = tag("div", "panel-head", [said("h2", "", STATEMENT), copy]);
+        let head = tag("div", "panel-head", [text_tag("h2", "", STATEMENT), copy]);
         let mut all = tag("div", "", [head, status, statement]);
         if let Some(scenario) = &design.scenario {
             let href = LessonRun::of(self.lessons, &format!("{scenario}/{BASE}"))?.href;
             all.children.push(tag(
                 "p",
                 "more screen",
-                [said("a", "", SCENARIO).with("href", href)],
+                [text_tag("a", "", SCENARIO).with("href", href)],
             ));
         }
         Ok(all)
@@ -196,13 +200,13 @@ impl Writer<'_> {
 
     fn sample(&self, code: &Code) -> Result<Element, String> {
         let says = code.says.as_ref().map(|says| self.filled("p", "", says)).transpose()?;
-        let text = code.text.as_ref().map(|text| said("pre", "", text.trim_end()));
+        let text = code.text.as_ref().map(|text| text_tag("pre", "", text.trim_end()));
         let manual = code.manual.as_ref().map(|address| {
-            let link = said("a", "", MANUAL).with("href", address);
+            let link = text_tag("a", "", MANUAL).with("href", address);
             tag("p", "more", [link.with("aria-label", format!("{MANUAL}: {}", code.title))])
         });
         let (frame, title) = if code.folded { ("details", "summary") } else { ("div", "h2") };
-        let parts = [Some(said(title, "", &code.title)), says, text, manual];
+        let parts = [Some(text_tag(title, "", &code.title)), says, text, manual];
         Ok(tag(frame, "", parts.into_iter().flatten()).with("data-when", json!(code.when)))
     }
 
@@ -218,9 +222,9 @@ impl Writer<'_> {
         for name in names {
             let source = self.advisor.sources.get(name);
             let source = source.ok_or_else(|| format!("`[sources]` lacks `{name}`"))?;
-            list.children.push(said("li", "", source));
+            list.children.push(text_tag("li", "", source));
         }
-        let sources = tag("details", "cited", [said("summary", "", "Sources"), list]);
+        let sources = tag("details", "cited", [text_tag("summary", "", "Sources"), list]);
         Ok((!names.is_empty()).then_some(sources))
     }
 
@@ -228,7 +232,7 @@ impl Writer<'_> {
         let mut more = tag("p", "more", [plain("Lessons: ")]);
         for id in ids {
             let title = &lesson_named(self.lessons, id)?.title;
-            more.children.push(said("a", "", title).with("href", format!("lessons/{id}.html")));
+            more.children.push(text_tag("a", "", title).with("href", format!("lessons/{id}.html")));
         }
         Ok((!ids.is_empty()).then_some(more))
     }
@@ -243,11 +247,11 @@ impl Writer<'_> {
 
     /// The cases of these limits, each with its folded advice.
     fn near(&self, title: &str, ids: &[String]) -> Result<Option<Element>, String> {
-        let mut near = tag("div", "near", [said("h2", "", title)]);
+        let mut near = tag("div", "near", [text_tag("h2", "", title)]);
         for id in ids {
             let limit = self.advisor.limit(id)?;
-            let title = tag("p", "", [said("strong", "", &limit.title)]);
-            let parts = [said("summary", "", &limit.case), title, self.advice(limit)?];
+            let title = tag("p", "", [text_tag("strong", "", &limit.title)]);
+            let parts = [text_tag("summary", "", &limit.case), title, self.advice(limit)?];
             near.children.push(tag("details", "", parts));
         }
         Ok((!ids.is_empty()).then_some(near))
@@ -255,9 +259,9 @@ impl Writer<'_> {
 
     fn limit(&self, limit: &Limit) -> Result<Element, String> {
         let parts = [
-            said("p", "kicker", NO_DESIGN),
-            heading(said("h1", "", &limit.title)),
-            said("p", "lead", format!("{} {UNTESTED}", limit.case)),
+            text_tag("p", "kicker", NO_DESIGN),
+            heading(text_tag("h1", "", &limit.title)),
+            text_tag("p", "lead", format!("{} {UNTESTED}", limit.case)),
             self.advice(limit)?,
         ];
         let section = tag("section", "limit", parts).holding(self.near(OTHER_CASES, &limit.near)?);
@@ -266,8 +270,8 @@ impl Writer<'_> {
 
     fn design(&self, design: &Design) -> Result<Element, String> {
         let top = [
-            said("p", "kicker", "Your design"),
-            heading(said("h1", "", &design.title)),
+            text_tag("p", "kicker", "Your design"),
+            heading(text_tag("h1", "", &design.title)),
             self.filled("p", "lead", &design.summary)?,
             tag("ul", "todo note", []).with("hidden", ""),
         ];
@@ -291,11 +295,11 @@ impl Writer<'_> {
         let picture =
             layout_story(&run, &StoryLayout { width, height, tokens: true, told: Vec::new() });
         let caption = [
-            said("p", "kicker", role),
-            said("h2", "", &example.title),
-            said("p", "", &example.says),
+            text_tag("p", "kicker", role),
+            text_tag("h2", "", &example.title),
+            text_tag("p", "", &example.says),
         ];
-        let open = said("a", "", "Open this run")
+        let open = text_tag("a", "", "Open this run")
             .with("href", href)
             .with("aria-label", format!("Open this run: {}", example.title));
         Ok(tag("div", "example", caption).holding([
@@ -312,6 +316,6 @@ fn heading(heading: Element) -> Element {
 }
 
 fn choice(id: &str, text: &str) -> Element {
-    let button = said("button", "", text).with("type", "button").with("value", id);
+    let button = text_tag("button", "", text).with("type", "button").with("value", id);
     tag("li", "", [button])
 }

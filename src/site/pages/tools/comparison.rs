@@ -1,7 +1,7 @@
 //! The table that sets the lock services and the designs without a lock side by side.
 
 use lockscope_diagram::Element;
-use lockscope_documents::prose::{said, tag};
+use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::Lesson;
 use serde::Deserialize;
 
@@ -43,7 +43,8 @@ impl Comparison {
     /// The table. A cell that has a run links to it.
     pub fn table(&self, lessons: &[Lesson]) -> Result<Element, String> {
         let titles = [DESIGN].into_iter().chain(self.columns.iter().map(String::as_str));
-        let head = tag("tr", "", titles.map(|title| said("th", "", title).with("scope", "col")));
+        let head =
+            tag("tr", "", titles.map(|title| text_tag("th", "", title).with("scope", "col")));
         let rows =
             self.rows.iter().map(|row| self.row(row, lessons)).collect::<Result<Vec<_>, _>>()?;
         Ok(tag("table", "side-by-side", [tag("thead", "", [head]), tag("tbody", "", rows)]))
@@ -54,13 +55,13 @@ impl Comparison {
             return Err(format!("the row `{}` needs one cell for each column", row.id));
         }
         let class = if row.extra { "extra-row" } else { "" };
-        let mut line = tag("tr", class, [said("th", "", &row.title).with("scope", "row")]);
+        let mut line = tag("tr", class, [text_tag("th", "", &row.title).with("scope", "row")]);
         for (cell, column) in row.cells.iter().zip(&self.columns) {
             let content = match &cell.run {
                 Some(run) => {
-                    said("a", "", &cell.text).with("href", LessonRun::of(lessons, run)?.href)
+                    text_tag("a", "", &cell.text).with("href", LessonRun::of(lessons, run)?.href)
                 }
-                None => said("span", "", &cell.text),
+                None => text_tag("span", "", &cell.text),
             };
             // A phone shows each row as a list, with the column's name before each cell.
             line.children.push(tag("td", "", [content]).with("data-column", column));

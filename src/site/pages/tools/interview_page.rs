@@ -4,7 +4,7 @@
 
 use lockscope_core::run::Link;
 use lockscope_diagram::Element;
-use lockscope_documents::prose::{address, plain, said, tag};
+use lockscope_documents::prose::{address, plain, tag, text_tag};
 use lockscope_lesson::{Lesson, Level};
 use lockscope_state::problem::page_id;
 
@@ -37,24 +37,24 @@ pub fn interview_page(
 
 fn overview(interview: &Interview) -> Element {
     let row = |question: &&Question| {
-        let link = said("a", "", &question.text).with("href", format!("#{}", question.id));
+        let link = text_tag("a", "", &question.text).with("href", format!("#{}", question.id));
         tag("li", "", [link, tag("span", "quiet", [])])
     };
     let list = |questions: &[&Question]| tag("ol", "question-list", questions.iter().map(row));
     let [tonight, others] = interview.groups();
     let mut lists = Vec::new();
     if !tonight.is_empty() {
-        lists.push(said("h2", "", format!("{} for tonight", tonight.len())));
+        lists.push(text_tag("h2", "", format!("{} for tonight", tonight.len())));
         lists.push(list(&tonight).with("data-tonight", ""));
-        lists.extend((!others.is_empty()).then(|| said("h2", "", MORE)));
+        lists.extend((!others.is_empty()).then(|| text_tag("h2", "", MORE)));
     }
     lists.extend((!others.is_empty()).then(|| list(&others)));
-    let start = said("a", "start-button needs-script", "Start").with("href", "#");
+    let start = text_tag("a", "start-button needs-script", "Start").with("href", "#");
     let again =
-        said("a", "", "Repeat weak answers now").with("id", "repeat-now").with("hidden", "");
-    let sheet = said("a", "", "Cheat sheet to print").with("href", "cheat-sheet.html");
+        text_tag("a", "", "Repeat weak answers now").with("id", "repeat-now").with("hidden", "");
+    let sheet = text_tag("a", "", "Cheat sheet to print").with("href", "cheat-sheet.html");
     let ways = tag("p", "onward", [start, again, sheet]);
-    tag("section", "", [heading(TITLE), said("p", "lead", ABOUT), result_note(), ways])
+    tag("section", "", [heading(TITLE), text_tag("p", "lead", ABOUT), result_note(), ways])
         .holding(lists)
         .with("id", "overview")
 }
@@ -62,14 +62,16 @@ fn overview(interview: &Interview) -> Element {
 /// The first step. The script fills in the question.
 fn answering() -> Element {
     let clock = [
-        said("span", "", "0:00").with("id", "clock").with("role", "timer"),
-        said("span", "quiet", "A good answer takes about a minute."),
-        said("button", "link", "Stop the clock").with("type", "button").with("id", "stop-clock"),
+        text_tag("span", "", "0:00").with("id", "clock").with("role", "timer"),
+        text_tag("span", "quiet", "A good answer takes about a minute."),
+        text_tag("button", "link", "Stop the clock")
+            .with("type", "button")
+            .with("id", "stop-clock"),
     ];
     let field = Element::new("textarea").with("id", "own-answer").with("rows", 4);
     let parts = [
         result_note(),
-        said("p", "kicker", "Step 1 of 3: answer"),
+        text_tag("p", "kicker", "Step 1 of 3: answer"),
         heading(""),
         tag("p", "clock", clock),
         tag("label", "stack", [plain("Say your answer aloud, or type it here."), field]),
@@ -77,8 +79,8 @@ fn answering() -> Element {
             "p",
             "onward",
             [
-                said("a", "start-button", "Now show it in the simulator").with("id", "to-run"),
-                said("a", "", "Skip to the model answer").with("id", "skip-run"),
+                text_tag("a", "start-button", "Now show it in the simulator").with("id", "to-run"),
+                text_tag("a", "", "Skip to the model answer").with("id", "skip-run"),
                 all_questions(),
             ],
         ),
@@ -91,7 +93,7 @@ fn showing() -> Element {
     let bar = [
         heading("Step 2 of 3: show it"),
         tag("p", "", []).with("id", "asked"),
-        said("a", "start-button", "Model answer").with("id", "to-answer"),
+        text_tag("a", "start-button", "Model answer").with("id", "to-answer"),
     ];
     let note = tag("p", "", []).with("id", "run-note");
     tag("section", "", [tag("div", "run-bar", bar), note]).with("id", "showing").with("hidden", "")
@@ -103,13 +105,18 @@ fn model_answer(question: &Question, lesson: &Lesson) -> Element {
         tag(
             "label",
             "choice",
-            [Element::new("input").with("type", "checkbox"), said("span", "", point)],
+            [Element::new("input").with("type", "checkbox"), text_tag("span", "", point)],
         )
     });
     let follow_ups = question.follow_ups.iter().map(|follow_up| {
-        tag("details", "", [said("summary", "", &follow_up.text), said("p", "", &follow_up.answer)])
+        tag(
+            "details",
+            "",
+            [text_tag("summary", "", &follow_up.text), text_tag("p", "", &follow_up.answer)],
+        )
     });
-    let sources = [said("summary", "", "Sources"), said("p", "", question.sources.join("; "))];
+    let sources =
+        [text_tag("summary", "", "Sources"), text_tag("p", "", question.sources.join("; "))];
     let sources = (!question.sources.is_empty()).then(|| tag("details", "quiet", sources));
     let run = Link {
         lesson: lesson.id.clone(),
@@ -117,24 +124,25 @@ fn model_answer(question: &Question, lesson: &Lesson) -> Element {
         part: question.part.clone(),
         ..Link::default()
     };
-    let to_lesson = said("a", "", format!("Lesson: {}", lesson.title))
+    let to_lesson = text_tag("a", "", format!("Lesson: {}", lesson.title))
         .with("href", format!("lessons/{}.html", lesson.id));
     let parts = [
-        said("p", "kicker needs-script", "Step 3 of 3: compare"),
+        text_tag("p", "kicker needs-script", "Step 3 of 3: compare"),
         heading(&question.text),
-        said("blockquote", "model", &question.answer),
-        tag("div", "own", [said("h2", "", "You typed"), tag("p", "", [])]).with("hidden", ""),
-        tag("fieldset", "", [said("legend", "", "Tick what you said")]).holding(points),
-        said("p", "note", &question.weak),
-        said("h2", "", "The interviewer asks next"),
+        text_tag("blockquote", "model", &question.answer),
+        tag("div", "own", [text_tag("h2", "", "You typed"), tag("p", "", [])]).with("hidden", ""),
+        tag("fieldset", "", [text_tag("legend", "", "Tick what you said")]).holding(points),
+        text_tag("p", "note", &question.weak),
+        text_tag("h2", "", "The interviewer asks next"),
         tag("div", "", follow_ups),
         tag(
             "p",
             "onward",
             [
-                said("button", "start-button needs-script", "Next question").with("type", "button"),
+                text_tag("button", "start-button needs-script", "Next question")
+                    .with("type", "button"),
                 to_lesson,
-                said("a", "", "Cheat sheet").with("href", "cheat-sheet.html"),
+                text_tag("a", "", "Cheat sheet").with("href", "cheat-sheet.html"),
                 all_questions(),
             ],
         ),
@@ -150,7 +158,7 @@ fn model_answer(question: &Question, lesson: &Lesson) -> Element {
 }
 
 fn heading(text: &str) -> Element {
-    said("h1", "", text).with("tabindex", "-1")
+    text_tag("h1", "", text).with("tabindex", "-1")
 }
 
 /// The script writes the last question's result here.
@@ -159,7 +167,7 @@ fn result_note() -> Element {
 }
 
 fn all_questions() -> Element {
-    said("a", "", "All questions").with("href", "#")
+    text_tag("a", "", "All questions").with("href", "#")
 }
 
 /// All model answers, and the advisor's comparison if the site has one. Tonight's are on the front.
@@ -173,13 +181,13 @@ pub fn cheat_sheet(
     shell: &Shell<'_>,
 ) -> Result<String, String> {
     let answer = |question: &Question| {
-        tag("div", "", [said("dt", "", &question.text), said("dd", "", &question.answer)])
+        tag("div", "", [text_tag("dt", "", &question.text), text_tag("dd", "", &question.answer)])
     };
     let groups = interview.groups().into_iter().filter(|group| !group.is_empty());
     let mut sides = groups.map(|group| tag("dl", "", group.into_iter().map(answer)));
-    let mut parts = vec![said("h1", "", SHEET), said("p", "lead screen", SHEET_ABOUT)];
+    let mut parts = vec![text_tag("h1", "", SHEET), text_tag("p", "lead screen", SHEET_ABOUT)];
     parts.extend(sides.next());
     parts.extend(advisor.map(|advisor| advisor.comparison.table(lessons)).transpose()?);
-    parts.extend(sides.map(|answers| tag("div", "overleaf", [said("h2", "", MORE), answers])));
+    parts.extend(sides.map(|answers| tag("div", "overleaf", [text_tag("h2", "", MORE), answers])));
     Ok(page(shell, SHEET, SHEET_ABOUT, tag("main", "tool cheat-sheet", parts)))
 }

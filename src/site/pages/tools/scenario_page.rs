@@ -1,6 +1,6 @@
 //! The page of a scenario without a story, until the program takes it over.
 
-use lockscope_documents::prose::{said, tag};
+use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::Lesson;
 
 use crate::pages::opening::{loading, trouble_note};
@@ -20,10 +20,10 @@ pub fn scenario_page(scenario: &Lesson, shell: &Shell<'_>) -> String {
 /// A page that has only its title and one paragraph without the program.
 pub fn program_page(title: &str, about: &str, shell: &Shell<'_>) -> String {
     let parts = [
-        said("h1", "", title),
-        said("p", "", about),
+        text_tag("h1", "", title),
+        text_tag("p", "", about),
         loading().with("class", "needs-script"),
-        said("noscript", "", NO_SCRIPTS),
+        text_tag("noscript", "", NO_SCRIPTS),
         trouble_note(),
     ];
     let static_part = tag("div", "static-part", [header(shell), tag("main", "shell", parts)]);

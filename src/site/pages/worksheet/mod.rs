@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use lockscope_core::run::Run;
 use lockscope_diagram::Element;
-use lockscope_documents::prose::{Prose, plain, said, tag};
+use lockscope_documents::prose::{Prose, plain, tag, text_tag};
 use lockscope_documents::questions::{NONE_OF_THESE, PrintedQuestion, decided, shuffled};
 use lockscope_documents::scenes::Scenes;
 use lockscope_homework::strings::TEACHERS;
@@ -78,7 +78,7 @@ impl Item<'_> {
     }
 
     fn to_do(&self, number: usize) -> Element {
-        let heading = said("h2", "", format!("{number}. {}", self.question()));
+        let heading = text_tag("h2", "", format!("{number}. {}", self.question()));
         let rules = |count| vec![tag("div", "rule", []); count];
         match self {
             Item::Choose(stop, question) => {
@@ -105,12 +105,12 @@ impl Item<'_> {
             Item::Choose(stop, question) => {
                 let right = decided(question, stop.run).map(|index| &question.answers[index].text);
                 let right = right.map_or(NONE_OF_THESE, |text| text.trim_end_matches('.'));
-                said("p", "", format!("{right}. {SEE_VOTE}"))
+                text_tag("p", "", format!("{right}. {SEE_VOTE}"))
             }
             Item::Draw(stop) => stop.outcome(),
-            Item::Explain(_, answer) => said("p", "", *answer),
+            Item::Explain(_, answer) => text_tag("p", "", *answer),
         };
-        tag("li", "asked", [said("p", "question", self.question()), answer])
+        tag("li", "asked", [text_tag("p", "question", self.question()), answer])
     }
 }
 
@@ -119,26 +119,26 @@ pub fn worksheet_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     let sides = with_items(lesson, &Scenes::of(lesson).runs, |stop, items| {
         let mut items = items.iter().zip(1..).map(|(item, number)| item.to_do(number));
         let name = tag("p", "because", [plain("Name"), tag("span", "rule", [])]);
-        let title = tag("div", "side-head", [said("h1", "", &lesson.title), name]);
+        let title = tag("div", "side-head", [text_tag("h1", "", &lesson.title), name]);
         let intro = tag("div", "prose", Prose { lesson, links: false }.blocks(&lesson.intro));
-        let intro = intro.holding(lesson.intro.is_empty().then(|| said("p", "", &lesson.hook)));
+        let intro = intro.holding(lesson.intro.is_empty().then(|| text_tag("p", "", &lesson.hook)));
         let figure = stop.map(|stop| {
             let picture = stop.picture(LARGE).with("preserveAspectRatio", "xMidYMin");
-            let caption = said("figcaption", "quiet", HOW_TO_READ);
+            let caption = text_tag("figcaption", "quiet", HOW_TO_READ);
             tag("figure", "", [caption, tag("div", "", [picture])])
         });
         let front = tag("div", "side", [title, intro]).holding(stop.map(Stop::situation));
         [front.holding(figure).holding(items.next()), tag("div", "side", items)]
     });
     let link = |words, end| {
-        said("a", "", words).with("href", format!("../lessons/{}{end}", lesson.stem()))
+        text_tag("a", "", words).with("href", format!("../lessons/{}{end}", lesson.stem()))
     };
-    let print = said("button", "open", "Print").with("type", "button").with("id", "print");
+    let print = text_tag("button", "open", "Print").with("type", "button").with("id", "print");
     let ways = [
         print.with("hidden", ""),
         link("Teacher’s sheet", "-teacher.html#hand-out"),
-        said("a", "", TEACHERS).with("href", format!("{}#/teachers", shell.home)),
-        said("span", "", NOTE),
+        text_tag("a", "", TEACHERS).with("href", format!("{}#/teachers", shell.home)),
+        text_tag("span", "", NOTE),
     ];
     let main = tag("main", "two-pages", [tag("p", "ways screen", ways)]).holding(sides);
     page(shell, &format!("Hand-out: {}", lesson.title), &lesson.hook, main)
@@ -148,7 +148,7 @@ pub fn worksheet_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
 pub(super) fn answers(lesson: &Lesson, runs: &[Option<Rc<Run>>]) -> (Element, Vec<String>) {
     with_items(lesson, runs, |_, items| {
         let list = tag("ol", "questions", items.iter().map(Item::answer));
-        let section = tag("section", "leaf", [said("h2", "", ANSWERS), list]);
+        let section = tag("section", "leaf", [text_tag("h2", "", ANSWERS), list]);
         (section.with("id", "hand-out"), items.iter().map(|item| item.question().into()).collect())
     })
 }

@@ -7,7 +7,7 @@ use lockscope_core::sim::{EventId, Micros};
 use lockscope_diagram::{
     Element, LaneStatus, Picture, Primitive, Still, StoryLayout, header, layout_story, still,
 };
-use lockscope_documents::prose::{Prose, said, tag};
+use lockscope_documents::prose::{Prose, tag, text_tag};
 use lockscope_lesson::{Beat, Lesson, Predict, anchor};
 
 /// The width and the greatest height of a picture that has a page to itself.
@@ -63,12 +63,12 @@ impl<'l> Stop<'l> {
         let mut lead = Vec::new();
         if told.len() > 1 {
             let titles = Vec::from_iter(told.iter().map(|beat| beat.title.as_str()));
-            lead.push(said("p", "", format!("So far: {}", titles.join(" → "))));
+            lead.push(text_tag("p", "", format!("So far: {}", titles.join(" → "))));
         } else if let Some((beat, button)) = self.deed() {
             if own.is_empty() {
                 lead = self.prose(beat);
             }
-            lead.push(said("p", "", format!("The picture shows the next step: “{button}”.")));
+            lead.push(text_tag("p", "", format!("The picture shows the next step: “{button}”.")));
         }
         tag("div", "prose", lead).holding(own)
     }

@@ -55,8 +55,7 @@ fn result(props: &StateProps, headline: &Headline, event: u32, step: Option<Stri
     let is_explained = !headline.rest.is_empty();
     let onclick = (!is_explained).then(|| on_click(&props.to, Action::Page(PageAction::Explain)));
     let (run, is_final) = (&state.show.run, event >= state.show.finished);
-    let words = state.short_verdict().unwrap_or_default();
-    let shown = narrate::shown_tone(run, headline, EventId(event));
+    let (shown, words) = state.verdict_line().unwrap_or((headline.tone, String::new()));
     // The figures count the whole run, so they would tell what is still to come.
     let counts = narrate::counts(run).into_iter().filter(|c| is_final && c.value > Some(0));
     let figures = counts.filter_map(|count| {

@@ -67,21 +67,21 @@ pub(super) struct Options {
 
 impl Options {
     pub fn of(settings: &Settings) -> Options {
-        let recipe = match settings.word("lock.recipe") {
+        let recipe = match settings.choice("lock.recipe") {
             "mutex" => Recipe::Mutex,
             "election" => Recipe::Election,
-            _ => Recipe::SingleKey { watches: settings.word("acquire.wait") == "queue" },
+            _ => Recipe::SingleKey { watches: settings.choice("acquire.wait") == "queue" },
         };
         let library_rechecks = recipe == Recipe::Mutex && Version::of(settings) > Version::V3_4;
         Options {
             recipe,
-            rechecks: library_rechecks || settings.word("lock.recheck") == "always",
-            wait_ends_with_session: settings.word("lock.waiter") == "ends-with-session",
-            keeps_alive: settings.word("lease.keepalive") == "session",
-            ttl: settings.span("lease.ttl"),
-            deadline: DeadlineStart::of(settings.word("lease.deadline")),
-            timeout: settings.span("request.timeout"),
-            retry: settings.span("acquire.retry"),
+            rechecks: library_rechecks || settings.choice("lock.recheck") == "always",
+            wait_ends_with_session: settings.choice("lock.waiter") == "ends-with-session",
+            keeps_alive: settings.choice("lease.keepalive") == "session",
+            ttl: settings.duration("lease.ttl"),
+            deadline: DeadlineStart::of(settings.choice("lease.deadline")),
+            timeout: settings.duration("request.timeout"),
+            retry: settings.duration("acquire.retry"),
         }
     }
 }

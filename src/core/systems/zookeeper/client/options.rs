@@ -123,7 +123,7 @@ pub(super) struct ClientOptions {
 
 impl ClientOptions {
     pub(super) fn of(settings: &Settings) -> ClientOptions {
-        let word = |key| settings.word(key);
+        let word = |key| settings.choice(key);
         ClientOptions {
             watching: match word("lock.watch") {
                 "parent" => Watching::Parent,
@@ -164,8 +164,8 @@ impl ClientOptions {
             forgets_watches: word("lock.rewatch") == "forget",
             awaits_missing: word("lock.await") == "wait",
             counts_holds: word("lock.holds") == "count",
-            timeout: settings.span("session.timeout"),
-            backoff: settings.span("session.backoff"),
+            timeout: settings.duration("session.timeout"),
+            backoff: settings.duration("session.backoff"),
             expires_itself: word("zookeeper.version") == "zookeeper-3.9.3",
         }
     }

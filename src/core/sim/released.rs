@@ -1,7 +1,7 @@
 //! A function that only programs for 0.2.0 call.
 
-/// Returns the text.
 #[doc(hidden)]
+#[deprecated(since = "0.4.0", note = "pass the text itself")]
 pub const fn reference(text: &'static str) -> &'static str {
     text
 }

@@ -1,4 +1,6 @@
 //! The front that programs of release 0.2.0 call: a moment's nodes as boxes with one line each.
+#![deprecated(since = "0.4.0", note = "the page draws the cluster as HTML")]
+#![allow(deprecated)]
 
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, ProcId, World};

@@ -1,0 +1,18 @@
+//! What only programs for earlier releases call.
+
+use lockscope_core::judge::Stall;
+use lockscope_core::run::Run;
+use lockscope_core::sim::EventId;
+
+use super::result::{Ending, Headline};
+use super::short_verdict::verdict_line;
+
+/// The result of the events up to `last`: `Lost update: 20 is gone`. `headline` is the verdict on
+/// the same events, and `is_final` says that nothing can change it any more.
+pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bool) -> String {
+    // A `Headline` has no field for its kind. The line treats all other kinds alike.
+    let special =
+        [Ending::Duplicate, Ending::Missed, Ending::CommitLost, Ending::Stalled(Stall::InVain)];
+    let ending = special.into_iter().find(|ending| ending.tone_and_word().1 == headline.word);
+    verdict_line(run, (ending.unwrap_or(Ending::Safe), headline), last, is_final).1
+}
