@@ -7,52 +7,56 @@ use lockscope_editor::{Dialect, notes};
 use lockscope_lesson::input;
 use lockscope_problem::{Problem, RoleMistake, Verdict};
 
-use super::args::Args;
 use super::output::Report;
 use super::problem_file::problem;
 use super::watched_search::watched_search;
 
-/// The text for `--help`.
-pub const HELP: &str = "\
-lockscope attack PROBLEM PROGRAM... [--format FORMAT]
-lockscope attack PROBLEM --show PART
-
-Attacks your solution of a problem. Prints the smallest attack, or the bounds of the pass.
-PROBLEM is a name or number from `lockscope list`, or a problem file.
-PROGRAM is a text file, or `-` for standard input. Give one for each role of the problem.
-
-  --format FORMAT   text; json; or log, which adds the events of the attack to the text. [text]
-  --show PART       Print the task or the hints, and attack nothing.
+/// Attack your own solution of a problem.
+#[derive(clap::Args)]
+#[command(after_help = "\
+Prints the smallest attack, or the bounds of the pass.
 
 Exit code: 0 a pass; 1 an attack, or a partial answer; 2 a mistake in a file, or bad usage.
-`lockscope help problems` says more.
-";
-
-/// Runs the command.
-pub fn command(arguments: &[&str]) -> Report {
-    attack(arguments).unwrap_or_else(|refusal| refusal)
+`lockscope help problems` says more.")]
+pub struct Options {
+    /// A name or number from `lockscope list`, or a problem file.
+    problem: String,
+    /// A text file, or `-` for standard input. Give one for each role of the problem.
+    #[arg(value_name = "PROGRAM")]
+    programs: Vec<String>,
+    /// log adds the events of the attack to the text.
+    #[arg(long, default_value = "text")]
+    format: Format,
+    /// Print this part of the problem, and attack nothing.
+    #[arg(long, value_name = "PART", conflicts_with = "programs")]
+    show: Option<Part>,
 }
 
-fn attack(arguments: &[&str]) -> Result<Report, Report> {
-    let args = Args::parse(arguments, &["--format", "--show"]).map_err(Report::usage)?;
-    let format = args.one("--format").map_err(Report::usage)?.unwrap_or("text");
-    if !["text", "json", "log"].contains(&format) {
-        return Err(Report::usage(format!(
-            "There is no format `{format}`; use text, json or log."
-        )));
-    }
-    let [name, files @ ..] = &args.plain[..] else {
-        return Err(Report::usage("`lockscope attack` takes a PROBLEM and a PROGRAM."));
-    };
-    if args.plain.iter().filter(|file| **file == "-").count() > 1 {
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+enum Format {
+    Text,
+    Json,
+    Log,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Part {
+    Task,
+    Hints,
+}
+
+/// Runs the command.
+pub fn command(options: &Options) -> Result<Report, Report> {
+    let (name, files, format) = (&options.problem, &options.programs, options.format);
+    if files.iter().chain([name]).filter(|file| *file == "-").count() > 1 {
         return Err(Report::usage("Only one file can come from standard input."));
     }
     let problem = problem(name).map_err(Report::refused)?;
-    match (args.one("--show").map_err(Report::usage)?, files, format) {
-        (None, ..) => {}
-        (Some("task"), [], "text") => return Ok(Report::done(text::task(&problem))),
-        (Some("hints"), [], "text") => return Ok(Report::done(text::hints(&problem))),
-        _ => return Err(Report::usage("`--show` takes task or hints, and no PROGRAM or format.")),
+    match (options.show, format) {
+        (None, _) => {}
+        (Some(Part::Task), Format::Text) => return Ok(Report::done(text::task(&problem))),
+        (Some(Part::Hints), Format::Text) => return Ok(Report::done(text::hints(&problem))),
+        _ => return Err(Report::usage("`--show` prints only text. Leave out `--format`.")),
     }
     if files.len() != problem.roles.len() {
         let wanted = Vec::from_iter(
@@ -66,15 +70,16 @@ fn attack(arguments: &[&str]) -> Result<Report, Report> {
     let programs = files.iter().map(|file| program(file)).collect::<Result<Vec<_>, _>>()?;
     let brief = problem.brief(&programs).map_err(|mistakes| {
         let errors = complaints(&problem, files, &programs, &mistakes);
-        let out = if format == "json" { json::refusal(&problem, &errors) } else { String::new() };
+        let out =
+            if format == Format::Json { json::refusal(&problem, &errors) } else { String::new() };
         Report { out, ..Report::refused(errors) }
     })?;
     let search = watched_search(&brief).map_err(|why| Report::refused(vec![why]))?;
     let report = lockscope_problem::Report::of(&problem, &programs, &search);
     let out = match format {
-        "json" => json::report(&problem, &report, &search),
-        "log" => text::events(&search) + &text::report(&problem, &programs, &report),
-        _ => text::report(&problem, &programs, &report),
+        Format::Json => json::report(&problem, &report, &search),
+        Format::Log => text::events(&search) + &text::report(&problem, &programs, &report),
+        Format::Text => text::report(&problem, &programs, &report),
     };
     Ok(Report {
         out,
@@ -94,7 +99,7 @@ fn program(file: &str) -> Result<String, Report> {
 /// The editor's notes, as `file:line: …`.
 fn complaints(
     problem: &Problem,
-    files: &[&str],
+    files: &[String],
     programs: &[String],
     mistakes: &[RoleMistake],
 ) -> Vec<String> {

@@ -9,34 +9,28 @@ use lockscope_lesson::{self as lesson, Lesson};
 use lockscope_problem::ProblemFile;
 use lockscope_site::{Folder, parallel, read_playground};
 
-use super::args::Args;
 use super::lesson_file::{draft, located};
 use super::output::{Report, clean};
 use super::problem_file::{self, is_problem, objection};
 
-/// The text for `--help`.
-pub const HELP: &str = "\
-lockscope check PATH...
-
-Checks lesson files, and all lessons in a folder except README.md. Runs every variant and assertion.
+/// Check lessons and problems, and run every variant and assertion in them.
+#[derive(clap::Args)]
+#[command(after_help = "\
 Prints each error as file:line:column, including anything that a published lesson still needs.
 In a folder, it also plays the guided round of playground.toml.
 For a problem, it attacks the starter and each solution. Each of them counts as one assertion.
 `run` and `search` need only a scenario. The last line is
-N lessons, N assertions passed, N failed
-";
+N lessons, N assertions passed, N failed")]
+pub struct Options {
+    /// Files, or folders. In a folder, each .md file except README.md is a lesson.
+    #[arg(value_name = "PATH", required = true)]
+    paths: Vec<String>,
+}
 
 /// Runs the command.
-pub fn command(arguments: &[&str]) -> Report {
-    let paths = match Args::parse(arguments, &[]) {
-        Ok(args) if args.plain.is_empty() => {
-            return Report::usage("`lockscope check` takes the PATH of a lesson or a folder.");
-        }
-        Ok(args) => args.plain,
-        Err(message) => return Report::usage(message),
-    };
+pub fn command(options: &Options) -> Report {
     let mut totals = CheckTotals { attacks: true, ..CheckTotals::default() };
-    for path in paths {
+    for path in &options.paths {
         totals.path(path);
     }
     totals.report()

@@ -11,64 +11,56 @@ use lockscope_adversary::search_on_all_cores;
 use lockscope_homework::{Assignment, Gradebook, PAGE, export, strings};
 use lockscope_lesson::input;
 
-use super::args::Args;
 use super::output::Report;
 use super::progress::Progress;
 
-/// The text for `--help`.
-pub const HELP: &str = "\
-lockscope grade ASSIGNMENT FOLDER [--format FORMAT] [--lessons DIR]
-
-Runs the answers in your students' files again, and prints the grades.
-ASSIGNMENT is the link from the teachers' page, in quotes, or a text file with that link.
-FOLDER has the files, also in subfolders and zip archives. It may be one file or archive.
-
-  --format FORMAT   text; csv; or gradescope, the results.json of one student. [text]
-  --lessons DIR     Your own lessons and problems, if the assignment has some.
-
+/// Run the answers in your students' files again, and print the grades.
+#[derive(clap::Args)]
+#[command(after_help = "\
 Exit code: 0 each file has its grade or its cause; 1 a search failed, or gradescope got the files
 of several students; 2 a wrong assignment, or bad usage.
-`lockscope help homework` says more.
-";
+`lockscope help homework` says more.")]
+pub struct Options {
+    /// The link from the teachers' page, in quotes, or a text file with that link.
+    assignment: String,
+    /// Has the files, also in subfolders and zip archives. It may be one file or archive.
+    folder: String,
+    /// gradescope is the results.json of one student.
+    #[arg(long, default_value = "text")]
+    format: Format,
+    /// Your own lessons and problems, if the assignment has some.
+    #[arg(long, value_name = "DIR")]
+    lessons: Option<String>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+enum Format {
+    Text,
+    Csv,
+    Gradescope,
+}
 
 const ONE_STUDENT: &str =
     "A results.json is about one student. Name one file, or use `--format csv`.";
 
 /// Runs the command.
-pub fn command(arguments: &[&str]) -> Report {
-    grade(arguments).unwrap_or_else(|refusal| refusal)
-}
-
-fn grade(arguments: &[&str]) -> Result<Report, Report> {
-    let args = Args::parse(arguments, &["--format", "--lessons"]).map_err(Report::usage)?;
-    let format = args.one("--format").map_err(Report::usage)?.unwrap_or("text");
-    if !["text", "csv", "gradescope"].contains(&format) {
-        return Err(Report::usage(format!(
-            "There is no format `{format}`; use text, csv or gradescope."
-        )));
-    }
-    let [link, folder] = args.plain[..] else {
-        return Err(Report::usage(
-            "`lockscope grade` takes an ASSIGNMENT and a FOLDER. Put quotes around a link.",
-        ));
-    };
+pub fn command(options: &Options) -> Result<Report, Report> {
     let refused = |why: String| Report::refused(why.lines().map(String::from).collect());
-    let (assignment, site) = assignment(link).map_err(refused)?;
-    let own = args.one("--lessons").map_err(Report::usage)?;
-    let tasks = tasks::load(&assignment, own).map_err(refused)?;
+    let (assignment, site) = assignment(&options.assignment).map_err(refused)?;
+    let tasks = tasks::load(&assignment, options.lessons.as_deref()).map_err(refused)?;
     let mut book = Gradebook::new(assignment, tasks);
-    book.is_one_upload = format == "gradescope";
-    book.set_files(&files::collect(Path::new(folder)).map_err(refused)?);
+    book.is_one_upload = options.format == Format::Gradescope;
+    book.set_files(&files::collect(Path::new(&options.folder)).map_err(refused)?);
     let mut errors = Vec::new();
-    if format == "gradescope" && book.rows.iter().filter(|row| row.counts).count() > 1 {
+    if book.is_one_upload && book.rows.iter().filter(|row| row.counts).count() > 1 {
         errors.push(ONE_STUDENT.into());
     } else {
         run_answers(&mut book, &mut errors);
     }
-    let out = match format {
-        "csv" => export::csv(&book),
-        "gradescope" => export::gradescope(&book, &book.rows, &site),
-        _ => text::report(&book, &site),
+    let out = match options.format {
+        Format::Csv => export::csv(&book),
+        Format::Gradescope => export::gradescope(&book, &book.rows, &site),
+        Format::Text => text::report(&book, &site),
     };
     Ok(Report { out, code: u8::from(!errors.is_empty()), errors })
 }

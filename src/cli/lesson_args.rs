@@ -1,64 +1,53 @@
 //! The arguments shared by the commands that simulate: lesson file, variant, edits and seed.
 
+use std::str::FromStr;
+
 use lockscope_core::run::ScenarioError;
 use lockscope_lesson::{BASE, Lesson};
 
-use super::args::Args;
 use super::lesson_file::runnable;
 use super::output::{Report, beginning};
 
 /// The arguments that select a run.
-pub struct LessonArgs<'a> {
-    /// The lesson's file; `-` for standard input.
-    pub file: &'a str,
-    /// The variant, or the base.
-    pub variant: &'a str,
-    /// Edits after the variant's own.
+#[derive(clap::Args)]
+pub struct LessonArgs {
+    /// A lesson's file, a name from `lockscope list`, an exported run, or `-` for standard input.
+    pub file: String,
+    /// The variant to run.
+    #[arg(long, value_name = "NAME", default_value = BASE)]
+    pub variant: String,
+    /// One more edit, after the variant's own; may be repeated.
+    /// Example: --edit "at 3s pause client-a for 12s"
+    #[arg(long = "edit", value_name = "EDIT", verbatim_doc_comment)]
     pub edits: Vec<String>,
-    /// Whether the variant's own edits apply.
-    pub own_edits: bool,
-    /// The seed that overrides the lesson's, if any.
+    /// The random seed, in place of the lesson's.
+    #[arg(long, value_name = "N", value_parser = whole_number::<u64>)]
     pub seed: Option<u64>,
 }
 
-impl<'a> LessonArgs<'a> {
-    /// Extracts the shared arguments of a command.
-    ///
-    /// # Errors
-    /// Returns a message for a missing or extra file, or for a seed that is not a number.
-    pub fn of(args: &Args<'a>, command: &str) -> Result<LessonArgs<'a>, String> {
-        let [file] = args.plain.as_slice() else {
-            return Err(format!(
-                "`lockscope {command}` takes one FILE, found {}.",
-                args.plain.len()
-            ));
-        };
-        let wrong = |text| format!("Found `{text}` for --seed, expected a whole number.");
-        let seed = args.one("--seed")?.map(|text| text.parse().map_err(|_| wrong(text)));
-        let own_edits = match args.one("--own-edits")? {
-            None | Some("keep") => true,
-            Some("drop") => false,
-            Some(word) => {
-                return Err(format!("Found `{word}` for --own-edits, expected keep or drop."));
-            }
-        };
-        Ok(LessonArgs {
-            own_edits,
-            file,
-            variant: args.one("--variant")?.unwrap_or(BASE),
-            edits: args.all("--edit").map(String::from).collect(),
-            seed: seed.transpose()?,
-        })
-    }
+/// Whether a variant's own edits apply.
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+pub enum OwnEdits {
+    Keep,
+    Drop,
+}
 
+/// Parses a flag's number. clap's own parser would say only "invalid digit found in string".
+pub fn whole_number<N: FromStr>(text: &str) -> Result<N, &'static str> {
+    text.parse().map_err(|_| "expected a whole number")
+}
+
+/// Loads a lesson and applies a seed.
+pub fn seeded(file: &str, seed: Option<u64>) -> Result<Lesson, Report> {
+    let mut lesson = runnable(file).map_err(Report::refused)?;
+    lesson.scenario.seed = seed.unwrap_or(lesson.scenario.seed);
+    Ok(lesson)
+}
+
+impl LessonArgs {
     /// Loads the lesson and applies the seed.
-    ///
-    /// # Errors
-    /// Returns a report of the file's errors.
     pub fn lesson(&self) -> Result<Lesson, Report> {
-        let mut lesson = runnable(self.file).map_err(Report::refused)?;
-        lesson.scenario.seed = self.seed.unwrap_or(lesson.scenario.seed);
-        Ok(lesson)
+        seeded(&self.file, self.seed)
     }
 
     /// The report for errors in the variant or the edits.
@@ -69,7 +58,7 @@ impl<'a> LessonArgs<'a> {
     /// Attributes an error to the command-line option that caused it. The file itself was valid.
     fn complaint(&self, lesson: &Lesson, error: &ScenarioError) -> String {
         let (place, message) = (&error.place, &error.message);
-        let own = lesson.variant(self.variant).map_or(0, |v| v.edits.len());
+        let own = lesson.variant(&self.variant).map_or(0, |v| v.edits.len());
         match place.path.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
             ["edits", index] => {
                 let number = index.parse::<usize>().unwrap_or(0).saturating_sub(own);

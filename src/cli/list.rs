@@ -5,23 +5,20 @@ use super::lesson_file::published;
 use super::output::Report;
 use super::shell::quoted;
 
-/// The text for `--help`.
-pub const HELP: &str = "\
-lockscope list [NAME]
-
-Lists the built-in lessons and cases. Each name can stand in place of a FILE.
-Also lists the problems for `lockscope attack`.
-With a NAME or a FILE, lists that lesson's variants.
-";
+/// List the built-in lessons, cases and problems.
+#[derive(clap::Args)]
+#[command(after_help = "A lesson's name can stand in place of a FILE. \
+    The problems are for `lockscope attack`.")]
+pub struct Options {
+    /// List the variants of this lesson or file instead.
+    #[arg(allow_hyphen_values = true)]
+    name: Option<String>,
+}
 
 /// Runs the command.
-pub fn command(arguments: &[&str]) -> Report {
-    let listed = match arguments {
-        [] => lessons(),
-        [name] if !name.starts_with("--") => variants(name),
-        _ => return Report::usage("`lockscope list` takes nothing, or one NAME."),
-    };
-    listed.map_or_else(Report::refused, Report::done)
+pub fn command(options: &Options) -> Result<Report, Report> {
+    let listed = options.name.as_deref().map_or_else(lessons, variants);
+    listed.map(Report::done).map_err(Report::refused)
 }
 
 fn lessons() -> Result<String, Vec<String>> {

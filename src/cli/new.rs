@@ -9,15 +9,17 @@ use lockscope_site::files::about;
 use super::output::Report;
 use super::shell::quoted;
 
-/// The text for `--help`.
-pub const HELP: &str = "\
-lockscope new [FOLDER]
-lockscope new FOLDER/NN-ID.md
-
-Starts a folder with a course file, a first lesson and a workflow for GitHub Pages. [my-lessons]
-With a name that ends in .md, writes one more lesson. NN orders the lessons, and ID names this one.
-The command never replaces a file.
-";
+/// Start a folder of your own lessons, or one more lesson.
+#[derive(clap::Args)]
+#[command(after_help = "\
+A new folder gets a course file, a first lesson and a workflow for GitHub Pages.
+In a lesson's name, NN orders the lessons, and ID names this one.
+The command never replaces a file.")]
+pub struct Options {
+    /// A FOLDER, or FOLDER/NN-ID.md for one more lesson.
+    #[arg(default_value = "my-lessons")]
+    path: String,
+}
 
 const COURSE: &str = include_str!("template/course.toml");
 const LESSON: &str = include_str!("template/lesson.md");
@@ -28,13 +30,8 @@ const DOWNLOADS: Option<&str> = option_env!("LOCKSCOPE_DOWNLOADS");
 const ID: &str = "slow-deposit";
 
 /// Runs the command.
-pub fn command(arguments: &[&str]) -> Report {
-    let path = match arguments {
-        [] => "my-lessons",
-        [path] if !path.starts_with('-') => path,
-        _ => return Report::usage("`lockscope new` takes one FOLDER, or one file name with .md."),
-    };
-    create(Path::new(path)).map_or_else(|why| Report::refused(vec![why]), Report::done)
+pub fn command(options: &Options) -> Result<Report, Report> {
+    create(Path::new(&options.path)).map(Report::done).map_err(|why| Report::refused(vec![why]))
 }
 
 fn create(path: &Path) -> Result<String, String> {

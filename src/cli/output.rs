@@ -49,6 +49,13 @@ impl Report {
     }
 }
 
+/// The `--format` of a command that prints either text or JSON.
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+pub enum Format {
+    Text,
+    Json,
+}
+
 /// The output of `--format json`.
 pub(crate) fn json_text(value: &impl Serialize) -> String {
     // This cannot fail: an output holds only text and numbers under string keys.

@@ -9,57 +9,53 @@ use lockscope_lesson::{Race, RaceSearch, SkippedFault, Standing, Standings};
 use lockscope_narrate::Json;
 use serde::Serialize;
 
-use super::args::Args;
-use super::lesson_args::LessonArgs;
-use super::output::{Report, clean, json_text};
+use super::lesson_args::{seeded, whole_number};
+use super::output::{Format, Report, clean, json_text};
 
-/// The command's help text.
-pub const HELP: &str = "\
-lockscope race FILE [OPTION]...
+/// Apply the same faults to each design of a lesson's race, and print a scoreboard.
+#[derive(clap::Args)]
+#[command(after_help = "\
+The last two columns ignore those faults: they try every pause and every crash, as `lockscope search` does.
 
-Applies the same faults to each design in a lesson's `[race]`, and prints the scoreboard. The last two
-columns ignore those faults: they try every pause and every crash, as `lockscope search` does.
-
-  --script ID       One of the lesson's scripts. [the first, unless --edit is given]
-  --edit \"EDIT\"     One more fault; may be repeated.
-  --seed N          The random seed.
-  --format FORMAT   text or json. [text]
-
-Exit code: 0 the race ran, with or without harm; 2 bad usage or input, or a fault that no design accepts.
-";
-
-const OPTIONS: [&str; 4] = ["--script", "--edit", "--seed", "--format"];
-
-/// Runs the command.
-pub fn command(arguments: &[&str]) -> Report {
-    carry_out(arguments).map_or_else(|refusal| refusal, Report::done)
+Exit code: 0 the race ran, with or without harm; 2 bad usage or input, or a fault that no design accepts.")]
+pub struct Options {
+    /// A lesson with a `[race]`: its file or name, or `-` for standard input.
+    file: String,
+    /// One of the lesson's scripts. Without it, the first, unless --edit is given.
+    #[arg(long, value_name = "ID")]
+    script: Option<String>,
+    /// One more fault; may be repeated.
+    #[arg(long = "edit", value_name = "EDIT")]
+    edits: Vec<String>,
+    /// The random seed, in place of the lesson's.
+    #[arg(long, value_name = "N", value_parser = whole_number::<u64>)]
+    seed: Option<u64>,
+    /// What to print.
+    #[arg(long, default_value = "text")]
+    format: Format,
 }
 
-fn carry_out(arguments: &[&str]) -> Result<String, Report> {
-    let args = Args::parse(arguments, &OPTIONS).map_err(Report::usage)?;
-    let given = LessonArgs::of(&args, "race").map_err(Report::usage)?;
-    let write = match args.one("--format").map_err(Report::usage)?.unwrap_or("text") {
-        "text" => text,
-        "json" => json,
-        other => {
-            return Err(Report::usage(format!("There is no format `{other}`; use text or json.")));
-        }
+/// Runs the command.
+pub fn command(given: &Options) -> Result<Report, Report> {
+    let write = match given.format {
+        Format::Text => text,
+        Format::Json => json,
     };
-    let lesson = &given.lesson()?;
+    let lesson = &seeded(&given.file, given.seed)?;
     let no_race = || Report::refused(vec![format!("{}: the file has no `[race]`", given.file)]);
     let race = lesson.race.as_ref().ok_or_else(no_race)?;
-    let faults = faults(race, &args, &given.edits).map_err(Report::usage)?;
+    let faults = faults(race, given.script.as_deref(), &given.edits).map_err(Report::usage)?;
     let standings = Standings::of(lesson, race, &faults);
     if !standings.invalid.is_empty() {
         return Err(Report::refused(standings.invalid.iter().map(scoreboard::invalid).collect()));
     }
     let link = Link { lesson: lesson.id.clone(), seed: given.seed, ..Link::default() };
     let sheet = RaceSheet { lesson, race, is_static: false, link };
-    Ok(write(&sheet, &faults, &standings, &RaceSearch::finished(lesson, race)))
+    Ok(Report::done(write(&sheet, &faults, &standings, &RaceSearch::finished(lesson, race))))
 }
 
-fn faults(race: &Race, args: &Args<'_>, edits: &[String]) -> Result<Vec<String>, String> {
-    let Some(id) = args.one("--script")? else {
+fn faults(race: &Race, script: Option<&str>, edits: &[String]) -> Result<Vec<String>, String> {
+    let Some(id) = script else {
         return Ok(if edits.is_empty() { race.first_edits() } else { edits }.to_vec());
     };
     let script = race.scripts.iter().find(|script| script.id.text == id).ok_or_else(|| {

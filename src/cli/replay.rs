@@ -4,37 +4,31 @@
 use lockscope_conformance::{Replayed, read, replay};
 use lockscope_lesson::input;
 
-use super::args::Args;
 use super::output::{Report, clean};
 
-/// The text for `--help`.
-pub const HELP: &str = "\
-lockscope replay FILE...
-
-Replays transcripts of real servers (JSON Lines) against the simulated servers. Compares every reply,
-every notification and every relation between values. Prints each difference as file:line, with the
-recorded and the simulated result. Names each unmodelled feature and counts it as a failure.
-The last line is
+/// Compare the simulated servers with transcripts of real servers.
+#[derive(clap::Args)]
+#[command(after_help = "\
+Compares every reply, every notification and every relation between values. Prints each difference
+as file:line, with the recorded and the simulated result. Names each unmodelled feature and counts
+it as a failure. The last line is
 
 N passed, N failed, N not modelled
 
 It counts the steps of all files, and the relations in each transcript's last line. A step passes if
 its reply and the notifications after it match the recording. Errors are compared by their first word.
 
-Exit code: 0 all passed; 1 some did not pass; 2 bad usage, or a file that is not a transcript.
-";
+Exit code: 0 all passed; 1 some did not pass; 2 bad usage, or a file that is not a transcript.")]
+pub struct Options {
+    /// Transcripts of real servers, as JSON Lines.
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<String>,
+}
 
 /// Runs the command.
-pub fn command(arguments: &[&str]) -> Report {
-    let files = match Args::parse(arguments, &[]) {
-        Ok(args) if args.plain.is_empty() => {
-            return Report::usage("`lockscope replay` takes the FILE of a transcript.");
-        }
-        Ok(args) => args.plain,
-        Err(message) => return Report::usage(message),
-    };
+pub fn command(options: &Options) -> Report {
     let (mut report, mut all) = (Report::default(), Replayed::default());
-    for file in files {
+    for file in &options.files {
         match text(file)
             .and_then(|text| read(&text).map_err(|e| format!("{}: {}", e.line, e.message)))
         {

@@ -14,22 +14,27 @@ use live_site::LiveSite;
 use lockscope_site::files::{Files, read_folder};
 use lockscope_site::{Preview, http};
 
-use super::args::Args;
 use super::output::{Report, complain};
 use super::site_source::{SiteSource, add_unsaid, has_course};
 use super::{built_in, check};
 
-/// The text for `--help`.
-pub const HELP: &str = "\
-lockscope serve [FOLDER] [--port N]
-
+/// Show the lessons in your browser: the built-in ones, or those of a folder.
+#[derive(clap::Args)]
+#[command(after_help = "\
 Serves the page on this computer only, until Ctrl+C.
-Without a FOLDER, it takes the current one if that has a course.toml, or else the built-in lessons.
 With a FOLDER of lessons, it checks them, and reloads the page whenever you save a file.
-A FOLDER with a finished site is served as it is.
+A FOLDER with a finished site is served as it is.")]
+pub struct Options {
+    /// Without it: the current folder if that has a course.toml, or else the built-in lessons.
+    folder: Option<String>,
+    /// The port. Without it, the first free one from 8080.
+    #[arg(long, value_name = "N", value_parser = port)]
+    port: Option<u16>,
+}
 
-  --port N    The port. [the first free one from 8080]
-";
+fn port(text: &str) -> Result<u16, &'static str> {
+    text.parse().map_err(|_| "expected a number up to 65535")
+}
 
 /// How often the command looks for changed files.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
@@ -41,16 +46,9 @@ const NO_PAGE: &str = "The simulation is not compiled in this clone, so the less
     To play them, stop this server and run `cargo xtask serve`.";
 
 /// Runs the command. It returns only on an error.
-pub fn command(arguments: &[&str]) -> Report {
-    let parsed = Args::parse(arguments, &["--port"]).and_then(|args| {
-        let wrong = |text| format!("Found `{text}` for --port, expected a number up to 65535.");
-        let port = args.one("--port")?.map(|text| text.parse().map_err(|_| wrong(text)));
-        Ok((SiteSource::of(&args, "serve")?, port.transpose()?))
-    });
-    match parsed {
-        Ok((source, port)) => Report::refused(vec![serve(&source, port).unwrap_or_else(|why| why)]),
-        Err(message) => Report::usage(message),
-    }
+pub fn command(options: &Options) -> Result<Report, Report> {
+    let source = SiteSource::of(options.folder.as_deref(), "serve").map_err(Report::usage)?;
+    Err(Report::refused(vec![serve(&source, options.port).unwrap_or_else(|why| why)]))
 }
 
 /// Returns why the server stopped, or why it could not start.

@@ -4,7 +4,6 @@ use std::path::Path;
 
 use lockscope_site::{Base, Folder, Outline};
 
-use super::args::Args;
 use super::built_in;
 
 /// The folder that a site is made of.
@@ -15,17 +14,14 @@ pub struct SiteSource<'a> {
 
 impl<'a> SiteSource<'a> {
     /// The folder that a command's arguments name.
-    pub fn of(args: &Args<'a>, command: &str) -> Result<SiteSource<'a>, String> {
-        match args.plain[..] {
-            [] => Ok(SiteSource { folder: has_course(".").then_some(".") }),
-            [folder] if Path::new(folder).is_dir() => Ok(SiteSource { folder: Some(folder) }),
-            [file] if Path::new(file).exists() => Err(format!(
+    pub fn of(folder: Option<&'a str>, command: &str) -> Result<SiteSource<'a>, String> {
+        match folder {
+            None => Ok(SiteSource { folder: has_course(".").then_some(".") }),
+            Some(name) if Path::new(name).is_dir() => Ok(SiteSource { folder }),
+            Some(file) if Path::new(file).exists() => Err(format!(
                 "{file} is a file. `lockscope {command}` takes the folder that it is in."
             )),
-            [folder] => Err(format!("There is no folder {folder}. `lockscope new` starts one.")),
-            _ => Err(format!(
-                "`lockscope {command}` takes one FOLDER. Put quotes around a name with spaces."
-            )),
+            Some(name) => Err(format!("There is no folder {name}. `lockscope new` starts one.")),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use lockscope_core::sim::list;
+use clap::ArgGroup;
 use lockscope_diagram as diagram;
 use lockscope_lesson::{Lesson, SourceText, Sweep, SweepLine};
 use lockscope_narrate as narrate;
@@ -10,111 +10,101 @@ use lockscope_narrate::sweep::{axis_value, mean, method};
 use lockscope_site::parallel;
 use lockscope_sweep::Results;
 
-use super::args::Args;
-use super::lesson_args::LessonArgs;
+use super::lesson_args::{LessonArgs, OwnEdits, whole_number};
 use super::output::{Report, clean};
 use super::progress::Progress;
 
-/// The text for `--help`.
-pub const HELP: &str = "\
-lockscope sweep FILE [OPTION]...
-
-Varies one value over a range, runs each value with many seeds on all cores, and prints statistics.
+/// Vary a setting or a fault over thousands of runs.
+#[derive(clap::Args)]
+#[command(after_help = "\
+Runs each value with many seeds on all cores, and prints statistics.
 Without --vary, runs the lesson's own sweep.
 
-  --vary RANGE      A setting, the clients, or an edit with a range in place of one number:
-                      --vary lease.ttl=1s..60s      --vary clients=2,5,10,20
-                      --vary \"pause client-a before write#1 for 1s..20s:500ms\"
-  --measure LIST    Shares of runs: harm, false_expiry, overlap, stale_accepted, stale_rejected,
-                    stalled. Times: recovery, median_wait, longest_wait, idle. Others: throughput,
-                    load, failed_attempts, messages. [harm,false_expiry]
-  --runs N          The runs of each value, with consecutive seeds. [1000, or the lesson's]
-  --variant NAME    The variant to run. [base]
-  --edit \"EDIT\"     One more edit; may be repeated. A fault's times may be random:
-                      --edit \"pause client-a before write#1 for lognormal(1s, 8s)\"
-                    The distributions are uniform(LEAST, MOST), exponential(MEAN),
-                    lognormal(MEDIAN, P99) and pareto(MEDIAN, P99).
-  --own-edits WORD  keep the variant's own edits, or drop them. [keep]
-  --seed N          The first seed.
-  --until T         The time limit of each run.
-  --format FORMAT   text, csv, json or svg. [text]
-";
+A fault's times may be random: --edit \"pause client-a before write#1 for lognormal(1s, 8s)\"
+The distributions are uniform(LEAST, MOST), exponential(MEAN), lognormal(MEDIAN, P99) and
+pareto(MEDIAN, P99).")]
+// These flags describe a line. A lesson's own sweep has its lines already.
+#[command(group = ArgGroup::new("line").multiple(true).requires("vary")
+    .args(["measure", "variant", "edits", "own_edits"]))]
+pub struct Options {
+    /// A setting, the clients, or an edit with a range in place of one number:
+    ///   --vary lease.ttl=1s..60s      --vary clients=2,5,10,20
+    ///   --vary "pause client-a before write#1 for 1s..20s:500ms"
+    #[arg(long, value_name = "RANGE", verbatim_doc_comment)]
+    vary: Option<String>,
+    /// Shares of runs: harm, false_expiry, overlap, stale_accepted, stale_rejected,
+    /// stalled. Times: recovery, median_wait, longest_wait, idle. Others: throughput,
+    /// load, failed_attempts, messages
+    #[arg(long, value_name = "LIST", default_value = "harm,false_expiry", verbatim_doc_comment)]
+    measure: String,
+    /// The runs of each value, with seeds from --seed on. Without it, 1000 or the lesson's.
+    #[arg(long, value_name = "N", value_parser = whole_number::<u32>)]
+    runs: Option<u32>,
+    #[command(flatten)]
+    lesson_args: LessonArgs,
+    /// What to do with the variant's own edits.
+    #[arg(long, value_name = "WORD", default_value = "keep")]
+    own_edits: OwnEdits,
+    /// The time limit of each run.
+    #[arg(long, value_name = "T")]
+    until: Option<String>,
+    /// What to print.
+    #[arg(long, default_value = "text")]
+    format: Format,
+}
 
-const OPTIONS: [&str; 9] = [
-    "--vary",
-    "--measure",
-    "--runs",
-    "--variant",
-    "--edit",
-    "--own-edits",
-    "--seed",
-    "--until",
-    "--format",
-];
-/// The options that describe a line. A lesson's own sweep has its lines already.
-const OF_A_LINE: [&str; 4] = ["--measure", "--variant", "--edit", "--own-edits"];
-const FORMATS: [&str; 4] = ["text", "csv", "json", "svg"];
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Format {
+    Text,
+    Csv,
+    Json,
+    Svg,
+}
+
 const RUNS: u32 = 1_000;
 
 /// Runs the command.
-pub fn command(arguments: &[&str]) -> Report {
-    swept(arguments).map_or_else(|report| report, Report::done)
-}
-
-fn swept(arguments: &[&str]) -> Result<String, Report> {
-    let args = Args::parse(arguments, &OPTIONS).map_err(Report::usage)?;
-    let format = args.one("--format").map_err(Report::usage)?.unwrap_or("text");
-    if !FORMATS.contains(&format) {
-        let known = list(FORMATS);
-        return Err(Report::usage(format!(
-            "There is no format `{format}`; the formats are {known}."
-        )));
-    }
-    let lesson_args = LessonArgs::of(&args, "sweep").map_err(Report::usage)?;
-    let lesson = lesson_args.lesson()?;
-    let sweep = sweep(&args, &lesson_args, &lesson).map_err(Report::usage)?;
+pub fn command(options: &Options) -> Result<Report, Report> {
+    let lesson = options.lesson_args.lesson()?;
+    let sweep = sweep(options, &lesson).map_err(Report::usage)?;
     let results = lesson.plan(&sweep, 0).and_then(measured);
     let results =
         results.map_err(|why| Report::refused(vec![format!("The sweep cannot run: {why}.")]))?;
-    Ok(match format {
-        "csv" => narrate::sweep_csv(&results),
-        "json" => narrate::sweep_json(&results),
-        "svg" => diagram::charts_svg(&results),
-        _ => table(&results),
-    })
+    Ok(Report::done(match options.format {
+        Format::Csv => narrate::sweep_csv(&results),
+        Format::Json => narrate::sweep_json(&results),
+        Format::Svg => diagram::charts_svg(&results),
+        Format::Text => table(&results),
+    }))
 }
 
 /// The sweep that the arguments ask for.
-fn sweep(args: &Args<'_>, lesson_args: &LessonArgs<'_>, lesson: &Lesson) -> Result<Sweep, String> {
-    let mut sweep = match (args.one("--vary")?, lesson.sweeps.first()) {
-        (None, Some(own)) if OF_A_LINE.iter().all(|option| args.all(option).next().is_none()) => {
-            own.clone()
-        }
-        (None, _) => {
+fn sweep(options: &Options, lesson: &Lesson) -> Result<Sweep, String> {
+    let lesson_args = &options.lesson_args;
+    let mut sweep = match (options.vary.as_deref(), lesson.sweeps.first()) {
+        (None, Some(own)) => own.clone(),
+        (None, None) => {
             return Err("Say what to vary, for example with `--vary link.delay=10ms..1s`.".into());
         }
         (Some(vary), _) => {
-            let variant = lesson.variant(lesson_args.variant).filter(|_| lesson_args.own_edits);
+            let variant = lesson
+                .variant(&lesson_args.variant)
+                .filter(|_| options.own_edits == OwnEdits::Keep);
             let own =
                 variant.iter().flat_map(|variant| &variant.edits).map(|edit| edit.text.clone());
-            let figures = args.one("--measure")?.unwrap_or("harm,false_expiry").split(',');
             let line = SweepLine {
-                title: lesson_args.variant.into(),
-                variant: lesson_args.variant.into(),
+                title: lesson_args.variant.clone(),
+                variant: lesson_args.variant.clone(),
                 edits: own.chain(lesson_args.edits.clone()).collect(),
-                figures: figures.map(|key| key.trim().into()).collect(),
+                figures: options.measure.split(',').map(|key| key.trim().into()).collect(),
             };
             let label = vary.split_once('=').map_or("value", |(key, _)| key).into();
             let vary = SourceText { text: vary.into(), ..SourceText::default() };
             Sweep { label, vary, runs: RUNS, lines: vec![line], ..Sweep::default() }
         }
     };
-    if let Some(text) = args.one("--runs")? {
-        sweep.runs = text
-            .parse()
-            .map_err(|_| format!("Found `{text}` for --runs, expected a whole number."))?;
-    }
-    sweep.until = args.one("--until")?.map(String::from).or(sweep.until);
+    sweep.runs = options.runs.unwrap_or(sweep.runs);
+    sweep.until = options.until.clone().or(sweep.until);
     Ok(sweep)
 }
 

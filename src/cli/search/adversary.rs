@@ -1,6 +1,8 @@
 //! Prints the adversary's attacks, or how far it searched without finding one.
 
-use lockscope_adversary::{Attack, Brief, Search, Target, conditions_of, without_faults};
+use lockscope_adversary::{
+    Attack, Brief, Cause, NamedGoal, Search, Target, conditions_of, without_faults,
+};
 use lockscope_core::run::ScenarioError;
 use lockscope_lesson::Lesson;
 use lockscope_narrate::adversary as words;
@@ -9,7 +11,7 @@ use serde::Serialize;
 use super::options::{SearchOptions, replay};
 use super::outage;
 use crate::link::link_to;
-use crate::output::{Report, clean, json_text};
+use crate::output::{Format, Report, clean, json_text};
 use crate::watched_search::watched_search;
 
 #[derive(Serialize)]
@@ -39,6 +41,9 @@ struct AttackJson {
     cause: &'static str,
     #[serde(skip)]
     heading: Option<[&'static str; 2]>,
+    /// Attacks share a heading if they agree in the cause, and in whether a lease only overlaps.
+    #[serde(skip)]
+    group: (Cause, bool),
     says: String,
     edits: Vec<String>,
     replay: String,
@@ -47,16 +52,16 @@ struct AttackJson {
 
 pub(super) fn search(
     lesson: &Lesson,
-    options: &SearchOptions<'_>,
+    options: &SearchOptions,
     limits: &Brief,
 ) -> Result<Report, Vec<ScenarioError>> {
     let args = &options.lesson_args;
-    let given = lesson.compile(args.variant, &args.edits)?;
+    let given = lesson.compile(&args.variant, &args.edits)?;
     let own = &given.edits[..given.edits.len() - args.edits.len()];
     let target = Target {
         scenario: (*given.scenario).clone(),
         edits: [without_faults(own), args.edits.clone()].concat(),
-        goals: conditions_of(options.goal_word, &given),
+        goals: conditions_of(&options.goal, &given),
         watched: outage::watched(options),
     };
     let search = match watched_search(&Brief { targets: vec![target], ..limits.clone() }) {
@@ -65,8 +70,8 @@ pub(super) fn search(
     };
     let result = SearchJson {
         schema: 1,
-        goal: options.goal_word,
-        variant: args.variant,
+        goal: &options.goal,
+        variant: &args.variant,
         seed: given.scenario.seed,
         until_us: given.plan.until.0,
         faults: limits.faults.iter().map(ToString::to_string).collect(),
@@ -85,21 +90,27 @@ pub(super) fn search(
             .collect(),
         outage: search.noticed.as_ref().and_then(|one| told(lesson, options, &search, one)),
     };
-    let out = if options.json { json_text(&result) } else { text(options, &search, &result) };
+    let out = if options.format == Format::Json {
+        json_text(&result)
+    } else {
+        text(options, &search, &result)
+    };
     Ok(Report { out, errors: Vec::new(), code: u8::from(result.found > 0) })
 }
 
 fn told(
     lesson: &Lesson,
-    options: &SearchOptions<'_>,
+    options: &SearchOptions,
     search: &Search,
     attack: &Attack,
 ) -> Option<AttackJson> {
     let run = search.run_of(attack)?;
+    let overlaps = attack.named_goal() == Some(NamedGoal::Overlap);
     Some(AttackJson {
         faults: attack.faults.iter().map(|fault| fault.kind.word()).collect(),
         cause: attack.cause.word(),
         heading: words::cause_words(attack),
+        group: (attack.cause, attack.cause == Cause::EveryLease && overlaps),
         says: format!("{} {}", words::attack_sentence(&run, attack), words::outcome(&run, attack)),
         replay: replay(options, &attack.edits),
         link: link_to(lesson, &options.lesson_args, &run),
@@ -107,15 +118,15 @@ fn told(
     })
 }
 
-fn text(options: &SearchOptions<'_>, search: &Search, result: &SearchJson<'_>) -> String {
+fn text(options: &SearchOptions, search: &Search, result: &SearchJson<'_>) -> String {
     let answer = [result.answer.clone()].into_iter().chain(words::no_own_flaw(search));
     let mut out = clean(&Vec::from_iter(answer).join(" ")) + "\n\n";
-    let mut heading = None;
+    let mut group = None;
     for attack in &result.attacks {
-        if let Some([title, why]) = attack.heading.filter(|_| attack.heading != heading) {
+        if let Some([title, why]) = attack.heading.filter(|_| Some(attack.group) != group) {
             out += &format!("{title}:\n{why}\n\n");
         }
-        heading = attack.heading;
+        group = Some(attack.group);
         out += &format!("{}\n  {}\n", clean(&attack.says), attack.replay);
         out.extend(attack.link.iter().map(|link| format!("  {link}\n")));
         out.push('\n');

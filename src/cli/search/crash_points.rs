@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::options::{SearchOptions, replay};
 use super::outage;
-use crate::output::{Report, json_text};
+use crate::output::{Format, Report, json_text};
 
 #[derive(Serialize)]
 struct CrashesJson<'s> {
@@ -41,7 +41,7 @@ struct Row {
 }
 
 impl Row {
-    fn of(point: String, run: &Run, options: &SearchOptions<'_>, goal: SearchGoal) -> Row {
+    fn of(point: String, run: &Run, options: &SearchOptions, goal: SearchGoal) -> Row {
         let verdict = &run.judgement.verdict;
         let harm = Verdict::HARMS.into_iter().zip(verdict.harm());
         let at_end = [
@@ -73,10 +73,10 @@ impl Row {
 
 pub(super) fn search(
     lesson: &Lesson,
-    options: &SearchOptions<'_>,
+    options: &SearchOptions,
     goal: SearchGoal,
 ) -> Result<Report, Vec<ScenarioError>> {
-    let given = lesson.compile(options.lesson_args.variant, &options.lesson_args.edits)?;
+    let given = lesson.compile(&options.lesson_args.variant, &options.lesson_args.edits)?;
     let mut search = CrashSearch::new(&given, Registry::standard())?;
     let baseline = Row::of("no crash".into(), &search.baseline, options, goal);
     let rows: Vec<Row> = search
@@ -86,11 +86,11 @@ pub(super) fn search(
     let found = rows.iter().filter(|row| row.meets_goal).count();
     let all = || [&baseline].into_iter().chain(&rows);
     let first = all().find(|row| row.meets_goal);
-    let out = if options.json {
+    let out = if options.format == Format::Json {
         json_text(&CrashesJson {
             schema: 1,
-            goal: options.goal_word,
-            variant: options.lesson_args.variant,
+            goal: &options.goal,
+            variant: &options.lesson_args.variant,
             seed: given.scenario.seed,
             found,
             untried_crashes: search.untried(),
@@ -100,7 +100,7 @@ pub(super) fn search(
     } else {
         let mut out = format!("In each run, one client crashes and restarts {DOWNTIME} later.\n\n");
         out.extend(all().map(Row::line));
-        out += &format!("\n* {}: {found} of {} crashes\n", options.goal_word, rows.len());
+        out += &format!("\n* {}: {found} of {} crashes\n", options.goal, rows.len());
         if rows.iter().any(|row| row.harm.is_empty() && row.cells != baseline.cells) {
             out += "Some harmless runs end with other values. Missed work does not count here, and \
                     the judge sees a repeat only with a `job` or a message.\n";

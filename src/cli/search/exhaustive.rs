@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use super::options::{SearchOptions, replay};
 use super::outage;
-use crate::output::{Report, clean, json_text};
+use crate::output::{Format, Report, clean, json_text};
 use crate::progress::Progress;
 
 /// The search budget. It exceeds [`MOST_WORK`] because no page has to wait for the result.
@@ -22,17 +22,17 @@ const MOST_HERE: u32 = 5 * MOST_WORK;
 
 pub(super) fn search(
     lesson: &Lesson,
-    options: &SearchOptions<'_>,
+    options: &SearchOptions,
     goal: SearchGoal,
 ) -> Result<Report, Vec<ScenarioError>> {
     let search = searched(lesson, options, goal)?;
     let own = search.rows.get(search.own);
     let found = own.is_some_and(|row| row.met > 0 || row.plain.is_some_and(|p| p.met));
-    let out = if options.json {
+    let out = if options.format == Format::Json {
         json(options, &search)
     } else {
         let args = &options.lesson_args;
-        let plain = lesson.compile(args.variant, &args.edits)?;
+        let plain = lesson.compile(&args.variant, &args.edits)?;
         let calm =
             run::compile(&plain.scenario, &search.plain_edits(search.own), &Registry::standard())?;
         text(options, &search)
@@ -43,12 +43,12 @@ pub(super) fn search(
 
 fn searched(
     lesson: &Lesson,
-    options: &SearchOptions<'_>,
+    options: &SearchOptions,
     goal: SearchGoal,
 ) -> Result<ExhaustiveSearch, Vec<ScenarioError>> {
     let prepare = || {
         // Compiling first reports a bad variant name or a bad edit.
-        let given = lesson.compile(options.lesson_args.variant, &options.lesson_args.edits)?;
+        let given = lesson.compile(&options.lesson_args.variant, &options.lesson_args.edits)?;
         let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
         let registry = Registry::standard();
         let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
@@ -81,14 +81,14 @@ fn searched(
     Ok(search)
 }
 
-fn text(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {
+fn text(options: &SearchOptions, search: &ExhaustiveSearch) -> String {
     let mut out = String::new();
     for sentence in narrate::without_pause(search).into_iter().chain(narrate::bounds(search)) {
         out += &(clean(&sentence) + "\n");
     }
     out += "For those, add `--goal any --faults all --max-faults 2`.\n";
     let total = search.schedules.len();
-    out += &format!("\n{:<16}{:<16}", "resource.check", options.goal_word);
+    out += &format!("\n{:<16}{:<16}", "resource.check", options.goal);
     out += &Verdict::HARMS.map(|key| format!("{key:<18}")).concat();
     for (index, row) in search.rows.iter().enumerate() {
         let own = if index == search.own { " *" } else { "" };
@@ -156,12 +156,12 @@ struct Replay {
     replay: String,
 }
 
-fn json(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {
+fn json(options: &SearchOptions, search: &ExhaustiveSearch) -> String {
     let rows = search.rows.iter().enumerate();
     json_text(&SearchJson {
         schema: 1,
-        goal: options.goal_word,
-        variant: options.lesson_args.variant,
+        goal: &options.goal,
+        variant: &options.lesson_args.variant,
         seed: search.seed,
         until_us: search.until.0,
         bounds: narrate::bounds(search),
@@ -176,7 +176,7 @@ fn json(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {
 }
 
 fn check<'s>(
-    options: &SearchOptions<'_>,
+    options: &SearchOptions,
     search: &ExhaustiveSearch,
     index: usize,
     row: &'s CheckResult,

@@ -26,6 +26,10 @@ fn control_characters_and_endless_words_reach_no_terminal() {
         assert_eq!(said.code, Some(2));
         assert!(said.err.len() < 1_500, "{}", said.err.len());
     }
+    for seed in [&endless, "1\u{1b}[2J\nforged"] {
+        let said = lockscope(&["run", RACE, "--seed", seed], b"").err;
+        assert!(said.len() < 1_500 && !said.contains('\u{1b}') && !said.contains("\nforged"));
+    }
 }
 
 #[test]
@@ -83,8 +87,18 @@ fn run_prints_every_format_and_the_learners_edit_changes_the_verdict() {
 #[test]
 fn bad_usage_is_answered_in_words_with_exit_2() {
     let cases: &[(&[&str], &str)] = &[
-        (&[], "lockscope run FILE"),
-        (&["fly"], "There is no command `fly`; the nearest commands are"),
+        (&[], "Usage: lockscope <COMMAND>"),
+        (&["serch"], "'search'"),
+        (&["help", "fly"], "There is no command or page `fly`; the nearest commands are"),
+        (&["completions", "dos"], "possible values: bash"),
+        (&["run", RACE, "–seed", "2"], "expected `--seed` with two plain hyphens"),
+        (&["attack", "1", "-", "—format=json"], "expected `--format=json` with two plain"),
+        (&["attack", "1", "-", "--show", "task"], "cannot be used with"),
+        (&["attack", "1", "--show", "task", "--format", "json"], "Leave out `--format`"),
+        (&["build", "my", "lessons"], "Put quotes around"),
+        (&["grade", "https://a.example/#homework=x"], "Put quotes around a link"),
+        (&["sweep", "choose-a-ttl", "--variant", "base"], "--vary <RANGE>"),
+        (&["race", RACE, "--variant", "base"], "unexpected argument '--variant'"),
         (&["sweep", RACE], "Say what to vary"),
         (
             &["sweep", RACE, "--vary", "lease.ttl=1s..2s", "--measure", "harn"],
@@ -95,29 +109,29 @@ fn bad_usage_is_answered_in_words_with_exit_2() {
         (&["serve", "--port", "web"], "expected a number"),
         (&["build", "no-such-folder"], "`lockscope new` starts one"),
         (&["new", "My Lesson.md"], "such as 02-late-payment.md"),
-        (&["replay"], "takes the FILE of a transcript"),
-        (&["link"], "takes one FILE"),
-        (&["link", RACE, "--level", "hard"], "the levels are `help` and `challenge`"),
+        (&["replay"], "not provided:\n  <FILE>..."),
+        (&["link"], "not provided:\n  <FILE>"),
+        (&["link", RACE, "--level", "hard"], "possible values: help, challenge"),
         (&["link", RACE, "--at", "grant client-b#9"], "--at: "),
         (&["link", RACE, "--at", "9999"], "there is no event 9999"),
         (&["link", RACE, "--base", "javascript:alert(1)//"], "expected the address of the page"),
-        (&["link", RACE, "--base", "JavaScript:x"], "Found `JavaScript:x` for --base"),
+        (&["link", RACE, "--base", "JavaScript:x"], "'JavaScript:x' for '--base <URL>'"),
         (&["link", RACE, "--base", "https://a.example/ b"], "expected the address of the page"),
         (
             &["link", RACE, "--edit", "at 3s pose client-a"],
             "--edit \"at 3s pose client-a\", character 7",
         ),
-        (&["run"], "takes one FILE"),
-        (&["run", RACE, RACE], "takes one FILE"),
+        (&["run"], "not provided:\n  <FILE>"),
+        (&["run", RACE, RACE], "unexpected argument"),
         (&["run", "nowhere.md"], "nowhere.md: there is no such file"),
-        (&["run", RACE, "--edits", "x"], "There is no option `--edits`"),
-        (&["run", RACE, "--edit"], "`--edit` needs a value"),
+        (&["run", RACE, "--edits", "x"], "a similar argument exists: '--edit'"),
+        (&["run", RACE, "--edit"], "a value is required for '--edit <EDIT>'"),
         (&["run", RACE, "--seed", "-1"], "expected a whole number"),
-        (&["run", RACE, "--seed", "1", "--seed", "2"], "appears twice"),
+        (&["run", RACE, "--seed", "1", "--seed", "2"], "cannot be used multiple times"),
         (&["run", RACE, "--until", "-3s"], "expected a duration"),
         (&["run", RACE, "--until", "0s"], "--until: "),
         (&["run", RACE, "--why", "reject resource#9"], "--why \"reject resource#9\""),
-        (&["run", RACE, "--format", "png"], "the formats are `log`"),
+        (&["run", RACE, "--format", "png"], "possible values: log, json"),
         (&["run", RACE, "--variant", "best"], "no variant `best`; the nearest variants are `base`"),
         (
             &["run", RACE, "--edit", "at 3s pause client-c for 1s"],
@@ -128,8 +142,8 @@ fn bad_usage_is_answered_in_words_with_exit_2() {
             "no setting `resource.chek`; did you mean `resource.check`?",
         ),
         (&["run", RACE, "--edit", ""], "the line ends here, expected `at`"),
-        (&["pack"], "takes one FILE"),
-        (&["schema", "now"], "takes no `now`"),
+        (&["pack"], "not provided:\n  <FILE>"),
+        (&["schema", "now"], "unexpected argument 'now'"),
     ];
     for (arguments, said) in cases {
         let heard = lockscope(arguments, b"");
@@ -230,10 +244,10 @@ fn a_search_that_finds_nothing_says_so_by_its_exit_code_and_bad_options_are_refu
         (&["--max-faults", "4"], "expected 1 to 3"),
         (&["--max-faults", "few"], "expected 1"),
         (&["--goal", "glory"], "the goals are `any`, `harm`"),
-        (&["--format", "svg"], "the formats are"),
+        (&["--format", "svg"], "possible values: text, json"),
         (&["--variant", "nope"], "no variant `nope`"),
         (&["--edit", "explode"], "--edit \"explode\", character 1"),
-        (&["--deeper", "1"], "no option `--deeper`"),
+        (&["--deeper", "1"], "unexpected argument '--deeper'"),
     ] {
         let refused = lockscope(&[&["search", RACE], arguments].concat(), b"");
         assert_eq!(refused.code, Some(2), "{arguments:?}: {}", refused.out);
@@ -247,8 +261,9 @@ fn help_names_what_is_built_and_nothing_else() {
     assert_eq!((help.code, help.err.as_str()), (Some(0), ""));
     for command in "serve list new build run search sweep check replay link pack schema".split(' ')
     {
-        assert!(help.out.contains(&format!("lockscope {command}")), "{command}");
-        assert_eq!(lockscope(&[command, "--help"], b"").code, Some(0));
+        assert!(help.out.contains(&format!("\n  {command} ")), "{command}");
+        let own = lockscope(&[command, "--help"], b"");
+        assert!(own.code == Some(0) && own.out.starts_with(&format!("lockscope {command}")));
         assert_eq!(lockscope(&["help", command], b"").code, Some(0));
     }
     let pages = help.out.split_once("manual:").and_then(|(_, rest)| rest.split_once('.'));
@@ -256,6 +271,38 @@ fn help_names_what_is_built_and_nothing_else() {
         pages.expect("it names them").0.split([',', ' ', '\n']).filter(|word| word.len() > 2)
     {
         assert!(lockscope(&["help", page], b"").out.starts_with("# "), "{page}");
+    }
+}
+
+#[test]
+fn each_spelling_of_a_call_prints_the_same() {
+    for spellings in [
+        &["help", "--help", "-h", "help help", "help --help"][..],
+        &["help run", "run -h", "--help run", "help run more", "run --no --help", "run --edit -h"],
+        &["help settings", "settings --help", "-h settings"],
+        &["--version", "-V", "--version --help"],
+        &["run herd --seed 2", "run --seed=2 herd", "run --own-edits keep herd --seed +2"],
+        &["attack 1 --show task", "attack --show=task --format text 1"],
+        &["link herd", "link herd --base=", "link --base '' herd"],
+    ] {
+        let said = Vec::from_iter(spellings.iter().map(|call| {
+            let said = lockscope(&Vec::from_iter(words(call).iter().map(String::as_str)), b"");
+            assert_eq!(said.code, Some(0), "{call}: {}", said.err);
+            said.out
+        }));
+        assert!(said.iter().all(|out| *out == said[0]), "{spellings:?}");
+    }
+    for base in ["-site/", "--seed", "--"] {
+        assert!(lockscope(&["link", "--base", base, RACE], b"").out.starts_with(base), "{base}");
+    }
+}
+
+#[test]
+fn each_shell_gets_a_script_that_knows_the_flags() {
+    for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
+        let said = lockscope(&["completions", shell], b"");
+        assert_eq!((said.code, said.err.as_str()), (Some(0), ""), "{shell}");
+        assert!(said.out.contains("lockscope") && said.out.contains("max-faults"), "{shell}");
     }
 }
 
