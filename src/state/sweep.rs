@@ -96,8 +96,8 @@ impl State {
         };
         let (values, figure, runs) = match varied {
             Varied::Setting(key) => {
-                let span =
-                    Some(self.show.run.compiled.settings.duration(key)).filter(|span| span.0 > 0);
+                let span = Micros::parse(&self.show.run.compiled.settings.text(key))
+                    .filter(|span| span.0 > 0);
                 (around(span.unwrap_or(Micros::from_secs(1))), "harm", "200")
             }
             Varied::Fault(time) => {

@@ -59,7 +59,7 @@ async function throughLesson(tab, visit) {
   for (; (await slide(tab)) !== "story.end"; await nextSlide(tab)) await arrived();
   await unfoldAll(words(tab));
   await arrived();
-  for (const link of await words(tab).locator("details", { hasText: "Go deeper" }).locator("button").all()) {
+  for (const link of await words(tab).locator(".deeper > p > button").all()) {
     await link.dispatchEvent("click");
     await arrived();
     await nextSlide(tab);
@@ -99,7 +99,7 @@ const CHECKS = {
       [at("question.1"), (tab) => tab.getByRole("button", { name: /is rejected/ }).click(), ".decided .guessed"],
       ["#/lesson/efficiency-or-correctness?part=card.1", (tab) => button(tab, "Correctness: bad data").click(), ".feedback"],
       [at("beat-it", "lease-expiration"), (tab) => button(tab, "read").click(), ".feedback"],
-      [at("story.end"), (tab) => tab.locator(".task-links button").first().click(), "#task-title"],
+      [at("story.end"), (tab) => tab.locator(".story-end > .practice button").first().click(), "#task-title"],
       [at("expired"), (tab) => tab.locator("#live-pause").fill("2").then(() => tab.keyboard.press("Enter")), ".own-numbers"],
     ]) {
       const tab = await visit(address);

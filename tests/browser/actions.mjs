@@ -615,6 +615,7 @@ const IN_THE_STORY = [
     await device.press(button(words(tab), "Show a solution"));
     await tab.locator(".goal-banner").getByText(/does not count as your own/).waitFor();
     await device.press(button(words(tab), "Back to the story"));
+    await device.press(words(tab).locator(".deeper > summary"));
     await device.press(button(words(tab), "Challenge"));
     await tab.getByRole("heading", { name: "Challenge" }).waitFor();
   }],

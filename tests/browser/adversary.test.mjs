@@ -39,6 +39,7 @@ test("the page finds the terminal's attacks, and plays one on the cluster", page
 
 test("an attack from a lesson's end is told as it plays, and leads back to the summary", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=story.end");
+  await tab.getByText("Go deeper", { exact: true }).click();
   await button(tab, "Try to break this").click();
   await finished(tab);
   await tab.getByText("No lock prevents these").click();

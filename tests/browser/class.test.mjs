@@ -104,7 +104,7 @@ test("a remote control goes through the class path, and stops at its last summar
   const tab = await openToday(open, "#/path/class", PROJECTOR);
   await shot(tab, "class-path");
   await tab.locator(".card-link:visible").first().click();
-  for (const id of ["break-it", "fencing-tokens"]) {
+  for (const id of ["lease-expiration", "fencing-tokens"]) {
     await tab.waitForURL(new RegExp(`${id}.*present=1`));
     await running(tab);
     await eachSlide(tab, (part) => shot(tab, `class-${id}-${part}`));

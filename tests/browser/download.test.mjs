@@ -7,7 +7,7 @@ import { DIST, page, passes, serveDist } from "./lib.mjs";
 import { compressingHost } from "./slow_line.mjs";
 import { eachSlide, reaches } from "./story.mjs";
 
-const FIRST = "lessons/break-it.html";
+const LESSON = "lessons/break-it.html";
 const BUDGET_BYTES = 750_000;
 const WORKBENCH = /split_workbench\.wasm$/;
 
@@ -25,7 +25,7 @@ async function gated(t, files, state) {
 test("the first lesson downloads at most 750 kB, and no other system", page(async ({ open, t }) => {
   const host = await compressingHost(DIST);
   t.after(host.close);
-  await passes(await open(FIRST, { url: host.url, serviceWorkers: "allow" }), 500);
+  await passes(await open("lessons/lease-expiration.html", { url: host.url, serviceWorkers: "allow" }), 500);
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
   t.diagnostic(`${bytes} bytes in ${host.sent.length} files`);
   assert.ok(bytes <= BUDGET_BYTES, `${bytes} bytes. Does the story call the workbench's code directly? ${JSON.stringify(host.sent)}`);
@@ -43,7 +43,7 @@ test("a lesson of another system requests few files, and each once", page(async 
 
 test("the whole story plays without the workbench, and a tool says what it lacks", page(async ({ open, trouble, t }) => {
   const { url, gate } = await gated(t, WORKBENCH, "closed");
-  const tab = await open(FIRST, { url, reducedMotion: "reduce" });
+  const tab = await open(LESSON, { url, reducedMotion: "reduce" });
   await eachSlide(tab, async (slide) => {
     if (slide === "lost") assert.match(await verdict(tab).innerText(), /Lost update/);
   });
@@ -59,7 +59,7 @@ test("the whole story plays without the workbench, and a tool says what it lacks
 test("the verdict's explanation waits for a slow workbench", page(async ({ open, t }) => {
   let release;
   const { url } = await gated(t, WORKBENCH, new Promise((resolve) => { release = resolve; }));
-  const tab = await open(FIRST, { url, reducedMotion: "reduce" });
+  const tab = await open(LESSON, { url, reducedMotion: "reduce" });
   await eachSlide(tab, async (slide) => {
     if (slide !== "lost") return;
     // A real click would wait for the workbench.
@@ -75,7 +75,7 @@ test("the verdict's explanation waits for a slow workbench", page(async ({ open,
 test("a tool waits for a slow workbench, and the story goes on meanwhile", page(async ({ open, t }) => {
   let release;
   const { url } = await gated(t, WORKBENCH, new Promise((resolve) => { release = resolve; }));
-  const tab = await open(FIRST, { url, reducedMotion: "reduce" });
+  const tab = await open(LESSON, { url, reducedMotion: "reduce" });
   await tab.getByRole("switch", { name: "Workbench" }).dispatchEvent("click");
   await tab.getByRole("status").filter({ hasText: "Loading…" }).waitFor();
   await tab.keyboard.down("PageDown");

@@ -268,7 +268,7 @@ test("the menu offers what the lesson needs, also for a single message", page(as
   await tab.getByRole("button", { name: "Add a fault", exact: true }).click();
   const dialog = tab.getByRole("dialog");
   assert.equal(await dialog.getByRole("button", { name: "Lose the next message" }).count(), 0, "this lesson loses none");
-  await dialog.getByText("This lesson offers: a pause, a cut link, a crash, a delayed message.").waitFor();
+  await dialog.getByText("This lesson offers: a pause, a network partition, a crash, a delayed message.").waitFor();
   await dialog.getByRole("button", { name: "More faults" }).press("Enter");
   for (const name of ["Lose the next message", "Duplicate the next message", "Set forward", "Freeze its machine"]) {
     assert.equal(await dialog.getByRole("button", { name }).count(), 1, name);

@@ -128,7 +128,7 @@ test("Share copies a frame with a title, which opens the story at its start or t
   assert.ok(storyFrame.includes(`src="${TODAY.url}lessons/break-it.html"`), storyFrame);
   const own = await openToday(visit.open, "lessons/break-it.html#edition=2&edits=at+1s+kill+client-a", options);
   const tab = await coursePage(visit, storyFrame + await copied(own));
-  const frames = tab.getByTitle("Break it in sixty seconds · Lockscope");
-  await frames.first().contentFrame().getByRole("heading", { name: "Break it in sixty seconds" }).waitFor();
+  const frames = tab.getByTitle("A GC pause and a lost update · Lockscope");
+  await frames.first().contentFrame().getByRole("heading", { name: "A GC pause and a lost update" }).waitFor();
   await frames.last().contentFrame().getByRole("heading", { name: "Your own run" }).waitFor();
 }));

@@ -15,13 +15,12 @@ const FIRST_VISIT = "Start the first lesson";
 
 const link = (tab, name) => tab.getByRole("link", { name });
 const navigate = (tab, name) => tab.getByRole("navigation").getByRole("link", { name }).click();
-// The browser may skip the layout of cards far below the screen, so only their view must have a box.
-const cards = (tab) => tab.locator(".home-view:visible .cards .card-link[data-lesson]");
+const cards = (tab) => tab.locator(".home-view:visible .card-link[data-lesson]");
 const hrefs = (links) => links.evaluateAll((all) => all.map((a) => a.getAttribute("href")));
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
 const finish = (tab, id) => tab.evaluate((lesson) => localStorage.setItem(`lockscope.done.${lesson}`, "1"), id);
 
-/** The position at rest. Groups of cards get their true height as they come near, which moves it for some frames. */
+/** The position at rest. */
 const scrolled = (tab) => tab.evaluate(async () => {
   for (let still = 0; still < 5;) {
     const before = scrollY;
@@ -51,7 +50,9 @@ test("the main button is one Tab away, beside the playground or right below it, 
     await tab.keyboard.press("Tab");
     assert.ok(await hasFocus(link(tab, FIRST_VISIT)));
     await cards(tab).last().scrollIntoViewIfNeeded();
-    assert.deepEqual(await tab.getByRole("banner").boundingBox(), { x: 0, y: 0, width: viewport.width, height: 48 });
+    const header = await tab.getByRole("banner").boundingBox();
+    assert.ok(header.y === 0 && header.width === viewport.width && header.height <= 100, JSON.stringify(header));
+    assert.equal(await tab.getByRole("navigation").getByRole("link").count(), 6, "the menu reaches everything");
     const top = await scrolled(tab);
     await tab.getByRole("navigation").getByRole("link").first().focus();
     assert.equal(await scrolled(tab), top);
@@ -62,11 +63,11 @@ test("the main button is one Tab away, beside the playground or right below it, 
 test("each lesson is one tab stop and links to its bare address", page(async ({ open }) => {
   const tab = await open("", { url });
   await cards(tab).first().focus();
-  for (const card of await cards(tab).or(tab.locator(".problems a")).all()) {
+  for (const card of await cards(tab).or(tab.locator(".doors a, .problems a")).all()) {
     assert.ok(await hasFocus(card));
-    assert.match(await card.getAttribute("href"), /^lessons\/[a-z0-9-]+\.html$/);
     await tab.keyboard.press("Tab");
   }
+  for (const href of await hrefs(cards(tab).or(tab.locator(".problems a")))) assert.match(href, /^lessons\/[a-z0-9-]+\.html$/);
   assert.equal(new Set(await hrefs(cards(tab))).size, await cards(tab).count());
 }));
 
@@ -117,7 +118,7 @@ test("each door opens its path, and the class path opens for the projector", pag
   }
   await link(tab, "Ten minutes in class").click();
   await viewIs(tab, "Ten minutes in class");
-  assert.deepEqual(await hrefs(cards(tab)), ["lessons/break-it.html#present=1", "lessons/fencing-tokens.html#present=1"]);
+  assert.deepEqual(await hrefs(cards(tab)), ["lessons/lease-expiration.html#present=1", "lessons/fencing-tokens.html#present=1"]);
   await link(tab, "Teacher’s sheet").last().click();
   await tab.waitForURL(/fencing-tokens-teacher\.html$/);
   await tab.goBack();
@@ -152,7 +153,7 @@ test("without JavaScript the views switch and the cards lead to static pages", p
   await link(tab, "An interview tonight").click();
   await viewIs(tab, "An interview tonight");
   await cards(tab).first().click();
-  await tab.waitForURL(/lessons\/break-it\.html$/);
+  await tab.waitForURL(/lessons\/lease-expiration\.html$/);
 }));
 
 test("with blocked storage the page works as on a first visit", page(async ({ open }) => {

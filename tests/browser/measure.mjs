@@ -263,9 +263,9 @@ const parts = {
     const site = await compressingHost(DIST);
     for (const [what, address, secondsAtHome] of [
       ["the start page", ""],
-      ["the first lesson", "lessons/break-it.html"],
-      ["the first lesson, by its old address", "#/lesson/break-it"],
-      ["the first lesson, after 4 s on the start page", "lessons/break-it.html", 4],
+      ["the first lesson", "lessons/lease-expiration.html"],
+      ["the first lesson, by its old address", "#/lesson/lease-expiration"],
+      ["the first lesson, after 4 s on the start page", "lessons/lease-expiration.html", 4],
       ["a lesson on ZooKeeper", "lessons/zookeeper-recipe.html"],
     ]) {
       // The first visit also makes the host compress the files.

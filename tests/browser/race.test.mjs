@@ -17,7 +17,7 @@ async function finish(tab) {
 test("a newcomer races the designs, changes the faults and opens a run", page(async ({ open }) => {
   const tab = await open("", { url, ...PHONE, colorScheme: "dark" });
   const fenced = tab.getByRole("row", { name: /^Lease \+ fencing/ });
-  await tab.getByRole("link", { name: /Race the designs/ }).click();
+  await tab.getByRole("link", { name: /Seven designs compared/ }).click();
   await tab.locator("#race").waitFor();
   await focusIs(tab, "race");
   assert.equal(await fenced.count(), 0, "nothing gives the answer away");

@@ -87,8 +87,10 @@ test("the summary has one sentence, two questions with hidden answers, and a way
   const tab = await openPart(open, "longer");
   await main(tab).click();
   await words(tab).getByText("Between the check and the write").waitFor();
+  assert.equal(await words(tab).locator(".practice :is(a, button):visible").count(), 1, "one way to practise");
+  await words(tab).getByText("Go deeper", { exact: true }).click();
   await words(tab).getByText("Test yourself").click();
-  const questions = words(tab).locator("details details");
+  const questions = words(tab).locator("details details details");
   assert.equal(await questions.count(), 2);
   assert.equal(await questions.first().locator("p").isVisible(), false);
   await questions.first().locator("summary").click();

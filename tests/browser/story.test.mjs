@@ -14,7 +14,7 @@ test("the main button corrupts the data, and one switch stops it", { concurrency
   await Promise.all(Object.entries(sizes).map(([size, options]) => t.test(size, page(async ({ open }) => {
     const press = (control) => (options.hasTouch ? control.tap() : control.click());
     const tab = await openToday(open, "", options);
-    await press(tab.getByRole("link", { name: "Start the first lesson" }));
+    await press(tab.getByRole("link", { name: /^A GC pause and a lost update/ }));
     await press(button(tab, "Pause A for 12 s"));
     const place = await main(tab).boundingBox();
     for (const id of ["break", "expired", "b-deposits"]) {
@@ -53,7 +53,7 @@ test("keyboard and announcements alone lead through the whole lesson", page(asyn
   const tab = await openToday(open, FIRST, { reducedMotion: "reduce" });
   for (const [key, id, said] of [
     ["Enter", "break", /A is paused\. Any program/],
-    ["Space", "expired", /is called a lease/],
+    ["Space", "expired", /time limit is a lease/],
     ["Space", "b-deposits", /writes 120/],
     ["Space", "question.1", /What happens\? 1: .* 2: .* 3: /],
     ["1", "answer.1", /drops to 110.*knows nothing about locks/],
@@ -70,7 +70,7 @@ test("keyboard and announcements alone lead through the whole lesson", page(asyn
   }
   assert.equal(await tab.evaluate(() => globalThis.lockscope.siteStorage().getItem("lockscope.done.break-it")), "1");
   await tab.keyboard.press("Enter");
-  await tab.waitForURL(/why-a-mutex/);
+  await tab.waitForURL(/redisson/);
 }));
 
 test("Stop holds the story, Back and the list of parts lead through it, and it can start over", page(async ({ open }) => {
@@ -156,7 +156,7 @@ test("the start page goes on at the part where the reader left", page(async ({ o
 
 test("the next lesson is the next one of the reader's path", page(async ({ open }) => {
   const tab = await openToday(open, "#/path/class");
-  await tab.locator('.card-link[data-lesson="break-it"]:visible').click();
+  await tab.locator('.card-link[data-lesson="lease-expiration"]:visible').click();
   await tab.getByRole("button", { name: /All parts/ }).click();
   await button(tab, "Summary").click();
   await button(tab, "Next lesson: Fencing tokens").click();

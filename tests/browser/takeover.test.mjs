@@ -94,7 +94,7 @@ test("Share leads to the text, and an untouched lesson prints it", page(async ({
 test("a link to a lesson has a preview with title, words and picture", page(async ({ open }) => {
   const tab = await openToday(open, FIRST, { started: false, javaScriptEnabled: false });
   const said = (name) => tab.locator(`meta[property="og:${name}"]`).getAttribute("content");
-  assert.equal(await said("title"), "Break it in sixty seconds");
+  assert.equal(await said("title"), "A GC pause and a lost update");
   assert.equal(await said("description"), await tab.locator("#read .hook").textContent());
   const png = await (await tab.request.get(new URL(await said("image"), tab.url()).href)).body();
   assert.deepEqual([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)], ["PNG", 1200, 630]);

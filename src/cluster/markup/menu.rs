@@ -30,8 +30,8 @@ impl Painter<'_> {
         let menu = menu.with("role", "menu").with("aria-label", format!("Faults of {title}"));
         let row = &self.tiers.rows[tier];
         let x = middle(row.iter().position(|own| *own == place)?, row.len());
-        let menu = menu.with("style", &placed([x, middle(tier, self.tiers.rows.len())]));
-        let backdrop = tag("div", "", []).with("data-act", &Act::Menu(place).text());
+        let menu = menu.with("style", placed([x, middle(tier, self.tiers.rows.len())]));
+        let backdrop = tag("div", "", []).with("data-act", Act::Menu(place).text());
         Some(tag("div", "menu-layer", [backdrop, menu]))
     }
 

@@ -116,6 +116,6 @@ impl Painter<'_> {
         );
         let state = state.with("id", format!("node-{}", node.0));
         let node_box = tag("li", &format!("node {class}"), [tag("div", "node-head", head), state]);
-        node_box.with("data-node", &node.0.to_string())
+        node_box.with("data-node", node.0)
     }
 }

@@ -399,7 +399,7 @@ impl Settings {
 /// # Panics
 /// The system has no setting with this key and of this kind. That is a mistake in the code.
 impl Settings {
-    /// A duration.
+    /// A duration. It is zero if the setting is `none`.
     pub fn duration(&self, key: &str) -> Micros {
         self.value_of(key).and_then(SettingValue::duration).unwrap_or_else(|| missing(key))
     }
@@ -445,7 +445,11 @@ fn missing(key: &str) -> ! {
 
 impl SettingValue {
     pub(super) fn duration(&self) -> Option<Micros> {
-        if let SettingValue::Span(span) = self { Some(*span) } else { None }
+        match self {
+            SettingValue::Span(span) => Some(*span),
+            SettingValue::Word("none") => Some(Micros::ZERO),
+            _ => None,
+        }
     }
 
     pub(super) fn count(&self) -> Option<u64> {

@@ -82,7 +82,7 @@ export const MAIN_TESTS = {
     await lessonReady(browser);
     assert.match(await browser.see("#main"), /Pause A for 12 s/);
     await browser.back();
-    await browser.see("#home .start-button", "Break");
+    await browser.see("#home .start-button", "Lease expiration");
   },
 
   async "the main button leads through the first lesson, and the fix changes the verdict"(visit) {

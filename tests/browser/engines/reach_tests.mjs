@@ -33,10 +33,9 @@ export const REACH_TESTS = {
       if (engine.keepsProfile) await browser.restart().then(() => browser.goto(url));
       // The start page loads the program ahead. Firefox logs an error if the reader leaves meanwhile.
       await browser.see("#offline", "Ready offline");
-      // So it does for the cards' pictures, which would start to load as the click scrolls to its card.
-      await browser.evaluate(() => [...document.images].forEach((image) => { image.loading = "eager"; }));
+      // So it does for the cards' pictures.
       await browser.until(() => [...document.images].every((image) => image.complete));
-      await browser.click("#home a", "A lock in ZooKeeper");
+      await browser.click("#home a", "The ZooKeeper lock recipe");
       await browser.click(".top [role=switch]", "Workbench");
       await browser.see(".workbench [role=tab]");
     });

@@ -19,6 +19,7 @@ use super::version::Version;
 use super::wording::wording;
 use super::words::{WORDS, missing};
 use crate::judge::EventSpec;
+use crate::sim::Micros;
 use crate::sim::{Cut, ProcId, statements};
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, OwnOp, OwnWord, Preset, Rules,
@@ -180,7 +181,8 @@ impl System for Redlock {
     fn servers(&self, settings: &Settings, locks: usize, _first: ProcId) -> Vec<ServerSpec> {
         let count: usize = settings.choice("redlock.masters").parse().unwrap_or(5);
         let master = |place| {
-            let server = Server::new(start(settings));
+            let stays_out = settings.duration("redis.restart_delay");
+            let server = Server::new(Start { stays_out, ..start(settings) });
             ServerSpec::lettered(
                 "redis",
                 "Redis",
@@ -205,8 +207,7 @@ fn start(settings: &Settings) -> Start {
         "valkey-9.1" => Version::VALKEY_9_1,
         _ => Version::REDIS_7_0,
     };
-    let stays_out = settings.duration("redis.restart_delay");
-    Start { version, persistence: persistence(settings), master: None, stays_out }
+    Start { version, persistence: persistence(settings), master: None, stays_out: Micros::ZERO }
 }
 
 fn persistence(settings: &Settings) -> Persistence {
