@@ -73,18 +73,21 @@ async function fetchModule(address) {
   return response.headers.get("Content-Type") === WASM_TYPE ? response : asModule(response.body);
 }
 
-let pack;
+/** The compiled packs of small files, by their addresses. */
+const packs = new Map();
 
 /** Fetches a file of a chunk. A small one has the address `PACK#NAME`, and is a custom section of that module. */
 export async function fetchChunk(url) {
   const [file, section] = url.href.split("#");
   if (!section) return fetchModule(file);
-  pack ??= WebAssembly.compileStreaming(fetchModule(file)).catch((error) => {
-    // The reader may try again.
-    pack = undefined;
-    throw error;
-  });
-  return asModule(WebAssembly.Module.customSections(await pack, section)[0]);
+  if (!packs.has(file)) {
+    packs.set(file, WebAssembly.compileStreaming(fetchModule(file)).catch((error) => {
+      // The reader may try again.
+      packs.delete(file);
+      throw error;
+    }));
+  }
+  return asModule(WebAssembly.Module.customSections(await packs.get(file), section)[0]);
 }
 
 let workbenchStyle;

@@ -1,5 +1,6 @@
 //! Splits the compiled page into a main module and chunks that load on demand.
 
+use std::collections::BTreeSet;
 use std::error::Error;
 use std::path::Path;
 use std::{fs, io};
@@ -15,8 +16,9 @@ const LIST: &str = "chunks.txt";
 /// request that began earlier, and copes with a host that does not know the file's type.
 const FETCH: (&str, &str) = ("fetch(new URL(", "lockscope.fetchChunk(new URL(");
 
-/// The module whose custom sections hold the small files. `static/loader.js` takes them out.
-const PACK: &str = "small_chunks.wasm";
+/// The modules whose custom sections hold the small files. `static/loader.js` takes them out.
+/// Every lesson downloads the first, so that one has only what the story needs.
+const PACKS: [&str; 2] = ["small_story.wasm", "small_chunks.wasm"];
 /// A request for a smaller file costs more time than its bytes.
 const SMALL_BYTES: usize = 8_000;
 
@@ -53,28 +55,33 @@ pub fn modules(folder: &Path) -> io::Result<Vec<String>> {
     Ok(names)
 }
 
-/// Puts the small files into one. The splitter writes a file for each set of chunks that share code,
-/// so there are dozens, and most hold a single function.
+/// Puts the small files into the [`PACKS`]. The splitter writes a file for each set of chunks that
+/// share code, so there are dozens, and most hold a single function.
 pub fn pack_small(folder: &Path) -> Result<(), Box<dyn Error>> {
-    let mut loader = fs::read_to_string(folder.join(LOADER))?;
-    let mut pack = Module::new();
+    let (mut loader, list) =
+        (fs::read_to_string(folder.join(LOADER))?, fs::read_to_string(folder.join(LIST))?);
+    let story = list.lines().find_map(|line| line.strip_prefix("story ")).unwrap_or_default();
+    let pack_of = |name: &str| usize::from(!story.split(' ').any(|own| own == name));
+    let mut packs = [Module::new(), Module::new()];
     for name in modules(folder)? {
-        let bytes = fs::read(folder.join(&name))?;
+        let (bytes, pack) = (fs::read(folder.join(&name))?, pack_of(&name));
         if bytes.len() < SMALL_BYTES {
             fs::remove_file(folder.join(&name))?;
-            loader = loader.replace(&format!("./{name}"), &format!("./{PACK}#{name}"));
-            pack.section(&CustomSection { name: name.into(), data: bytes.into() });
+            loader = loader.replace(&format!("./{name}"), &format!("./{}#{name}", PACKS[pack]));
+            packs[pack].section(&CustomSection { name: name.into(), data: bytes.into() });
         }
     }
     let mut lines = Vec::new();
-    for line in fs::read_to_string(folder.join(LIST))?.lines() {
+    for line in list.lines() {
         let mut words = Vec::from_iter(line.split(' '));
-        if words.extract_if(1.., |file| !folder.join(file).exists()).count() > 0 {
-            words.push(PACK);
-        }
+        let packed = words.extract_if(1.., |file| !folder.join(file).exists());
+        let needed = BTreeSet::from_iter(packed.map(|file| PACKS[pack_of(file)]));
+        words.extend(needed);
         lines.push(words.join(" "));
     }
-    fs::write(folder.join(PACK), pack.finish())?;
+    for (name, pack) in PACKS.into_iter().zip(packs) {
+        fs::write(folder.join(name), pack.finish())?;
+    }
     fs::write(folder.join(LOADER), loader)?;
     Ok(fs::write(folder.join(LIST), lines.join("\n"))?)
 }

@@ -1,13 +1,11 @@
 //! The steps of a release that need libraries. Each works on files that `xtask` names.
 
-mod alignment;
 mod archive;
 mod chunks;
 mod function_order;
 mod import_names;
 mod locals;
 mod rewrite;
-mod unused_types;
 
 use std::error::Error;
 use std::fs;
@@ -32,15 +30,13 @@ const MAIN: [&str; 2] = ["lockscope_bg.wasm", "lockscope.js"];
 type Step = fn(&[u8]) -> Result<Vec<u8>, String>;
 
 /// What makes each module smaller after gzip, in order.
-const STEPS: [Step; 7] = [
-    alignment::capped,
+const STEPS: [Step; 5] = [
     locals::from_fixed_number,
     function_order::sorted,
     locals::like_preceding_code,
     // The new numbers make other functions resemble each other.
     function_order::sorted,
     locals::like_preceding_code,
-    unused_types::removed,
 ];
 
 fn main() -> ExitCode {
