@@ -65,7 +65,8 @@ impl<'r> Release<'r> {
         }
         let lesson =
             self.tools.sandbox.iter().chain(&self.tools.designs).find(has_id).or(listed)?;
-        let problem = self.problems.iter().find(|problem| problem.lesson.as_deref() == Some(id));
+        // Of several problems about a lesson, the last one needs all that it teaches.
+        let problem = self.problems.iter().rfind(|problem| problem.lesson.as_deref() == Some(id));
         let facts = [
             listed.filter(|one| one.report.is_none()).map(|_| ("data-in-course", String::new())),
             problem.map(|one| ("data-problem", format!("#/lesson/{}", page_id(&one.id)))),
