@@ -38,18 +38,19 @@
 //!
 //! # Start the adversary
 //!
-//! A lesson file has scenarios too. [`attack`] searches for a fault that breaks one.
+//! A lesson file has a scenario too. [`attack`] searches for a fault that breaks it.
 //!
 //! ```
-//! use lockscope::run::Run;
+//! use lockscope::run::{Run, compile};
+//! use lockscope::systems::Registry;
 //! use lockscope::{Attacked, attack};
 //!
 //! let lesson = lockscope::lesson::read("lessons/05-lease-expiration.md".as_ref())?;
-//! let compiled = lesson.compile("calm", &[]).map_err(|mut errors| errors.remove(0))?;
-//! let Attacked::Broken(edits) = attack(&compiled, "pause")? else { panic!("a pause breaks it") };
-//!
-//! let broken = lesson.compile("calm", &edits).map_err(|mut errors| errors.remove(0))?;
-//! assert!(Run::of(broken).judgement.verdict.harmed());
+//! let with = |edits: &[String]| {
+//!     compile(&lesson.scenario, edits, &Registry::standard()).map_err(|mut errors| errors.remove(0))
+//! };
+//! let Attacked::Broken(edits) = attack(&with(&[])?, "pause")? else { panic!("a pause breaks it") };
+//! assert!(Run::of(with(&edits)?).judgement.verdict.harmed());
 //! # Ok::<(), Box<dyn std::error::Error + Send + Sync>>(())
 //! ```
 //!

@@ -3,7 +3,6 @@
 //! Programs, edits, expressions and assertions all use this scanner, so their error messages are
 //! consistent.
 
-use std::cell::Cell;
 use std::fmt;
 
 use super::suggestions::instead;
@@ -42,7 +41,7 @@ pub struct Scanner<'a> {
     tokens: Vec<Lexeme<'a>>,
     next: usize,
     /// The offset of the last name that was not found. The released [`LineError`] has no field for its kind.
-    unknown_at: Cell<Option<usize>>,
+    unknown_at: Option<usize>,
 }
 
 const DOUBLE: [&str; 4] = ["==", "!=", "<=", ">="];
@@ -75,7 +74,7 @@ impl<'a> Scanner<'a> {
             }
             tokens.push(Lexeme { text: &line[start..end_of(i)], at: first });
         }
-        Scanner { line, tokens, next: 0, unknown_at: Cell::new(None) }
+        Scanner { line, tokens, next: 0, unknown_at: None }
     }
 
     /// The whole line.
@@ -160,14 +159,14 @@ impl<'a> Scanner<'a> {
     }
 
     /// The error for a name that does not exist. `hint` follows the sentence.
-    pub(crate) fn unknown_name(&self, name: Lexeme<'_>, hint: &str) -> LineError {
-        self.unknown_at.set(Some(name.at));
+    pub(crate) fn unknown_name(&mut self, name: Lexeme<'_>, hint: &str) -> LineError {
+        self.unknown_at = Some(name.at);
         self.wrong(name, format!("there is no `{}` here{hint}", name.text))
     }
 
     /// Whether an error of this line is about a name that does not exist.
     pub(crate) fn is_unknown_name(&self, error: &LineError) -> bool {
-        self.unknown_at.get() == Some(error.at)
+        self.unknown_at == Some(error.at)
     }
 
     /// Takes a duration such as `250ms`.

@@ -229,7 +229,7 @@ impl ExpressionParser<'_, '_> {
         }
     }
 
-    fn unknown(&self, token: Lexeme<'_>, columns: &[String]) -> LineError {
+    fn unknown(&mut self, token: Lexeme<'_>, columns: &[String]) -> LineError {
         let names = columns.iter().chain(self.scope.locals).map(String::as_str);
         self.s.unknown_name(token, &instead(token.text, "names", names))
     }
