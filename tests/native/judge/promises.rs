@@ -135,7 +135,7 @@ fn causes(run: &Run) -> Vec<Cause> {
     let is_server = |node: ProcId| run.names().node(node).kind == NodeKind::Service;
     let setting = |key: &str| run.compiled.settings.text(key);
     let (files, ttl) = (setting("redis.files"), run.compiled.settings.duration("lock.ttl"));
-    let stays_out = run.compiled.settings.duration("redis.restart_delay") > ttl;
+    let stays_out = Micros::parse(&setting("redis.restart_delay")) > Some(ttl);
     let mut found = Vec::new();
     for event in &run.record.events {
         found.extend(match &event.what {
