@@ -6,7 +6,7 @@
 
 use lockscope::judge::{Finding, IntervalKind, Testimony, TruthEnd};
 use lockscope::run::{EditArgument, NodeKind, Run, compile};
-use lockscope::sim::{CrashKind, ProcId, What};
+use lockscope::sim::{CrashKind, Micros, ProcId, What};
 use lockscope::systems::Registry;
 use lockscope::systems::redis::PROFILES;
 
