@@ -1,5 +1,6 @@
 //! The steps of a release that need libraries. Each works on files that `xtask` names.
 
+mod alignment;
 mod archive;
 mod chunks;
 mod function_order;
@@ -30,7 +31,8 @@ const MAIN: [&str; 2] = ["lockscope_bg.wasm", "lockscope.js"];
 type Step = fn(&[u8]) -> Result<Vec<u8>, String>;
 
 /// What makes each module smaller after gzip, in order.
-const STEPS: [Step; 5] = [
+const STEPS: [Step; 6] = [
+    alignment::capped,
     locals::from_fixed_number,
     function_order::sorted,
     locals::like_preceding_code,
