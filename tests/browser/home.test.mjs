@@ -50,8 +50,11 @@ test("the main button is one Tab away, beside the playground or right below it, 
     await tab.keyboard.press("Tab");
     assert.ok(await hasFocus(link(tab, FIRST_VISIT)));
     await cards(tab).last().scrollIntoViewIfNeeded();
-    const header = await tab.getByRole("banner").boundingBox();
-    assert.ok(header.y === 0 && header.width === viewport.width && header.height <= 100, JSON.stringify(header));
+    // On a narrow screen the menu has a line of its own. On the narrowest, a wide font needs two.
+    const heights = { 1280: [48], 640: [68.5], 390: [68.5], 320: [68.5, 100] }[viewport.width];
+    const { height: headerHeight, ...header } = await tab.getByRole("banner").boundingBox();
+    assert.deepEqual(header, { x: 0, y: 0, width: viewport.width });
+    assert.ok(heights.includes(headerHeight), `${headerHeight} px`);
     assert.equal(await tab.getByRole("navigation").getByRole("link").count(), 6, "the menu reaches everything");
     const top = await scrolled(tab);
     await tab.getByRole("navigation").getByRole("link").first().focus();
