@@ -6,6 +6,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 use std::time::Duration;
 
+use percent_encoding::percent_decode_str;
+
 use crate::pages::NOT_FOUND;
 
 /// The content of the site's file with this path.
@@ -159,26 +161,11 @@ fn answer(target: &str, lookup: &Lookup<'_>) -> Reply {
 /// The path of the file that a request asks for; `None` if it is malformed or tries to climb out.
 fn path_of(target: &str) -> Option<String> {
     let path = target.split(['?', '#']).next().unwrap_or("");
-    let path = percent_decoded(path.strip_prefix('/')?)?;
+    let path = percent_decode_str(path.strip_prefix('/')?).decode_utf8().ok()?.into_owned();
     if path.contains(['\\', ':', '\0']) || path.split('/').any(|segment| segment == "..") {
         return None;
     }
     Some(if path.is_empty() || path.ends_with('/') { path + "index.html" } else { path })
-}
-
-fn percent_decoded(text: &str) -> Option<String> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.bytes();
-    while let Some(byte) = rest.next() {
-        if byte == b'%' {
-            let high = char::from(rest.next()?).to_digit(16)?;
-            let low = char::from(rest.next()?).to_digit(16)?;
-            bytes.push(u8::try_from(high * 16 + low).ok()?);
-        } else {
-            bytes.push(byte);
-        }
-    }
-    String::from_utf8(bytes).ok()
 }
 
 fn content_type(path: &str) -> &'static str {
@@ -207,19 +194,8 @@ mod tests {
         assert_eq!(path("/"), Some("index.html".into()));
         assert_eq!(path("/lessons/a.json?v=1#x"), Some("lessons/a.json".into()));
         assert_eq!(path("/a%20b/%C3%A9.txt"), Some("a b/é.txt".into()));
-        for bad in [
-            "",
-            "x",
-            "/../x",
-            "/a/%2e%2E/x",
-            "/a%2F..%2Fx",
-            "/c:%5Cx",
-            "/%",
-            "/%4",
-            "/%zz",
-            "/%ff",
-            "/%00",
-        ] {
+        assert_eq!(path("/100%.txt"), Some("100%.txt".into()));
+        for bad in ["", "x", "/../x", "/a/%2e%2E/x", "/a%2F..%2Fx", "/c:%5Cx", "/%ff", "/%00"] {
             assert_eq!(path(bad), None, "{bad}");
         }
     }

@@ -4,7 +4,7 @@ use lockscope_state::settings::Motion;
 use web_sys::MediaQueryList;
 use yew::{hook, use_effect_with, use_state_eq};
 
-use super::dom::{Listener, document, window};
+use super::dom::{document, listen, window};
 use super::preferences::settings;
 
 /// The wall clock, in milliseconds since 1970. No run may depend on it.
@@ -55,7 +55,7 @@ pub fn use_media(query: &'static str) -> bool {
         let list = media(query);
         let listener = list.map(|list| {
             let now = list.clone();
-            Listener::new(&list, "change", move |_| setter.set(now.matches()))
+            listen(&list, "change", move |_| setter.set(now.matches()))
         });
         move || drop(listener)
     });

@@ -1,8 +1,7 @@
 //! Basic DOM access: the window, the document, event listeners and event targets.
 
-use js_sys::{Function, Object, Reflect};
+use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::{Document, Element, HtmlInputElement, PointerEvent, Window};
 
 /// The window, or `None` outside a page.
@@ -25,40 +24,24 @@ pub fn confirm(question: &str) -> bool {
     window().is_some_and(|window| window.confirm_with_message(question) == Ok(true))
 }
 
-/// A DOM event listener that unregisters when dropped.
-pub struct Listener {
-    target: web_sys::EventTarget,
+/// Calls `call` at each event of this name, until the result is dropped. `call` may prevent the
+/// event's default action.
+pub fn listen(
+    target: &web_sys::EventTarget,
     name: &'static str,
-    closure: Closure<dyn FnMut(web_sys::Event)>,
-}
-
-impl Listener {
-    /// Registers `call` for the named event on `target`.
-    pub fn new(
-        target: &web_sys::EventTarget,
-        name: &'static str,
-        call: impl FnMut(web_sys::Event) + 'static,
-    ) -> Listener {
-        let closure = Closure::<dyn FnMut(web_sys::Event)>::new(call);
-        let _ = target.add_event_listener_with_callback(name, closure.as_ref().unchecked_ref());
-        Listener { target: target.clone(), name, closure }
-    }
-}
-
-impl Drop for Listener {
-    fn drop(&mut self) {
-        let call = self.closure.as_ref().unchecked_ref();
-        let _ = self.target.remove_event_listener_with_callback(self.name, call);
-    }
+    mut call: impl FnMut(web_sys::Event) + 'static,
+) -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(target, name, options, move |event| call(event.clone()))
 }
 
 /// Scrolls as little as possible to show the element with this id.
 pub fn scroll_to_nearest(id: &str) -> Option<()> {
     let element = document()?.get_element_by_id(id)?;
-    let options = Object::new();
-    Reflect::set(&options, &"block".into(), &"nearest".into()).ok()?;
-    let scroll: Function = Reflect::get(&element, &"scrollIntoView".into()).ok()?.into();
-    scroll.call1(&element, &options).ok().map(drop)
+    let options = web_sys::ScrollIntoViewOptions::new();
+    options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
+    Some(())
 }
 
 /// The value of the field with this id.

@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use lockscope_core::sim::Table;
 use yew::prelude::*;
 
-use super::dom::{Listener, window};
+use super::dom::{listen, window};
 use super::storage::{Storage, can_store, local, session};
 use super::students;
 
@@ -101,9 +101,8 @@ pub fn use_drafts() -> UseForceUpdateHandle {
     use_effect_with((), move |()| {
         let again = move |_| heard.force_update();
         // A page that the browser has kept for Back has missed the storage's events.
-        let listeners = window().map(|window| {
-            ["storage", "pageshow"].map(|name| Listener::new(&window, name, again.clone()))
-        });
+        let listeners = window()
+            .map(|window| ["storage", "pageshow"].map(|name| listen(&window, name, again.clone())));
         move || drop(listeners)
     });
     redraw

@@ -12,7 +12,7 @@ use web_sys::{File, FileList, HtmlInputElement};
 use yew::platform::pinned::oneshot;
 use yew::prelude::*;
 
-use super::dom::{Listener, window};
+use super::dom::{listen, window};
 use super::worker::Worker;
 
 /// The files of an input element, or of a drop's `dataTransfer`.
@@ -43,8 +43,8 @@ pub fn use_drops(on_files: Callback<Vec<File>>) {
         };
         let listeners = window().map(|window| {
             [
-                Listener::new(&window, "dragover", |event| event.prevent_default()),
-                Listener::new(&window, "drop", on_drop),
+                listen(&window, "dragover", |event| event.prevent_default()),
+                listen(&window, "drop", on_drop),
             ]
         });
         move || drop(listeners)

@@ -40,7 +40,7 @@ pub use device::{
     use_media, window_width,
 };
 pub use dom::{
-    Listener, built, capture_pointer, confirm, document, has_pointer, marked, scroll_to_nearest,
+    built, capture_pointer, confirm, document, has_pointer, listen, marked, scroll_to_nearest,
     typed, window,
 };
 pub use flush::{flush_before_input, flush_renders};

@@ -15,7 +15,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use yew::{hook, use_effect_with};
 
 use super::dispatch::{Dispatcher, Shared, StateProps};
-use super::{Listener, window};
+use super::{listen, window};
 use crate::browser;
 
 /// The delay before saving a change, in milliseconds.
@@ -182,9 +182,9 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
                 }
             };
             // A phone may end a hidden tab without any further event.
-            let [leave, hide] = ["pagehide", "visibilitychange"]
-                .map(|name| Listener::new(&window, name, |_| flush()));
-            [Listener::new(&window, "storage", hear), leave, hide]
+            let [leave, hide] =
+                ["pagehide", "visibilitychange"].map(|name| listen(&window, name, |_| flush()));
+            [listen(&window, "storage", hear), leave, hide]
         });
         move || {
             flush();

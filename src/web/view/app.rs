@@ -21,7 +21,7 @@ use super::story_chunk::{self, StoryChunk};
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
 use crate::browser::dispatch::Shared;
 use crate::browser::site::{self, show_panic};
-use crate::browser::{self, Listener, lessons, own_file, tab_memory};
+use crate::browser::{self, lessons, listen, own_file, tab_memory};
 
 /// Mounts the page. The static part stays on screen until a lesson has opened.
 pub fn start(story: Download<StoryChunk>, workbench: Download<WorkbenchChunk>) {
@@ -59,7 +59,7 @@ fn App() -> Html {
     use_effect_with((), move |()| {
         let mut visit = 0;
         let listener = browser::window().map(|window| {
-            Listener::new(&window, "route", move |_| {
+            listen(&window, "route", move |_| {
                 visit += 1;
                 setter.set((visit, Route::parse(&site::route())));
             })

@@ -14,7 +14,7 @@ use super::workbench_chunk;
 use crate::browser;
 use crate::browser::dispatch::{Shared, StateProps};
 use crate::browser::live_region::LiveRegion;
-use crate::browser::{Listener, site, use_media};
+use crate::browser::{listen, site, use_media};
 
 /// The URL tracks the state, so that a reload or a copied link restores it. A lesson's plain address
 /// stays until the learner moves on from the opening. Returns whether the state is past that opening.
@@ -133,7 +133,7 @@ pub fn use_handout(state: &State) -> Html {
         let listeners = browser::window().map(|window| {
             [("beforeprint", true), ("afterprint", false)].map(|(name, now)| {
                 let setter = setter.clone();
-                Listener::new(&window, name, move |_| {
+                listen(&window, name, move |_| {
                     setter.set(now);
                     // The browser prints the DOM as it is when this handler returns.
                     browser::flush_renders();

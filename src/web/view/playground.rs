@@ -25,7 +25,7 @@ use super::stage::timeline::{play_button, timeline};
 use crate::browser::animation::use_animation;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::svg_nodes::node;
-use crate::browser::{self, Listener};
+use crate::browser::{self, listen};
 
 #[derive(Properties, PartialEq)]
 pub struct PlaygroundProps {
@@ -274,7 +274,7 @@ fn open_tab(tab: usize, file: Rc<Lesson>, to: UseReducerDispatcher<Tabs>) {
 fn use_sight(host: &Element) -> bool {
     let redraw = use_force_update();
     use_effect_with(host.clone(), move |host| {
-        let listener = Listener::new(host, "sight", move |_| redraw.force_update());
+        let listener = listen(host, "sight", move |_| redraw.force_update());
         move || drop(listener)
     });
     !host.has_attribute("data-unseen")

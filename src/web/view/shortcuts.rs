@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::story::controls::press_main;
 use crate::browser::dispatch::StateProps;
-use crate::browser::{self, Listener};
+use crate::browser::{self, listen};
 
 /// Listens on the window, because keys must work with any focus or none.
 #[hook]
@@ -17,7 +17,7 @@ pub fn use_shortcuts(props: &StateProps) {
     use_effect_with(props.clone(), move |props| {
         let props = props.clone();
         let listener = browser::window().map(|window| {
-            Listener::new(&window, "keydown", move |event| {
+            listen(&window, "keydown", move |event| {
                 if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
                     press(event, &props);
                 }

@@ -14,7 +14,7 @@ use crate::browser::assignment::url_within;
 use crate::browser::dispatch::Shared;
 use crate::browser::drafts::use_drafts;
 use crate::browser::grader::Grader;
-use crate::browser::{self, Listener, students};
+use crate::browser::{self, listen, students};
 use crate::view::editor::with_code;
 
 #[derive(Properties, PartialEq)]
@@ -60,8 +60,7 @@ fn use_checks(grader: &Shared<Grader>, redraw: &UseForceUpdateHandle) {
         let shown = news.clone();
         heard.news.listen(move || news.force_update());
         let again = move |_| shown.force_update();
-        let listener =
-            browser::window().map(|window| Listener::new(&window, "visibilitychange", again));
+        let listener = browser::window().map(|window| listen(&window, "visibilitychange", again));
         move || drop(listener)
     });
     let (grader, redraw) = (grader.0.clone(), redraw.clone());

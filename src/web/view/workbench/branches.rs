@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::browser::site::url_of;
-use crate::browser::{self, Listener, storage};
+use crate::browser::{self, listen, storage};
 use crate::view::open_file::OpenFile;
 use crate::view::widgets::tone;
 
@@ -53,8 +53,7 @@ fn use_other_editions(key: String) -> (Rc<Vec<EditionBranch>>, Callback<()>) {
     let refresh = Callback::from(move |()| setter.set(read()));
     let hear = refresh.clone();
     use_effect_with((), move |()| {
-        let listener =
-            browser::window().map(|w| Listener::new(&w, "storage", move |_| hear.emit(())));
+        let listener = browser::window().map(|w| listen(&w, "storage", move |_| hear.emit(())));
         move || drop(listener)
     });
     ((*branches).clone(), refresh)
