@@ -167,17 +167,19 @@ type OperandParser<'p> = dyn FnMut(&mut Scanner<'_>) -> Result<usize, LineError>
 /// How deep parentheses may nest; deeper input is refused so that no text can exhaust the stack.
 const DEEPEST: u32 = 32;
 
+pub(crate) const COMPARISONS: &[(&str, Binary)] = &[
+    ("==", Binary::Equal),
+    ("!=", Binary::Unequal),
+    ("<=", Binary::LessEqual),
+    (">=", Binary::GreaterEqual),
+    ("<", Binary::Less),
+    (">", Binary::Greater),
+];
+
 const LEVELS: [&[(&str, Binary)]; 5] = [
     &[("or", Binary::Or)],
     &[("and", Binary::And)],
-    &[
-        ("==", Binary::Equal),
-        ("!=", Binary::Unequal),
-        ("<=", Binary::LessEqual),
-        (">=", Binary::GreaterEqual),
-        ("<", Binary::Less),
-        (">", Binary::Greater),
-    ],
+    COMPARISONS,
     &[("+", Binary::Add), ("-", Binary::Sub)],
     &[("*", Binary::Mul)],
 ];

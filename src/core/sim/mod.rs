@@ -39,6 +39,7 @@ pub use collections::{Set, Table, TableEntry, sort, sort_by, sort_by_key};
 pub use control::Pending;
 pub use disk::Disk;
 pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerId};
+pub(crate) use expr::COMPARISONS;
 pub use expr::{Binary, Expr};
 pub use interpreter::MOST_STEPS;
 pub use kernel::Execution;

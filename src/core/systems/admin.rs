@@ -31,6 +31,20 @@ impl AdminCommand {
     /// The reason to give for a command that a system's model leaves out.
     pub const NOT_MODELLED: &str = "the model of this system has no such command";
 
+    /// The reason why the servers of a consensus system cannot fail over on command.
+    pub(crate) const ELECTED: Option<&str> =
+        Some("its servers elect their own leader; crash the leader or cut it off");
+
+    /// The answer of [`super::System::cannot`] for a system that can evict a lock, and has no
+    /// sessions to terminate. `no_failover` is its reason against a failover, if it has one.
+    pub(crate) fn refusal(self, no_failover: Option<&'static str>) -> Option<&'static str> {
+        match self {
+            AdminCommand::Lead { .. } => no_failover,
+            AdminCommand::Evict(_) => None,
+            AdminCommand::Terminate(_) => Some(AdminCommand::NOT_MODELLED),
+        }
+    }
+
     /// The reason why a single server cannot fail over.
     pub const NO_REPLICA: &str = "it has no replica that could take over";
 

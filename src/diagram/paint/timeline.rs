@@ -6,8 +6,9 @@ use lockscope_core::sim::{EventId, Micros, Set};
 
 use super::primitives::Primitive;
 use super::shapes::paths;
+use crate::layout::signs::icon_shape;
 use crate::palette::Role;
-use crate::picture::{Point, Shape};
+use crate::picture::Point;
 use crate::scene::signs::{SignKind, signs};
 use crate::scene::spans::LaneSpans;
 
@@ -43,33 +44,24 @@ pub fn timeline_signs(run: &Run, end: Micros) -> Vec<TimelineSign> {
         if sign.kind == SignKind::Corruption && !harms.contains(&sign.event) {
             (sign.kind, sign.role) = (SignKind::Accepted, Role::Hold);
         }
-        let (shape, is_outcome) = shape(sign.kind)?;
+        let is_outcome = is_outcome(sign.kind)?;
         let previous = placed.iter().rfind(|(kind, _)| *kind == sign.kind);
         if previous.is_some_and(|(_, at)| sign.at.0 < at.0 + end.0 / MOST_ALIKE) {
             return None;
         }
         placed.push((sign.kind, sign.at));
-        let icon = paths(&shape, sign.role);
+        let icon = paths(&icon_shape(sign.kind, Point::default())?, sign.role);
         Some(TimelineSign { event: sign.event, at: sign.at, icon, is_outcome })
     });
     shown.collect()
 }
 
-/// A sign's shape, and whether it is an outcome. `None` for a sign that the time line leaves out.
-fn shape(kind: SignKind) -> Option<(Shape, bool)> {
-    let at = Point::default();
-    Some(match kind {
-        SignKind::Accepted => (Shape::Accepted { at }, false),
-        SignKind::StaleAccepted => (Shape::StaleAccepted { at }, false),
-        SignKind::Expired => (Shape::Hourglass { at }, false),
-        SignKind::Crash => (Shape::Crash { at }, false),
-        SignKind::Clock => (Shape::ClockFace { at }, false),
-        SignKind::Duplicate => (Shape::Duplicate { at }, true),
-        SignKind::Rejected => (Shape::Rejected { at }, true),
-        SignKind::Corruption => (Shape::Corruption { at }, true),
-        SignKind::Torn => (Shape::Torn { at }, true),
-        SignKind::Restart | SignKind::Notice | SignKind::Yes | SignKind::No | SignKind::Bare => {
-            return None;
-        }
-    })
+/// Whether a sign is an outcome. `None` for a sign that the time line leaves out.
+fn is_outcome(kind: SignKind) -> Option<bool> {
+    use SignKind::*;
+    match kind {
+        Accepted | StaleAccepted | Expired | Crash | Clock => Some(false),
+        Duplicate | Rejected | Corruption | Torn => Some(true),
+        Restart | Notice | Yes | No | Bare => None,
+    }
 }

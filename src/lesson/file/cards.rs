@@ -9,10 +9,7 @@ pub const MOST_CARDS: usize = 16;
 impl FrontMatterReader<'_, '_> {
     pub(super) fn cards(&mut self, value: &TomlValue<'_>) -> Option<Vec<Card>> {
         let cards = self.list(value, "tables `[[card]]`", Self::card)?;
-        if cards.len() > MOST_CARDS {
-            let message = format!("found {} cards, expected at most {MOST_CARDS}", cards.len());
-            self.wrong(value.span().start, message);
-        }
+        self.within(value, cards.len(), "cards", 0..=MOST_CARDS);
         for tray in Class::ALL {
             if !cards.iter().any(|c| c.tray == tray) {
                 let message = format!("found no card for the tray `{}`", tray.word());

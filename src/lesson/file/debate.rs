@@ -18,10 +18,7 @@ const MOST_SHOWN: usize = 8;
 impl FrontMatterReader<'_, '_> {
     pub(super) fn debate(&mut self, value: &TomlValue<'_>) -> Option<Vec<DebatePoint>> {
         let points = self.list(value, "tables `[[debate]]`", Self::point)?;
-        if points.len() > MOST_POINTS {
-            let message = format!("found {} points, expected at most {MOST_POINTS}", points.len());
-            self.wrong(value.span().start, message);
-        }
+        self.within(value, points.len(), "points", 0..=MOST_POINTS);
         let mut speakers: Vec<&str> = points.iter().map(|point| point.by.as_str()).collect();
         speakers.sort_unstable();
         speakers.dedup();
@@ -63,10 +60,7 @@ impl FrontMatterReader<'_, '_> {
             reader.rest(f);
             Some(PointRun { variant: variant?, shows: shows? })
         })?;
-        if !(1..=MOST_SHOWN).contains(&shown.len()) {
-            let message = format!("found {} runs, expected 1 to {MOST_SHOWN}", shown.len());
-            self.wrong(value.span().start, message);
-        }
+        self.within(value, shown.len(), "runs", 1..=MOST_SHOWN);
         Some(shown)
     }
 

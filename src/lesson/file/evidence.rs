@@ -2,7 +2,7 @@
 
 use lockscope_core::systems::Basis;
 
-use super::toml_reader::{FrontMatterReader, TomlValue, one_of};
+use super::toml_reader::{FrontMatterReader, TomlValue};
 use crate::evidence::Evidence;
 
 impl FrontMatterReader<'_, '_> {
@@ -10,20 +10,12 @@ impl FrontMatterReader<'_, '_> {
         self.list(value, "tables `[[evidence]]`", |reader, value| {
             let mut f = reader.table(value, "this evidence")?;
             let id = reader.required(&mut f, "id", Self::id);
-            let kind = reader.required(&mut f, "kind", Self::basis);
+            let kind =
+                reader.required(&mut f, "kind", |r, v| r.choice(v, &Basis::ALL, Basis::word));
             let says = reader.required(&mut f, "says", Self::words);
             let place = reader.required(&mut f, "where", Self::words);
             reader.rest(f);
             Some(Evidence { id: id?, kind: kind?, says: says?, place: place? })
         })
-    }
-
-    fn basis(&mut self, value: &TomlValue<'_>) -> Option<Basis> {
-        let text = self.words(value)?;
-        let basis = Basis::ALL.into_iter().find(|b| b.word() == text);
-        if basis.is_none() {
-            self.unexpected(value, &one_of(&Basis::ALL.map(Basis::word)));
-        }
-        basis
     }
 }

@@ -6,7 +6,7 @@ use toml::de::DeTable;
 
 use super::grammar::fault_words;
 use super::source::Source;
-use super::toml_reader::{Fields, FrontMatterReader, TomlValue, one_of};
+use super::toml_reader::{Fields, FrontMatterReader, TomlValue};
 use super::variants::default_base;
 use crate::beat::PictureKind;
 use crate::model::{Class, Lesson};
@@ -104,11 +104,7 @@ impl FrontMatterReader<'_, '_> {
     }
 
     fn picture(&mut self, value: &TomlValue<'_>) -> Option<PictureKind> {
-        let picture = PictureKind::of_word(&self.words(value)?);
-        if picture.is_none() {
-            self.unexpected(value, &one_of(&PictureKind::ALL.map(PictureKind::word)));
-        }
-        picture
+        self.choice(value, &PictureKind::ALL, PictureKind::word)
     }
 
     fn covers(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
@@ -124,22 +120,9 @@ impl FrontMatterReader<'_, '_> {
 
     fn faults(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
         let faults = self.list(value, "a list of kinds of fault", |reader, value| {
-            let text = reader.words(value)?;
-            let known = fault_words();
-            if known.contains(&text.as_str()) {
-                return Some(text);
-            }
-            reader.unexpected(value, &one_of(&known));
-            None
+            reader.choice(value, &fault_words(), |word| word).map(String::from)
         })?;
-        if faults.len() > MOST_MENU_FAULTS {
-            let message = format!("found {} kinds of fault", faults.len());
-            self.wrong(
-                value.span().start,
-                format!("{message}, expected at most {MOST_MENU_FAULTS}"),
-            );
-            return None;
-        }
+        self.within(value, faults.len(), "kinds of fault", 0..=MOST_MENU_FAULTS)?;
         Some(faults)
     }
 }

@@ -41,10 +41,7 @@ impl FrontMatterReader<'_, '_> {
             reader.rest(f);
             Some(Answer { text: text?, when: when?, misconception, why })
         })?;
-        if !(2..=4).contains(&answers.len()) {
-            let message = format!("found {} answers, expected 2 to 4", answers.len());
-            self.wrong(value.span().start, message);
-        }
+        self.within(value, answers.len(), "answers", 2..=4);
         Some(answers)
     }
 

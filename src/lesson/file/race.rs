@@ -11,9 +11,7 @@ impl FrontMatterReader<'_, '_> {
         let mut f = self.table(value, "`[race]`")?;
         let designs = self.required(&mut f, "designs", |reader, value| {
             let designs = reader.lines(value)?;
-            if !(2..=MOST_DESIGNS).contains(&designs.len()) {
-                reader.wrong(value.span().start, format!("expected 2 to {MOST_DESIGNS} designs"));
-            }
+            reader.within(value, designs.len(), "designs", 2..=MOST_DESIGNS);
             Some(designs)
         });
         let cell = self.required(&mut f, "cell", Self::words);
@@ -25,9 +23,7 @@ impl FrontMatterReader<'_, '_> {
 
     fn fault_scripts(&mut self, value: &TomlValue<'_>) -> Option<Vec<FaultScript>> {
         let scripts = self.list(value, "tables `[[race.script]]`", Self::fault_script)?;
-        if !(1..=MOST_SCRIPTS).contains(&scripts.len()) {
-            self.wrong(value.span().start, format!("expected 1 to {MOST_SCRIPTS} scripts"));
-        }
+        self.within(value, scripts.len(), "scripts", 1..=MOST_SCRIPTS);
         for (index, script) in scripts.iter().enumerate() {
             let same = |s: &FaultScript| s.id.text == script.id.text || s.edits == script.edits;
             if scripts[..index].iter().any(same) {

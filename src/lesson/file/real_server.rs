@@ -30,22 +30,17 @@ impl FrontMatterReader<'_, '_> {
             reader.rest(f);
             Some(Typed { text: text?, prints, note })
         })?;
-        if !(1..=MOST_LINES).contains(&lines.len()) {
-            let message = format!("found {} lines, expected 1 to {MOST_LINES}", lines.len());
-            self.wrong(value.span().start, message);
-        }
+        self.within(value, lines.len(), "lines", 1..=MOST_LINES);
         Some(lines)
     }
 
     /// Reads one command line for the learner to type.
     fn typed(&mut self, value: &TomlValue<'_>) -> Option<SourceText> {
         let line = self.line(value)?;
-        let characters = line.text.chars().count();
         if line.text.contains(char::is_control) {
             self.unexpected(value, "one line to type");
-        } else if characters > MOST_TYPED {
-            let message = format!("found {characters} characters, expected at most {MOST_TYPED}");
-            self.wrong(value.span().start, message);
+        } else {
+            self.within(value, line.text.chars().count(), "characters", 0..=MOST_TYPED);
         }
         Some(line)
     }

@@ -109,40 +109,24 @@ impl FrontMatterReader<'_, '_> {
     }
 
     pub(super) fn cells(&mut self, value: &TomlValue<'_>) -> Option<Table<String, i64>> {
-        let mut cells = Table::new();
-        for (name, _, value) in self.entries(value)? {
-            cells.insert(name, self.whole(value).unwrap_or_default());
-        }
-        Some(cells)
+        self.by_name(value, Self::whole)
     }
 
     pub(super) fn labels(&mut self, value: &TomlValue<'_>) -> Option<Table<String, String>> {
-        let mut labels = Table::new();
-        for (id, _, value) in self.entries(value)? {
-            labels.insert(id, self.words(value).unwrap_or_default());
-        }
-        Some(labels)
+        self.by_name(value, Self::words)
     }
 
     pub(super) fn tables(&mut self, value: &TomlValue<'_>) -> Option<Table<String, Vec<String>>> {
-        let mut tables = Table::new();
-        for (name, _, value) in self.entries(value)? {
-            tables.insert(name, self.names(value).unwrap_or_default());
-        }
-        Some(tables)
+        self.by_name(value, Self::names)
     }
 
     pub(super) fn rows(
         &mut self,
         value: &TomlValue<'_>,
     ) -> Option<Table<String, Vec<Table<String, i64>>>> {
-        let mut tables = Table::new();
-        for (name, _, value) in self.entries(value)? {
-            let rows =
-                self.list(value, "a list of rows such as `[{ balance = 100 }]`", Self::cells);
-            tables.insert(name, rows.unwrap_or_default());
-        }
-        Some(tables)
+        self.by_name(value, |reader, rows| {
+            reader.list(rows, "a list of rows such as `[{ balance = 100 }]`", Self::cells)
+        })
     }
 
     pub(super) fn resources(
@@ -227,21 +211,11 @@ impl FrontMatterReader<'_, '_> {
 
     fn span(&mut self, value: &TomlValue<'_>) -> Option<Micros> {
         let text = self.words(value)?;
-        match Micros::read(&text) {
-            Ok(span) => Some(span),
-            Err(message) => {
-                self.wrong(value.span().start, message);
-                None
-            }
-        }
+        Micros::read(&text).map_err(|message| self.wrong(value.span().start, message)).ok()
     }
 
     fn tasks(&mut self, value: &TomlValue<'_>) -> Option<Table<String, Vec<String>>> {
-        let mut tasks = Table::new();
-        for (name, _, value) in self.entries(value)? {
-            tasks.insert(name, self.codes(value).unwrap_or_default());
-        }
-        Some(tasks)
+        self.by_name(value, Self::codes)
     }
 }
 

@@ -13,7 +13,6 @@ use crate::input;
 ///
 /// # Errors
 /// The file is no TOML, or a key of its scenario is wrong.
-#[doc(hidden)]
 pub fn scenario_without_clients(bytes: &[u8]) -> Result<(String, Scenario), Vec<Located>> {
     let (text, trouble) = plain(&input::text(bytes).map_err(|error| {
         let place = Source::new(&error.before).place(error.before.len());

@@ -24,7 +24,7 @@ impl FrontMatterReader<'_, '_> {
         let until = self.optional(&mut f, "until", Self::span_text);
         let lines = self.required(&mut f, "line", |reader, value| {
             let lines = reader.list(value, "tables `[[sweep.line]]`", Self::sweep_line)?;
-            reader.one_to(MOST_LINES, "lines", value, lines)
+            reader.within(value, lines.len(), "lines", 1..=MOST_LINES).map(|()| lines)
         });
         let limits = self.optional(&mut f, "limits", Self::limits).unwrap_or_default();
         let draws = self.optional(&mut f, "draws", Self::codes).unwrap_or_default();
@@ -47,7 +47,7 @@ impl FrontMatterReader<'_, '_> {
         let edits = self.optional(&mut f, "edits", Self::codes).unwrap_or_default();
         let figures = self.required(&mut f, "figures", |reader, value| {
             let figures = reader.codes(value)?;
-            reader.one_to(MOST_FIGURES, "figures", value, figures)
+            reader.within(value, figures.len(), "figures", 1..=MOST_FIGURES).map(|()| figures)
         });
         self.rest(f);
         Some(SweepLine { title: title?, variant, edits, figures: figures? })
@@ -56,22 +56,5 @@ impl FrontMatterReader<'_, '_> {
     fn limits(&mut self, value: &TomlValue<'_>) -> Option<Table<String, String>> {
         let entries = self.entries(value)?.into_iter();
         entries.map(|(key, _, value)| Some((key, self.words(value)?))).collect()
-    }
-
-    fn one_to<T>(
-        &mut self,
-        most: usize,
-        what: &str,
-        value: &TomlValue<'_>,
-        list: Vec<T>,
-    ) -> Option<Vec<T>> {
-        if (1..=most).contains(&list.len()) {
-            return Some(list);
-        }
-        self.wrong(
-            value.span().start,
-            format!("found {} {what}, expected 1 to {most}", list.len()),
-        );
-        None
     }
 }

@@ -1,6 +1,6 @@
 //! Parses the tasks in the front matter.
 
-use super::toml_reader::{FrontMatterReader, TomlValue, one_of};
+use super::toml_reader::{FrontMatterReader, TomlValue};
 use crate::exercise::{LessonTask, Level, TaskStep};
 use crate::variant::BASE;
 
@@ -21,7 +21,7 @@ impl FrontMatterReader<'_, '_> {
 
     fn task(&mut self, value: &TomlValue<'_>) -> Option<LessonTask> {
         let mut f = self.table(value, "this task")?;
-        let level = self.required(&mut f, "level", Self::level);
+        let level = self.required(&mut f, "level", |r, v| r.choice(v, &Level::ALL, Level::word));
         let goal = self.required(&mut f, "goal", Self::words);
         let variant = self.optional(&mut f, "variant", Self::id);
         let steps = self.optional(&mut f, "steps", Self::steps).unwrap_or_default();
@@ -54,15 +54,6 @@ impl FrontMatterReader<'_, '_> {
             hint,
             solution: solution?,
         })
-    }
-
-    fn level(&mut self, value: &TomlValue<'_>) -> Option<Level> {
-        let text = self.words(value)?;
-        let level = Level::ALL.into_iter().find(|l| l.word() == text);
-        if level.is_none() {
-            self.unexpected(value, &one_of(&Level::ALL.map(Level::word)));
-        }
-        level
     }
 
     fn steps(&mut self, value: &TomlValue<'_>) -> Option<Vec<TaskStep>> {

@@ -1,8 +1,8 @@
 //! Reads typed values from the TOML front matter, and reports every error with its position.
 
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
-use lockscope_core::sim::{instead, list, meant};
+use lockscope_core::sim::{Table, instead, list, meant};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -186,7 +186,7 @@ impl FrontMatterReader<'_, '_> {
         };
         let mut entries: Vec<_> = fields.table.iter().map(entry).collect();
         entries.sort_by_key(|e| e.1);
-        self.few(value, entries.len())?;
+        self.within(value, entries.len(), "entries", 0..=MOST_ITEMS)?;
         Some(entries)
     }
 
@@ -200,17 +200,35 @@ impl FrontMatterReader<'_, '_> {
             self.unexpected(value, expected);
             return None;
         };
-        self.few(value, array.len())?;
+        self.within(value, array.len(), "entries", 0..=MOST_ITEMS)?;
         let read: Vec<Option<T>> = array.iter().map(|v| read(self, v)).collect();
         read.into_iter().collect()
     }
 
-    fn few(&mut self, value: &TomlValue<'_>, count: usize) -> Option<()> {
-        if count <= MOST_ITEMS {
-            return Some(());
-        }
-        let message = format!("found {count} entries, expected at most {MOST_ITEMS}");
-        self.wrong(value.span().start, message);
+    /// Reads a table whose keys are names, such as `{ balance = 100 }`.
+    pub(super) fn by_name<T: Default>(
+        &mut self,
+        value: &TomlValue<'_>,
+        read: fn(&mut Self, &TomlValue<'_>) -> Option<T>,
+    ) -> Option<Table<String, T>> {
+        let entries = self.entries(value)?.into_iter();
+        Some(entries.map(|(name, _, own)| (name, read(self, own).unwrap_or_default())).collect())
+    }
+
+    /// Reports a count outside its range, as in `found 5 answers, expected 2 to 4`.
+    pub(super) fn within(
+        &mut self,
+        value: &TomlValue<'_>,
+        count: usize,
+        what: &str,
+        range: RangeInclusive<usize>,
+    ) -> Option<()> {
+        let expected = match (range.start(), range.end()) {
+            _ if range.contains(&count) => return Some(()),
+            (0, most) => format!("at most {most}"),
+            (least, most) => format!("{least} to {most}"),
+        };
+        self.wrong(value.span().start, format!("found {count} {what}, expected {expected}"));
         None
     }
 
@@ -298,13 +316,23 @@ impl FrontMatterReader<'_, '_> {
         }
     }
 
-    pub(super) fn class(&mut self, value: &TomlValue<'_>) -> Option<Class> {
+    /// Reads one of several fixed words.
+    pub(super) fn choice<T: Copy>(
+        &mut self,
+        value: &TomlValue<'_>,
+        all: &[T],
+        word: fn(T) -> &'static str,
+    ) -> Option<T> {
         let text = self.words(value)?;
-        let class = Class::ALL.into_iter().find(|c| c.word() == text);
-        if class.is_none() {
-            self.unexpected(value, &one_of(&Class::ALL.map(Class::word)));
+        let chosen = all.iter().copied().find(|one| word(*one) == text);
+        if chosen.is_none() {
+            self.unexpected(value, &format!("one of {}", list(all.iter().copied().map(word))));
         }
-        class
+        chosen
+    }
+
+    pub(super) fn class(&mut self, value: &TomlValue<'_>) -> Option<Class> {
+        self.choice(value, &Class::ALL, Class::word)
     }
 }
 

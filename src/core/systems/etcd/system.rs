@@ -74,13 +74,7 @@ impl System for Etcd {
     }
 
     fn cannot(&self, _: &Settings, order: AdminCommand) -> Option<&'static str> {
-        match order {
-            AdminCommand::Lead { .. } => {
-                Some("its servers elect their own leader; crash the leader or cut it off")
-            }
-            AdminCommand::Terminate(_) => Some(AdminCommand::NOT_MODELLED),
-            AdminCommand::Evict(_) => None,
-        }
+        order.refusal(AdminCommand::ELECTED)
     }
 
     fn servers(&self, settings: &Settings, _: usize, first: ProcId) -> Vec<ServerSpec> {

@@ -1,22 +1,12 @@
 //! Parses the expressions of SQL statements. Their variables are the row's columns, the time, and
 //! the client's locals.
 
-use crate::sim::{Binary, Expr, Lexeme, LineError, Micros, Scanner, instead};
+use crate::sim::{Binary, COMPARISONS, Expr, Lexeme, LineError, Micros, Scanner, instead};
 
 pub(super) type Parsed<T> = Result<T, LineError>;
 
 /// Deeper input is refused, so that no text can exhaust the stack.
 const DEEPEST: u32 = 32;
-
-const COMPARISONS: [(&str, Binary); 7] = [
-    ("=", Binary::Equal),
-    ("==", Binary::Equal),
-    ("!=", Binary::Unequal),
-    ("<=", Binary::LessEqual),
-    (">=", Binary::GreaterEqual),
-    ("<", Binary::Less),
-    (">", Binary::Greater),
-];
 
 const UNITS: [(&[&str], i64); 5] = [
     (&["ms", "millisecond", "milliseconds"], 1),
@@ -123,12 +113,12 @@ impl ExpressionParser<'_, '_> {
         let mut left = self.sum()?;
         loop {
             let is_unequal = (self.s.peek_text(), self.s.peek_second()) == ("<", ">");
-            let operator = match is_unequal && self.s.accept("<") && self.s.accept(">") {
-                true => Binary::Unequal,
-                false => match COMPARISONS.iter().find(|own| self.s.accept(own.0)) {
-                    Some(found) => found.1,
-                    None => return Ok(left),
-                },
+            let operator = match COMPARISONS.iter().find(|own| !is_unequal && self.s.accept(own.0))
+            {
+                Some(found) => found.1,
+                None if self.s.accept("=") => Binary::Equal,
+                None if self.s.accept("<") && self.s.accept(">") => Binary::Unequal,
+                None => return Ok(left),
             };
             left = binary(operator, left, self.sum()?);
         }

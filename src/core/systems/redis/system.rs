@@ -94,13 +94,7 @@ impl System for Redis {
 
     fn cannot(&self, settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         let alone = settings.choice("redis.replicas") == "0";
-        match order {
-            AdminCommand::Lead { .. } => {
-                alone.then_some("there is no replica; add one with `redis.replicas`")
-            }
-            AdminCommand::Evict(_) => None,
-            AdminCommand::Terminate(_) => Some(AdminCommand::NOT_MODELLED),
-        }
+        order.refusal(alone.then_some("there is no replica; add one with `redis.replicas`"))
     }
 
     fn servers(&self, settings: &Settings, locks: usize, first: ProcId) -> Vec<ServerSpec> {
@@ -165,13 +159,7 @@ impl System for Redlock {
     }
 
     fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
-        match order {
-            AdminCommand::Lead { .. } => {
-                Some("its Redis nodes are independent and have no replicas")
-            }
-            AdminCommand::Evict(_) => None,
-            AdminCommand::Terminate(_) => Some(AdminCommand::NOT_MODELLED),
-        }
+        order.refusal(Some("its Redis nodes are independent and have no replicas"))
     }
 
     fn deployment(&self, _settings: &Settings) -> Deployment {

@@ -68,13 +68,7 @@ impl System for ZooKeeper {
     }
 
     fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
-        match order {
-            AdminCommand::Lead { .. } => {
-                Some("its servers elect their own leader; crash the leader or cut it off")
-            }
-            AdminCommand::Terminate(_) => Some(AdminCommand::NOT_MODELLED),
-            AdminCommand::Evict(_) => None,
-        }
+        order.refusal(AdminCommand::ELECTED)
     }
 
     fn servers(&self, settings: &Settings, _locks: usize, first: ProcId) -> Vec<ServerSpec> {
