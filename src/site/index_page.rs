@@ -28,9 +28,10 @@ pub fn add(
     playground: Option<&Element>,
     files: &mut Files,
 ) -> Result<(), String> {
-    // The shared rules come later, so that the playground's win.
+    // Later rules win: the stage's over the start page's, and the playground's over both.
     let mut sheet = files.remove(style_sheet::HOME).unwrap_or_default();
     sheet.extend(files.get("style.css").into_iter().flatten());
+    sheet.extend(files.remove(style_sheet::PLAYGROUND).unwrap_or_default());
     let template = String::from_utf8_lossy(files.get(PAGE).map_or(&[], Vec::as_slice));
     let or = |own: &Option<String>, usual| escape(own.as_deref().unwrap_or(usual));
     let about = "Lockscope shows why a distributed lock is not a mutex: a deterministic simulation \

@@ -1,6 +1,5 @@
 //! The steps of a release that need libraries. Each works on files that `xtask` names.
 
-mod alignment;
 mod archive;
 mod chunks;
 mod function_order;
@@ -31,8 +30,7 @@ const MAIN: [&str; 2] = ["lockscope_bg.wasm", "lockscope.js"];
 type Step = fn(&[u8]) -> Result<Vec<u8>, String>;
 
 /// What makes each module smaller after gzip, in order.
-const STEPS: [Step; 6] = [
-    alignment::capped,
+const STEPS: [Step; 5] = [
     locals::from_fixed_number,
     function_order::sorted,
     locals::like_preceding_code,
