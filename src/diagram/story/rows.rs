@@ -201,18 +201,21 @@ fn ordered<'r>(
     rows
 }
 
-/// The times at which each lane has a note or the end of an arrow.
-struct Lanes(Vec<Vec<Micros>>);
+/// When each lane has a note or the end of an arrow. Within one instant, only a note on an event
+/// has a place in the order: two requests that leave together are both level.
+struct Lanes(Vec<Vec<(Micros, Option<EventId>)>>);
 
 impl Lanes {
     fn of(plot: &Plot, flights: &[Flight]) -> Lanes {
         let mut lanes = vec![Vec::new(); plot.run.names().nodes.len()];
-        let mut add = |node: ProcId, at| lanes[usize::from(node.0)].push(at);
-        plot.notes.iter().for_each(|note| add(note.node, note.at));
+        let mut add = |node: ProcId, at, event| lanes[usize::from(node.0)].push((at, event));
+        for note in &plot.notes {
+            add(note.node, note.at, (note.subject != Subject::Bar).then_some(note.event));
+        }
         for flight in flights {
-            add(flight.from, flight.sent);
+            add(flight.from, flight.sent, None);
             if let End::Arrives(at) = flight.end {
-                add(flight.to, at);
+                add(flight.to, at, None);
             }
         }
         lanes.iter_mut().for_each(|times| sort(times));
@@ -222,7 +225,7 @@ impl Lanes {
     /// Whether nothing happens to a message's client while the message travels.
     fn is_calm(&self, flight: &Flight, arrives: Micros) -> bool {
         let times = &self.0[usize::from(flight.from.min(flight.to).0)];
-        let next = times.get(times.partition_point(|at| *at <= flight.sent));
-        flight.held.is_none() && next.is_none_or(|next| *next >= arrives)
+        let next = times.get(times.partition_point(|at| *at <= (flight.sent, Some(flight.event))));
+        flight.held.is_none() && next.is_none_or(|next| next.0 >= arrives)
     }
 }

@@ -263,3 +263,32 @@ fn a_client_without_a_program_is_idle() {
     let lane = picture.lane(run.names().find("client-c").unwrap()).unwrap();
     assert_eq!(lane.statuses.last().unwrap().text, "idle");
 }
+
+#[test]
+fn a_request_leaves_above_what_its_client_learns_in_the_same_instant() {
+    let mut pairs = 0;
+    for lesson in lessons() {
+        for variant in &lesson.variants {
+            let run = Run::of(lesson.compile(&variant.name, &[]).expect("the variant compiles"));
+            let picture = story(&run, SIZES[0], &[]);
+            let event = |mark: &Mark| run.record.event(mark.event);
+            for note in picture.marks.iter().filter(|m| text(m) == Some("deadline passed")) {
+                let is_earlier_request = |mark: &&Mark| {
+                    matches!(mark.shape, Shape::Message { .. })
+                        && mark.event < note.event
+                        && (event(mark).node, event(mark).at) == (event(note).node, event(note).at)
+                };
+                for arrow in picture.marks.iter().filter(is_earlier_request) {
+                    assert!(
+                        arrow.bounds.top <= note.bounds.top + 4,
+                        "{} {}",
+                        lesson.id,
+                        variant.name
+                    );
+                    pairs += 1;
+                }
+            }
+        }
+    }
+    assert!(pairs > 0);
+}
