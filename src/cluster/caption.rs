@@ -139,8 +139,8 @@ impl Situation<'_> {
             match self.scene.cuts[..] {
                 [] => String::new(),
                 [_] if told.is_some_and(|told| matches!(told.what, What::Cut(_))) => String::new(),
-                [_] => "A network partition cuts one link.".into(),
-                ref many => format!("A network partition cuts {} links.", many.len()),
+                [_] => "The network is partitioned: one link is cut.".into(),
+                ref many => format!("The network is partitioned: {} links are cut.", many.len()),
             },
         ]
     }

@@ -1,10 +1,10 @@
 //! Where the nodes stand: the lock above, the clients between, the data below.
 
-use lockscope_core::judge::Testimony;
+use lockscope_core::judge::{CellId, Testimony};
 use lockscope_core::run::{Names, NodeKind, Run};
 use lockscope_core::sim::{EventId, Instr, ProcId, Set};
 use lockscope_core::systems::{Condition, Fact, Op, is_unordered};
-use lockscope_diagram::is_crowd;
+use lockscope_diagram::{is_crowd, is_inbox};
 
 use crate::program;
 
@@ -30,6 +30,8 @@ pub(crate) struct Tiers {
     pub has_queue: bool,
     /// A program makes a write depend on the version that it has read.
     pub names_versions: bool,
+    /// The mail services, which show emails in place of their cells.
+    pub inboxes: Vec<ProcId>,
 }
 
 impl Tiers {
@@ -70,6 +72,10 @@ impl Tiers {
             machines: machines(run),
             has_queue,
             names_versions,
+            inboxes: names
+                .of_kind(NodeKind::Resource)
+                .filter(|node| is_inbox(run, *node))
+                .collect(),
         };
         tiers.lay_wires(run);
         tiers
@@ -111,6 +117,11 @@ impl Tiers {
                 }
             }
         }
+    }
+
+    /// Whether a write to this cell is an email.
+    pub fn is_email(&self, run: &Run, cell: CellId) -> bool {
+        run.names().homes.get(usize::from(cell.0)).is_some_and(|home| self.inboxes.contains(home))
     }
 
     /// The place that shows a node.

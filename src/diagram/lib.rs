@@ -51,6 +51,6 @@ pub use picture::{
     Anchor, Area, DurationSlot, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture,
     Point, Scale, Shape, Style, Words,
 };
-pub use scene::inbox::{SEND_EMAIL, is_email, is_inbox};
+pub use scene::inbox::{SEND_EMAIL, is_inbox};
 pub use scene::message_words::{CONFLICT, message_words, server_command};
 pub use story::{StoryLayout, layout_story};

@@ -4,7 +4,6 @@
 //! terminal and exports all use these texts, so they agree. Texts come from labels, the system's
 //! facts and the judge's findings. They should not depend on the system's name.
 
-#[doc(hidden)]
 pub mod adversary;
 mod articles;
 mod checks;
@@ -51,16 +50,13 @@ pub use findings::findings;
 pub use format::{
     amount, carried, change, figure, isolated, moment, ordinal, span, stopped, tally,
 };
-#[doc(hidden)]
 pub use harm::Harm;
 pub use headline::{headline, headline_at};
-#[doc(hidden)]
 pub use headline_clauses::removed;
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
 pub use json::json;
 pub use json_reader::Compact;
 pub use json_value::Json;
-#[doc(hidden)]
 pub use ledger::Ledger;
 pub use markdown::markdown;
 pub use mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
@@ -73,12 +69,11 @@ pub use released::short_verdict;
 pub use result::Ending;
 pub use result::{Headline, Tone, result, result_at};
 pub use sentence::{fill, sentence, sentence_then};
-pub use short_verdict::{holders, verdict_line};
+pub use short_verdict::{has_unanswered_write, holders, verdict_line};
 pub use summary::summary;
 pub use sweep_export::{plan_json, sweep_csv, sweep_json};
 pub use terminal_log::{folded_log, log};
 pub use threshold::{lease_used, turned};
-#[doc(hidden)]
 pub use unprotected::unprotected_release;
 pub use verdict_counts::{Count, counts};
 pub use why::{Why, why, why_text};

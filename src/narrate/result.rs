@@ -91,7 +91,6 @@ impl Ending {
 }
 
 /// The verdict on a whole run, without its explanation.
-#[doc(hidden)]
 pub fn result(run: &Run) -> Headline {
     let (narrator, verdict) = (Narrator::of(run), &run.judgement.verdict);
     let ending = narrator.ending();
@@ -107,7 +106,6 @@ pub fn result(run: &Run) -> Headline {
 }
 
 /// The interim verdict on the events up to `last`, without its explanation.
-#[doc(hidden)]
 pub fn result_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> Headline {
     let ending = Ending::at(run, judged, last, now);
     let mut result = named(ending, true);

@@ -29,6 +29,7 @@ pub fn verdict_line(
     let word = headline.word.trim_end_matches('.');
     let mut tone = headline.tone;
     let is_over = is_final && run.cut_off.is_empty();
+    let mut clients = run.names().of_kind(NodeKind::Client);
     let (result, detail) = match headline.tone {
         // The lessons keep “duplicate work” for a repeat that leaves nothing to repair.
         Tone::Harm if ending == Ending::Duplicate => match narrator.counted_twice() {
@@ -40,6 +41,11 @@ pub fn verdict_line(
         },
         Tone::Harm if matches!(ending, Ending::Missed | Ending::CommitLost) => (word, None),
         Tone::Harm => narrator.short_harm(word),
+        // “Safe” would hide that another write has never arrived.
+        Tone::Fenced if is_over && clients.any(|client| has_unanswered_write(run, client)) => {
+            tone = Tone::Near;
+            ("Write never applied", narrator.only_value())
+        }
         Tone::Fenced => match (narrator.has_retried(), is_over) {
             (true, true) => ("Safe", narrator.only_value()),
             (true, false) => ("Retry accepted", narrator.only_value()),
@@ -64,6 +70,15 @@ pub fn verdict_line(
     // A long name can leave no room for the detail.
     let both = detail.map(|detail| format!("{result}: {detail}"));
     (tone, both.filter(|both| is_short(both)).unwrap_or_else(|| result.into()))
+}
+
+/// Whether the storage never applies or rejects the last write of a client, as after a partition.
+pub fn has_unanswered_write(run: &Run, client: ProcId) -> bool {
+    let mut own = run.record.events.iter().rev().filter(|event| event.node == client);
+    let last = own.find(|event| matches!(event.note(), Some(Testimony::Write(..))));
+    last.is_some_and(|write| {
+        matches!(write.what, What::Send(id, _) if run.record.message(id).delivered.is_none())
+    })
 }
 
 fn is_short(words: &str) -> bool {

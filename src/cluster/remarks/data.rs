@@ -38,7 +38,7 @@ impl Teller<'_> {
                 format!("{} had asked for the value before that.", self.name(other)),
             );
         } else if has_retried {
-            let text = "This time no write was lost.".into();
+            let text = "This time it erased nothing.".into();
             self.say(Tone::Fenced, format!("{who} tried again and wrote {value}."), text);
         } else {
             self.mention(title);

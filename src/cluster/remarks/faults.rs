@@ -52,7 +52,7 @@ impl<'r> Teller<'r> {
         self.down.insert(node);
         let (title, text) = match (self.is_client(node), how) {
             (true, CrashKind::Clean) => ("has shut down", "Its program stopped where it was."),
-            (true, _) => ("has crashed", "It sends nothing, not even a release."),
+            (true, _) => ("has crashed", "It sends nothing more."),
             (false, CrashKind::Clean) => ("has shut down", ""),
             (false, _) => ("has crashed", ""),
         };

@@ -29,7 +29,8 @@ impl Reading<'_> {
         let before_crash = self.before_crash(node);
         let world = before_crash.as_ref().unwrap_or(self.world);
         let read = (!self.tiers.is_crowd).then(|| self.cells_read(node));
-        let Steps { words: mut steps, current } = steps(self.run, world, node, read.as_deref());
+        let Steps { words: mut steps, current } =
+            steps(self.run, self.tiers, world, node, read.as_deref());
         self.name_command(node, &mut steps, current);
         let (step, doing) = current.unzip();
         let belief = self.belief(node, doing);
@@ -67,12 +68,7 @@ impl Reading<'_> {
             condition,
             is_too_late: belief == Belief::Waits && !votes.is_empty() && self.is_too_late(node),
             lock: held.map(|belief| belief.lock).filter(|_| beliefs.count() == 1),
-            skipped_write: belief == Belief::Done
-                && self.run.names().verbs[usize::from(node.0)]
-                    .iter()
-                    .flatten()
-                    .any(|v| *v == "write")
-                && !self.own_past(node).any(|e| matches!(e.note(), Some(Testimony::Write(..)))),
+            skipped_write: belief == Belief::Done && self.lacks_write(node),
             belief,
             asks_again,
             token: held.and_then(|belief| belief.token),
@@ -186,6 +182,14 @@ impl Reading<'_> {
             Some(self.run.record.event(*served).note()?.operation()?.cell)
         });
         cells.collect()
+    }
+
+    /// Whether a client's program has a write that it never sent, or that never arrives.
+    fn lacks_write(&self, node: ProcId) -> bool {
+        let mut verbs = self.run.names().verbs[usize::from(node.0)].iter().flatten();
+        let has_sent = self.own_past(node).any(|e| matches!(e.note(), Some(Testimony::Write(..))));
+        verbs.any(|verb| *verb == "write") && !has_sent
+            || narrate::has_unanswered_write(self.run, node)
     }
 
     fn belief(&self, node: ProcId, doing: Option<&str>) -> Belief {

@@ -260,7 +260,7 @@ pub struct Client {
     pub asks_again: bool,
     /// The lock that it thinks it holds, if that is exactly one.
     pub lock: Option<LockId>,
-    /// Its program has a write, and has ended without sending any.
+    /// Its program has ended without its write: that was never sent, or never arrives.
     pub skipped_write: bool,
     /// The token that it sends.
     pub token: Option<Token>,

@@ -4,10 +4,11 @@ use lockscope_core::judge::CellId;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Instr, Line, ProcId, TaskState, World};
 use lockscope_core::systems::{Condition, Locks, Op};
-use lockscope_diagram::{SEND_EMAIL, is_email};
+use lockscope_diagram::SEND_EMAIL;
 use lockscope_narrate::line_of;
 
 use crate::program::{spelled, tokens};
+use crate::tiers::Tiers;
 
 /// A client's main program at one moment.
 #[derive(Default)]
@@ -20,6 +21,7 @@ pub(super) struct Steps {
 /// The steps of a client's main program. Without `cells_read`, there is only the current step.
 pub(super) fn steps(
     run: &Run,
+    tiers: &Tiers,
     world: &World<Locks>,
     node: ProcId,
     cells_read: Option<&[CellId]>,
@@ -53,7 +55,9 @@ pub(super) fn steps(
             (Instr::Call(Op::Own(verb, _)), Some((_, value))) => format!("{verb} {value}"),
             (_, Some((_, value))) if names.cells.len() == 1 => format!("read {value}"),
             (_, Some((name, value))) => format!("read {name} = {value}"),
-            (Instr::Call(Op::Write { cell, .. }), _) if is_email(run, *cell) => SEND_EMAIL.into(),
+            (Instr::Call(Op::Write { cell, .. }), _) if tiers.is_email(run, *cell) => {
+                SEND_EMAIL.into()
+            }
             (Instr::Call(write @ Op::Write { .. }), _) => with_values(run, write, &words, &known),
             _ => spelled(&words),
         });

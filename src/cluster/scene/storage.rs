@@ -4,7 +4,7 @@ use lockscope_core::judge::{CellId, Finding, Operation, Rejection, Testimony, Un
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
 use lockscope_core::systems::{Fact, is_unordered};
-use lockscope_diagram::{Role, is_email, is_inbox};
+use lockscope_diagram::Role;
 use lockscope_narrate::{self as narrate, Harm};
 
 use super::model::{Server, Table, Value, Write};
@@ -63,7 +63,7 @@ impl Reading<'_> {
         if server.check.is_some() || !server.values.is_empty() {
             server.writes = self.writes(node);
         }
-        server.inbox = is_inbox(self.run, node).then(|| self.senders(node));
+        server.inbox = self.tiers.inboxes.contains(&node).then(|| self.senders(node));
         if server.values.iter().all(|value| value.expected.is_none()) {
             (server.harm, server.is_damaged) = self
                 .harm(node, server.values.is_empty())
@@ -97,7 +97,9 @@ impl Reading<'_> {
             Finding::Missed { job: name, .. } => {
                 (data.last().copied(), format!("{} never done", job(name)))
             }
-            Finding::Duplicate { .. } if is_inbox(self.run, node) => (here, "sent twice".into()),
+            Finding::Duplicate { .. } if self.tiers.inboxes.contains(&node) => {
+                (here, "sent twice".into())
+            }
             Finding::Duplicate { job: name, .. } => (here, format!("{} done twice", job(name))),
             Finding::Torn { .. } => (None, "half finished".into()),
             Finding::LostCommit { .. } => (None, "commit lost".into()),
@@ -250,7 +252,7 @@ impl Reading<'_> {
     fn write_text(&self, op: &Operation, write: &lockscope_core::judge::Write) -> String {
         let (names, who) = (self.run.names(), self.name(op.section.client));
         let home = names.homes.get(usize::from(op.cell.0));
-        if is_email(self.run, op.cell) {
+        if self.tiers.is_email(self.run, op.cell) {
             return format!("{who}: email");
         }
         let sum = self.ledger.sum(op, write);

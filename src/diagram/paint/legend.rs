@@ -189,7 +189,6 @@ impl LegendEntry {
 
 /// The legend for the marks that a picture uses, as an image of this width. It uses the hatch
 /// patterns that the page defines.
-#[doc(hidden)]
 pub fn legend_image(run: &Run, picture: &Picture, width: i32) -> Element {
     let (drawn, height) = legend(run, picture, width, 0);
     let svg = Element::new("svg").with("viewBox", format!("0 0 {width} {height}"));

@@ -31,6 +31,6 @@ pub fn is_inbox(run: &Run, node: ProcId) -> bool {
 }
 
 /// Whether a write to this cell is an email.
-pub fn is_email(run: &Run, cell: CellId) -> bool {
+pub(crate) fn is_email(run: &Run, cell: CellId) -> bool {
     run.names().homes.get(usize::from(cell.0)).is_some_and(|home| is_inbox(run, *home))
 }

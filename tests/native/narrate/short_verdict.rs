@@ -115,3 +115,20 @@ fn the_holder_is_told_apart_from_who_thinks_so() {
     assert_eq!(after("expire", "lock-service", 1), "A thinks it holds the lock, but it is free.");
     assert_eq!(after("believe", "client-b", 1), "A thinks it holds the lock, but B has it.");
 }
+
+#[test]
+fn a_run_is_not_called_safe_if_a_write_never_arrived() {
+    let lesson = lessons().into_iter().find(|lesson| lesson.id == "fencing-tokens").unwrap();
+    let index = lesson.variant_index("fixed").unwrap();
+    let ending_with = |more: &[&str]| {
+        let mut edits = own_edits(&lesson, index).to_vec();
+        edits.extend(more.iter().map(|edit| (*edit).to_owned()));
+        verdicts(&ShownRun::of(&lesson, index, &edits, &[]).expect("it runs")).pop().unwrap()
+    };
+    assert_eq!(ending_with(&[]), "Safe: balance is 130");
+    assert_eq!(
+        ending_with(&["at 10.8s cut {client-b}|{storage}"]),
+        "Write never applied: balance is 110"
+    );
+    assert_eq!(ending_with(&["at 10.8s crash storage"]), "Write never applied");
+}

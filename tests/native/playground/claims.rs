@@ -95,7 +95,7 @@ const ON_FAULTS: &[Claim] = &[
     ("{} is down", |r, w| r.all(w[0], |r, node| r.world.is_down(node))),
     ("{} are down", |r, w| r.all(w[0], |r, node| r.world.is_down(node))),
     ("{} has crashed", |r, w| r.world.is_down(r.node(w[0]))),
-    ("It sends nothing, not even a release", |r, _| r.world.is_down(r.latest(is_crash).1)),
+    ("It sends nothing more", |r, _| r.world.is_down(r.latest(is_crash).1)),
     ("{} of {} servers {} up, which is {} quorum", |r, w| {
         let (up, all) = (r.servers_up(), r.run.names().of_kind(NodeKind::Service).count());
         [w[0], w[1], w[3]]
@@ -136,8 +136,8 @@ const ON_FAULTS: &[Claim] = &[
     ("The link between {} and {} is {}", |r, w| r.links_are(w[0], w[1], w[2])),
     ("The links from {} to {} are {}", |r, w| r.links_are(w[0], w[1], w[2])),
     ("This is a network partition", |r, _| r.cut_wires() > 0),
-    ("A network partition cuts one link", |r, _| r.cut_wires() == 1),
-    ("A network partition cuts {} links", |r, w| w[0].parse() == Ok(r.cut_wires())),
+    ("The network is partitioned: one link is cut", |r, _| r.cut_wires() == 1),
+    ("The network is partitioned: {} links are cut", |r, w| w[0].parse() == Ok(r.cut_wires())),
     ("One message from {} to {} was {}", |r, w| {
         let mut edits = r.run.compiled.edits.iter().zip(&r.run.edit_events);
         edits.any(|(edit, event)| {
@@ -178,7 +178,7 @@ const ON_DATA: &[Claim] = &[
         r.wrote(w[0], w[1]).is_some_and(|at| r.is_late(at))
     }),
     ("{} wrote {}", |r, w| r.wrote(w[0], w[1]).is_some()),
-    ("This time no write was lost", |r, _| r.has_harmless_write()),
+    ("This time it erased nothing", |r, _| r.has_harmless_write()),
     ("It erased nothing", |r, _| r.has_harmless_write()),
     ("Nobody had written since its read", |r, _| {
         let mut writes = r.writes().rev();
