@@ -46,7 +46,7 @@ pub fn command(options: &Options) -> Result<Report, Report> {
     });
     add_unsaid(site.as_ref().err().map(String::as_str), &mut errors);
     let Some(site) = site.ok().filter(|_| errors.is_empty()) else {
-        errors.push("The site was not written. Fix the lessons, then build again.".into());
+        errors.push("The site was not written. Fix these files, then build again.".into());
         return Err(Report { errors, code: 1, ..Report::default() });
     };
     let overwritten = out_folder::replace(out, site.files).map_err(refused)?;

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use lockscope_lesson::{self as lesson, Lesson};
 use lockscope_problem::ProblemFile;
-use lockscope_site::{Folder, parallel, read_playground};
+use lockscope_site::{Folder, parallel, read_course, read_playground};
 
 use super::lesson_file::{draft, located};
 use super::output::{Report, clean};
@@ -17,7 +17,7 @@ use super::problem_file::{self, is_problem, objection};
 #[derive(clap::Args)]
 #[command(after_help = "\
 Prints each error as file:line:column, including anything that a published lesson still needs.
-In a folder, it also plays the guided round of playground.toml.
+In a folder, it also reads course.toml, and plays the guided round of playground.toml.
 For a problem, it attacks the starter and each solution. Each of them counts as one assertion.
 `run` and `search` need only a scenario. The last line is
 N lessons, N assertions passed, N failed")]
@@ -81,7 +81,11 @@ impl CheckTotals {
         for file in parallel::map(&found.lessons, |name| CheckTotals::of_listed(&folder, name)) {
             self.add(file);
         }
-        self.playground(&folder);
+        for errors in [read_course(&folder).err(), read_playground(&folder).err()].iter().flatten()
+        {
+            self.failed += 1;
+            self.refuse(errors.lines().map(String::from).collect());
+        }
         let ids = Vec::from_iter(self.seen.iter().map(|seen| seen.0.clone()));
         let ids = Vec::from_iter(ids.iter().map(String::as_str));
         // A folder of only problems is a part of a site, and a broken lesson has no id.
@@ -101,13 +105,6 @@ impl CheckTotals {
             self.say(&format!(
                 "{first}{more}: skipped because lesson files end in .md (no failure)"
             ));
-        }
-    }
-
-    fn playground(&mut self, folder: &Folder) {
-        if let Err(errors) = read_playground(folder) {
-            self.failed += 1;
-            self.refuse(errors.lines().map(String::from).collect());
         }
     }
 
@@ -202,8 +199,7 @@ impl CheckTotals {
                 self.failed += 1;
                 self.refuse(located(file, &errors));
                 if only_lacks {
-                    let runs = "`lockscope run` can already run this scenario; only a lesson needs the \
-                         rest";
+                    let runs = "this stops only `check` and `build`; `lockscope run` works already";
                     self.refuse(vec![format!("{file}: {runs}")]);
                 }
             }

@@ -32,7 +32,7 @@ pub use assemble::Site;
 pub use base::{Base, Compiled, TRANSCRIPTS};
 pub use boot_tags::preview_file;
 pub use folder::{Folder, Listing};
-#[doc(hidden)]
+pub use index_page::course as read_course;
 pub use lessons::read as read_lessons;
 pub use offline::stays_online;
 pub use outline::Outline;

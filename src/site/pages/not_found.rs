@@ -3,7 +3,6 @@
 use lockscope_diagram::escape;
 
 /// The name under which hosts look for the page.
-#[doc(hidden)]
 pub const NOT_FOUND: &str = "404.html";
 
 /// The page. Without scripts, its link leads to the site's public `address`.

@@ -218,3 +218,16 @@ fn a_playground_that_cannot_lose_money_fails_the_check_of_its_folder() {
     assert_eq!(said.code, Some(2));
     assert!(said.err.contains("playground.toml: in the variant `base`, nobody"), "{}", said.err);
 }
+
+#[test]
+fn a_mistyped_key_of_the_course_fails_the_check_of_its_folder() {
+    let lesson = file("with-bad-course", "01-small.md", SMALL);
+    file("with-bad-course", "course.toml", "built_in_lesson = true\n");
+    let said = lockscope(&["check", lesson.parent().unwrap().to_str().unwrap()], b"");
+    assert_eq!(said.code, Some(2));
+    assert!(
+        said.err.contains("course.toml") && said.err.contains("built_in_lesson"),
+        "{}",
+        said.err
+    );
+}

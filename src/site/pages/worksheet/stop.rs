@@ -68,7 +68,11 @@ impl<'l> Stop<'l> {
             if own.is_empty() {
                 lead = self.prose(beat);
             }
-            lead.push(text_tag("p", "", format!("The picture shows the next step: “{button}”.")));
+            lead.push(text_tag(
+                "p",
+                "",
+                format!("The picture shows the run after this change: “{button}”."),
+            ));
         }
         tag("div", "prose", lead).holding(own)
     }
