@@ -12,7 +12,6 @@ pub const MAIN_KEY: &str = "Space";
 pub const RESUME_STORY: &str = "Back to the story";
 pub const BACK_TO_SUMMARY: &str = "Go to the summary";
 pub const RESULT: &str = "Result";
-#[doc(hidden)]
 pub const OPEN_HELP: &str = "Help";
 pub const ALL_PARTS: &str = "All parts";
 
@@ -28,7 +27,6 @@ pub const CHANGE_THE_RUN: &str = "Add a fault";
 pub const SUMMARY: &str = "Summary";
 pub const IN_AN_INTERVIEW: &str = "In an interview";
 pub const SHOW_ANSWER: &str = "Say it aloud, then see an answer";
-#[doc(hidden)]
 pub const OTHER_RUN: &str = "The picture now shows another run: ";
 pub const REMEMBER: &str = "Remember";
 pub const PRACTISE: &str = "Practise:";
@@ -45,7 +43,7 @@ pub fn wake(client: &str) -> String {
 }
 
 pub fn try_fix(fix: &str) -> String {
-    format!("Now switch on “{fix}”.")
+    format!("Would “{fix}” help here? Switch it on.")
 }
 
 pub fn time_waits(press: &str) -> String {
@@ -64,7 +62,6 @@ pub fn back_to_value(value: &str) -> String {
     format!("Back to {value}")
 }
 
-#[doc(hidden)]
 pub fn part_number(part: usize, all: usize) -> String {
     format!("Part {part} of {all}")
 }
