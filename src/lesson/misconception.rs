@@ -45,7 +45,6 @@ pub fn misconception(name: &str) -> Option<&'static str> {
 }
 
 /// What an answer's `misconception` says: the text of an id, or else the author's own sentence.
-#[doc(hidden)]
 pub fn mistaken_belief(written: &str) -> &str {
     misconception(written).unwrap_or(written)
 }

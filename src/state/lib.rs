@@ -5,7 +5,6 @@
 
 pub mod action;
 pub mod address;
-#[doc(hidden)]
 pub mod adversary;
 pub mod announcer;
 pub mod answer;
@@ -34,11 +33,9 @@ mod playback;
 pub mod playhead;
 mod prediction;
 mod presenter;
-#[doc(hidden)]
 pub mod problem;
 pub mod progress;
 pub mod race;
-#[doc(hidden)]
 pub mod race_lanes;
 mod reducer;
 mod sandbox;

@@ -13,19 +13,14 @@ pub const BOTH_PICTURES: &str = "Side by side";
 pub const ENLARGE: &str = "Enlarge";
 pub const REPLAY: &str = "Replay";
 pub const WAITS_RUN_FASTER: &str = "Waits run faster";
-#[doc(hidden)]
 pub const LOSE_MESSAGE: &str = "Lose this message";
-#[doc(hidden)]
 pub const EVERY_MESSAGE: &str = "Show every message";
-#[doc(hidden)]
 pub const LEGEND: &str = "Legend";
-#[doc(hidden)]
 pub const ENLARGE_TOOLS: &str = "More room for the tools";
 pub const SHOWS_DIAGRAM: &str = "The page now shows the sequence diagram. Time runs downward.";
 pub const SHOWS_CLUSTER: &str =
     "The page now shows the cluster: all nodes and links at this moment.";
 // The names of release 0.2.0.
-#[doc(hidden)]
 pub use {CLUSTER as TOPOLOGY, SHOWS_CLUSTER as SHOWS_TOPOLOGY};
 
 /// The figures under the full verdict, by their keys. Exports have the others too.

@@ -10,14 +10,12 @@ pub const SAVE_SVG: &str = "Download the diagram of all messages (SVG)";
 pub const SAVE_JSON: &str = "Download run (JSON)";
 pub const SAVE_MARKDOWN: &str = "Download report (Markdown)";
 pub const PRINT: &str = "Print the long form";
-#[doc(hidden)]
 pub const HAND_OUT: &str = "Hand-out, two pages";
 pub const COPY_FRAME: &str = "Copy for a course page";
 pub const FRAME_COPIED: &str =
     "Copied. Paste it into the HTML of your course page. Phones need a height of 500 or more.";
 pub const FRAME_OF_RUN_COPIED: &str = "Copied. Paste it into the HTML of your course page. The frame opens at this moment of your run.";
 pub const FRAME_IS_LOCAL: &str = "Copied, but this address works only on your computer. Put the site’s files on a web server, and copy the frame there.";
-#[doc(hidden)]
 pub const LINK_IS_LOCAL: &str = "Copied. This address works only on your computer.";
 pub const READ_AS_TEXT: &str = "Read as one page";
 pub const TEACHER: &str = "Teacher’s sheet";

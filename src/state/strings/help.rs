@@ -1,9 +1,7 @@
 //! Texts for the help dialog: its headings and the keys.
 
 pub const HELP: &str = "Keys and help";
-#[doc(hidden)]
 pub const PRESSES_TITLE: &str = "On the stage, press";
-#[doc(hidden)]
 pub const PRESSES: &[(&str, &str)] = &[
     ("Pause or Wake", "on a client’s card, or its head in the sequence diagram"),
     ("A node’s name", "to crash it, cut its links, or let its clock jump"),

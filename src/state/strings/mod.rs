@@ -26,10 +26,8 @@ mod log;
 mod own_file;
 mod perspective;
 mod playback;
-#[doc(hidden)]
 pub mod playground;
 mod prediction;
-#[doc(hidden)]
 pub mod problem;
 mod program;
 mod race;
@@ -45,7 +43,6 @@ mod threshold;
 mod why;
 mod workbench;
 
-#[doc(hidden)]
 pub use adversary::*;
 pub use branches::*;
 pub use cards::*;

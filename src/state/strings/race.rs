@@ -14,25 +14,17 @@ pub const RACE_STORY: &str = "How each design works";
 pub const RACE_PRINT: &str = "Print";
 pub const RACE_NOT_COPIED: &str =
     "The browser blocked copying. Copy the link from the address bar instead.";
-#[doc(hidden)]
 pub const RACE_START: &str = "Start the race";
-#[doc(hidden)]
 pub const RACE_SKIP: &str = "Skip to the finish";
-#[doc(hidden)]
 pub const RACE_WATCH_AGAIN: &str = "Watch it again";
-#[doc(hidden)]
 pub const RACE_FIGURES: &str = "All figures";
-#[doc(hidden)]
 pub const LANE_CORRECT: &str = "Nothing is lost.";
-#[doc(hidden)]
 pub const LANE_INCOMPLETE: &str = "No harm, but work is left undone.";
 
-#[doc(hidden)]
 pub fn bet_question(cell: &str, expected: &str) -> String {
     format!("Your bet: which designs bring the {cell} to {expected} without harm?")
 }
 
-#[doc(hidden)]
 pub fn bet_result(won: usize, picked: usize, winners: usize) -> String {
     let result = format!("Winners that you picked: {won} of {winners}.");
     if picked == won { result } else { format!("{result} Picks that lost: {}.", picked - won) }

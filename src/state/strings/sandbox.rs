@@ -24,15 +24,10 @@ pub const WAS_RENEWED: &str = "Your own code renewed the lock in the background"
 pub const WHICH_WORK: &str = "4. How long did the work take, in seconds?";
 pub const WHICH_TROUBLE: &str = "5. What went wrong?";
 pub const BUILD_INCIDENT: &str = "Show the run";
-#[doc(hidden)]
 pub const OWN_PROGRAM: &str = "Own program";
-#[doc(hidden)]
 pub const FIRST_DATA: &str = "Data at the start";
-#[doc(hidden)]
 pub const RUN_DRAFT: &str = "Run";
-#[doc(hidden)]
 pub const RUN_KEYS: &str = "Run what you have typed (Ctrl+Enter)";
-#[doc(hidden)]
 pub const NEEDS_OTHER_SERVICE: &str = "This program has a command of another service.";
 
 pub fn switch_service(title: &str) -> String {
@@ -40,20 +35,15 @@ pub fn switch_service(title: &str) -> String {
 }
 
 pub const DISCARD_DRAFT: &str = "Discard";
-#[doc(hidden)]
 pub const START_FROM: &str = "Start from";
-#[doc(hidden)]
 pub const LAST_TYPED: &str = "What I typed last";
-#[doc(hidden)]
 pub const DROP_TYPED: &str = "This removes text that you have typed and not run. Remove it?";
-#[doc(hidden)]
 pub const INPUTS: &str =
     "In a program, `me` is 1 for A, 2 for B and so on. `amount` is 10, 20, 40 and so on.";
 pub(crate) const SETUP_TOO_LONG: &str = "its programs are too long";
 pub(crate) const SETUP_DAMAGED: &str = "its setup is damaged or cut off";
 
 /// Names the clients that run the own program of the client with this index.
-#[doc(hidden)]
 pub fn program_title(setup: &ProgramSetup, author: usize) -> String {
     let clients = (0..setup.clients.len()).filter(|client| setup.author(*client) == author);
     let letters: Vec<String> = clients.map(|client| Client::letter(client).into()).collect();

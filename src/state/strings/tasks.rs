@@ -7,20 +7,14 @@ pub const STEPS_AND_HINTS: &str = "Steps and hints";
 pub const HINT: &str = "A hint";
 pub const SHOW_SOLUTION: &str = "Show a solution";
 pub const SOLUTION_SHOWN: &str = "This is the lesson’s solution. It does not count as your own.";
-#[doc(hidden)]
 pub const BACK_TO_OWN_RUN: &str = "Back to my run";
-#[doc(hidden)]
 pub const GOAL_TITLE: &str = "Goal";
-#[doc(hidden)]
 pub const SOLVED: &str = "Solved";
-#[doc(hidden)]
 pub const USE_YOUR_HAND: &str =
     "Play the run, and pause a client, cut a wire, or press a name or a message.";
-#[doc(hidden)]
 pub const START_TASK_AGAIN: &str = "Start again";
 pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";
 pub const TASKS: &str = "Tasks";
-#[doc(hidden)]
 pub const BACK_TO_ASSIGNMENT: &str = "Back to the assignment";
 pub(crate) const YOUR_ASSIGNMENT: &str = "Your assignment";
 pub const LEAVE_TASK: &str = "Back to the story";
