@@ -1,6 +1,8 @@
 //! The verdict in at most six words, and who holds the lock while there is no verdict yet.
 
-use lockscope_core::judge::{Ask, Finding, Interval, IntervalKind, Stall, Testimony, Work};
+use lockscope_core::judge::{
+    Ask, BeliefEnd, Finding, Interval, IntervalKind, Stall, Testimony, Work,
+};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, What, sort};
 
@@ -30,6 +32,7 @@ pub fn verdict_line(
     let mut tone = headline.tone;
     let is_over = is_final && run.cut_off.is_empty();
     let mut clients = run.names().of_kind(NodeKind::Client);
+    let is_stuck = is_over && clients.any(|client| has_unanswered_write(run, client));
     let (result, detail) = match headline.tone {
         // The lessons keep “duplicate work” for a repeat that leaves nothing to repair.
         Tone::Harm if ending == Ending::Duplicate => match narrator.counted_twice() {
@@ -42,7 +45,7 @@ pub fn verdict_line(
         Tone::Harm if matches!(ending, Ending::Missed | Ending::CommitLost) => (word, None),
         Tone::Harm => narrator.short_harm(word),
         // “Safe” would hide that another write has never arrived.
-        Tone::Fenced if is_over && clients.any(|client| has_unanswered_write(run, client)) => {
+        Tone::Fenced if is_stuck => {
             tone = Tone::Near;
             ("Write never applied", narrator.only_value())
         }
@@ -55,6 +58,9 @@ pub fn verdict_line(
         // A risk to the data is not the cause of a stall.
         Tone::Near if matches!(ending, Ending::Stalled(stall) if stall != Stall::Victim) => {
             (word, None)
+        }
+        Tone::Near if is_stuck && ending == Ending::NearMiss => {
+            (word, Some("a write never arrived".into()))
         }
         Tone::Near => (word, narrator.short_risk().map(String::from)),
         Tone::Calm if is_final && run.judgement.verdict.orphan_us >= NOTABLE_WAIT.0 => {
@@ -113,11 +119,17 @@ pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
     };
     let (holding, mistaken) = (clients(&truths), clients(&stale));
     let has = narrator.clause(&holding, "has", "have");
-    if let ([holder], []) = (&holding[..], &mistaken[..])
-        && is_down(run, *holder, last)
-    {
+    if let ([holder], []) = (&holding[..], &mistaken[..]) {
         let (who, lock) = (narrator.short_label(*holder), narrator.lock(lock));
-        return capital(&format!("{who} is down, but still has {lock}."));
+        let belief = begun().rfind(|i| i.kind == IntervalKind::Belief && i.client == *holder);
+        let is_kept = |belief: &&Interval| truths.iter().any(|truth| truth.grant == belief.grant);
+        let end = belief.filter(is_kept).and_then(|belief| belief.ended).filter(|end| *end <= last);
+        let doubt = end.and_then(|end| run.record.event(end).note());
+        if is_down(run, *holder, last) {
+            return capital(&format!("{who} is down, but still has {lock}."));
+        } else if matches!(doubt, Some(Testimony::Doubt(_, why)) if *why != BeliefEnd::Released) {
+            return capital(&format!("{lock} is still in {who}’s name."));
+        }
     }
     if mistaken.is_empty() {
         return capital(&format!("{has} {}.", narrator.lock(lock)));

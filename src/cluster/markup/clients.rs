@@ -86,8 +86,7 @@ impl Painter<'_> {
             Belief::None => "runs".into(),
             Belief::Idle => "idle".into(),
             Belief::Done if client.steps.is_empty() && !self.tiers.is_crowd => "idle".into(),
-            Belief::Done if client.skipped_write => "stopped, no write".into(),
-            Belief::Done => "done".into(),
+            Belief::Done => client.last_words.into(),
         }
     }
 

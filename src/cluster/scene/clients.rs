@@ -68,7 +68,7 @@ impl Reading<'_> {
             condition,
             is_too_late: belief == Belief::Waits && !votes.is_empty() && self.is_too_late(node),
             lock: held.map(|belief| belief.lock).filter(|_| beliefs.count() == 1),
-            skipped_write: belief == Belief::Done && self.lacks_write(node),
+            last_words: if belief == Belief::Done { self.last_words(node) } else { "" },
             belief,
             asks_again,
             token: held.and_then(|belief| belief.token),
@@ -184,12 +184,14 @@ impl Reading<'_> {
         cells.collect()
     }
 
-    /// Whether a client's program has a write that it never sent, or that never arrives.
-    fn lacks_write(&self, node: ProcId) -> bool {
+    /// What a client whose program has ended says of itself.
+    fn last_words(&self, node: ProcId) -> &'static str {
         let mut verbs = self.run.names().verbs[usize::from(node.0)].iter().flatten();
-        let has_sent = self.own_past(node).any(|e| matches!(e.note(), Some(Testimony::Write(..))));
-        verbs.any(|verb| *verb == "write") && !has_sent
-            || narrate::has_unanswered_write(self.run, node)
+        match self.own_past(node).any(|e| matches!(e.note(), Some(Testimony::Write(..)))) {
+            true if narrate::has_unanswered_write(self.run, node) => "gave up, no reply",
+            false if verbs.any(|verb| *verb == "write") => "stopped, no write",
+            _ => "done",
+        }
     }
 
     fn belief(&self, node: ProcId, doing: Option<&str>) -> Belief {

@@ -260,8 +260,8 @@ pub struct Client {
     pub asks_again: bool,
     /// The lock that it thinks it holds, if that is exactly one.
     pub lock: Option<LockId>,
-    /// Its program has ended without its write: that was never sent, or never arrives.
-    pub skipped_write: bool,
+    /// How its program has ended, if it has: `done`, or why its write is missing.
+    pub last_words: &'static str,
     /// The token that it sends.
     pub token: Option<Token>,
     /// The version that it has read, where writes name one.

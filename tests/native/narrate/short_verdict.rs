@@ -2,6 +2,7 @@
 
 use lockscope::lesson::anchor;
 use lockscope::narrate::{Headline, Tone, holders, short_verdict};
+use lockscope::run::Run;
 use lockscope::sim::{EventId, Micros};
 use lockscope::ui::state::own_edits;
 use lockscope::ui::state::shown_run::ShownRun;
@@ -131,4 +132,14 @@ fn a_run_is_not_called_safe_if_a_write_never_arrived() {
         "Write never applied: balance is 110"
     );
     assert_eq!(ending_with(&["at 10.8s crash storage"]), "Write never applied");
+}
+
+#[test]
+fn a_client_that_has_given_up_is_not_said_to_have_the_lock() {
+    let lesson =
+        lessons().into_iter().find(|lesson| lesson.id == "renewal-is-not-ownership").unwrap();
+    let stop = lesson.beats.iter().find(|beat| beat.id == "stop").unwrap();
+    let run = Run::of(lesson.compile(&stop.variant, &[]).expect("it compiles"));
+    let at = anchor(&run, &stop.at.text).expect("its event");
+    assert_eq!(holders(&run, at, run.record.event(at).at), "The lock is still in A’s name.");
 }
