@@ -44,8 +44,8 @@ pub fn verdict_line(
         },
         Tone::Harm if matches!(ending, Ending::Missed | Ending::CommitLost) => (word, None),
         Tone::Harm => narrator.short_harm(word),
-        // “Safe” would hide that another write has never arrived.
-        Tone::Fenced if is_stuck => {
+        // “Safe” would hide that a write has never arrived.
+        Tone::Fenced | Tone::Calm if is_stuck => {
             tone = Tone::Near;
             ("Write never applied", narrator.only_value())
         }
@@ -78,7 +78,7 @@ pub fn verdict_line(
     (tone, both.filter(|both| is_short(both)).unwrap_or_else(|| result.into()))
 }
 
-/// Whether the storage never applies or rejects the last write of a client, as after a partition.
+/// Whether the last write of a client never arrives, for example because of a partition.
 pub fn has_unanswered_write(run: &Run, client: ProcId) -> bool {
     let mut own = run.record.events.iter().rev().filter(|event| event.node == client);
     let last = own.find(|event| matches!(event.note(), Some(Testimony::Write(..))));

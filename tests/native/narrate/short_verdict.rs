@@ -132,6 +132,10 @@ fn a_run_is_not_called_safe_if_a_write_never_arrived() {
         "Write never applied: balance is 110"
     );
     assert_eq!(ending_with(&["at 10.8s crash storage"]), "Write never applied");
+    let calm = lesson.variant_index("guarded").unwrap();
+    let edits = ["at 2s cut {client-b}|{storage}".to_owned()];
+    let show = ShownRun::of(&lesson, calm, &edits, &[]).expect("it runs");
+    assert_eq!(verdicts(&show).pop().unwrap(), "Write never applied: balance is 110");
 }
 
 #[test]
