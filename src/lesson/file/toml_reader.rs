@@ -326,7 +326,7 @@ impl FrontMatterReader<'_, '_> {
         let text = self.words(value)?;
         let chosen = all.iter().copied().find(|one| word(*one) == text);
         if chosen.is_none() {
-            self.unexpected(value, &format!("one of {}", list(all.iter().copied().map(word))));
+            self.unexpected(value, &one_of(&Vec::from_iter(all.iter().copied().map(word))));
         }
         chosen
     }
