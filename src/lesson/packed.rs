@@ -3,8 +3,6 @@
 //! A host may add a lesson that another release packed. So the lesson's types ignore unknown keys,
 //! and every list, table, option and flag has a default.
 
-use lockscope_narrate::Compact;
-
 use super::model::Lesson;
 
 /// Serialises a lesson to the JSON that the page fetches.
@@ -18,5 +16,5 @@ pub fn pack(lesson: &Lesson) -> String {
 /// # Errors
 /// The text has an unexpected value. The message says where, and what was expected.
 pub fn unpack(text: &str) -> Result<Lesson, String> {
-    serde_json::from_str(text).map(|Compact(lesson)| lesson).map_err(|error| error.to_string())
+    serde_json::from_str(text).map_err(|error| error.to_string())
 }

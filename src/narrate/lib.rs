@@ -17,7 +17,6 @@ mod headline;
 mod headline_clauses;
 mod inspector;
 mod json;
-mod json_reader;
 mod json_value;
 mod ledger;
 mod markdown;
@@ -55,7 +54,6 @@ pub use headline::{headline, headline_at};
 pub use headline_clauses::removed;
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
 pub use json::json;
-pub use json_reader::Compact;
 pub use json_value::Json;
 pub use ledger::Ledger;
 pub use markdown::markdown;
@@ -65,7 +63,7 @@ pub use perspective::{
     worth_telling,
 };
 pub use phases::{Phase, phases};
-pub use released::short_verdict;
+pub use released::{Compact, short_verdict};
 pub use result::Ending;
 pub use result::{Headline, Tone, result, result_at};
 pub use sentence::{fill, sentence, sentence_then};

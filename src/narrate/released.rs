@@ -3,6 +3,7 @@
 use lockscope_core::judge::Stall;
 use lockscope_core::run::Run;
 use lockscope_core::sim::EventId;
+use serde::de::{Deserialize, DeserializeOwned, Deserializer};
 
 use super::result::{Ending, Headline};
 use super::short_verdict::verdict_line;
@@ -15,4 +16,14 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
         [Ending::Duplicate, Ending::Missed, Ending::CommitLost, Ending::Stalled(Stall::InVain)];
     let ending = special.into_iter().find(|ending| ending.tone_and_word().1 == headline.word);
     verdict_line(run, (ending.unwrap_or(Ending::Safe), headline), last, is_final).1
+}
+
+/// Reads as `T` does: `serde_json::from_str::<Compact<T>>(text)`. New code reads `T` itself.
+#[derive(Debug)]
+pub struct Compact<T>(pub T);
+
+impl<'de, T: DeserializeOwned> Deserialize<'de> for Compact<T> {
+    fn deserialize<D: Deserializer<'de>>(parser: D) -> Result<Compact<T>, D::Error> {
+        T::deserialize(parser).map(Compact)
+    }
 }

@@ -1,7 +1,6 @@
 //! A lesson or scenario from the user's own file, as the reader module reports it.
 
 use lockscope_lesson::{self as lesson, Lesson, input};
-use lockscope_narrate::Compact;
 use serde::Deserialize;
 
 /// The file that a lesson comes from.
@@ -24,7 +23,7 @@ struct Reply {
 impl OwnFile {
     /// Parses a reply of [`lesson::read_for_page`]. The reply has a lesson if the file can run.
     pub fn from_reply(reply: &str) -> Option<(OwnFile, Option<Lesson>)> {
-        let Compact(Reply { name, problems, lesson }) = serde_json::from_str(reply).ok()?;
+        let Reply { name, problems, lesson } = serde_json::from_str(reply).ok()?;
         let lesson = lesson.as_deref().map(lesson::unpack).transpose().ok()?;
         Some((OwnFile { name, problems }, lesson))
     }

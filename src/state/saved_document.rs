@@ -3,7 +3,7 @@
 use std::fmt;
 
 use lockscope_lesson::Level;
-use lockscope_narrate::{Compact, Json};
+use lockscope_narrate::Json;
 use serde::de::{DeserializeOwned, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_path_to_error::Segment;
@@ -32,7 +32,7 @@ impl Document {
     /// Parses valid JSON. An error names the path of the wrong value, with lists counted from 1.
     pub fn parse(text: &str) -> Result<Document, String> {
         let mut json = serde_json::Deserializer::from_str(text);
-        serde_path_to_error::deserialize(&mut json).map(|Compact(read)| read).map_err(|error| {
+        serde_path_to_error::deserialize(&mut json).map_err(|error| {
             let steps = error.path().iter().filter_map(|step| match step {
                 Segment::Map { key } => Some(key.clone()),
                 Segment::Seq { index } => Some((index + 1).to_string()),
@@ -229,7 +229,7 @@ impl<'de, T: DeserializeOwned> Deserialize<'de> for Unchecked<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Unchecked<T>, D::Error> {
         // A second parser reads the value, because an error would stop the first.
         let text = serde_json::to_string(&Json::deserialize(deserializer)?).unwrap_or_default();
-        let read = serde_json::from_str(&text).map(|Compact(value)| value);
+        let read = serde_json::from_str(&text);
         Ok(Unchecked(read.map_err(|error| expected(&error))))
     }
 }

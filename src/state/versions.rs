@@ -1,7 +1,6 @@
 //! The earlier versions of a typed text or an answer. They keep a pass apart from the draft.
 
 use lockscope_core::sim::sort_by_key;
-use lockscope_narrate::Compact;
 use serde::{Deserialize, Serialize};
 
 /// Each status has this limit of its own, so that no amount of typing pushes a pass out.
@@ -37,7 +36,7 @@ pub struct Versions(Vec<Version>);
 impl Versions {
     /// Reads what [`write`](Self::write) wrote.
     pub fn read(text: &str) -> Option<Versions> {
-        serde_json::from_str(text).ok().map(|Compact(all)| Versions(all))
+        serde_json::from_str(text).ok().map(Versions)
     }
 
     /// The text for the browser's storage.

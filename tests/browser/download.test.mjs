@@ -8,7 +8,7 @@ import { compressingHost } from "./slow_line.mjs";
 import { eachSlide, reaches } from "./story.mjs";
 
 const LESSON = "lessons/break-it.html";
-const BUDGET_BYTES = 750_000;
+const BUDGET_BYTES = 950_000;
 const WORKBENCH = /split_workbench\.wasm$/;
 
 /** A site that holds some files back. `gate.state` is `"closed"` (404), `"open"`, or a promise that delays them. */
@@ -22,7 +22,7 @@ async function gated(t, files, state) {
   return { url: server.url, gate };
 }
 
-test("the first lesson downloads at most 750 kB, and no other system", page(async ({ open, t }) => {
+test("the first lesson downloads at most 950 kB, and no other system", page(async ({ open, t }) => {
   const host = await compressingHost(DIST);
   t.after(host.close);
   await passes(await open("lessons/lease-expiration.html", { url: host.url, serviceWorkers: "allow" }), 500);

@@ -1,7 +1,6 @@
 //! The file that the site writes for a problem's page.
 
 use lockscope_lesson::NextLesson;
-use lockscope_narrate::Compact;
 use lockscope_problem::Problem;
 use serde::{Deserialize, Serialize};
 
@@ -33,7 +32,7 @@ impl PackedProblem {
     /// # Errors
     /// The text has an unexpected value.
     pub fn unpack(text: &str) -> Result<PackedProblem, String> {
-        serde_json::from_str(text).map(|Compact(packed)| packed).map_err(|error| error.to_string())
+        serde_json::from_str(text).map_err(|error| error.to_string())
     }
 
     /// The index of this problem in the ladder.

@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use js_sys::{Object, Reflect, Uint8Array};
 use lockscope_homework::{HandedIn, MOST_ARCHIVE_BYTES, is_clutter, strings};
-use lockscope_narrate::Compact;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, FileList, HtmlInputElement};
@@ -91,7 +90,7 @@ impl Reader {
         let content = Object::new();
         Reflect::set(&content, &"homework".into(), bytes).ok()?;
         worker.send(name, &content);
-        let Compact(found) = serde_json::from_str(&reply.await.ok()??).ok()?;
+        let found = serde_json::from_str(&reply.await.ok()??).ok()?;
         self.worker = Some(worker);
         Some(found)
     }

@@ -3,7 +3,6 @@
 use lockscope_core::systems::Registry;
 use lockscope_homework::{Catalogue, PAGE};
 use lockscope_lesson::{self as lesson, Lesson};
-use lockscope_narrate::Compact;
 use lockscope_state::problem::PackedProblem;
 use lockscope_state::strings;
 
@@ -56,8 +55,7 @@ pub async fn catalogue() -> Result<Catalogue, String> {
     let (what, text) =
         (lockscope_homework::strings::THE_LIST, text_of(site::fetch_lesson(PAGE)).await);
     let text = text.map_err(|why| strings::not_loaded(what, &why))?;
-    let read = serde_json::from_str(&text).map(|Compact(catalogue)| catalogue);
-    read.map_err(|why| strings::not_readable(what, &why.to_string()))
+    serde_json::from_str(&text).map_err(|why| strings::not_readable(what, &why.to_string()))
 }
 
 /// Fetches the scenario of the start page's playground.

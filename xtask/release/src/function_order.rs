@@ -10,9 +10,8 @@ use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection, Module};
 use wasmparser::{
     CodeSectionReader, CustomSectionReader, FunctionBody, FunctionSectionReader, Parser, Payload,
+    TypeRef,
 };
-
-use crate::rewrite::{imported_functions, rewritten};
 
 /// Two functions resemble each other by the runs of this many bytes that both contain.
 const RUN_BYTES: usize = 6;
@@ -24,7 +23,9 @@ const RECENT_BYTES: usize = 30_000;
 /// The same module with its functions sorted, and without custom sections.
 pub fn sorted(wasm: &[u8]) -> Result<Vec<u8>, String> {
     let failed = |error: Error| format!("the program's functions could not be sorted: {error}.");
-    Sorter::of(wasm).and_then(|mut sorter| rewritten(wasm, &mut sorter)).map_err(failed)
+    let (mut sorter, mut module) = (Sorter::of(wasm).map_err(failed)?, Module::new());
+    sorter.parse_core_module(&mut module, Parser::new(0), wasm).map_err(failed)?;
+    Ok(module.finish())
 }
 
 /// Writes a module again. Positions count only the functions that have a body.
@@ -42,7 +43,11 @@ impl Sorter {
         let (mut imported, mut bodies) = (0, Vec::new());
         for payload in Parser::new(0).parse_all(wasm) {
             match payload? {
-                Payload::ImportSection(imports) => imported = imported_functions(imports)? as usize,
+                Payload::ImportSection(imports) => {
+                    for import in imports.into_imports() {
+                        imported += usize::from(matches!(import?.ty, TypeRef::Func(_)));
+                    }
+                }
                 Payload::CodeSectionEntry(body) => bodies.push(body),
                 _ => {}
             }

@@ -3,9 +3,6 @@
 mod archive;
 mod chunks;
 mod function_order;
-mod import_names;
-mod locals;
-mod rewrite;
 
 use std::error::Error;
 use std::fs;
@@ -20,24 +17,9 @@ type Outcome = Result<(), Box<dyn Error>>;
 
 const USAGE: &str = "expected one of
   split MODULE MAIN FOLDER    cuts a module into its main part and a folder of chunks
-  pack FOLDER                 makes that folder's modules smaller, and joins the small ones
+  pack FOLDER                 sorts the functions of its modules, and joins the small ones
   sizes FOLDER FILE...        prints the size of each file after gzip
   zip ARCHIVE FOLDER FILE...  writes an archive of these files";
-
-/// The main module and its bindings, as `xtask-bind` names them.
-const MAIN: [&str; 2] = ["lockscope_bg.wasm", "lockscope.js"];
-
-type Step = fn(&[u8]) -> Result<Vec<u8>, String>;
-
-/// What makes each module smaller after gzip, in order.
-const STEPS: [Step; 5] = [
-    locals::from_fixed_number,
-    function_order::sorted,
-    locals::like_preceding_code,
-    // The new numbers make other functions resemble each other.
-    function_order::sorted,
-    locals::like_preceding_code,
-];
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -64,12 +46,8 @@ fn main() -> ExitCode {
 fn pack(folder: &Path) -> Outcome {
     for module in chunks::modules(folder)? {
         let path = folder.join(module);
-        fs::write(&path, STEPS.iter().try_fold(fs::read(&path)?, |wasm, step| step(&wasm))?)?;
+        fs::write(&path, function_order::sorted(&fs::read(&path)?)?)?;
     }
-    let [module, script] = MAIN.map(|name| folder.join(name));
-    let (wasm, code) = import_names::shortened(&fs::read(&module)?, fs::read_to_string(&script)?)?;
-    fs::write(module, wasm)?;
-    fs::write(script, code)?;
     chunks::pack_small(folder)
 }
 
