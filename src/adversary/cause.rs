@@ -1,5 +1,6 @@
 //! Tells a program's own flaw from the limits that a correct lock has too. It reads only the run.
 
+use lockscope_core::internal::Check;
 use lockscope_core::judge::{BeliefEnd, Grant, Testimony, TruthEnd};
 use lockscope_core::sim::{Event, Micros, ProcId, Record, Set, Table, What};
 use serde::{Deserialize, Serialize};
@@ -47,8 +48,7 @@ pub(crate) fn cause(arena: &Arena, strikes: &[Strike], hit: &Hit) -> Cause {
     let (mut world, mut record) = (arena.with(&arena.start(), strikes).world, Record::default());
     arena.counted(&mut world, |world| world.run(&mut record));
     let (events, is_overlap) = (&record.events, goal == Some(NamedGoal::Overlap));
-    let is_fenced =
-        arena.names().fences || arena.compiled.settings.choice("resource.check") != "none";
+    let is_fenced = arena.names().fences || Check::of(&arena.compiled.settings) != Check::None;
     let loses_lease = || {
         let mut losses = ignored_losses(events, is_overlap).into_iter();
         losses.any(|loss| is_unavoidable(arena, strikes, loss))

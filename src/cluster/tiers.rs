@@ -1,9 +1,9 @@
 //! Where the nodes stand: the lock above, the clients between, the data below.
 
 use lockscope_core::judge::{CellId, Testimony};
-use lockscope_core::run::{Names, NodeKind, Run};
+use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Instr, ProcId, Set};
-use lockscope_core::systems::{Condition, Fact, Op, is_unordered};
+use lockscope_core::systems::{Condition, Fact, Op};
 use lockscope_diagram::{is_crowd, is_inbox};
 
 use crate::program;
@@ -172,8 +172,13 @@ pub fn short_name(run: &Run, node: ProcId) -> String {
 }
 
 /// The short word for a system's token.
-pub(crate) fn token_name(names: &Names) -> &'static str {
-    if is_unordered(names.wording.token) { "value" } else { names.wording.token }
+pub(crate) fn token_name(run: &Run) -> &'static str {
+    if run.has_ordered_tokens() { run.names().wording.token } else { "value" }
+}
+
+/// The word for what a write carries. With `fence`, that need not be the lock's value.
+pub(crate) fn sent_token_name(run: &Run) -> &'static str {
+    if run.names().fences && !run.has_ordered_tokens() { "token" } else { token_name(run) }
 }
 
 /// The servers that agree on one log. A single server is no group.

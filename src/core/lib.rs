@@ -8,3 +8,9 @@ pub mod run;
 pub mod search;
 pub mod sim;
 pub mod systems;
+
+/// Types for Lockscope's other packages. The released library does not export them, so they may grow.
+pub mod internal {
+    pub use crate::systems::mechanism::{Mechanism, TokenOrder};
+    pub use crate::systems::resource::check::{Check, Tokens};
+}

@@ -1,5 +1,6 @@
 //! A race as elements: its scoreboard, and one small picture per design.
 
+use lockscope_core::internal::Check;
 use lockscope_core::run::Link;
 use lockscope_core::search::HarmCounts;
 use lockscope_diagram::{Element, Still, StoryLayout, layout_story, still};
@@ -109,7 +110,7 @@ impl RaceSheet<'_> {
         let mut figures = Vec::new();
         for entry in &standings.entries {
             let run = &entry.run;
-            let tokens = run.compiled.settings.text("resource.check").starts_with("token");
+            let tokens = matches!(Check::of(&run.compiled.settings), Check::Token(_));
             let layout = StoryLayout { width: WIDTH, height: HEIGHT, tokens, told: Vec::new() };
             let headline = narrate::headline(run);
             let name = Some(format!("{} {}", headline.word, headline.rest));

@@ -198,8 +198,7 @@ impl Narrator<'_> {
         let newer = self.newer_grant(op, event)?;
         let (who, lock) = (self.name(newer.client), self.lock(newer.lock));
         // If the check and the write are not atomic, the write may have arrived in time.
-        let gap =
-            matches!(&*self.setting("resource.check", event), "token-racy" | "session" | "gateway");
+        let gap = self.run.check(event).has_gap();
         // A server that keeps the cells itself applies a write at its commit.
         let commits =
             self.run.names().node(self.run.record.event(event).node).kind == NodeKind::Service;

@@ -6,7 +6,6 @@ use lockscope_core::judge::{
 };
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{CrashKind, Event, EventId, Micros, ProcId, What, sort};
-use lockscope_core::systems::is_unordered;
 
 use super::articles::with_article;
 use super::format::{figure, one_line, quoted, span};
@@ -237,20 +236,19 @@ impl<'r> Narrator<'r> {
     /// ` (token 41)`, or nothing for an operation without one.
     pub fn carried(&self, op: &Operation) -> String {
         op.token
-            .map_or_else(String::new, |t| format!(" ({} {})", self.number_word(), self.figure(t)))
+            .map_or_else(String::new, |t| format!(" ({} {})", self.number_word(op), self.figure(t)))
     }
 
     /// The term for the number that an operation carries. An unordered value is not called a token.
-    pub fn number_word(&self) -> &'static str {
-        let word = self.run.names().wording.token;
-        if is_unordered(word) { word } else { "token" }
+    pub fn number_word(&self, op: &Operation) -> &'static str {
+        if self.run.carries_lock_value(op) { self.run.names().wording.token } else { "token" }
     }
 
     /// `Client A's stale write (balance = 90, token 41)`.
     pub fn write(&self, op: &Operation, write: &Write, stale: bool) -> String {
         let (whose, what) = (self.whose(op.section.client), self.assignment(op, write.value));
         let stale = if stale { "stale " } else { "" };
-        let token = op.token.map(|t| format!(", {} {}", self.number_word(), self.figure(t)));
+        let token = op.token.map(|t| format!(", {} {}", self.number_word(op), self.figure(t)));
         format!("{whose} {stale}write ({what}{})", token.unwrap_or_default())
     }
 

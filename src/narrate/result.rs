@@ -5,7 +5,6 @@
 use lockscope_core::judge::{Cells, Finding, IntervalKind, Judgement, Rejection, Stall, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros};
-use lockscope_core::systems::is_unordered;
 
 use super::narrator::Narrator;
 
@@ -213,8 +212,10 @@ impl Narrator<'_> {
     /// Whether a rejection rests on the order of values that have none.
     pub(super) fn is_lucky(&self) -> bool {
         let mut notes = self.events.iter().map(|event| event.note());
-        is_unordered(self.run.names().wording.token)
-            && notes.any(|note| matches!(note, Some(Testimony::Reject(_, _, Rejection::Lower(_)))))
+        notes.any(|note| match note {
+            Some(Testimony::Reject(op, _, Rejection::Lower(_))) => self.run.carries_lock_value(op),
+            _ => false,
+        })
     }
 
     /// Whether every client had crashed and none had started again when the run ended.

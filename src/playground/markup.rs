@@ -2,6 +2,7 @@
 //! the program takes over. Each button names its job in `data-press`.
 
 use lockscope_cluster::{Caption, fix};
+use lockscope_core::internal::Check;
 use lockscope_diagram::{Element, defs, uncovered};
 use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::Lesson;
@@ -34,7 +35,11 @@ pub fn switch(play: &Play, tone: Tone) -> Element {
     let (run, is_on) = (&play.state.show.run, play.is_checking());
     let (check, name) = (fix::check_for(run), run.names().wording.token);
     // The pictures call ZooKeeper's token by its own name, which a newcomer does not know.
-    let own = if check == "token" && name != check { format!(": {name}") } else { String::new() };
+    let own = if check == Check::TOKEN && name != check.word() {
+        format!(": {name}")
+    } else {
+        String::new()
+    };
     let how = isolated(&(fix::subtitle(run, check) + &own));
     // The mechanism describes the switch, and is no part of its name.
     let how = text_tag("small", "", how).with("id", "play-how").with("aria-hidden", "true");

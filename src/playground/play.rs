@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Act, Controls, Options, fix};
+use lockscope_core::internal::Check;
 use lockscope_core::judge::Testimony;
 use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_diagram::MOST_HUES;
@@ -17,8 +18,6 @@ use crate::guide::{Chance, first_moment, offered_chance, surprise};
 use crate::link::{self, Linked};
 use crate::tab;
 
-const CHECK: &str = "resource.check";
-const NO_CHECK: &str = "none";
 /// A client that still works has an event at least this often.
 const LAST_SECONDS: Micros = Micros::from_secs(15);
 
@@ -68,7 +67,7 @@ impl Play {
     fn at(lesson: Lesson, place: &Destination, is_free: bool) -> Option<Play> {
         let lesson = Lesson { picture: PictureKind::Cluster, ..lesson };
         let mut state = State::open_without_workbench(lesson, place).ok()?;
-        let text = format!("set {CHECK} {}", fix::check_for(&state.show.run));
+        let text = format!("set {} {}", Check::KEY, fix::check_for(&state.show.run).word());
         let edit = SourceText { text, ..SourceText::default() };
         Rc::make_mut(&mut state.lesson).defences = vec![Defence { title: fix::TITLE.into(), edit }];
         Some(Play { state: Rc::new(state), is_free, experiment: None, is_replay: false })
@@ -76,7 +75,7 @@ impl Play {
 
     /// Whether the switch is on.
     pub fn is_checking(&self) -> bool {
-        self.state.show.run.setting_at(CHECK, self.state.head.at) != NO_CHECK
+        self.state.show.run.check_at(self.state.head.at) != Check::None
     }
 
     /// Whether there is a hue left for another client.
@@ -232,7 +231,8 @@ impl Play {
         let state = &self.state;
         // A link of version 0.3.0 switches the check on at some time, and may switch it off again.
         let edits = state.edits.iter().zip(&state.show.run.compiled.edits);
-        let others = edits.filter(|(_, edit)| edit.setting().is_none_or(|(key, ..)| key != CHECK));
+        let others =
+            edits.filter(|(_, edit)| edit.setting().is_none_or(|(key, ..)| key != Check::KEY));
         let mut plain = Vec::from_iter(others.map(|(text, _)| text.clone()));
         plain.extend(self.is_checking().then(|| state.lesson.defences[0].edit.text.clone()));
         let is_plain =

@@ -6,10 +6,10 @@
 
 use std::rc::Rc;
 
+use lockscope_core::internal::Check;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{Event, EventId};
-use lockscope_core::systems::is_unordered;
 use lockscope_lesson::{Deed, anchor};
 use lockscope_narrate::Headline;
 
@@ -98,10 +98,10 @@ impl State {
     /// Whether the picture shows tokens: once the words speak of them, or the storage compares them.
     pub fn shows_tokens(&self) -> bool {
         // Without a story, no words will come that explain them.
-        !self.has_story() && !is_unordered(self.show.run.names().wording.token)
+        !self.has_story() && self.show.run.has_ordered_tokens()
             || self.story.slide >= self.story.script.tokens_from
             || self.tasks.level.is_some() && self.story.script.tokens_from <= self.story.script.end
-            || self.show.run.setting_at("resource.check", self.show.run.end).starts_with("token")
+            || matches!(self.show.run.check_at(self.show.run.end), Check::Token(_))
     }
 
     /// Whether the story is on screen with one of its own runs.

@@ -2,6 +2,7 @@
 
 use std::ops::ControlFlow;
 
+use lockscope_core::internal::Check;
 use lockscope_core::judge::Verdict;
 use lockscope_core::run::{self, Run, ScenarioError};
 use lockscope_core::search::{CheckResult, ExhaustiveSearch, MOST_WORK, SearchGoal};
@@ -88,7 +89,7 @@ fn text(options: &SearchOptions, search: &ExhaustiveSearch) -> String {
     }
     out += "For those, add `--goal any --faults all --max-faults 2`.\n";
     let total = search.schedules.len();
-    out += &format!("\n{:<16}{:<16}", "resource.check", options.goal);
+    out += &format!("\n{:<16}{:<16}", Check::KEY, options.goal);
     out += &Verdict::HARMS.map(|key| format!("{key:<18}")).concat();
     for (index, row) in search.rows.iter().enumerate() {
         let own = if index == search.own { " *" } else { "" };

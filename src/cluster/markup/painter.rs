@@ -9,7 +9,7 @@ use lockscope_narrate as narrate;
 use super::html::{aloud, nothing, percent, seconds, words};
 use crate::offer::Offer;
 use crate::scene::{News, Scene, Timer};
-use crate::tiers::{Tiers, token_name};
+use crate::tiers::{Tiers, sent_token_name, token_name};
 
 /// Which buttons the picture has.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -87,7 +87,8 @@ impl Painter<'_> {
     pub fn token(&self, token: Option<Token>, is_named: bool) -> Element {
         let Some(token) = token.filter(|_| self.shows_tokens) else { return nothing() };
         let names = self.run.names();
-        let name = format!("{} ", token_name(names));
+        let name = if is_named { token_name(self.run) } else { sent_token_name(self.run) };
+        let name = format!("{name} ");
         let name = if is_named { words("token-name", &name) } else { aloud(&name) };
         tag("span", "token", [name, words("", &narrate::figure(names, token))])
     }

@@ -1,8 +1,8 @@
 //! The whole picture: its tiers, its bands, and its one Tab stop.
 
+use lockscope_core::internal::Check;
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
-use lockscope_core::systems::is_unordered;
 use lockscope_diagram::{Element, tag};
 
 use super::html::{nothing, when, words};
@@ -21,10 +21,9 @@ pub(crate) fn cluster(
     now: Micros,
     options: &Options,
 ) -> Element {
-    let check = run.setting_at("resource.check", now);
-    let compares = run.names().fences || !["none", "version"].contains(&check.as_str());
+    let compares = run.names().fences || !matches!(run.check_at(now), Check::None | Check::Version);
     // A random value means nothing to a learner, unless somebody compares it or speaks of it.
-    let is_random = is_unordered(run.names().wording.token);
+    let is_random = !run.has_ordered_tokens();
     let shows_tokens = compares || if is_random { options.random_values } else { options.tokens };
     let painter =
         Painter { run, tiers, scene, now, options, shows_tokens, travel: usual_travel(run) };

@@ -1,5 +1,6 @@
 //! The versions and keys that ride on a message, as a token does.
 
+use lockscope_core::internal::Check;
 use lockscope_core::judge::{CellId, Testimony};
 use lockscope_core::sim::{EventId, MsgId, ProcId};
 
@@ -13,8 +14,7 @@ fn named(version: u32) -> String {
 impl Reading<'_> {
     /// Whether writes name the version that they build on.
     pub(super) fn compares_versions(&self) -> bool {
-        self.tiers.names_versions
-            || self.run.setting_at("resource.check", self.moment.at) == "version"
+        self.tiers.names_versions || self.run.check_at(self.moment.at) == Check::Version
     }
 
     /// A cell's version now.

@@ -1,16 +1,17 @@
 //! The data of a server: its values and tables, what it checks, and its last writes.
 
+use lockscope_core::internal::{Check, Tokens};
 use lockscope_core::judge::{CellId, Finding, Operation, Rejection, Testimony, Unmet};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
-use lockscope_core::systems::{Fact, is_unordered};
+use lockscope_core::systems::Fact;
 use lockscope_diagram::Role;
 use lockscope_narrate::{self as narrate, Harm};
 
 use super::model::{Server, Table, Value, Write};
 use super::reading::Reading;
 use crate::program::conditions;
-use crate::tiers::token_name;
+use crate::tiers::sent_token_name;
 
 /// The storage lists this many writes.
 const LISTED: usize = 2;
@@ -130,18 +131,18 @@ impl Reading<'_> {
 
     fn check(&self, node: ProcId) -> (String, bool) {
         let names = self.run.names();
-        let check = self.run.setting_at("resource.check", self.moment.at);
+        let check = self.run.check_at(self.moment.at);
         let mark = self.facts(node).iter().find_map(|fact| match *fact {
             Fact::Mark { token, .. } => Some(narrate::figure(names, token)),
             _ => None,
         });
         let is_gateway = names.node(node).kind == NodeKind::Gateway;
-        let (check, token) = (check.as_str(), token_name(names));
-        if names.fences && !is_gateway && check == "none" {
+        let token = sent_token_name(self.run);
+        if names.fences && !is_gateway && check == Check::None {
             let rule = mark.map(|mark| format!("fence: {token} {mark} or higher"));
             return (rule.unwrap_or_else(|| format!("fence: compares {token}s")), true);
         }
-        if is_gateway != (check == "gateway") || check == "none" {
+        if is_gateway != (check == Check::Gateway) || check == Check::None {
             if !is_gateway && self.tiers.names_versions {
                 return (ONLY_NEWEST.into(), true);
             }
@@ -159,24 +160,24 @@ impl Reading<'_> {
             return (format!("{verb} every write"), false);
         }
         let words = match (check, mark) {
-            ("version", _) => ONLY_NEWEST.into(),
-            ("session", _) => "asks who holds the lock".into(),
-            ("claim" | "last-claim", Some(mark)) => format!("only {token} {mark}"),
-            ("token-once", Some(mark)) => format!("only above {token} {mark}"),
+            (Check::Version, _) => ONLY_NEWEST.into(),
+            (Check::Session, _) => "asks who holds the lock".into(),
+            (Check::Claim | Check::LastClaim, Some(mark)) => format!("only {token} {mark}"),
+            (Check::Token(Tokens::Once), Some(mark)) => format!("only above {token} {mark}"),
             (_, Some(mark)) => format!("only {token} {mark} or higher"),
             (_, None) => format!("compares {token}s"),
         };
         // Comparing random values protects nothing, so that rule does not get the colour of a defence.
-        (words, !(check.starts_with("token") && is_unordered(names.wording.token)))
+        (words, !matches!(check, Check::Token(_)) || self.run.has_ordered_tokens())
     }
 
     fn writes(&self, node: ProcId) -> Vec<Write> {
         let findings = &self.run.judgement.findings;
         let findings = &findings[..findings.partition_point(|f| self.moment.has_seen(f.event()))];
         let setting = |key| self.run.setting_at(key, self.moment.at);
-        let check = setting("resource.check");
-        let compares_tokens = check.starts_with("token") || check.ends_with("claim");
-        let fences_reads = check.starts_with("token") && setting("resource.reads") == "token";
+        let check = self.run.check_at(self.moment.at);
+        let compares_tokens = check.keeps_mark();
+        let fences_reads = matches!(check, Check::Token(_)) && setting("resource.reads") == "token";
         // A read or a claim is listed only while it is the reason for the token in the rule.
         let newest = self.own_past(node).find(|event| {
             matches!(event.note(), Some(Testimony::Accept(..) | Testimony::Mark(_)))

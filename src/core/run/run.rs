@@ -7,9 +7,13 @@ use super::event;
 use super::fnv::Fnv;
 use super::interval_index::IntervalIndex;
 use super::names::Names;
-use crate::judge::{Grant, Interval, Judge, Judgement, LockId, SessionState, Testimony, Token};
+use crate::judge::{
+    Grant, Interval, Judge, Judgement, LockId, Operation, SessionState, Testimony, Token,
+};
 use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, Table, What, World};
-use crate::systems::{Locks, is_unordered};
+use crate::systems::Locks;
+use crate::systems::mechanism::{Mechanism, TokenOrder};
+use crate::systems::resource::check::Check;
 
 /// The initial number of events between keyframes. Very long runs and many nodes increase it.
 pub const KEYFRAME_EVERY: u32 = 256;
@@ -210,11 +214,43 @@ impl Run {
     /// Whether token order matters at an event. True if tokens are ordered, or if the resource or
     /// gateway compares them anyway.
     pub fn compares_tokens(&self, id: EventId) -> bool {
-        let check = self.setting("resource.check", id);
-        !is_unordered(self.names().wording.token)
+        let check = self.check(id);
+        self.has_ordered_tokens()
             || self.names().fences
-            || check.starts_with("token")
-            || matches!(&*check, "claim" | "last-claim" | "gateway")
+            || check.keeps_mark()
+            || check == Check::Gateway
+    }
+
+    /// What the storage checks at an event.
+    #[doc(hidden)]
+    pub fn check(&self, id: EventId) -> Check {
+        self.check_at(self.record.event(id).at)
+    }
+
+    /// What the storage checks at a time.
+    #[doc(hidden)]
+    pub fn check_at(&self, at: Micros) -> Check {
+        Check::named(&self.setting_at(Check::KEY, at))
+    }
+
+    /// Whether a later holder is meant to get a higher token with its lock.
+    #[doc(hidden)]
+    pub fn has_ordered_tokens(&self) -> bool {
+        self.compiled.token_order == TokenOrder::Rising
+    }
+
+    /// Whether an operation carries only its lock's unordered value. With `fence`, a program can
+    /// send a token of its own instead.
+    #[doc(hidden)]
+    pub fn carries_lock_value(&self, op: &Operation) -> bool {
+        let is_own = op.fenced && op.token != op.grant.and_then(|grant| self.token_of(grant));
+        !self.has_ordered_tokens() && !is_own
+    }
+
+    /// What makes a client the holder.
+    #[doc(hidden)]
+    pub fn mechanism(&self) -> Mechanism {
+        self.compiled.mechanism
     }
 
     /// The run's name tables.

@@ -4,10 +4,11 @@ use super::LockClient;
 use super::admin::AdminCommand;
 use super::deployment::Deployment;
 use super::domain::Locks;
+use super::mechanism::{Mechanism, TokenOrder};
 use super::own_word::{OwnOp, OwnWord};
 use super::rules::Rules;
 use super::settings::{Preset, Setting, Settings};
-use super::wording::Wording;
+use super::wording::{Wording, is_unordered};
 use crate::judge::{EventSpec, Hearing};
 use crate::sim::{Actor, Cut, ProcId, one_per_line};
 
@@ -24,6 +25,25 @@ pub trait System: Sync {
     /// How the servers work together under these settings.
     fn deployment(&self, _settings: &Settings) -> Deployment {
         Deployment::Primary
+    }
+    /// What makes a client the holder under these settings.
+    #[doc(hidden)]
+    fn mechanism(&self, settings: &Settings) -> Mechanism {
+        if self.deployment(settings).is_independent() {
+            Mechanism::Quorum
+        } else {
+            Mechanism::Grant
+        }
+    }
+    /// How the tokens compare under these settings. A system from outside Lockscope says that by
+    /// naming them [`super::UNORDERED`].
+    #[doc(hidden)]
+    fn token_order(&self, settings: &Settings) -> TokenOrder {
+        if is_unordered(self.wording(settings).token) {
+            TokenOrder::Unordered
+        } else {
+            TokenOrder::Rising
+        }
     }
     /// The system's own settings, in addition to [`super::COMMON`].
     fn settings(&self) -> &'static [Setting];

@@ -60,7 +60,7 @@ pub const UNORDERED: &str = "random value";
 /// The name of such a token where the program chooses it, so that it need not be random.
 pub(crate) const CHOSEN: &str = "lock value";
 
-/// Whether tokens of this name have no order.
+/// Whether tokens of this name have no order. Only a system from outside Lockscope is asked by name.
 #[doc(hidden)]
 pub fn is_unordered(token: &str) -> bool {
     token == UNORDERED || token == CHOSEN

@@ -1,5 +1,6 @@
 //! Words the status line under each lane's name, such as `has token 42`, and fits it to the header.
 
+use lockscope_core::internal::Check;
 use lockscope_core::judge::{Ask, Grant, Rejection, Testimony, Token};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table, What};
@@ -74,7 +75,7 @@ impl LaneStatuses<'_> {
             self.set(EventId(0), node, "free".into());
         }
         for node in names.of_kind(NodeKind::Gateway) {
-            let checks = self.run.compiled.settings.choice("resource.check") == "gateway";
+            let checks = self.checks_in_front();
             self.set(EventId(0), node, if checks { "checks" } else { "forwards" }.into());
         }
         for node in names.of_kind(NodeKind::Resource) {
@@ -199,12 +200,11 @@ impl LaneStatuses<'_> {
     }
 
     fn checks(&self) -> bool {
-        let check = self.run.compiled.settings.choice("resource.check");
-        check.starts_with("token") || check.ends_with("claim") || self.run.names().fences
+        Check::of(&self.run.compiled.settings).keeps_mark() || self.run.names().fences
     }
 
     fn checks_in_front(&self) -> bool {
-        self.run.compiled.settings.choice("resource.check") == "gateway"
+        Check::of(&self.run.compiled.settings) == Check::Gateway
     }
 
     fn saw(&mut self, id: EventId, node: ProcId, token: Token) {

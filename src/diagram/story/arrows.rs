@@ -1,7 +1,6 @@
 //! Places the messages, each with its words.
 
 use lockscope_core::sim::ProcId;
-use lockscope_core::systems::is_unordered;
 use lockscope_narrate as narrate;
 
 use super::canvas::Canvas;
@@ -50,8 +49,13 @@ impl Canvas<'_> {
             None => vec![message_words(self.plot.run, flight.id).0],
         };
         if let Some(token) = arrow.token.filter(|_| self.shows_tokens) {
-            let name =
-                if is_unordered(names.wording.token) { "value" } else { names.wording.token };
+            let run = self.plot.run;
+            let sent = run.record.event(run.record.sending(flight.id)).note();
+            let name = match sent.and_then(|note| note.operation()) {
+                _ if run.has_ordered_tokens() => names.wording.token,
+                Some(op) if !run.carries_lock_value(op) => "token",
+                _ => "value",
+            };
             let figure = narrate::figure(names, token);
             wordings.iter_mut().for_each(|words| *words += &format!(", {name}\u{a0}{figure}"));
         }

@@ -4,6 +4,7 @@
 mod events;
 mod figures;
 
+use lockscope_core::internal::Check;
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
 use lockscope_narrate::{self as narrate, span};
@@ -61,10 +62,11 @@ pub fn unmet(run: &Run, goal: &SourceText) -> Option<String> {
 }
 
 fn setting(key: &str, value: &str) -> String {
+    let check = Check::set_by(key, value);
     let value = LiveValue::parse(value).map_or_else(|| format!("“{value}”"), |v| v.to_string());
-    let rule = match (key, value.as_str()) {
-        ("resource.check", "“token”") => "the token check must be on".into(),
-        ("resource.check", "“none”") => "the resource must check nothing".into(),
+    let rule = match check {
+        Some(Check::TOKEN) => "the token check must be on".into(),
+        Some(Check::None) => "the resource must check nothing".into(),
         _ if key.ends_with(".ttl") => format!("the TTL must be {value}"),
         _ => format!("the setting “{key}” must be {value}"),
     };

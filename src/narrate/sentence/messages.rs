@@ -25,8 +25,13 @@ impl Narrator<'_> {
         if let Some(full) = body.in_full(&names.locks) {
             return format!("{noun} ({full})");
         }
-        let changes = names.deployment.replicates(body.name);
-        let word = if changes { names.wording.change } else { self.number_word() };
+        let sent = self.run.record.event(self.run.record.sending(msg)).note();
+        let word = match sent.and_then(Testimony::operation) {
+            _ if names.deployment.replicates(body.name) => names.wording.change,
+            Some(op) => self.number_word(op),
+            None if self.run.has_ordered_tokens() => "token",
+            None => names.wording.token,
+        };
         let number = carried(names, body).map(|number| format!(" ({word} {number})"));
         format!("{} {noun}{}", quoted(body.name), number.unwrap_or_default())
     }

@@ -1,5 +1,6 @@
 //! Sentences for reads, writes and claims, and for the resource that accepts or rejects them.
 
+use lockscope_core::internal::Check;
 use lockscope_core::judge::{
     BeliefEnd, Interval, IntervalKind, Operation, Rejection, Testimony, Token, Unmet,
 };
@@ -80,7 +81,7 @@ impl Narrator<'_> {
     /// Describes the sending of a write: its token, and whether the client's belief has ended.
     fn sends_write(&self, id: EventId, me: &str, op: &Operation, value: i64) -> String {
         let token = match op.token {
-            Some(token) => format!(" with {} {}", self.number_word(), self.figure(token)),
+            Some(token) => format!(" with {} {}", self.number_word(op), self.figure(token)),
             None if self.expects_token(op, id) => " without a token".into(),
             None => String::new(),
         };
@@ -99,7 +100,7 @@ impl Narrator<'_> {
     /// Whether a missing token is worth a mention: the resource checks writes, or the lock lives
     /// in another service than the data.
     fn expects_token(&self, op: &Operation, id: EventId) -> bool {
-        self.setting("resource.check", id) != "none"
+        self.run.check(id) != Check::None
             || self.uses_locks() && !self.run.names().is_in_database(op.cell)
     }
 
@@ -131,14 +132,12 @@ impl Narrator<'_> {
     /// Describes an accepted claim and its effect on the resource's check.
     fn marked(&self, id: EventId, me: &str, op: &Operation) -> String {
         let whose = self.whose(op.section.client);
-        let keeps = self.setting("resource.check", id);
-        if let Some(token) = op.token.filter(|_| keeps == "last-claim") {
+        let check = self.run.check(id);
+        if let Some(token) = op.token.filter(|_| check == Check::LastClaim) {
             let token = self.figure(token);
             return format!("{me} records {whose} claim and now accepts only token {token}.");
         }
-        match op.token.filter(|_| {
-            op.fenced || keeps.starts_with("token") || keeps == "claim" || keeps == "gateway"
-        }) {
+        match op.token.filter(|_| op.fenced || check.keeps_mark() || check == Check::Gateway) {
             Some(token) => {
                 let token = self.figure(token);
                 format!("{me} records {whose} claim and now rejects any token below {token}.")
@@ -167,7 +166,7 @@ impl Narrator<'_> {
     /// Describes a resource's decision on a token sent by hand.
     fn handed(&self, id: EventId, me: &str, token: Token, why: Option<Rejection>) -> String {
         let reason = match why {
-            None if matches!(&*self.setting("resource.check", id), "none" | "gateway") => {
+            None if matches!(self.run.check(id), Check::None | Check::Gateway) => {
                 "it does not check tokens".into()
             }
             None => "it has not seen a higher token".into(),

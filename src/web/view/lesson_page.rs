@@ -1,6 +1,8 @@
 //! The lesson page: owns the state and arranges the regions. `lesson_page.css` has their sizes.
 
 use lockscope_cluster::fix;
+use lockscope_core::internal::Check;
+use lockscope_core::run::parse_edit;
 use lockscope_lesson::Defence;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction, PresentAction};
@@ -115,7 +117,10 @@ fn news(props: &StateProps, nodes: &Nodes) -> Html {
     let is_own_run = !state.shows_slide() && state.tasks.level.is_none();
     let switch = |index, defence: &Defence| {
         let onclick = on_click(to, Action::Edit(EditAction::Defend(index)));
-        let check = defence.edit.text.strip_prefix("set resource.check ");
+        let check = parse_edit(&defence.edit.text, &[]).ok().and_then(|edit| {
+            let (key, value, _) = edit.setting()?;
+            Check::set_by(key, value)
+        });
         let how = check
             .filter(|_| defence.title == fix::TITLE)
             .map(|check| fix::subtitle(&state.show.run, check));

@@ -202,3 +202,12 @@ fn only_the_sites_storage_reaches_the_browsers() {
         }
     }
 }
+
+#[test]
+fn token_order_and_the_storages_check_are_asked_by_type() {
+    for source in sources_outside(&["src/core/systems/", "src/core/search/exhaustive.rs"]) {
+        assert_eq!(source.mentions(&["is_unordered", "UNORDERED"]), None, "{}", source.file);
+        let has_key = source.strings.iter().any(|text| text == "resource.check");
+        assert!(!has_key, "{}: ask `Run::check_at`", source.file);
+    }
+}

@@ -25,6 +25,7 @@ use settings::defaults;
 
 use crate::run::scenario::Scenario;
 use crate::sim::{Micros, Plan, list};
+use crate::systems::mechanism::TokenOrder;
 use crate::systems::{CHOSEN, Registry};
 
 /// The longest run.
@@ -95,8 +96,9 @@ impl Builder<'_> {
             return None;
         }
         names.wording = system.wording(&settings);
+        let mut token_order = system.token_order(&settings);
         if names.single_tries.iter().any(Option::is_some) {
-            names.wording.token = CHOSEN;
+            (names.wording.token, token_order) = (CHOSEN, TokenOrder::Unordered);
         }
         let settings = Rc::new(settings);
         let mut setup = setup(system, &initial, conditions, &vocabulary, &programs);
@@ -125,6 +127,8 @@ impl Builder<'_> {
             actors: Rc::new(actors),
             names: Rc::new(names),
             setup,
+            mechanism: system.mechanism(&settings),
+            token_order,
             settings,
         })
     }

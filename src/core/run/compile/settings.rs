@@ -5,6 +5,7 @@ use crate::run::edit::Edit;
 use crate::run::names::{Names, NodeKind};
 use crate::run::scenario::Scenario;
 use crate::sim::{Micros, ProcId, list, sort_by_key};
+use crate::systems::resource::check::Check;
 use crate::systems::{KEY_COLUMN, SettingKind, Settings, SettingsError, Stored, System, TableSpec};
 
 /// The default settings of a scenario.
@@ -66,7 +67,7 @@ impl Builder<'_> {
             let known = list(["none"].into_iter().chain(clients.keys().map(String::as_str)));
             return Some(format!("found `{text}` for {key}, expected one of {known}"));
         }
-        let needs = key == "gateway.bypass" || (key, text) == ("resource.check", "gateway");
+        let needs = key == "gateway.bypass" || Check::set_by(key, text) == Some(Check::Gateway);
         (needs && text != "none" && !self.scenario.gateway)
             .then(|| "the scenario has no gateway; write `gateway = true` in it".to_string())
     }

@@ -12,6 +12,7 @@ use crate::judge::{
 };
 use crate::run::run::Run;
 use crate::sim::{Event, EventId, Micros, MsgId, Outcome, ProcId, Set, Table, What};
+use crate::systems::resource::check::{Check, Tokens};
 
 /// The in-memory high-water mark of each lock that a resource lost in this restart. A mark shared
 /// by all locks is reported under the first lock.
@@ -33,7 +34,7 @@ pub fn forgotten(run: &Run, restart: EventId) -> Vec<(LockId, Token)> {
 }
 
 fn in_memory(run: &Run, at: EventId) -> bool {
-    run.setting("resource.check", at) == "token-volatile"
+    run.check(at) == Check::Token(Tokens::Volatile)
 }
 
 /// The in-memory high-water mark that an event at a resource sets.

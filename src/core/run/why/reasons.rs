@@ -6,6 +6,7 @@ use super::walk::{Walk, answer, ended};
 use crate::judge::{Ask, LockId, Operation, Rejection, Testimony, TruthEnd};
 use crate::run::run::Run;
 use crate::sim::{Event, EventId, Micros, MsgId, What, sort};
+use crate::systems::resource::check::Check;
 
 /// All reasons for an event: those known to its node, and those that only an observer sees.
 pub fn reasons(run: &Run, id: EventId) -> Vec<EventId> {
@@ -209,8 +210,7 @@ impl Walk<'_> {
         let me = self.event.node;
         match why {
             Rejection::Lower(seen) | Rejection::Again(seen) => {
-                let only_fenced =
-                    op.fenced && self.run.setting("resource.check", self.id) == "none";
+                let only_fenced = op.fenced && self.run.check(self.id) == Check::None;
                 let shown = |n: &Testimony, lock: Option<LockId>| match n {
                     Testimony::Accept(other, ..) | Testimony::Serve(other, ..)
                         if only_fenced && !other.fenced =>

@@ -10,6 +10,7 @@ use super::settings::{Config, SETTINGS, Version};
 use super::state::Server;
 use crate::judge::EventSpec;
 use crate::sim::ProcId;
+use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, Rules, ServerSpec, Setting, Settings,
     System, Wording,
@@ -29,6 +30,18 @@ impl System for Etcd {
     fn about(&self) -> &'static str {
         "A cluster of etcd servers commits changes with Raft. A lock is a key with a lease, and \
              the key's create revision is its token."
+    }
+
+    fn mechanism(&self, settings: &Settings) -> Mechanism {
+        if settings.choice("lock.recipe") == "txn" {
+            Mechanism::Grant
+        } else {
+            Mechanism::Queue("key")
+        }
+    }
+
+    fn token_order(&self, _: &Settings) -> TokenOrder {
+        TokenOrder::Rising
     }
 
     fn wording(&self, _: &Settings) -> Wording {

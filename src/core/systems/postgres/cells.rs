@@ -11,14 +11,14 @@ use super::state::{Connection, FENCE, Server, Uncommitted, VALUE, VERSION, disca
 use crate::judge::{CellId, Mode, Operation, OwnEvent, Rejection, Testimony, Token, Unmet};
 use crate::sim::{Cx, MsgId};
 use crate::systems::Locks;
+use crate::systems::resource::check::Check;
 use crate::systems::resource::{self, Request, Terms};
 
 /// The `WHERE` clause of a cell's `UPDATE`.
 struct Precondition {
     op: Operation,
     terms: Terms,
-    /// The value of `resource.check`.
-    check: &'static str,
+    check: Check,
     /// All cells as the statement first saw them. After a wait, it rereads only its own row.
     cells: Vec<Row>,
 }
@@ -26,10 +26,10 @@ struct Precondition {
 impl Precondition {
     fn test(&self, row: &[Value]) -> Result<(), Rejection> {
         let highest = Token(int(&row[FENCE]));
-        if self.check == "token" && self.op.token.ok_or(Rejection::Missing)? < highest {
+        if self.check == Check::TOKEN && self.op.token.ok_or(Rejection::Missing)? < highest {
             return Err(Rejection::Lower(highest));
         }
-        self.terms.test(int(&row[VERSION]) as u32, self.check == "version", &|| {
+        self.terms.test(int(&row[VERSION]) as u32, self.check == Check::Version, &|| {
             let mut values: Vec<i64> = self.cells.iter().map(|cell| int(&cell[VALUE])).collect();
             values[usize::from(self.op.cell.0)] = int(&row[VALUE]);
             values
@@ -50,12 +50,7 @@ impl Server {
         for own in &self.connections[index].uncommitted {
             cells[usize::from(own.op.cell.0)] = own.row.clone();
         }
-        Precondition {
-            op,
-            terms: terms.clone(),
-            check: self.settings.choice("resource.check"),
-            cells,
-        }
+        Precondition { op, terms: terms.clone(), check: Check::of(&self.settings), cells }
     }
 
     fn scan(&self, cell: CellId, action: RowAction, condition: Option<Precondition>) -> Query {
@@ -78,7 +73,7 @@ impl Server {
                 let condition = self.precondition(index, *op, terms);
                 let next_version: Expr = Rc::new(|_, row| Ok(Value::Int(int(&row[VERSION]) + 1)));
                 let mut set = vec![(VALUE, constant(write.value)), (VERSION, next_version)];
-                if let (Some(token), "token") = (op.token, condition.check) {
+                if let (Some(token), Check::TOKEN) = (op.token, condition.check) {
                     set.push((FENCE, constant(token.0)));
                 }
                 self.scan(op.cell, RowAction::Update(set), Some(condition))

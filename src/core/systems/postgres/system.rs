@@ -8,6 +8,7 @@ use super::state::{Role, Server};
 use super::words::WORDS;
 use crate::judge::{EventSpec, Hearing};
 use crate::sim::{Cut, ProcId, statements};
+use crate::systems::mechanism::TokenOrder;
 use crate::systems::{
     AdminCommand, Example, LockClient, OwnWord, Rules, ServerSpec, Setting, Settings, System,
     Wording,
@@ -28,6 +29,10 @@ impl System for Postgres {
 
     fn about(&self) -> &'static str {
         "A PostgreSQL server with advisory locks, rows and transactions, as node `postgres`."
+    }
+
+    fn token_order(&self, _: &Settings) -> TokenOrder {
+        TokenOrder::Rising
     }
 
     fn wording(&self, _: &Settings) -> Wording {

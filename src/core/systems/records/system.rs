@@ -8,6 +8,7 @@ use super::server::RecordStore;
 use super::{rules, settings};
 use crate::judge::EventSpec;
 use crate::sim::{Micros, ProcId};
+use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::{
     Example, LockClient, Rules, ServerSpec, Setting, Settings, System, UNORDERED, Wording,
 };
@@ -28,6 +29,14 @@ impl System for Kubernetes {
     fn about(&self) -> &'static str {
         "Clients elect a leader on a Lease object, as client-go does. The server's node is \
              `api-server`."
+    }
+
+    fn mechanism(&self, _: &Settings) -> Mechanism {
+        Mechanism::Record
+    }
+
+    fn token_order(&self, _: &Settings) -> TokenOrder {
+        TokenOrder::Rising
     }
 
     fn wording(&self, _: &Settings) -> Wording {
@@ -86,6 +95,14 @@ impl System for DynamoDb {
     fn about(&self) -> &'static str {
         "Clients lock with conditional writes and heartbeats, as the DynamoDB lock client does. \
              The server's node is `dynamodb`."
+    }
+
+    fn mechanism(&self, _: &Settings) -> Mechanism {
+        Mechanism::Record
+    }
+
+    fn token_order(&self, _: &Settings) -> TokenOrder {
+        TokenOrder::Unordered
     }
 
     fn wording(&self, _: &Settings) -> Wording {

@@ -21,6 +21,7 @@ use super::words::{WORDS, missing};
 use crate::judge::EventSpec;
 use crate::sim::Micros;
 use crate::sim::{Cut, ProcId, statements};
+use crate::systems::mechanism::TokenOrder;
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, OwnOp, OwnWord, Preset, Rules,
     ServerSpec, Setting, Settings, System, UNORDERED, Wording,
@@ -40,11 +41,15 @@ impl System for Redis {
          up to two replicas."
     }
 
+    fn token_order(&self, settings: &Settings) -> TokenOrder {
+        match settings.choice("lock.acquire") {
+            "script" | "set-then-incr" | "reentrant-fenced" => TokenOrder::Rising,
+            _ => TokenOrder::Unordered,
+        }
+    }
+
     fn wording(&self, settings: &Settings) -> Wording {
-        let counts = matches!(
-            settings.choice("lock.acquire"),
-            "script" | "set-then-incr" | "reentrant-fenced"
-        );
+        let counts = self.token_order(settings) == TokenOrder::Rising;
         wording(if counts { "token" } else { UNORDERED })
     }
 
@@ -132,6 +137,10 @@ impl System for Redlock {
     fn about(&self) -> &'static str {
         "Several Redis nodes run independently. A client holds the lock when a majority of them \
          grants it."
+    }
+
+    fn token_order(&self, _: &Settings) -> TokenOrder {
+        TokenOrder::Unordered
     }
 
     fn wording(&self, _settings: &Settings) -> Wording {

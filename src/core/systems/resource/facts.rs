@@ -1,6 +1,7 @@
 //! The facts of a resource and a gateway for display: cells, check, marks and pending operations.
 
-use super::fencing::{Check, Guard, Tokens};
+use super::check::{Check, Tokens};
+use super::fencing::Guard;
 use super::gateway::{Gateway, GatewayState, Item};
 use super::protocol::Request;
 use super::store::{Parked, Resource};

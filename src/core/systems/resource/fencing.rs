@@ -2,6 +2,7 @@
 //!
 //! The resource and the gateway each have a check. A setting decides which one is active.
 
+use super::check::{Check, Tokens};
 use super::protocol::Touch;
 use crate::judge::{LockId, Operation, Rejection, Token};
 use crate::sim::{CrashKind, Disk, Table};
@@ -14,38 +15,6 @@ pub(super) enum CheckedBy {
     Resource,
     /// A gateway in front of the resource.
     Gateway,
-}
-
-/// The kind of check.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Check {
-    None,
-    /// Compares the token with the highest one seen.
-    Token(Tokens),
-    /// Admits only the claimed token. A claim succeeds unless its token is lower than the last.
-    Claim,
-    /// Admits only the token claimed last. Tokens are compared for equality, not order.
-    LastClaim,
-    /// Compares the cell's version with the version that the writer read. This check runs at the
-    /// data.
-    Version,
-    /// Asks the lock service whether the token belongs to the current holder.
-    Session,
-    /// Leaves the check to the gateway.
-    Gateway,
-}
-
-/// The variants of the token check.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Tokens {
-    /// A token may repeat. The mark is stored with the data.
-    Plain,
-    /// Each token is valid once.
-    Once,
-    /// Compared now, applied later.
-    Racy,
-    /// The mark is forgotten in a restart.
-    Volatile,
 }
 
 /// The highest token of each lock.
@@ -82,20 +51,10 @@ impl Guard {
     }
 
     pub fn configure(&mut self, settings: &Settings) {
-        let word = settings.choice("resource.check");
-        self.check = match (self.place, word) {
-            (CheckedBy::Gateway, "gateway") => Check::Token(Tokens::Plain),
+        self.check = match (self.place, Check::of(settings)) {
+            (CheckedBy::Gateway, Check::Gateway) => Check::Token(Tokens::Plain),
             (CheckedBy::Gateway, _) => Check::None,
-            (_, "token") => Check::Token(Tokens::Plain),
-            (_, "token-once") => Check::Token(Tokens::Once),
-            (_, "token-racy") => Check::Token(Tokens::Racy),
-            (_, "token-volatile") => Check::Token(Tokens::Volatile),
-            (_, "claim") => Check::Claim,
-            (_, "last-claim") => Check::LastClaim,
-            (_, "version") => Check::Version,
-            (_, "session") => Check::Session,
-            (_, "gateway") => Check::Gateway,
-            _ => Check::None,
+            (CheckedBy::Resource, check) => check,
         };
         self.reads_carry_token = settings.choice("resource.reads") == "token";
         self.shared = settings.choice("resource.marks") == "shared";
@@ -103,7 +62,7 @@ impl Guard {
 
     /// Whether it compares tokens with a mark of its own.
     pub fn keeps_marks(&self) -> bool {
-        matches!(self.check, Check::Token(_) | Check::Claim | Check::LastClaim)
+        self.check.keeps_mark()
     }
 
     pub(super) fn marks(&self) -> &Marks {

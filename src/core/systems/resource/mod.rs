@@ -8,6 +8,7 @@
 //!
 //! Each alternative check breaks one rule, to show why that rule matters.
 
+pub(crate) mod check;
 mod facts;
 mod fencing;
 mod gateway;

@@ -1,6 +1,7 @@
 //! The resource server: stores versioned cells and tracks operations between check and apply.
 
-use super::fencing::{Check, CheckedBy, Guard, Tokens};
+use super::check::{Check, Tokens};
+use super::fencing::{CheckedBy, Guard};
 use super::protocol::{Reply, Request, Terms, Touch};
 use crate::judge::{CellId, Operation, Rejection, Testimony, Write};
 use crate::sim::{

@@ -12,6 +12,7 @@ use super::settings::SETTINGS;
 use super::wording::wording;
 use crate::sim::ProcId;
 use crate::systems::consensus::Timing;
+use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, OwnWord, Preset, Rules, ServerSpec,
     Setting, Settings, System, Wording,
@@ -29,6 +30,14 @@ impl System for ZooKeeper {
     fn about(&self) -> &'static str {
         "An ensemble of ZooKeeper servers has one leader and commits changes by majority. Its \
          clients use sessions and the lock recipe."
+    }
+
+    fn mechanism(&self, _: &Settings) -> Mechanism {
+        Mechanism::Queue("znode")
+    }
+
+    fn token_order(&self, _: &Settings) -> TokenOrder {
+        TokenOrder::Rising
     }
 
     fn wording(&self, settings: &Settings) -> Wording {

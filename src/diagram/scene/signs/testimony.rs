@@ -7,7 +7,6 @@ use lockscope_core::judge::{
 use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{Event, EventId, Micros, MsgId, ProcId, What};
-use lockscope_core::systems::is_unordered;
 use lockscope_narrate as narrate;
 
 use super::findings::FindingIndex;
@@ -230,7 +229,7 @@ fn refusal(run: &Run, token: Option<Token>, why: Rejection, rightful: bool) -> [
     let figure = |t| narrate::figure(run.names(), t);
     let token = token.map_or_else(|| "?".into(), figure);
     let reason = match why {
-        _ if rightful && is_unordered(run.names().wording.token) => "current holder".into(),
+        _ if rightful && !run.has_ordered_tokens() => "current holder".into(),
         _ if rightful => format!("holder's {token}"),
         Rejection::Lower(seen) => format!("{token} < {}", figure(seen)),
         Rejection::Again(_) => format!("{token} reused"),

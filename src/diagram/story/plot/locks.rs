@@ -1,5 +1,6 @@
 //! What happens to a lock: grants, refusals, renewals, votes and ends. Repetitions are left out.
 
+use lockscope_core::internal::Check;
 use lockscope_core::judge::{Ask, Grant, OwnEvent, ServerRole, SessionState, Testimony, TruthEnd};
 use lockscope_core::run::event;
 use lockscope_core::run::why::{forgotten, is_deleted_by_hand};
@@ -42,11 +43,12 @@ impl Plot<'_> {
                     format!("forgets token\u{a0}{}", narrate::figure(self.run.names(), token))
                 }));
             }
-            if let [key, value] = &lines[..]
-                && key == "resource.check"
+            if let What::Set(edit) = self.run.record.event(sign.event).what
+                && let Some((key, value, _)) = self.run.compiled.edits[edit].setting()
+                && let Some(check) = Check::set_by(key, value)
             {
                 lines = vec![
-                    if value == "none" { "accepts every write" } else { "checks each write" }
+                    if check == Check::None { "accepts every write" } else { "checks each write" }
                         .into(),
                 ];
             }
