@@ -22,6 +22,7 @@ impl<'r> Narrator<'r> {
         let what = match subject {
             Subject::None => return self.job(job),
             Subject::Value(value) => value.to_string(),
+            Subject::Period(..0) => "a period before the start of the run".into(),
             Subject::Period(index) => format!("period {}", index.saturating_add(1)),
             Subject::Row(row) => self.row(row),
             Subject::Message(appended) => {

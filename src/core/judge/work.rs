@@ -71,6 +71,8 @@ pub(super) struct Tally {
     /// How often a `job` line named it or a poll returned it, and at which client last.
     pub begun: u32,
     pub last_by: Option<ProcId>,
+    /// When a `job` line named it first.
+    pub first_named: Option<Micros>,
     /// The sections in which it took effect.
     pub performers: Vec<Section>,
     /// A program named it, or it waits in a queue.

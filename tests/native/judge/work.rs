@@ -1,6 +1,6 @@
 //! Tests of pieces of work: their subjects, missed work, and what the verdict says about both.
 
-use lockscope::narrate::headline;
+use lockscope::narrate::{headline, log};
 use lockscope::sim::{Expr, Scanner};
 
 use crate::support::Case;
@@ -32,6 +32,20 @@ fn a_period_in_which_nobody_runs_the_job_is_missed() {
     cron().edits("at 15s kill worker; at 41s restart worker").expect("missed_work == 2");
     let watched = cron().client("other", "0s", "sleep 1h").edits("at 15s kill worker");
     watched.expect("missed_work == 4; verdict Missed work");
+}
+
+#[test]
+fn a_clock_that_steps_back_owes_no_period_before_the_first_job() {
+    let cron = "loop; job report every 10s; write x = 1; sleep 9900ms; end";
+    let early = worker(cron).until("30s").edits("at 1s clock worker -1h");
+    early.expect("missed_work == 2");
+    let told = log(&early.run()) + &explanation(&early);
+    assert!(
+        told.contains("for a period before the start of the run") && !told.contains("period -"),
+        "{told}"
+    );
+    let late = worker(&format!("sleep 100s; {cron}")).until("130s");
+    late.edits("at 101s clock worker -90s").expect("missed_work == 2");
 }
 
 #[test]

@@ -122,13 +122,18 @@ impl Judge {
             if duties[..index].iter().any(|earlier| earlier.job == job) {
                 continue;
             }
-            let first = self.ledger.iter().find(|entry| entry.0.job == job && entry.1.begun > 0);
-            match (first.map(|entry| entry.0.subject), duty.period) {
+            let begun =
+                || self.ledger.iter().filter(|entry| entry.0.job == job && entry.1.begun > 0);
+            match (begun().next().map(|entry| entry.0.subject), duty.period) {
                 (None, _) if !ahead.jobs.contains(&job) && self.is_owed(job) => {
                     missed.push(Work { job, subject: Subject::None });
                 }
                 (Some(Subject::Period(first)), Some(period)) => {
-                    let periods = first..(self.last_on_duty(job, end).0 / period.0).cast_signed();
+                    let period_at = |at: Micros| (at.0 / period.0).cast_signed();
+                    // A clock that is behind names periods that were over before the job first ran.
+                    let start = begun().filter_map(|entry| entry.1.first_named).min();
+                    let first = first.max(start.map_or(0, period_at));
+                    let periods = first..period_at(self.last_on_duty(job, end));
                     let all = periods.take(MOST_PERIODS);
                     let all = all.map(|period| Work { job, subject: Subject::Period(period) });
                     missed.extend(all.filter(|work| !self.ledger.contains_key(work)));

@@ -29,6 +29,7 @@ impl Judge {
         task.named = Some(work);
         let tally = self.ledger.entry(work).or_default();
         tally.begin(section.client);
+        tally.first_named.get_or_insert(at);
         // A queue owes the work that it has handed out, whatever the program calls it.
         tally.is_owed |= task.taken.is_none();
         let state = self.sections.state(section);
