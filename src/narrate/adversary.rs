@@ -96,29 +96,33 @@ pub fn request_of(run: &Run, index: usize) -> Option<&MessageInfo<Body>> {
     request.filter(|_| is_for_client && sent.body.request > 0)
 }
 
-/// What the attack achieves, in a few words.
+/// What the attack achieves: the verdict of its run, and the goal if that verdict does not say it.
 pub fn outcome(run: &Run, attack: &Attack) -> String {
-    match attack.named_goal() {
-        Some(NamedGoal::Overlap) => "Two holders at once.".into(),
-        Some(NamedGoal::Stall) => "No progress.".into(),
-        Some(NamedGoal::Missed) => "Missed work.".into(),
-        Some(NamedGoal::Unfinished) => "A program does not end.".into(),
-        Some(NamedGoal::Final) => "The final condition is false.".into(),
-        Some(NamedGoal::Harm | NamedGoal::Corruption) => {
-            match blind_write(run).or_else(|| repeated_write(run)) {
-                Some(slip) => format!(
-                    "{}: {slip}, a flaw that no lock prevents.",
-                    result(run).word.trim_end_matches('.')
-                ),
-                None => result(run).word,
-            }
+    let verdict = result(run).word;
+    let goal = match (attack.named_goal(), Ending::of(run)) {
+        (Some(NamedGoal::Stall), Ending::NoHolder(_) | Ending::Stalled(_))
+        | (Some(NamedGoal::Missed), Ending::Missed) => return verdict,
+        (Some(NamedGoal::Overlap), _) => "The lock has two holders at once.",
+        (Some(NamedGoal::Stall), _) => "A client is stalled.",
+        (Some(NamedGoal::Missed), _) => "Work is missed too.",
+        (Some(NamedGoal::Unfinished), _) => "A program does not end.",
+        (Some(NamedGoal::Final), _) => "The final condition is false.",
+        (Some(NamedGoal::Harm | NamedGoal::Corruption), _) => {
+            let Some(slip) = blind_write(run).or_else(|| repeated_write(run)) else {
+                return verdict;
+            };
+            return format!(
+                "{}: {slip}, a flaw that no lock prevents.",
+                verdict.trim_end_matches('.')
+            );
         }
-        None if attack.values.is_empty() => result(run).word,
-        None => {
+        (None, _) if attack.values.is_empty() => return verdict,
+        (None, _) => {
             let values = attack.values.iter().map(|(name, value)| format!("{name} is {value}"));
-            format!("At the end, {}.", and(&Vec::from_iter(values)))
+            return format!("At the end, {}.", and(&Vec::from_iter(values)));
         }
-    }
+    };
+    format!("{verdict} {goal}")
 }
 
 /// Most short programs ignore a failed read. That flaw has nothing to do with their lock.

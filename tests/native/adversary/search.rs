@@ -34,6 +34,24 @@ fn an_attack_has_round_numbers_and_names_the_instruction() {
 }
 
 #[test]
+fn an_attack_has_the_verdict_of_its_run() {
+    let program = "SET lock 1 NX EX 5; if not ok stop; write x = 1; DEL lock";
+    let alone = Case::new(&[("x", 0)]).system("redis").client("client-a", "0s", program);
+    let summed = tellers(DEPOSIT).at_end("x == 20");
+    let holders = tellers("acquire; work 3s; release");
+    for (case, faults, goal, outcome) in [
+        (alone, "drop", "stall", "No client got the lock."),
+        (holders, "pause", "overlap", "Near miss. The lock has two holders at once."),
+        (summed, "kill", "final", "Wrong data. The final condition is false."),
+    ] {
+        let search = searched(&brief(&case, faults, 1, goal));
+        let run = search.run_of(&search.attacks[0]).unwrap();
+        assert_eq!(words::outcome(&run, &search.attacks[0]), outcome);
+        assert!(outcome.starts_with(&lockscope::narrate::headline(&run).word));
+    }
+}
+
+#[test]
 fn a_single_fault_gives_one_attack_for_each_kind_that_works() {
     let search = searched(&brief(&tellers(DEPOSIT), "late-start pause kill delay", 1, "harm"));
     let mut kinds = Vec::from_iter(search.attacks.iter().filter_map(|attack| attack.kind()));
