@@ -38,10 +38,7 @@ impl Narrator<'_> {
             (_, Reason::Nothing) => {
                 let what =
                     if ask == Ask::Renew { "skips the renewal" } else { "skips the release" };
-                match self.run.names().deployment.is_independent() {
-                    true => format!("{who} {what} because its library has not acquired {name}."),
-                    false => format!("{who} {what} because it is not in the queue for {name}."),
-                }
+                format!("{who} {what} because {}.", self.nothing_to_send(id, lock, client))
             }
             (Ask::Acquire, _) => {
                 format!("{me} refuses {whose} lock request{}.", self.because(id, lock, client, why))
@@ -70,6 +67,26 @@ impl Narrator<'_> {
             (Ask::Enter | Ask::List | Ask::Watch | Ask::WatchAll | Ask::Find, _) => {
                 format!("{me} refuses {whose} {}.", request(ask, &name))
             }
+        }
+    }
+
+    /// Why a library sends no renewal or release. After a lost reply, the service can have an entry
+    /// that the library knows nothing of.
+    fn nothing_to_send(&self, id: EventId, lock: LockId, client: ProcId) -> String {
+        let name = self.lock(lock);
+        let is_queued = self.events_to(id).find_map(|event| match event.note()? {
+            Testimony::Line(of, seats) if *of == lock => {
+                Some(seats.iter().any(|seat| seat.client == client))
+            }
+            _ => None,
+        });
+        match is_queued {
+            Some(true) => format!("it does not know that it has an entry in the queue for {name}"),
+            Some(false) => format!("it is not in the queue for {name}"),
+            None if self.had(lock, client, id) || self.holds_at(client, lock, id) => {
+                format!("its library does not think that it holds {name}")
+            }
+            None => format!("its library has not acquired {name}"),
         }
     }
 

@@ -273,3 +273,23 @@ fn a_lock_that_is_called_lock_is_not_named_twice() {
     assert!(told.contains("A asks for the lock “lock”."), "{told}");
     assert!(told.contains("A asks for the lock “other”."), "{told}");
 }
+
+#[test]
+fn a_client_that_missed_the_reply_to_enter_does_not_know_of_its_entry() {
+    let case = Case::new(&[("x", 0)]).system("zookeeper").until("30s");
+    let case = case.client("client-a", "0s", "enter; sleep 5s; renew; release; sleep 1h");
+    let case = case.client("client-b", "8s", "acquire; write x = 1; release");
+    let told = log(&case.edits("at 550ms kill zk-a").run());
+    for request in ["renewal", "release"] {
+        let said = format!("skips the {request} because it does not know that it has an entry");
+        assert!(told.contains(&said) && !told.contains("not in the queue"), "{told}");
+    }
+}
+
+#[test]
+fn a_skipped_release_names_no_queue_where_the_system_has_none() {
+    for system in ["kubernetes", "dynamodb"] {
+        let told = log(&Case::new(&[]).system(system).client("a", "0s", "release").run());
+        assert!(told.contains("skips the release because its library has not acquired"), "{told}");
+    }
+}
