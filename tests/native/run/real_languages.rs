@@ -251,3 +251,39 @@ fn no_mixture_of_these_languages_causes_a_panic() {
         }
     }
 }
+
+#[test]
+fn two_minus_signs_subtract_in_the_short_spelling_and_else_begin_a_comment() {
+    for (statement, state) in [
+        ("update jobs set state = state--n where id == 1", 7),
+        ("update jobs set state = state --me where id == 1", 6),
+        ("update jobs set state = state--n", 7),
+        ("update jobs set state = state--me, ends = 1", 6),
+        ("update jobs set state = state -- n where id == 1", 5),
+        ("update jobs set state = state --n", 5),
+        ("update jobs set state = state--n is too much", 5),
+        ("update jobs set state = state--unchanged", 5),
+        ("update jobs set state = state--n where id = 1", 5),
+        ("UPDATE jobs SET state = state--n", 5),
+    ] {
+        let program = format!("let n = 2\n{statement}\nselect state from jobs\nwrite x = state");
+        typed("postgres", &program)
+            .row("jobs", &[("id", 1), ("state", 5)])
+            .expect(&format!("x == {state}"));
+    }
+}
+
+#[test]
+fn a_statement_can_end_in_a_name_that_is_a_keyword_elsewhere() {
+    for statement in [
+        "select id from values",
+        "update values set by = 1 returning by",
+        "select id from values where by",
+        "delete from values where id == 1 and not values",
+        "select id from values where by and\nid = 1 order by\nid",
+        "insert into jobs values\n(1, 2)",
+    ] {
+        let case = typed("postgres", &format!("let values = 0\n{statement}\nwrite x = 1"));
+        case.table("values", "by").expect("x == 1");
+    }
+}

@@ -14,4 +14,4 @@ pub use lines::{MOST_INSTRUCTIONS, MOST_LINES, narrow_form, parse};
 pub(crate) use lines::{parse_task, spawned_name};
 pub(crate) use state::{Given, GivenStep, Mistake};
 pub use statements::{Cut, LONGEST_LINE, Language, Statement, statements};
-pub(crate) use statements::{is_quote, one_per_line, script_in};
+pub(crate) use statements::{is_quote, is_short_sql, one_per_line, script_in};

@@ -6,50 +6,11 @@
 use super::engine::{Order, WaitPolicy};
 use super::rows::{Assignments, RowStatement, RowVerb};
 use super::sql_expressions::{Moment, Parsed, Scope, expression, position, qualified};
-use crate::sim::{Expr, LocalNames, Scanner, instead, local_name};
+use crate::sim::{Expr, LocalNames, Scanner, instead, is_short_sql, local_name};
 use crate::systems::Vocabulary;
-
-const KEYWORDS: [&str; 15] = [
-    "select",
-    "insert",
-    "update",
-    "delete",
-    "into",
-    "from",
-    "set",
-    "where",
-    "and",
-    "or",
-    "not",
-    "for",
-    "on",
-    "as",
-    "returning",
-];
 
 pub(super) type ParseStatement =
     fn(&mut Scanner<'_>, &mut LocalNames, &Vocabulary) -> Parsed<RowStatement>;
-
-/// Whether nothing in a statement shows that it is meant as PostgreSQL's SQL.
-fn is_short(code: &str) -> bool {
-    let mut s = Scanner::new(code);
-    let (mut before, mut is_condition) = ("", false);
-    while let Ok(token) = s.take("") {
-        let word = token.text;
-        let is_standard = match (before, word) {
-            (_, ":" | ";" | "'") | ("<", ">") | ("select", "*" | "1") | ("order", "by") => true,
-            ("values" | "conflict" | "now", "(") => true,
-            (_, "=") => is_condition,
-            ("limit", _) => word.parse::<u64>().is_ok(),
-            _ => position(&KEYWORDS, word).is_some_and(|at| KEYWORDS[at] != word),
-        };
-        if is_standard {
-            return false;
-        }
-        (before, is_condition) = (word, is_condition || word == "where");
-    }
-    !code.contains('\n')
-}
 
 /// Takes all these keywords if the first one comes next.
 pub(super) fn phrase(s: &mut Scanner<'_>, words: &[&str]) -> Parsed<bool> {
@@ -182,7 +143,7 @@ impl<'a> TableParser<'a> {
                 None => known.table(s)?,
             };
         let (name, columns, is_short) =
-            (&*tables[table].name, &tables[table].columns, is_short(s.line()));
+            (&*tables[table].name, &tables[table].columns, is_short_sql(s.line()));
         let (order, outputs) = (Vec::new(), Vec::new());
         Ok(TableParser {
             table,
