@@ -11,7 +11,9 @@ use std::{env, fs, thread};
 use lockscope::lesson::{self, Lesson};
 use lockscope::run::link::{RULES, run_mark};
 use lockscope::run::{Run, compile, lengthen, parse_edit, shorten};
-use lockscope::systems::Registry;
+use lockscope::search::Mix;
+use lockscope::sim::ProcId;
+use lockscope::systems::{Client, Gateway, Registry, Resource, Settings, Vocabulary};
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::saved_store::{OLD_KEY, SavedStore};
 use lockscope::ui::state::saved_work::SavedWork;
@@ -23,7 +25,7 @@ use lockscope_state::problem::ProblemLink;
 use serde_json::Value;
 
 use crate::support::storage::Browser;
-use crate::support::{RELEASED, lessons_in, words};
+use crate::support::{RELEASED, designs, lessons, lessons_in, words};
 
 /// The rules version of the released links and saved work.
 const RULES_THEN: u32 = 2;
@@ -364,4 +366,36 @@ mod library_paths {
     use lockscope::ui::state::{State, first_slide};
     use lockscope::ui::strings;
     use lockscope::{cli, conformance, input, parallel, sandbox, sweep};
+}
+
+#[test]
+fn the_actors_take_empty_settings() {
+    let settings = Settings::default();
+    _ = (Gateway::new(&settings, Vec::new()), Resource::new(&settings, Vec::new(), []));
+    for system in Registry::standard().iter() {
+        let library = system.client(&settings, &[ProcId(1)]);
+        _ = Client::new("client-a", &settings, library, &Vocabulary::default());
+    }
+}
+
+#[test]
+#[should_panic = "no setting `link.dely`"]
+fn the_settings_of_a_system_refuse_a_mistyped_key() {
+    Settings::defaults(&[], &[]).duration("link.dely");
+}
+
+/// Links of 0.3.0 and 0.4.0 name the same edition, so only one of the two runs can stay.
+#[test]
+fn what_differs_between_two_releases_stays_as_in_the_later_one() {
+    let current = [designs(), lessons()].concat();
+    let run = |id: &str, variant: &str, edits: &[String]| {
+        let lesson = current.iter().find(|lesson| lesson.id == id).expect("it is a lesson");
+        Run::of(lesson.compile(variant, edits).expect("it compiles"))
+    };
+    let design = "design-lease";
+    assert_eq!(run(design, "base", &[]).hash(), 0x0876_6872_d2b6_4931);
+    let paused = run(design, "base", &["pause client-a before write#1 for 12s".into()]);
+    assert!(paused.unused_edits.is_empty() && !paused.judgement.verdict.harmed());
+    assert_eq!(run("redisson", "redis-py", &[]).hash(), 0xcd44_4541_4aff_5abc);
+    assert_eq!(Mix::default().with(1).sum(), 0xbf2_ac63_1d94_b854);
 }

@@ -395,13 +395,14 @@ impl Settings {
 }
 
 /// Reads a setting that the system has. [`Settings::text`] also takes a key that it may lack.
+/// [`Settings::default`] belongs to no system, and reads as zero or empty for every key.
 ///
 /// # Panics
 /// The system has no setting with this key and of this kind. That is a mistake in the code.
 impl Settings {
     /// A duration. It is zero if the setting is `none`.
     pub fn duration(&self, key: &str) -> Micros {
-        self.value_of(key).and_then(SettingValue::duration).unwrap_or_else(|| missing(key))
+        self.value_of(key).and_then(SettingValue::duration).unwrap_or_else(|| self.missing(key))
     }
 
     /// A duration, or `None` if the setting is `none`.
@@ -411,7 +412,7 @@ impl Settings {
 
     /// A whole number.
     pub fn count(&self, key: &str) -> u64 {
-        self.value_of(key).and_then(SettingValue::count).unwrap_or_else(|| missing(key))
+        self.value_of(key).and_then(SettingValue::count).unwrap_or_else(|| self.missing(key))
     }
 
     /// The number for the lock with this index, or else the one for all locks.
@@ -421,12 +422,12 @@ impl Settings {
 
     /// The chosen word.
     pub fn choice(&self, key: &str) -> &'static str {
-        self.value_of(key).and_then(SettingValue::choice).unwrap_or_else(|| missing(key))
+        self.value_of(key).and_then(SettingValue::choice).unwrap_or_else(|| self.missing(key))
     }
 
     /// The id of a client, or `none`.
     pub fn client_id(&self, key: &str) -> &str {
-        self.value_of(key).and_then(SettingValue::client_id).unwrap_or_else(|| missing(key))
+        self.value_of(key).and_then(SettingValue::client_id).unwrap_or_else(|| self.missing(key))
     }
 
     /// The chosen clock.
@@ -437,10 +438,11 @@ impl Settings {
             _ => ClockKind::Mono,
         }
     }
-}
 
-fn missing(key: &str) -> ! {
-    panic!("this system has no setting `{key}` of that kind")
+    fn missing<T: Default>(&self, key: &str) -> T {
+        assert!(self.specs.is_empty(), "this system has no setting `{key}` of that kind");
+        T::default()
+    }
 }
 
 impl SettingValue {
