@@ -1,8 +1,11 @@
 //! Says what a verdict rests on: what was checked, and which line would replace a guess.
 
+mod rounds;
+
 use lockscope_core::judge::{Finding, Testimony};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::EventId;
+use lockscope_core::sim::{EventId, Instr, Line};
+use lockscope_core::systems::Op;
 
 use super::format::{and, one_line, quoted};
 use super::narrator::Narrator;
@@ -45,15 +48,33 @@ impl Narrator<'_> {
         (!checks.is_empty()).then(|| format!("Checked: {}.", checks.join("; ")))
     }
 
-    /// Names the line that a program lacks, if the result concerns a table that may be a lock.
+    /// Names the line that a program lacks, if the result rests on one of two readings of the run.
     pub(super) fn guess(&self) -> Option<String> {
-        let swaps = |verbs: &Vec<Vec<&str>>| {
-            let has = |verb| verbs.iter().any(|task| task.contains(&verb));
-            has("GETSET") && !has("locked")
+        self.undeclared_key().or_else(|| self.undeclared_table()).or_else(|| self.missing_begin())
+    }
+
+    /// The reply to these commands does not say whether the client has got the lock.
+    fn undeclared_key(&self) -> Option<String> {
+        let names = self.run.names();
+        let is_open = |line: &Line<Op>| {
+            let Instr::Call(Op::Own(verb, _)) = line.instr else { return None };
+            let mut words = line.text.split([' ', '"', '\'']).filter(|word| !word.is_empty());
+            let is_on_lock =
+                words.nth(1).is_some_and(|key| names.locks.iter().any(|lock| lock == key));
+            let counts = ["INCR", "DECR", "INCRBY", "DECRBY"].contains(&verb);
+            (verb == "GETSET" || counts && is_on_lock).then_some(verb)
         };
-        if self.run.names().verbs.iter().any(swaps) {
-            return Some("This verdict cannot tell who got the lock with GETSET. Write “locked” where a client has it.".into());
-        }
+        let clients = self.run.compiled.plan.procs.iter().zip(&names.verbs);
+        let undeclared =
+            clients.filter(|(_, verbs)| verbs.iter().all(|task| !task.contains(&"locked")));
+        let tasks = undeclared.flat_map(|(client, _)| client.tasks.iter());
+        let verb = tasks.flat_map(|task| &task.lines).find_map(is_open)?;
+        Some(format!(
+            "This verdict cannot tell who got the lock with {verb}. Write “locked” where a client has it."
+        ))
+    }
+
+    fn undeclared_table(&self) -> Option<String> {
         let table = self.run.maybe_locks().find(|table| self.result_concerns(table))?;
         let (name, line) = (quoted(table), one_line(table));
         let lines = and(&[

@@ -17,6 +17,7 @@ mod judge {
     mod progress;
     mod promises;
     mod reports;
+    mod rounds;
     mod rows;
     mod sections;
     mod verdicts;
