@@ -71,6 +71,8 @@ pub struct Setup {
     pub(crate) openers: Vec<(ProcId, u16, Access)>,
     /// The tables that a `locked` line names, each with its lock.
     pub(crate) lock_tables: Table<u16, LockId>,
+    /// The locks that no lock service grants, so that only `locked` lines tell their holders.
+    pub(crate) unserved_locks: Vec<LockId>,
     /// The clients whose programs have a `locked` line.
     pub(crate) declarers: Vec<ProcId>,
     /// The clients with only one task. While such a client sleeps, it waits for nothing else.
@@ -314,7 +316,7 @@ impl Judge {
                 self.out.metrics.wakeups += u64::from(*woken);
                 let term_end = term.map(|t| at.plus(t));
                 let is_over = expires.is_some_and(|end| end <= at);
-                let is_declared = node == *client && self.is_in_table(*lock) && term.is_none();
+                let is_declared = node == *client && self.is_unserved(*lock) && term.is_none();
                 self.grant(
                     Grant(id),
                     at,
@@ -491,8 +493,8 @@ impl Judge {
         first: bool,
         request: LockRequest,
     ) {
-        // A program that comes back to its attempt at a lock in a table has failed the last one.
-        if self.is_in_table(lock) && self.requests.contains_key(&(lock, client, Ask::Acquire)) {
+        // A program that comes back to its attempt at an unserved lock has failed the last one.
+        if self.is_unserved(lock) && self.requests.contains_key(&(lock, client, Ask::Acquire)) {
             self.failed(lock, client);
             self.answer(request.from, client, lock, Ask::Acquire, Outcome::Refused);
         }

@@ -53,13 +53,14 @@ pub use client::{
     LockStep, Op, Requests, asks, link_origins, link_writes, parse_word,
 };
 pub(crate) use client::{
-    Ways, declared_locks, is_avoidable, is_keyword, is_repeated_work, link_lock_tables,
-    lock_tables, reachable, round_openers, target,
+    HandMadeLocks, Ways, declared_locks, is_avoidable, is_keyword, is_repeated_work, lock_tables,
+    reachable, round_openers, target, unserved_locks,
 };
 pub use deployment::{Deployment, Group};
 pub use domain::Locks;
 pub use facts::{Fact, ON_DISK, Piece, TableRow, UNNUMBERED};
 pub use message::{Body, Content, Inquiry, Spell};
+pub(crate) use own_word::KeyUse;
 pub(crate) use own_word::Source;
 pub use own_word::{OwnOp, OwnWord, ParseWord, WordDoc, WorkRole};
 pub use registry::{NotLoaded, Registry};

@@ -71,10 +71,26 @@ pub struct WorkRole {
     pub(crate) rowcount: Option<usize>,
     /// The table that the instruction uses.
     pub(crate) table: Option<u16>,
-    /// A `locked` line has declared that table to be a lock.
+    /// The lock whose key the instruction uses, and how.
+    pub(crate) key: Option<(LockId, KeyUse)>,
+    /// That table or key is a lock whose holders only `locked` lines tell.
     pub(crate) is_on_lock: bool,
+    /// The instruction increments that key, and the client that counts to 1 holds the lock.
+    pub(crate) counts_for_lock: bool,
     /// The instruction begins an attempt to take this hand-made lock.
     pub(crate) tries: Option<LockId>,
+}
+
+/// What an instruction can do to a lock's key.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct KeyUse {
+    pub sets: bool,
+    /// It adds 1.
+    pub increments: bool,
+    /// It adds another number, or subtracts.
+    pub adds: bool,
+    /// It deletes the key, or gives it a TTL.
+    pub removes: bool,
 }
 
 /// Where an instruction gets a piece of work.

@@ -144,7 +144,7 @@ pub const WORDS: &[Form] = &[
          apart. By default, the message or row that the task has taken does.",
     ),
     call(
-        "locked [LOCK] [in TABLE]",
+        "locked [LOCK] [shared] [in TABLE]",
         "locked",
         &["ok"],
         "Declares that the client acts as the holder of a hand-made lock from here on. With `in`, \

@@ -56,6 +56,122 @@ fn a_verdict_that_takes_a_lock_for_data_names_the_missing_line() {
     assert!(said.contains("write “locked in guard”"), "{said}");
 }
 
+const COUNTS: &str = "loop; INCR lock as n; if n == 1 break; sleep 1s; end";
+
+fn tellers(system: &str, takes: &str, frees: &str) -> Case {
+    let program = format!("{takes}; locked; read x; work 1s; write x = x + 10; unlocked; {frees}");
+    let case = Case::new(&[("x", 100)]).system(system);
+    case.client("client-a", "0s", &program).client("client-b", "500ms", &program)
+}
+
+#[test]
+fn a_correct_lock_from_a_counter_is_safe() {
+    let script = "EVAL \"local n = redis.call('incr', KEYS[1]) \
+        if n == 1 then redis.call('expire', KEYS[1], 5) end return n\" 1 lock";
+    let locks = [
+        (COUNTS, "DEL lock"),
+        (COUNTS, "SET lock 0"),
+        (&format!("{COUNTS}; EXPIRE lock 5; GET lock"), "DEL lock"),
+        (&COUNTS.replace("INCR lock", script), "DEL lock"),
+        (&COUNTS.replace("lock", "mutex:count"), "DEL mutex:count"),
+        (&COUNTS.replace("sleep", "DECR lock; sleep"), "DECR lock"),
+        ("loop; DECR lock as n; if n == -1 break; INCR lock; sleep 1s; end", "INCR lock"),
+        ("INCR lock as ticket; loop; GET served; until served + 1 == ticket", "INCR served"),
+    ];
+    for (takes, frees) in locks {
+        let case = tellers("redis", takes, frees);
+        case.expect(
+            "x == 120; grants == 2; foreign_release == 0; silent_reacquire == 0; verdict Safe",
+        );
+    }
+}
+
+#[test]
+fn a_flawed_lock_from_a_counter_shows_its_flaw() {
+    let expiring = tellers("redis", &format!("{COUNTS}; EXPIRE lock 5"), "DEL lock");
+    let paused = expiring.edits("pause client-a before write#1 for 12s");
+    paused
+        .expect("expire client-a before grant client-b; stale_accepted == 1; verdict Lost update");
+    for frees in ["DEL lock", "SET lock 0"] {
+        tellers("redis", &COUNTS.replace("== 1", "<= 2"), frees)
+            .expect("overlap_us > 0; verdict Lost update");
+        let case = || tellers("redis", COUNTS, frees);
+        case().edits("kill client-a before write#1").expect("verdict No progress");
+        case().edits("drop redis-a>client-a#1").expect("verdict No client got the lock");
+    }
+}
+
+#[test]
+fn a_counter_without_a_declaration_names_the_missing_line() {
+    let mut case = tellers("redis", COUNTS, "DEL lock");
+    assert!(!headline(&case.run()).rest.contains("This verdict"));
+    for client in ["client-a", "client-b"] {
+        case.scenario
+            .clients
+            .get_mut(client)
+            .unwrap()
+            .program
+            .retain(|line| !line.ends_with("locked"));
+    }
+    let said = headline(&case.run());
+    assert!(said.word == "Safe." && said.rest.contains("with INCR. Write “locked”"), "{said:?}");
+}
+
+#[test]
+fn readers_share_a_declared_lock_and_exclude_a_writer() {
+    let gate = "loop; SET lock 1 NX; until ok";
+    let queue = "loop; list; if ok break; watch; await; end";
+    let row =
+        |set: &str, test: &str| format!("loop; update guard set n = {set} where {test}; until ok");
+    let locks = [
+        (
+            "redis",
+            "",
+            [
+                &*format!("{gate}; INCR readers; DEL lock"),
+                "DECR readers",
+                &format!("{gate}; loop; GET readers; until readers == 0"),
+                "DEL lock",
+            ]
+            .map(String::from),
+        ),
+        (
+            "zookeeper",
+            "",
+            [
+                format!("enter shared; {queue}"),
+                "release".into(),
+                format!("enter; {queue}"),
+                "release".into(),
+            ],
+        ),
+        (
+            "postgres",
+            "in guard",
+            [row("n + 1", "n >= 0"), row("n - 1", "n > 0"), row("-1", "n == 0"), row("0", "n < 0")],
+        ),
+    ];
+    for (system, place, [shares, leaves, takes, frees]) in locks {
+        let reader =
+            format!("{shares}; locked shared {place}; read x; work 3s; unlocked; {leaves}");
+        let with_writer = |takes: &str, frees: &str| {
+            let mut case = Case::new(&[("x", 0)]).system(system);
+            if !place.is_empty() {
+                case = case.table("guard", "n").row("guard", &[("id", 1)]);
+            }
+            let writer = format!("{takes}; locked {place}; write x = 1; unlocked; {frees}");
+            case.client("a", "0s", &reader).client("b", "1s", &reader).client("c", "2s", &writer)
+        };
+        with_writer(&takes, &frees).expect("believe b before doubt a; x == 1; verdict Safe");
+        with_writer("work 1ms", "work 1ms").expect("overlap_us > 0; verdict Near miss");
+        // In a queue, a plain `locked` has the mode of the client's entry.
+        if system != "zookeeper" {
+            let upgrades = format!("{shares}; locked shared {place}");
+            with_writer(&upgrades, &leaves).expect("overlap_us > 0; verdict Near miss");
+        }
+    }
+}
+
 /// Whether the counter's last value is below the number of increments that the storage accepted.
 fn has_lost_an_increment(run: &Run) -> bool {
     let writes = run.record.events.iter().filter_map(|event| match event.note()? {

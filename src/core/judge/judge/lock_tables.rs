@@ -11,9 +11,9 @@ impl Judge {
         self.setup.lock_tables.contains_key(&table)
     }
 
-    /// Whether a table is this lock.
-    pub(super) fn is_in_table(&self, lock: LockId) -> bool {
-        self.setup.lock_tables.values().any(|own| *own == lock)
+    /// Whether no lock service grants this lock, for example because it is a table.
+    pub(super) fn is_unserved(&self, lock: LockId) -> bool {
+        self.setup.unserved_locks.contains(&lock)
     }
 
     /// The tables that have behaved like a lock so far, although no `locked` line names them.

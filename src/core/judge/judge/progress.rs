@@ -20,8 +20,8 @@ impl Judge {
     pub(super) fn close_progress(&mut self, end: Micros) {
         let mut stalled: Table<ProcId, Stall> = Table::new();
         let acquires = self.requests.iter().filter(|request| request.0.2 == Ask::Acquire);
-        // An attempt at a lock in a table stays open until the next one, so it need not be a wait.
-        let acquires = acquires.filter(|request| !self.is_in_table(request.0.0));
+        // An attempt at an unserved lock stays open until the next one, so it need not be a wait.
+        let acquires = acquires.filter(|request| !self.is_unserved(request.0.0));
         let waits: Vec<_> = acquires.map(|(key, request)| (key.0, key.1, request.from)).collect();
         for (lock, client, since, stall) in self.progress.failures() {
             if self.holders(lock).any(|holder| holder.1) {

@@ -33,7 +33,7 @@ impl Judge {
         if is_busy && self.setup.single_task.contains(&client) {
             let open = self.requests.keys().filter(|key| (key.1, key.2) == (client, Ask::Acquire));
             for lock in Vec::from_iter(open.map(|key| key.0)) {
-                if !self.is_in_table(lock) {
+                if !self.is_unserved(lock) {
                     self.unattended.entry((lock, client)).or_insert(event.at);
                 }
             }

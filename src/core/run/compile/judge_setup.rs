@@ -1,12 +1,12 @@
 //! Derives the judge's configuration from a scenario's data, conditions and programs.
 
 use super::conditions::Conditions;
-use super::programs::{Programs, all_lock_tables};
+use super::programs::Programs;
 use crate::judge::{Ask, CellId, Duty, Feed, RowId, Setup, Targets, Work};
 use crate::sim::{Instr, Line, ProcId, Task};
 use crate::systems::{
     JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, declared_locks, is_avoidable,
-    is_repeated_work, reachable, round_openers, target,
+    is_repeated_work, lock_tables, reachable, round_openers, target, unserved_locks,
 };
 
 /// Builds the judge's configuration.
@@ -41,7 +41,8 @@ pub(super) fn setup(
         namers: clients(programs, &is_job, |tasks| tasks > 0),
         writers: clients(programs, &writes, |tasks| tasks > 0),
         idlers: clients(programs, &works, |tasks| tasks == 0),
-        lock_tables: all_lock_tables(programs),
+        lock_tables: programs.iter().flat_map(|(tasks, _)| lock_tables(tasks)).collect(),
+        unserved_locks: programs.iter().flat_map(|(tasks, _)| unserved_locks(tasks)).collect(),
         declarers: clients_with(programs, |tasks| !declared_locks(tasks).is_empty()),
         single_task: clients_with(programs, |tasks| tasks.len() == 1),
         hears: system.hearing(),

@@ -4,16 +4,15 @@
 use std::rc::Rc;
 
 use super::builder::{Builder, place_of};
-use crate::judge::{Ask, LockId};
+use crate::judge::Ask;
 use crate::run::names::Names;
 use crate::run::scenario::ClientSpec;
 use crate::sim::{
-    self, Given, GivenStep, Instr, MOST_LINES, Mistake, Scanner, Table, Task, Trigger, parse_task,
+    self, Given, GivenStep, Instr, MOST_LINES, Mistake, Scanner, Task, Trigger, parse_task,
     spawned_name,
 };
 use crate::systems::{
-    Op, OwnOp, System, Vocabulary, link_lock_tables, link_origins, link_writes, lock_tables,
-    parse_word,
+    HandMadeLocks, Op, OwnOp, System, Vocabulary, link_origins, link_writes, parse_word,
 };
 
 /// The local with the number of rows that the last statement has found or changed.
@@ -21,11 +20,6 @@ const ROWCOUNT: &str = "rowcount";
 
 /// The tasks and the local names of each node.
 pub(super) type Programs = Vec<(Rc<Vec<Task<Op>>>, sim::LocalNames)>;
-
-/// The tables that any program calls a lock, each with that lock.
-pub(super) fn all_lock_tables(programs: &Programs) -> Table<u16, LockId> {
-    programs.iter().flat_map(|(tasks, _)| lock_tables(tasks)).collect()
-}
 
 impl Builder<'_> {
     pub(super) fn programs(
@@ -45,6 +39,15 @@ impl Builder<'_> {
                 |t: &Task<Op>| t.lines.iter().filter_map(|l| l.instr.verb(Op::verb)).collect();
             names.verbs.push(tasks.iter().map(verbs).collect());
             names.programs.push(texts);
+            names.locals.push(locals.locals.clone());
+            programs.push((Rc::new(tasks), locals));
+        }
+        let all = Vec::from_iter(programs.iter().map(|(tasks, _)| &tasks[..]));
+        let hand_made = HandMadeLocks::of(&all, vocabulary.locks.len());
+        for (tasks, _) in &mut programs {
+            if let (Some(locks), Some(tasks)) = (&hand_made, Rc::get_mut(tasks)) {
+                tasks.iter_mut().for_each(|task| locks.link(&mut task.lines));
+            }
             let mut lines = tasks.iter().flat_map(|task| &task.lines);
             names.single_tries.push(lines.find_map(|line| match &line.instr {
                 Instr::Call(Op::Own(verb, own)) if own.role.ask == Some(Ask::Acquire) => {
@@ -52,15 +55,6 @@ impl Builder<'_> {
                 }
                 _ => None,
             }));
-            names.locals.push(locals.locals.clone());
-            programs.push((Rc::new(tasks), locals));
-        }
-        // One client's declaration holds for all, such as a sweeper that only deletes.
-        let tables = all_lock_tables(&programs);
-        for (tasks, _) in programs.iter_mut().filter(|_| !tables.is_empty()) {
-            for task in Rc::get_mut(tasks).into_iter().flatten() {
-                link_lock_tables(&mut task.lines, &tables);
-            }
         }
         for _ in programs.len()..names.nodes.len() {
             names.tasks.push(Vec::new());

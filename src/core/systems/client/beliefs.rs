@@ -16,7 +16,8 @@ pub(super) struct Held {
     /// The timer that ends the belief at the deadline, if the client sets one.
     timer: Option<TimerId>,
     /// The belief that the program's `locked` line will begin. Until then, only the library has it.
-    pending: Option<(Grant, Mode)>,
+    pending: Option<Grant>,
+    mode: Mode,
 }
 
 /// Client state: beliefs, sections and request numbers. The client shares it with its lock library.
@@ -197,9 +198,9 @@ impl ClientState {
     ) {
         let again = self.believes(lock) && self.last_grant(lock) == Some(grant);
         let is_pending = self.declares(lock) && !self.acts_as_holder(lock);
-        let pending = is_pending.then_some((grant, mode));
+        let pending = is_pending.then_some(grant);
         self.let_go(cx, lock);
-        self.held.push((lock, Held { token, deadline: None, timer: None, pending }));
+        self.held.push((lock, Held { token, deadline: None, timer: None, pending, mode }));
         self.set_deadline(cx, lock, deadline);
         self.last.retain(|l| l.0 != lock);
         self.last.push((lock, grant, token));
@@ -218,15 +219,22 @@ impl ClientState {
 
     /// Whether the client believes in a lock, and its program has passed any `locked` line for it.
     pub(super) fn acts_as_holder(&self, lock: LockId) -> bool {
-        self.held.iter().any(|h| h.0 == lock && h.1.pending.is_none())
+        self.acting_mode(lock).is_some()
     }
 
-    /// The program has reached its `locked` line.
-    pub(super) fn begin_acting(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
-        let held = self.held.iter_mut().find(|h| h.0 == lock);
-        if let Some((grant, mode)) = held.and_then(|h| h.1.pending.take()) {
-            cx.note(Testimony::Believe(lock, grant, mode));
+    /// The mode in which the client acts as the holder, if it does.
+    pub(super) fn acting_mode(&self, lock: LockId) -> Option<Mode> {
+        self.held.iter().find(|h| h.0 == lock && h.1.pending.is_none()).map(|h| h.1.mode)
+    }
+
+    /// The program has reached its `locked` line. Without `shared`, the grant's mode applies.
+    pub(super) fn begin_acting(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, declared: Mode) {
+        let Some((_, held)) = self.held.iter_mut().find(|h| h.0 == lock) else { return };
+        let Some(grant) = held.pending.take() else { return };
+        if declared == Mode::Shared {
+            held.mode = declared;
         }
+        cx.note(Testimony::Believe(lock, grant, held.mode));
     }
 
     /// Forgets a held lock and cancels its deadline timer.

@@ -43,26 +43,33 @@ impl<'a, 'w> ClientCx<'a, 'w> {
         }
     }
 
-    /// Carries out a line `locked`. `is_in_table` says that no lock service knows this lock.
-    pub(super) fn declare_locked(&mut self, task: usize, lock: LockId, is_in_table: bool) {
-        if self.state.acts_as_holder(lock) {
-            return;
+    /// Carries out a line `locked`. `is_unserved` says that no lock service grants this lock.
+    pub(super) fn declare_locked(
+        &mut self,
+        (task, lock): (usize, LockId),
+        mode: Mode,
+        is_unserved: bool,
+    ) {
+        match self.state.acting_mode(lock) {
+            // An upgrade or a downgrade ends the earlier hold.
+            Some(held) if is_unserved && held != mode => self.release(task, lock),
+            Some(_) => return,
+            None => {}
         }
         if !self.state.believes(lock) {
-            let mode = Mode::Exclusive;
-            let grant = match is_in_table {
-                true => self.declare_grant(lock),
+            let grant = match is_unserved {
+                true => self.declare_grant(lock, mode),
                 false => self.assume_grant(lock, mode, None),
             };
             self.state.believe(self.sim, (task, lock), mode, grant, None, None);
         }
-        self.state.begin_acting(self.sim, lock);
+        self.state.begin_acting(self.sim, lock, mode);
         self.state.work.locked(self.sim, task, lock);
     }
 
-    /// The client's own word is all that the judge has about a lock in a table.
-    fn declare_grant(&mut self, lock: LockId) -> Grant {
-        let (client, mode, asked, woken) = (self.me(), Mode::Exclusive, true, false);
+    /// The client's own word is all that the judge has about such a lock.
+    fn declare_grant(&mut self, lock: LockId, mode: Mode) -> Grant {
+        let (client, asked, woken) = (self.me(), true, false);
         let (token, term, expires) = (None, None, None);
         let grant = Testimony::Grant { lock, client, mode, token, term, expires, asked, woken };
         let grant = Grant(self.note(grant));

@@ -21,7 +21,7 @@ pub use cell_calls::{CellAccess, CellCall};
 pub use context::ClientCx;
 pub(super) use context::DeadlineStart;
 pub use data_flow::link_origins;
-pub(crate) use declarations::{declared_locks, link_lock_tables, lock_tables};
+pub(crate) use declarations::{HandMadeLocks, declared_locks, lock_tables, unserved_locks};
 pub use library::{LockCall, LockClient};
 pub(crate) use operations::is_keyword;
 pub use operations::{JobSubject, LockStep, Op, parse_word};

@@ -356,7 +356,7 @@ pub(super) const UNLOCKED: &str = "unlocked";
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Declaration {
     /// The client acts as the holder from here on. With a table, that table is the lock.
-    Locked(LockId, Option<u16>),
+    Locked(LockId, Mode, Option<u16>),
     Unlocked(LockId),
 }
 
@@ -367,8 +367,10 @@ fn parse_declaration(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Op,
         return Ok(Op::Own(UNLOCKED, OwnOp { ends_section: true, ..OwnOp::new(declaration) }));
     }
     let lock = if s.peek_text() == "in" { LockId(0) } else { optional_lock(s, vocabulary)? };
+    // A program can build a shared lock on a system that offers none.
+    let mode = if s.accept("shared") { Mode::Shared } else { Mode::Exclusive };
     let table = if s.accept("in") { Some(vocabulary.table(s)? as u16) } else { None };
-    let declaration = Declaration::Locked(lock, table);
+    let declaration = Declaration::Locked(lock, mode, table);
     Ok(Op::Own(LOCKED, OwnOp { ends_section: true, ..OwnOp::new(declaration) }))
 }
 

@@ -96,8 +96,8 @@ impl Client {
     fn own_word(&mut self, cx: &mut Cx<'_, Locks>, task: usize, own: &OwnOp) -> Flow {
         let cx = &mut ClientCx::new(cx, &mut self.state);
         match own.get() {
-            Some(&Declaration::Locked(lock, table)) => {
-                cx.declare_locked(task, lock, table.is_some())
+            Some(&Declaration::Locked(lock, mode, _)) => {
+                cx.declare_locked((task, lock), mode, own.role.is_on_lock)
             }
             Some(&Declaration::Unlocked(lock)) => cx.release(task, lock),
             None => {

@@ -507,7 +507,8 @@ impl LockClient for RedisClient {
             return Flow::Done(Outcome::Refused);
         };
         let ((call, named), lock) =
-            (NamedCall::new(cx, instruction), instruction.lock.unwrap_or(LockId(0)));
+            (NamedCall::new(cx, instruction, &op.role), instruction.lock.unwrap_or(LockId(0)));
+        cx.observer::<RedisObserver>().note_use(lock, &op.role);
         if call.ask == Some(Ask::Release) {
             cx.release(task, lock);
         }

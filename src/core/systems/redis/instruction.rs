@@ -8,7 +8,7 @@ use super::signatures::{Effect, Signature, Slot};
 use super::string::Text;
 use crate::judge::{Ask, LockId};
 use crate::sim::Expr;
-use crate::systems::Body;
+use crate::systems::{Body, KeyUse};
 
 #[derive(Debug)]
 pub(super) struct Instruction {
@@ -73,6 +73,17 @@ impl Instruction {
         self.arguments.iter().map(value).collect()
     }
 
+    /// Its lock, and what it can do to that lock's key.
+    pub fn key_use(&self) -> Option<(LockId, KeyUse)> {
+        let has = |effect| match &self.action {
+            Action::Command(signature, _) => signature.effect == effect,
+            Action::Script(_, effects, _) => effects.contains(&effect),
+        };
+        let [sets, increments, adds] = [Effect::Sets, Effect::Increments, Effect::Adds].map(has);
+        let removes = has(Effect::Deletes) || has(Effect::Expires);
+        Some((self.lock?, KeyUse { sets, increments, adds, removes }))
+    }
+
     /// What it asks of the lock. `is_same` says that `IFEQ` compares with the value that it sets.
     pub fn ask(&self, is_holder: bool, is_same: bool) -> Option<Ask> {
         self.lock?;
@@ -85,7 +96,7 @@ impl Instruction {
                 Effect::Expires => Ask::Renew,
                 Effect::Deletes => Ask::Release,
                 Effect::Gets => Ask::Holder,
-                Effect::Other => return None,
+                Effect::Increments | Effect::Adds | Effect::Other => return None,
             },
             Action::Script(_, effects, _) => match effects {
                 _ if effects.contains(&Effect::Deletes) && is_holder => Ask::Release,

@@ -11,7 +11,7 @@ use super::signatures::Slot;
 use super::version::Version;
 use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
 use crate::sim::{Local, Micros, Outcome};
-use crate::systems::ClientCx;
+use crate::systems::{ClientCx, WorkRole};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct NamedCall {
@@ -37,6 +37,8 @@ enum ReplyMeaning {
     /// Nothing: the reply is an old value, or that of a script without a `return`. Only a `locked`
     /// line says what the program makes of it.
     Open,
+    /// 1 means yes, and a higher count means no.
+    Count,
 }
 
 fn message_name(instruction: &Instruction) -> &'static str {
@@ -61,12 +63,20 @@ fn outcome_of(reply: &Reply) -> Outcome {
 }
 
 impl NamedCall {
-    pub fn new(cx: &mut ClientCx, instruction: &Rc<Instruction>) -> (NamedCall, NamedRequest) {
+    pub fn new(
+        cx: &mut ClientCx,
+        instruction: &Rc<Instruction>,
+        role: &WorkRole,
+    ) -> (NamedCall, NamedRequest) {
         let values = instruction.values(cx.locals());
         let [set, expected] = [Slot::Value, Slot::Expected]
             .map(|slot| Some(instruction.slot(slot)?.eval(cx.locals())));
         let is_holder = instruction.lock.is_some_and(|lock| cx.state.believes(lock));
-        let ask = instruction.ask(is_holder, set == expected);
+        let ask = match role.ask {
+            Some(ask) if role.counts_for_lock && !is_holder => Some(ask),
+            Some(_) => instruction.ask(is_holder, set == expected),
+            None => None,
+        };
         let command = match &instruction.action {
             // The compiler has checked that the server's version has these options.
             Action::Command(signature, key) => signature
@@ -83,6 +93,7 @@ impl NamedCall {
             }
             (Command::Set(set), _) => (Some(set.life), ReplyMeaning::Plain),
             (Command::Expire { life, .. }, _) => (Some(*life), ReplyMeaning::Plain),
+            (Command::Add(..), _) => (None, ReplyMeaning::Count),
             _ => (None, ReplyMeaning::Plain),
         };
         let ttl = if let Some(Lifetime::For(ms)) = life {
@@ -144,6 +155,10 @@ impl NamedCall {
             (None, _) | (_, Outcome::Rejected) => self.failed(cx, (task, lock), outcome),
             (Some(Ask::Holder), _) => looked(cx, (task, lock), reply, own),
             (Some(Ask::Renew), Outcome::Refused) if !is_open => cx.refused(task, lock, Ask::Renew),
+            (Some(ask), _) if self.meaning == ReplyMeaning::Count && *reply != Reply::Number(1) => {
+                cx.note(Testimony::Answer(lock, ask, Outcome::Refused));
+                cx.finish(task, outcome);
+            }
             (Some(Ask::Acquire), _) if self.meaning != ReplyMeaning::Plain && cx.waits(task) => {
                 self.may_have_taken(cx, (task, lock), outcome);
             }
@@ -172,7 +187,7 @@ impl NamedCall {
         }
     }
 
-    /// The server's record says whether a script or a `GETSET` has set the key.
+    /// The server's record says whether a script, a `GETSET` or an `INCR` has set the key.
     fn may_have_taken(self, cx: &mut ClientCx, (task, lock): (usize, LockId), outcome: Outcome) {
         let has_set = new_grant(cx, lock).is_some();
         cx.note(Testimony::Answer(

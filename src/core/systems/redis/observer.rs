@@ -8,6 +8,7 @@ use super::redlock::quorum;
 use super::string::Text;
 use crate::judge::{Grant, LockId, Token, TruthEnd};
 use crate::sim::{Micros, ProcId};
+use crate::systems::WorkRole;
 
 /// One master's value for a lock key.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -67,6 +68,8 @@ struct Poll {
     grants: Vec<Granted>,
     /// The deadlines that clients computed for themselves.
     promises: Vec<Promise>,
+    is_unserved: bool,
+    is_counter: bool,
 }
 
 /// The effect of a vote.
@@ -96,6 +99,23 @@ impl RedisObserver {
             self.of.len() - 1
         });
         &mut self.of[place].1
+    }
+
+    /// Learns from a program's command what a lock's key means. No server knows that.
+    pub(super) fn note_use(&mut self, lock: LockId, role: &WorkRole) {
+        let poll = self.of(lock);
+        poll.is_unserved |= role.is_on_lock;
+        poll.is_counter |= role.counts_for_lock;
+    }
+
+    /// Whether the key says nothing about the lock's holders.
+    pub(super) fn is_unserved(&mut self, lock: LockId) -> bool {
+        self.of(lock).is_unserved
+    }
+
+    /// Whether the client that counts the key to 1 holds the lock.
+    pub(super) fn is_counter(&mut self, lock: LockId) -> bool {
+        self.of(lock).is_counter
     }
 
     /// From now on, only this server's keys count.

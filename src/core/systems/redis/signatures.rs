@@ -28,7 +28,11 @@ pub(super) enum Effect {
     Deletes,
     /// It reads the value.
     Gets,
-    /// It counts, or reads something else than the value.
+    /// It adds 1.
+    Increments,
+    /// It adds another number, or subtracts.
+    Adds,
+    /// It reads something else than the value.
     Other,
 }
 
@@ -75,10 +79,10 @@ pub(super) static SIGNATURES: [Signature; 17] = [
     plain("TTL", Effect::Other, &[]),
     plain("PTTL", Effect::Other, &[]),
     plain("EXISTS", Effect::Other, &[]),
-    plain("INCR", Effect::Other, &[]),
-    plain("DECR", Effect::Other, &[]),
-    plain("INCRBY", Effect::Other, &[Slot::Number]),
-    plain("DECRBY", Effect::Other, &[Slot::Number]),
+    plain("INCR", Effect::Increments, &[]),
+    plain("DECR", Effect::Adds, &[]),
+    plain("INCRBY", Effect::Adds, &[Slot::Number]),
+    plain("DECRBY", Effect::Adds, &[Slot::Number]),
 ];
 
 impl Signature {

@@ -2,7 +2,8 @@
 //! nothing.
 //!
 //! The server's record is the truth. A lock is held from the command that sets its key. It ends
-//! when the key is deleted, gets another value or expires on the server's clock.
+//! when the key is deleted, gets another value or expires on the server's clock. A counter stays with
+//! the client that has counted to 1.
 
 use super::events::HOLD_COUNT;
 use super::keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
@@ -126,6 +127,14 @@ pub(super) fn text(entry: Option<&KeyEntry>) -> Option<&Text> {
     }
 }
 
+const FIRST_COUNT: Text = Text::Number(1);
+
+/// The value that the holder has given to a lock's key. Other clients raise a counter afterwards.
+fn holders_value(cx: &mut Cx<'_, Locks>, lock: LockId, entry: Option<&KeyEntry>) -> Option<Text> {
+    let value = text(entry)?;
+    Some(if cx.observer::<RedisObserver>().is_counter(lock) { FIRST_COUNT } else { value.clone() })
+}
+
 fn holds(entry: Option<&KeyEntry>) -> Option<i64> {
     if let KeyValue::Holds(_, holds) = entry?.value { Some(holds) } else { None }
 }
@@ -157,11 +166,21 @@ impl Witness {
         context: CommandContext,
     ) {
         let masters = self.masters;
-        for (index, seat) in self.seats.iter_mut().enumerate() {
-            let lock = (LockId(index as u16), masters);
+        for index in 0..self.seats.len() {
+            let (seat, lock) = (&mut self.seats[index], (LockId(index as u16), masters));
             let last = changes.iter().rev().find(|c| c.0 == seat.keys.lock).map(|c| c.1);
             let counted = changes.iter().any(|c| c.0 == seat.keys.counter);
-            if let Some(what) = last {
+            let is_attempt =
+                changes.iter().any(|c| c.1 == KeyEvent::IncrBy && c.0 == seat.keys.lock)
+                    && cx.observer::<RedisObserver>().is_counter(lock.0);
+            if let Some(what) = last.filter(|what| is_attempt && !what.deletes()) {
+                let asks = text(keys.raw(&seat.keys.lock)) == Some(&FIRST_COUNT);
+                let context = CommandContext { asks, extends: !asks, ..context };
+                seat.look(cx, keys, lock, (what, counted), context);
+                if !asks {
+                    self.refuses(cx, (lock.0, context.by), Ask::Acquire, None);
+                }
+            } else if let Some(what) = last {
                 seat.look(cx, keys, lock, (what, counted), context);
             } else if counted {
                 seat.mint(cx, keys, lock.0, context.by);
@@ -219,6 +238,9 @@ impl Witness {
         ask: Ask,
         error: Option<&'static str>,
     ) {
+        if error.is_none() && cx.observer::<RedisObserver>().is_unserved(lock) {
+            return;
+        }
         let held = self.seats.get(usize::from(lock.0)).and_then(|seat| seat.held.as_ref());
         let why = error
             .map_or(held.map_or(Reason::Free, |held| Reason::Held(held.client)), Reason::Error);
@@ -234,7 +256,8 @@ impl Witness {
         let masters = self.masters;
         for (index, seat) in self.seats.iter_mut().enumerate() {
             let there = keys.live(&seat.keys.lock, now);
-            let (value, expires) = (text(there).cloned(), there.and_then(|entry| entry.expires));
+            let value = holders_value(cx, LockId(index as u16), there);
+            let expires = there.and_then(|entry| entry.expires);
             let known = seat.held.as_ref().map(|held| (held.value.clone(), held.expires));
             if known == value.clone().map(|value| (value, expires)) {
                 continue;
@@ -258,7 +281,7 @@ impl Witness {
             let there = keys.live(&seat.keys.lock, now);
             let expires = there.and_then(|entry| entry.expires);
             // The observer knows which client set the key on the old master.
-            seat.held = text(there).cloned().map(|value| {
+            seat.held = holders_value(cx, lock, there).map(|value| {
                 let (client, token) =
                     cx.observer::<RedisObserver>().owner_of(lock, &value).unwrap_or((me, None));
                 HeldKey { client, value, expires, token, holds: holds(there) }
@@ -318,7 +341,7 @@ impl LockKeyState {
         let old = old.filter(|_| !(context.asks && holds == Some(1)));
         let now = cx.now();
         let is_recount = old.is_some() && holds.is_some() && holds != held_before;
-        self.held = text(there).cloned().map(|value| match old {
+        self.held = holders_value(cx, lock.0, there).map(|value| match old {
             // Programs may all use one value. A successful `NX` still makes its sender the holder.
             Some(held) if held.value == value && (own || !context.asks) => {
                 HeldKey { expires, holds, ..held }
@@ -369,7 +392,10 @@ impl LockKeyState {
         context: CommandContext,
     ) {
         let (me, now) = (cx.me(), cx.now());
-        if cx.observer::<RedisObserver>().is_deposed(me) {
+        if cx.observer::<RedisObserver>().is_unserved(lock.0) {
+            self.held = None;
+            return;
+        } else if cx.observer::<RedisObserver>().is_deposed(me) {
             return self.unheard(cx, lock.0, context);
         }
         let vote = self.held.as_ref().map(|held| MasterVote {

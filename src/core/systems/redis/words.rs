@@ -126,7 +126,7 @@ fn op(mut instruction: Instruction, s: &mut Scanner<'_>, names: &mut LocalNames)
         sets: Vec::from_iter(instruction.into),
         acquires: ask == Some(Ask::Acquire),
         ends_section: matches!(ask, Some(Ask::Acquire | Ask::Release)),
-        role: WorkRole { ask, ..WorkRole::default() },
+        role: WorkRole { ask, key: instruction.key_use(), ..WorkRole::default() },
         ..OwnOp::new(Rc::new(instruction))
     })
 }
@@ -143,7 +143,11 @@ fn command(
 ) -> Parsed<OwnOp> {
     let signature = Signature::of(name).ok_or_else(|| s.expected("a command"))?;
     let mut at_key = s.clone();
-    let key = key(s, known, matches!(signature.effect, Effect::Other | Effect::Gets))?;
+    let key = key(
+        s,
+        known,
+        !matches!(signature.effect, Effect::Sets | Effect::Expires | Effect::Deletes),
+    )?;
     let mut arguments = Vec::new();
     for slot in signature.slots {
         arguments.push(argument(*slot, s, names)?);
