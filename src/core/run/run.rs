@@ -173,10 +173,10 @@ impl Run {
         names.filter(|(table, _)| self.maybe_locks.contains(table)).map(|(_, name)| name.as_str())
     }
 
-    /// Whether a program has declared a table to be this lock. No server knows its holder then.
+    /// Whether only `locked` lines tell this lock's holders, as with a table. No server knows them.
     #[doc(hidden)]
     pub fn is_in_table(&self, lock: LockId) -> bool {
-        self.compiled.setup.lock_tables.values().any(|own| *own == lock)
+        self.compiled.setup.unserved_locks.contains(&lock)
     }
 
     /// The limit that ended the run, and the node whose program reached it.
