@@ -1,16 +1,15 @@
 //! The words for one moment: the latest remark, and how things stand now.
 //!
 //! A remark's words hold until the next remark. Whatever can change without one, such as who has
-//! the lock, is read from the scene here.
+//! the lock, is read from the account here.
 
-use lockscope_core::judge::{IntervalKind, Testimony};
-use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Halt, Micros, ProcId, What};
-use lockscope_narrate::Tone;
+use lockscope_narrate::account::{Account, Belief, Leadership, NodeState, Tenure};
+use lockscope_narrate::{Tone, name_in_sentence, only_holder};
 
-use crate::moment::Moment;
-use crate::remarks::{Remark, capital, listed, name_in_sentence};
-use crate::scene::{Belief, Client, Condition, Scene};
+use crate::remarks::{Remark, capital, listed};
 
 /// After this many further grants, a remark is old news.
 const GRANTS_UNTIL_OLD: usize = 2;
@@ -31,12 +30,13 @@ pub struct Caption {
     pub text: String,
 }
 
-pub(crate) fn caption(run: &Run, scene: &Scene, moment: Moment, remarks: &[Remark]) -> Caption {
-    let now = Situation { run, scene, moment };
+/// `cut_wires` counts the links that the picture shows as cut.
+pub(crate) fn caption(account: &Account, cut_wires: usize, remarks: &[Remark]) -> Caption {
+    let (now, moment) = (Situation { run: account.run(), account, cut_wires }, account.moment());
     let news = remarks.iter().rfind(|r| !r.is_routine && Some(r.event) <= moment.event);
     let news = news.filter(|remark| !now.is_old(remark.event));
     let (tone, sentences) = match (news, now.mistaken_beliefs()) {
-        (Some(news), _) if matches!(news.tone, Tone::Harm | Tone::Fenced) => {
+        (Some(news), _) if news.is_outcome => {
             return Caption { tone: news.tone, title: news.title.clone(), text: news.text.clone() };
         }
         (_, beliefs) if !beliefs.is_empty() => {
@@ -62,8 +62,8 @@ pub(crate) fn caption(run: &Run, scene: &Scene, moment: Moment, remarks: &[Remar
 
 struct Situation<'s> {
     run: &'s Run,
-    scene: &'s Scene,
-    moment: Moment,
+    account: &'s Account<'s>,
+    cut_wires: usize,
 }
 
 impl Situation<'_> {
@@ -72,9 +72,9 @@ impl Situation<'_> {
     }
 
     fn is_old(&self, event: u32) -> bool {
-        let since = &self.run.record.events[event as usize..self.moment.count()];
+        let since = &self.run.record.events[event as usize..self.account.moment().count()];
         let grants = since[1..].iter().filter(|e| matches!(e.note(), Some(Testimony::Believe(..))));
-        let is_long_ago = self.moment.at.since(since[0].at) >= TIME_UNTIL_OLD;
+        let is_long_ago = self.account.moment().at.since(since[0].at) >= TIME_UNTIL_OLD;
         grants.count() >= if is_long_ago { 1 } else { GRANTS_UNTIL_OLD }
     }
 
@@ -88,19 +88,20 @@ impl Situation<'_> {
         }
     }
 
-    fn clients(&self, is_one: impl Fn(&Client) -> bool) -> Vec<ProcId> {
-        self.scene.clients.iter().filter(|client| is_one(client)).map(|c| c.node).collect()
+    fn nodes(&self, is_one: impl Fn(ProcId, &NodeState) -> bool) -> Vec<ProcId> {
+        let all = (0..self.run.names().nodes.len() as u16).map(ProcId);
+        all.filter(|node| is_one(*node, self.account.node(*node))).collect()
     }
 
     /// Empty unless a client acts on a lock that it has lost.
     fn mistaken_beliefs(&self) -> Vec<String> {
-        let is_stale = |client: &Client| client.belief == Belief::Stale && !client.asks_again;
-        let Some(first) = self.scene.clients.iter().find(|client| is_stale(client)) else {
-            return Vec::new();
-        };
-        let (noun, name) = (self.run.names().wording.lock, self.name(first.node));
-        let holders = self.clients(|c| c.lock == first.lock && c.belief == Belief::True);
-        let all = self.clients(|c| c.lock == first.lock && is_stale(c)).len() + holders.len();
+        let Some(first) = self.account.stale().next() else { return Vec::new() };
+        let (noun, name) = (self.run.names().wording.lock, self.name(first.client));
+        let all = self
+            .account
+            .believed()
+            .filter(|hold| hold.lock == first.lock && hold.tenure != Tenure::AsksAgain)
+            .count();
         match all.checked_sub(2).map(|more| NUMBERS.get(more).unwrap_or(&"Many")) {
             Some(number) => vec![
                 format!("{number} clients think that they have the {noun}."),
@@ -112,12 +113,6 @@ impl Situation<'_> {
 
     /// The faults that last, the gravest first. `told` is a remark that may name one of them.
     fn faults(&self, told: Option<&Remark>) -> Vec<String> {
-        let servers = self.scene.servers.iter().filter(|server| server.members.is_empty());
-        let members = self.scene.servers.iter().flat_map(|server| &server.members);
-        let all: Vec<(ProcId, &Condition)> = (servers.map(|s| (s.node, &s.condition)))
-            .chain(members.map(|member| (member.node, &member.condition)))
-            .chain(self.scene.clients.iter().map(|client| (client.node, &client.condition)))
-            .collect();
         let told = told
             .filter(|told| told.tone != Tone::Harm)
             .map(|told| self.run.record.event(EventId(told.event)));
@@ -127,53 +122,61 @@ impl Situation<'_> {
                     && matches!(told.what, What::Halt(Halt::Pause, _) | What::Crash(_))
             })
         };
-        let with = |has: &dyn Fn(ProcId, &Condition) -> bool| {
-            Vec::from_iter(all.iter().filter(|(n, c)| has(*n, c) && !is_told(*n)).map(|own| own.0))
-        };
         let votes = |node| self.run.names().member(node).is_some();
-        let down = all.iter().filter(|(node, own)| votes(*node) && own.is_down).count();
+        let down = self.nodes(|node, own| own.is_down() && !votes(node) && !is_told(node));
+        let paused = self.nodes(|node, own| own.is_halted() && !is_told(node));
+        let reconnecting = self.nodes(|_, own| own.is_reconnecting && !own.is_halted());
+        let [trouble, comfort] = self.quorum().unwrap_or_default();
         vec![
-            self.quorum(down),
-            self.state(&with(&|node, own| own.is_down && !votes(node)), ["is down", "are down"]),
-            self.state(&with(&|_, own| own.halt.is_some()), ["is paused", "are paused"]),
-            match self.scene.cuts[..] {
-                [] => String::new(),
-                [_] if told.is_some_and(|told| matches!(told.what, What::Cut(_))) => String::new(),
-                [_] => "The network is partitioned: one link is cut.".into(),
-                ref many => format!("The network is partitioned: {} links are cut.", many.len()),
+            trouble,
+            self.state(&down, ["is down", "are down"]),
+            self.state(&paused, ["is paused", "are paused"]),
+            self.state(&reconnecting, ["is reconnecting", "are reconnecting"]),
+            comfort,
+            match self.cut_wires {
+                0 => String::new(),
+                1 if told.is_some_and(|told| matches!(told.what, What::Cut(_))) => String::new(),
+                1 => "The network is partitioned: one link is cut.".into(),
+                many => format!("The network is partitioned: {many} links are cut."),
             },
         ]
     }
 
-    fn quorum(&self, down: usize) -> String {
-        let all = self.run.names().of_kind(NodeKind::Service).count();
-        let (up, is) = (all - down, if all - down == 1 { "is" } else { "are" });
-        match up {
-            _ if down == 0 => String::new(),
-            0 => "All lock servers are down.".into(),
-            _ if 2 * up > all => format!("{up} of {all} servers {is} up, which is still a quorum."),
-            _ => format!("{up} of {all} servers {is} up, which is no quorum."),
-        }
+    /// What keeps the servers from deciding, or else that they can although some are down.
+    fn quorum(&self) -> Option<[String; 2]> {
+        let quorum = self.account.quorum()?;
+        let is = if quorum.up == 1 { "is" } else { "are" };
+        let up = format!("{} of {} servers {is} up", quorum.up, quorum.servers);
+        let trouble = match quorum.leadership {
+            _ if quorum.up == 0 => "All lock servers are down.".into(),
+            _ if !quorum.is_up() => format!("{up}, which is no quorum."),
+            _ if quorum.served.is_empty() && !quorum.cut_off.is_empty() => {
+                "No client can reach a quorum.".into()
+            }
+            Leadership::Silent => {
+                "The leader is silent, so the others will elect a new one after a timeout.".into()
+            }
+            Leadership::Electing => "The servers are electing a leader.".into(),
+            Leadership::Settled => self.state(&quorum.cut_off, ["cannot reach a quorum"; 2]),
+        };
+        let comfort = (trouble.is_empty() && quorum.up < quorum.servers)
+            .then(|| format!("{up}, which is still a quorum."));
+        Some([trouble, comfort.unwrap_or_default()])
     }
 
     fn holders(&self) -> Vec<String> {
-        let noun = self.run.names().wording.lock;
-        let truths = self.moment.open(self.run, IntervalKind::Truth);
-        let waiting = self.clients(|client| {
-            let runs = !client.condition.is_down && client.condition.halt.is_none();
-            client.belief == Belief::Waits && runs && truths.iter().all(|t| t.client != client.node)
+        let held = Vec::from_iter(self.account.held());
+        let waiting = self.nodes(|node, own| {
+            self.account.belief(node) == Belief::Waits
+                && !own.is_halted()
+                && held.iter().all(|hold| hold.client != node)
         });
-        let believing = self.clients(|client| client.belief == Belief::True && !client.asks_again);
-        let holder = match truths[..] {
+        let holder = match held[..] {
             _ if self.run.names().locks.len() != 1 || self.run.judgement.metrics.attempts == 0 => {
                 String::new()
             }
-            [] => format!("Nobody has the {noun}."),
-            [only] if believing.contains(&only.client) => {
-                format!("{} has the {noun}.", self.name(only.client))
-            }
-            // Its grant or its release is under way, or it has crashed.
-            [only] => format!("The {noun} is in {}’s name.", self.name(only.client)),
+            [] => format!("Nobody has the {}.", self.run.names().wording.lock),
+            [only] => only_holder(self.account, only),
             _ => String::new(),
         };
         vec![holder, self.state(&waiting, ["waits", "wait"])]

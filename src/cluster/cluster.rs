@@ -9,11 +9,11 @@ use lockscope_core::sim::{Discard, EventId, ProcId, What, World};
 use lockscope_core::systems::Locks;
 use lockscope_diagram::Element;
 use lockscope_narrate::Ledger;
+use lockscope_narrate::account::{Account, Moment};
 
 use crate::caption::{Caption, caption};
 use crate::hand::Act;
 use crate::markup::{self, Options};
-use crate::moment::Moment;
 use crate::offer::Offer;
 use crate::remarks::{self, Remark};
 use crate::scene::{Belief, Reading, Scene};
@@ -37,8 +37,8 @@ pub struct Cluster {
     remarks: OnceCell<Vec<Remark>>,
     /// The last world, and the number of events that it was asked for. Playing steps it on in place.
     world: RefCell<Option<(u32, World<Locks>)>>,
-    /// The last scene. It holds for every frame up to the next event.
-    scene: RefCell<Option<(Option<u32>, Rc<Scene>)>>,
+    /// The last scene. It holds for every frame up to the next change.
+    scene: RefCell<Option<(Moment, Rc<Scene>)>>,
 }
 
 impl std::fmt::Debug for Cluster {
@@ -51,7 +51,10 @@ impl Cluster {
     /// Prepares a run.
     pub fn of(run: Rc<Run>) -> Cluster {
         let tiers = Tiers::of(&run);
-        let is_outcome = |f: &&Finding| f.is_harm() || matches!(f, Finding::StaleRejected { .. });
+        let is_outcome = |f: &&Finding| {
+            f.is_harm()
+                || matches!(f, Finding::StaleRejected { .. } | Finding::LegitRejected { .. })
+        };
         let findings = run.judgement.findings.iter().filter(is_outcome);
         // One act can break several rules, and a rule's breach shows only when its section ends.
         let mut outcomes = Vec::new();
@@ -107,17 +110,17 @@ impl Cluster {
 
     /// How things stand at a moment.
     pub fn scene(&self, moment: Moment) -> Rc<Scene> {
-        let mut kept = self.scene.borrow_mut();
-        if let Some((_, scene)) = kept.as_ref().filter(|(event, _)| *event == moment.event) {
+        let (moment, mut kept) = (moment.last_change(&self.run), self.scene.borrow_mut());
+        if let Some((_, scene)) = kept.as_ref().filter(|(since, _)| *since == moment) {
             return scene.clone();
         }
         let Cluster { run, tiers, traffic, ledger, .. } = self;
-        let moment = moment.event.map_or(Moment::default(), |e| Moment::of_event(run, e));
+
         let mut cursor = self.world.borrow_mut();
         let world = self.seek(&mut cursor, self.settled(moment));
         let scene =
             Rc::new(Reading::new(run, tiers, traffic, ledger, world, moment).scene(&self.cost));
-        *kept = Some((moment.event, scene.clone()));
+        *kept = Some((moment, scene.clone()));
         scene
     }
 
@@ -167,7 +170,7 @@ impl Cluster {
 
     /// What has just happened, and how things stand at a moment.
     pub fn caption(&self, moment: Moment) -> Caption {
-        caption(&self.run, &self.scene(moment), moment, self.remarks())
+        caption(&Account::at(&self.run, moment), self.scene(moment).cuts.len(), self.remarks())
     }
 
     /// Words in which each client's letter has its hue.
@@ -175,7 +178,7 @@ impl Cluster {
         markup::with_hues(&self.run, words)
     }
 
-    /// The events of harm and of rejected stale writes, in order.
+    /// The events of harm and of rejections by a check, in order.
     pub fn outcomes(&self) -> &[u32] {
         &self.outcomes
     }

@@ -5,8 +5,8 @@
 
 use lockscope_core::run::{Edit, EditTarget, MOST_EDITS, NodeKind, Run};
 use lockscope_core::sim::{Micros, MsgId, ProcId, What};
+use lockscope_narrate::account::Moment;
 
-use crate::moment::Moment;
 use crate::tiers::{group, peers};
 use crate::traffic::usual_travel;
 

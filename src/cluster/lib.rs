@@ -1,6 +1,6 @@
 //! The cluster: one moment of a run as servers, clients, storage and messages in flight.
 //!
-//! It knows no system. `scene/` reads the facts of the world at a moment, and `markup/` writes them
+//! It knows no system. `scene/` reads the account and the world of a moment, and `markup/` writes them
 //! as HTML. `static/style/cluster/` lays that out, so the picture needs no measuring.
 //!
 //! | To change | open |
@@ -19,7 +19,6 @@ mod cluster;
 pub mod fix;
 pub mod hand;
 mod markup;
-mod moment;
 mod offer;
 mod program;
 mod released;
@@ -33,11 +32,11 @@ mod waiting_cost;
 pub use caption::Caption;
 pub use cluster::Cluster;
 pub use hand::Act;
+pub use lockscope_narrate::account::Moment;
+pub use lockscope_narrate::short_name;
 pub use markup::{Controls, Options};
-pub use moment::Moment;
 pub use offer::{Offer, Thing};
 #[allow(deprecated)]
 pub use released::{Spot, Topology, topology};
 pub use remarks::Remark;
 pub use tempo::Tempo;
-pub use tiers::short_name;

@@ -5,11 +5,12 @@ use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Instr, ProcId, Set};
 use lockscope_core::systems::{Condition, Fact, Op};
 use lockscope_diagram::{is_crowd, is_inbox};
+use lockscope_narrate::short_name;
 
 use crate::program;
 
 /// The instructions that need a lock service, and those that need the data.
-pub(crate) const LOCK_WORDS: [&str; 5] = ["acquire", "enter", "list", "watch", "await"];
+const LOCK_WORDS: [&str; 5] = ["acquire", "enter", "list", "watch", "await"];
 const DATA_WORDS: [&str; 3] = ["read", "write", "insert"];
 
 /// The places of a run's nodes. Servers that agree on one log share the place of the first.
@@ -154,20 +155,6 @@ impl Tiers {
             Some(group) => group.each.trim().into(),
             None => short_name(run, node),
         }
-    }
-}
-
-/// `A` for `Client A` and `Consumer A`. `Client 7` is `C7`, because a bare number would read as a
-/// place in the queue or as an amount.
-pub fn short_name(run: &Run, node: ProcId) -> String {
-    let node = run.names().node(node);
-    let parts = node.label.split_once(' ').filter(|_| node.kind == NodeKind::Client);
-    match parts.filter(|(_, own)| own.len() <= 2) {
-        Some((role, own)) if own.starts_with(|c: char| c.is_ascii_digit()) => {
-            role.chars().take(1).chain(own.chars()).collect()
-        }
-        Some((_, own)) if own.len() == 1 => own.into(),
-        _ => node.label.clone(),
     }
 }
 

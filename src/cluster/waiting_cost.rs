@@ -4,8 +4,7 @@ use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::EventId;
 use lockscope_narrate as narrate;
-
-use crate::moment::Moment;
+use lockscope_narrate::account::Moment;
 
 /// The events that count. A crowd's run has too many others to search them in every frame.
 #[derive(Default)]

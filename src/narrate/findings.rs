@@ -4,7 +4,7 @@ use lockscope_core::judge::{
     Finding, Grant, IntervalKind, Judge, LockId, Section, SectionEnd, Testimony, Token, Work,
 };
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{Binary, EventId, Expr, Micros, ProcId};
+use lockscope_core::sim::{Binary, EventId, Expr, Micros, ProcId, What};
 
 use super::articles::sentence_case;
 use super::format::{and, count, one_line, ordinal, quoted, span};
@@ -20,6 +20,22 @@ pub fn findings(run: &Run) -> Vec<(EventId, String)> {
     // A finding that is irrelevant under these settings is counted, but gets no sentence.
     said.retain(|f| !f.1.is_empty());
     said
+}
+
+/// Why the token of this event has not risen, if its server is new since the token before.
+pub fn lost_counter(run: &Run, issued: EventId) -> Option<String> {
+    let (narrator, server) = (Narrator::of(run), run.record.event(issued).node);
+    let is_token = |note: &Testimony| {
+        matches!(note, Testimony::Grant { token: Some(_), .. } | Testimony::Mint(..))
+    };
+    let since =
+        narrator.events_to(issued).skip(1).take_while(|own| !own.note().is_some_and(is_token));
+    let when = since.filter(|own| own.node == server).find_map(|own| match own.note() {
+        Some(Testimony::Lead(_)) => Some("the failover"),
+        _ => matches!(own.what, What::Restart).then_some("its restart"),
+    })?;
+    run.has_ordered_tokens()
+        .then(|| format!("{} did not have the latest token after {when}.", narrator.name(server)))
 }
 
 /// The first cell that fails a comparison such as `balance == 130`, and the value it should have.
@@ -162,9 +178,9 @@ impl Narrator<'_> {
                 format!("{who} thought they held {lock} at the same time for {lasted}.")
             }
             Finding::DoubleGrant { .. } => {
-                let (service, lock) = (self.service(), self.lock_of(Grant(event)));
+                let (who, lock) = (self.holder_name(Grant(event)), self.lock_of(Grant(event)));
                 let still = self.double_grant(event).unwrap_or_default();
-                format!("{service} granted {lock} twice. {still}")
+                format!("{who} got {lock} too early. {still}")
             }
             _ => self.consequence(finding, false).unwrap_or_default(),
         }
@@ -213,7 +229,7 @@ impl Narrator<'_> {
     pub fn outlived(&self, grant: Grant, event: EventId) -> String {
         let who = self.holder_name(grant);
         if self.is_only_assumed(grant) {
-            return format!("The lock service had not granted {who} the lock.");
+            return format!("{who} had never been the holder.");
         }
         let at = self.run.record.event(event).at;
         let promise = self.interval(IntervalKind::Promise, grant);
@@ -478,8 +494,9 @@ impl Narrator<'_> {
         })?;
         let (other, its, low) = (self.name(wrong.0.client), self.figure(wrong.1), wrong.2);
         let (token, age) = (self.figure(token), if low { "earlier" } else { "later" });
+        let why = lost_counter(self.run, event).map(|why| format!(" {why}")).unwrap_or_default();
         Some(format!(
-            "Token {token} is out of order because {other} got the lock {age} with token {its}."
+            "Token {token} is out of order because {other} got the lock {age} with token {its}.{why}"
         ))
     }
 }

@@ -1,16 +1,18 @@
 //! The headline: a run's result, then a few sentences that explain it.
 
 use lockscope_core::judge::{
-    Finding, IntervalKind, Judgement, Mode, Section, Stall, Testimony, Verdict,
+    Finding, IntervalKind, Judgement, Mode, Rejection, Section, Stall, Testimony, Verdict,
 };
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, EventId, Micros, ProcId, sort};
 
+use super::account::{Severity, Tone};
 use super::articles::sentence_case;
+use super::cause::LossKind;
 use super::format::{and, count, span, times};
-use super::headline_clauses::in_total;
+use super::headline_clauses::{VERSION_RULE, in_total};
 use super::narrator::Narrator;
-use super::result::{Ending, Headline, Tone, result, result_at};
+use super::result::{Ending, Headline, result, result_at};
 
 /// The verdict in words. Harm takes priority, then near misses, then prevented harm.
 pub fn headline(run: &Run) -> Headline {
@@ -49,9 +51,10 @@ impl Narrator<'_> {
     /// Explains the result, causes first.
     fn explanation(&self) -> String {
         let unharmed = || Some(UNHARMED.to_string());
-        let what = match self.ending() {
-            ending if ending.tone_and_word().0 == Tone::Harm => self.harms(ending),
-            ending @ (Ending::NoHolder(_) | Ending::Stalled(_)) => {
+        let ending = self.ending();
+        let what = match ending {
+            _ if ending.severity() >= Severity::Waste => self.harms(ending),
+            Ending::NoHolder(_) | Ending::Stalled(_) => {
                 let [kept, cause] = self.causes_of_stall();
                 let who = self.who_is_stalled(ending).map(|who| self.unharmed_but(&who));
                 paragraph(&[who, self.last_rejection(), kept, cause, self.unmade()])
@@ -71,14 +74,16 @@ impl Narrator<'_> {
             Ending::NeverApplied => {
                 let cause =
                     self.judged.unmade.iter().find_map(|unmade| self.was_rejected(unmade.1));
-                paragraph(&[cause, self.unmade(), unharmed()])
+                paragraph(&[self.fenced().or(cause), self.unmade(), unharmed()])
             }
             Ending::NearMiss => self.near_miss(&self.judged.verdict),
             _ => self.calm(&self.judged.verdict),
         };
+        let cause = self.cause(ending);
+        let is_removal = cause.losses.iter().any(|loss| matches!(loss.kind, LossKind::Removed(_)));
         let said = [
-            self.service_fault(),
-            self.stranger(),
+            self.cause_in_words(&cause),
+            self.stranger().filter(|_| !is_removal),
             self.overlap(),
             self.worked_without_lock(),
             Some(what),
@@ -267,7 +272,7 @@ impl Narrator<'_> {
     }
 
     fn near_miss(&self, v: &Verdict) -> String {
-        let is_contested = v.overlap_us > 0 || self.service_fault().is_some();
+        let is_contested = v.overlap_us > 0 || self.assumed_grant().is_some();
         let what = match (v.stale_pending > 0, is_contested, self.tells_all()) {
             (true, _, true) => Some("A stale write was still pending when the run ended.".into()),
             (true, _, false) => Some("A stale write is still pending.".into()),
@@ -299,7 +304,7 @@ impl Narrator<'_> {
             Finding::LegitRejected { event } => Some(*event),
             _ => None,
         })?;
-        let Testimony::Reject(op, ..) = self.run.record.event(event).note()? else {
+        let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
             return None;
         };
         Some(paragraph(&[
@@ -309,6 +314,7 @@ impl Narrator<'_> {
                 self.name(op.section.client),
                 self.lock(op.lock)
             )),
+            (*why == Rejection::Version).then(|| VERSION_RULE.into()),
             in_total(self.judged.verdict.legit_rejected, "requests from a holder were rejected"),
         ]))
     }
@@ -317,14 +323,10 @@ impl Narrator<'_> {
         let noun = self.run.names().wording.lock;
         self.find(|f| match f {
             Finding::DoubleGrant { event } => {
-                let (server, who) = (self.actor(*event), self.name(self.client(*event)?));
-                Some(format!(
-                    "{server} granted {who} the lock while another client was entitled to it."
-                ))
+                let who = self.name(self.client(*event)?);
+                Some(format!("{who} got the {noun} while another client was entitled to it."))
             }
-            Finding::Broken { grant, .. } => {
-                Some(format!("{}, but no stale write followed.", self.ended_too_soon(*grant)))
-            }
+            Finding::Broken { .. } => Some("No stale write followed.".into()),
             Finding::Outlived { event, grant } => {
                 let (operation, why) = (self.named(*event), self.outlived(*grant, *event));
                 let all = &self.judged.intervals;

@@ -1,16 +1,17 @@
-//! Sentences that the headline adds: counts, blame, the client's knowledge, and orphaned locks.
+//! Sentences that the headline adds: counts, the client's knowledge, and orphaned locks.
 
 use lockscope_core::judge::{
-    BeliefEnd, Finding, Grant, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony,
-    TruthEnd, Unmet,
+    BeliefEnd, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony, TruthEnd, Unmet,
 };
 use lockscope_core::run::Run;
 use lockscope_core::run::event::is_overwrite;
-use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::sim::{EventId, Micros, What};
 
 use super::format::{and, count, span};
 use super::narrator::Narrator;
+
+/// Why a stale write can pass a check that then rejects the true holder.
+pub const VERSION_RULE: &str = "A version check rejects an outdated read, whoever holds the lock.";
 
 /// An unused lock that delays no client is worth a sentence only if it lasts longer than this.
 const BRIEF: Micros = Micros::from_millis(100);
@@ -26,53 +27,6 @@ pub fn removed(run: &Run, free: EventId) -> &'static str {
 }
 
 impl Narrator<'_> {
-    /// `Client A's lease ended early`: a broken promise in the learner's words.
-    pub fn ended_too_soon(&self, grant: Grant) -> String {
-        let noun = self.run.names().wording.lock;
-        let who = self.holder_name(grant);
-        let end = self.interval(IntervalKind::Truth, grant).and_then(|truth| truth.ended);
-        if end.is_some_and(|end| is_deleted_by_hand(self.run, self.run.record.event(end))) {
-            return format!("An administrator deleted {who}'s {noun}");
-        }
-        match self.term(grant) {
-            Some(_) => format!("{who}'s lease ended early"),
-            None => format!("{who} lost the {noun} without releasing it"),
-        }
-    }
-
-    /// Blames the service if it both broke a promise and granted the lock twice. Blames a client
-    /// that only assumed its grant.
-    pub fn service_fault(&self) -> Option<String> {
-        self.broke_promise().or_else(|| self.took_for_granted())
-    }
-
-    fn broke_promise(&self) -> Option<String> {
-        let mut findings = self.judged.findings.iter();
-        let (lock, grant) = findings.find_map(|f| match f {
-            Finding::Broken { event, grant } => {
-                // If a client removed another client's grant, the service is not solely at fault.
-                let asked = matches!(
-                    self.run.record.event(*event).note(),
-                    Some(Testimony::Free(_, TruthEnd::Removed(_)))
-                );
-                let truth = self.interval(IntervalKind::Truth, *grant)?;
-                (!asked).then_some((truth.lock, *grant))
-            }
-            _ => None,
-        })?;
-        let twice = |f: &Finding| match f {
-            Finding::DoubleGrant { event } => matches!(
-                self.run.record.event(*event).note(),
-                Some(Testimony::Grant { lock: of, .. }) if *of == lock
-            ),
-            _ => false,
-        };
-        self.judged.findings.iter().any(twice).then(|| {
-            let (service, lock) = (self.service(), self.lock(lock));
-            format!("{}, so {service} granted {lock} twice.", self.ended_too_soon(grant))
-        })
-    }
-
     /// Describes a foreign release, if any: `Client B deleted Client A's lock.` One that takes the
     /// lock from a client at work comes before one that only clears a dead holder away.
     pub fn stranger(&self) -> Option<String> {
@@ -113,12 +67,6 @@ impl Narrator<'_> {
             };
             self.is_only_assumed(own.grant) && truths().any(|o| beside(&o))
         })
-    }
-
-    fn took_for_granted(&self) -> Option<String> {
-        let own = self.assumed_grant()?;
-        let (who, lock) = (self.name(own.client), self.lock(own.lock));
-        Some(format!("{who} assumed that it had {lock} while another client was the holder."))
     }
 
     /// Sentences to append to an accepted write: what its client knew, and how many writes were

@@ -4,8 +4,10 @@
 //! terminal and exports all use these texts, so they agree. Texts come from labels, the system's
 //! facts and the judge's findings. They should not depend on the system's name.
 
+pub mod account;
 pub mod adversary;
 mod articles;
+mod cause;
 mod checks;
 mod comparison;
 mod edit;
@@ -15,6 +17,7 @@ mod format;
 mod harm;
 mod headline;
 mod headline_clauses;
+mod holders;
 mod inspector;
 mod json;
 mod json_value;
@@ -27,6 +30,7 @@ mod phases;
 mod released;
 mod result;
 mod sentence;
+mod short_names;
 mod short_verdict;
 mod stalls;
 mod summary;
@@ -41,17 +45,20 @@ mod why_not;
 mod why_not_servers;
 mod work;
 
+pub use account::Tone;
 pub use articles::with_article;
+pub use cause::{Loss, LossKind, losses_behind};
 pub use comparison::{differing, divergence};
 pub use edit::{edit_sentence, edit_text};
 pub use exhaustive::{bounds, without_pause};
-pub use findings::findings;
+pub use findings::{findings, lost_counter};
 pub use format::{
     amount, carried, change, figure, isolated, moment, ordinal, span, stopped, tally,
 };
 pub use harm::Harm;
 pub use headline::{headline, headline_at};
-pub use headline_clauses::removed;
+pub use headline_clauses::{VERSION_RULE, removed};
+pub use holders::{holders, only_holder};
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
 pub use json::json;
 pub use json_value::Json;
@@ -63,11 +70,11 @@ pub use perspective::{
     worth_telling,
 };
 pub use phases::{Phase, phases};
-pub use released::{Compact, short_verdict};
-pub use result::Ending;
-pub use result::{Headline, Tone, result, result_at};
+pub use released::{Compact, former_result, short_verdict};
+pub use result::{Ending, Headline, result, result_at};
 pub use sentence::{fill, sentence, sentence_then};
-pub use short_verdict::{has_unanswered_write, holders, verdict_line};
+pub use short_names::{name_in_sentence, short_name};
+pub use short_verdict::verdict_line;
 pub use summary::summary;
 pub use sweep_export::{plan_json, sweep_csv, sweep_json};
 pub use terminal_log::{folded_log, log};

@@ -5,6 +5,7 @@
 //! diagram shows the order in which the nodes learned and acted. A write that was sent early but
 //! arrived late appears late.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     Ask, BeliefEnd, Finding, IntervalKind, LockId, SessionState, Testimony, TruthEnd, Weight,
 };
@@ -453,7 +454,10 @@ impl<'r> MermaidWriter<'r> {
         Some(match note {
             Testimony::Grant { lock, .. } => {
                 let token = self.narrator.bracket(lockscope_core::judge::Grant(id), id);
-                format!("{thing}{} granted{token}", self.on(*lock))
+                match self.narrator.run.mechanism() {
+                    Mechanism::Grant => format!("{thing}{} granted{token}", self.on(*lock)),
+                    _ => format!("OK{token}"),
+                }
             }
             Testimony::Extend(grant, ..) => {
                 format!("{thing} renewed{}", self.narrator.bracket(*grant, id))

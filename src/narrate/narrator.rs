@@ -7,6 +7,7 @@ use lockscope_core::judge::{
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{CrashKind, Event, EventId, Micros, ProcId, What, sort};
 
+use super::account::{Account, Moment};
 use super::articles::with_article;
 use super::format::{figure, one_line, quoted, span};
 
@@ -164,7 +165,7 @@ impl<'r> Narrator<'r> {
 
     /// Whether the client still believes in a grant after an event.
     pub fn believes(&self, grant: Grant, id: EventId) -> bool {
-        self.open_at(IntervalKind::Belief, id).any(|i| i.grant == grant && i.ended != Some(id))
+        self.after(id).beliefs(self.run).any(|belief| belief.grant == grant)
     }
 
     /// A truth of this lock that another client had just before an event.
@@ -173,12 +174,19 @@ impl<'r> Narrator<'r> {
         truths.find(|i| i.lock == lock && i.client != client && i.began < id)
     }
 
-    /// Whether a client had crashed by an event, and had not started again.
-    pub fn is_down(&self, client: ProcId, by: EventId) -> bool {
-        let events = self.run.record.events.iter().take(by.0 as usize + 1).rev();
-        let mut turns = events.filter(|e| e.node == client).map(|e| &e.what);
-        let turn = turns.find(|w| matches!(w, What::Crash(_) | What::Restart | What::End(0)));
-        matches!(turn, Some(What::Crash(_)))
+    /// The last narrated event.
+    pub fn last(&self) -> Option<EventId> {
+        (self.events.len() as u32).checked_sub(1).map(EventId)
+    }
+
+    /// How things stand at the time of narration.
+    pub fn account(&self) -> Account<'r> {
+        Account::at(self.run, Moment { event: self.last().map(|last| last.0), at: self.now })
+    }
+
+    /// The moment after an event.
+    pub fn after(&self, id: EventId) -> Moment {
+        Moment::of_event(self.run, id.0)
     }
 
     /// How a client last went down before an event: `crashed` or `shut down`.

@@ -1,6 +1,7 @@
 //! Narrates a run from one node's perspective, by its own clock. Facts that only an observer knows
 //! are omitted.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     Ask, BeliefEnd, Grant, Operation, Reason, Rejection, Testimony, Token, TruthEnd,
 };
@@ -231,6 +232,9 @@ impl Narrator<'_> {
             }
             Testimony::Told(_, Outcome::Rejected) => "rejected".into(),
             Testimony::Learn(_) | Testimony::Serve(..) => return None,
+            Testimony::Grant { client, .. } if self.run.mechanism() != Mechanism::Grant => {
+                format!("{} holds", self.name(*client))
+            }
             Testimony::Grant { client, token, .. } => {
                 format!("grants {} to {}", figures(*token), self.name(*client))
             }

@@ -87,11 +87,7 @@ impl Narrator<'_> {
             let token = i.token.map_or_else(String::new, |t| format!(" ({})", self.token(t)));
             format!("{} holds {name}{token}", self.name(i.client))
         };
-        let open = self.open_at(IntervalKind::Truth, id);
-        // A truth ends at its deadline, even if the service notices later.
-        let at = self.run.record.event(id).at;
-        let open = open.filter(|i| i.lock == lock && i.ended != Some(id) && (i.open || at < i.to));
-        let holders: Vec<String> = open.map(holds).collect();
+        let holders = Vec::from_iter(self.holders(lock, id).into_iter().map(holds));
         (!holders.is_empty()).then(|| and(&holders))
     }
 

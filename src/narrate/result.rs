@@ -2,29 +2,17 @@
 //!
 //! The story needs only this. The sentences that explain a result are in `headline`.
 
-use lockscope_core::judge::{Cells, Finding, IntervalKind, Judgement, Rejection, Stall, Testimony};
-use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, Micros};
+use lockscope_core::judge::{IntervalKind, Judgement, Rejection, Stall, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros, ProcId, sort};
 
+use super::account::{Severity, Tone, WriteFate, only_repeats};
 use super::narrator::Narrator;
-
-/// The severity of a verdict.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Tone {
-    /// Nothing went wrong.
-    Calm,
-    /// A near miss: harm was possible but did not occur.
-    Near,
-    /// The resource was harmed.
-    Harm,
-    /// A stale write was rejected.
-    Fenced,
-}
 
 /// The verdict in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Headline {
-    /// The severity.
+    /// The severity. Here, duplicate work is harm even if it leaves nothing to repair.
     pub tone: Tone,
     /// The result in at most six words, with a full stop: `Lost update.`
     pub word: String,
@@ -34,13 +22,15 @@ pub struct Headline {
 
 /// The results, in the order of their priority.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[allow(missing_docs, reason = "`tone_and_word` has the words")]
+#[allow(missing_docs, reason = "`severity_and_word` has the words")]
 pub enum Ending {
     LostUpdate,
     HalfFinished,
     Inconsistent,
     CommitLost,
     WrongData,
+    /// Duplicate work that has added a sum of money again.
+    CountedTwice,
     Duplicate,
     Missed,
     /// No client has ever held a lock, and those that are stalled in this way have tried.
@@ -66,33 +56,46 @@ impl Ending {
         Narrator::at(run, judged, last, now).ending()
     }
 
-    pub(super) const fn tone_and_word(self) -> (Tone, &'static str) {
+    /// How bad the result is.
+    pub const fn severity(self) -> Severity {
+        self.severity_and_word().0
+    }
+
+    /// The tone to show the result in.
+    pub const fn tone(self) -> Tone {
+        self.severity().tone()
+    }
+
+    pub(super) const fn severity_and_word(self) -> (Severity, &'static str) {
         match self {
-            Ending::LostUpdate => (Tone::Harm, "Lost update."),
-            Ending::HalfFinished => (Tone::Harm, "Half-finished update."),
-            Ending::Inconsistent => (Tone::Harm, "Inconsistent data."),
-            Ending::CommitLost => (Tone::Harm, "Commit lost."),
-            Ending::WrongData => (Tone::Harm, "Wrong data."),
-            Ending::Duplicate => (Tone::Harm, "Duplicate work."),
-            Ending::Missed => (Tone::Harm, "Missed work."),
-            Ending::NoHolder(_) => (Tone::Near, "No client got the lock."),
-            Ending::Stalled(Stall::Victim) => (Tone::Near, "Deadlock."),
-            Ending::Stalled(_) => (Tone::Near, "No progress."),
-            Ending::HolderRejected => (Tone::Near, "The lock holder was rejected."),
-            Ending::Harmless => (Tone::Near, "Harmless."),
-            Ending::RejectedByLuck => (Tone::Near, "Stale write rejected by luck."),
-            Ending::Rejected => (Tone::Fenced, "Stale write rejected."),
-            Ending::NeverApplied => (Tone::Near, "Write never applied."),
-            Ending::NearMiss => (Tone::Near, "Near miss."),
-            Ending::Safe => (Tone::Calm, "Safe."),
+            Ending::LostUpdate => (Severity::Damage, "Lost update."),
+            Ending::HalfFinished => (Severity::Damage, "Half-finished update."),
+            Ending::Inconsistent => (Severity::Damage, "Inconsistent data."),
+            Ending::CommitLost => (Severity::Damage, "Commit lost."),
+            Ending::WrongData | Ending::CountedTwice => (Severity::Damage, "Wrong data."),
+            Ending::Duplicate => (Severity::Waste, "Duplicate work."),
+            Ending::Missed => (Severity::Damage, "Missed work."),
+            Ending::NoHolder(_) => (Severity::Risk, "No client got the lock."),
+            Ending::Stalled(Stall::Victim) => (Severity::Risk, "Deadlock."),
+            Ending::Stalled(_) => (Severity::Risk, "No progress."),
+            Ending::HolderRejected => (Severity::Risk, "The lock holder was rejected."),
+            Ending::Harmless => (Severity::Risk, "Harmless."),
+            Ending::RejectedByLuck => (Severity::Risk, "Stale write rejected by luck."),
+            Ending::Rejected => (Severity::Prevented, "Stale write rejected."),
+            Ending::NeverApplied => (Severity::Risk, "Write never applied."),
+            Ending::NearMiss => (Severity::Risk, "Near miss."),
+            Ending::Safe => (Severity::None, "Safe."),
         }
     }
 }
 
 /// The verdict on a whole run, without its explanation.
 pub fn result(run: &Run) -> Headline {
+    result_as(run, Ending::of(run))
+}
+
+pub(super) fn result_as(run: &Run, ending: Ending) -> Headline {
     let (narrator, verdict) = (Narrator::of(run), &run.judgement.verdict);
-    let ending = narrator.ending();
     let is_open = run.limit().is_some()
         || !run.cut_off.is_empty()
         || ending == Ending::Safe && (verdict.invariant_judged == Some(0) || verdict.stalled > 0);
@@ -116,7 +119,8 @@ pub fn result_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> H
 
 /// With `is_open`, the verdict can still get worse.
 fn named(ending: Ending, is_open: bool) -> Headline {
-    let (tone, word) = ending.tone_and_word();
+    let (severity, word) = ending.severity_and_word();
+    let tone = if severity == Severity::Waste { Tone::Harm } else { severity.tone() };
     let word = match ending {
         Ending::Safe if is_open => "Safe so far.",
         Ending::Harmless if is_open => "Harmless so far.",
@@ -127,6 +131,40 @@ fn named(ending: Ending, is_open: bool) -> Headline {
 
 impl Narrator<'_> {
     pub(super) fn ending(&self) -> Ending {
+        match self.judged_ending() {
+            Ending::Duplicate if self.counted_twice().is_some() => Ending::CountedTwice,
+            Ending::Rejected | Ending::NearMiss | Ending::Safe
+                if !self.unanswered_writers().is_empty() =>
+            {
+                Ending::NeverApplied
+            }
+            ending => ending,
+        }
+    }
+
+    /// The clients whose last write the storage never decided on, once all programs are over.
+    fn unanswered_writers(&self) -> Vec<ProcId> {
+        if !self.tells_all() || !self.run.cut_off.is_empty() {
+            return Vec::new();
+        }
+        let account = self.account();
+        let is_open = |own: &ProcId| {
+            matches!(account.node(*own).write, WriteFate::UnderWay | WriteFate::Unanswered)
+        };
+        account.clients().filter(is_open).collect()
+    }
+
+    /// The clients that have ended without making their write.
+    pub(super) fn unmade_writers(&self) -> Vec<ProcId> {
+        let mut all = self.unanswered_writers();
+        all.extend(self.judged.unmade.iter().map(|unmade| unmade.0));
+        sort(&mut all);
+        all.dedup();
+        all
+    }
+
+    /// The result by the judge's findings alone.
+    pub(super) fn judged_ending(&self) -> Ending {
         self.harm().or_else(|| self.stall()).unwrap_or_else(|| self.without_harm())
     }
 
@@ -135,7 +173,8 @@ impl Narrator<'_> {
         let (is_lost, is_torn) = (v.lost_updates > 0, v.torn_sections > 0);
         let is_wrong = v.invariant_broken > Some(0) || v.final_broken > Some(0);
         let (is_doubled, is_missed) = (v.duplicate_work > Some(0), v.missed_work > Some(0));
-        let is_only_doubled = is_doubled && !is_torn && !is_wrong && self.loses_only_repeats();
+        let is_only_doubled =
+            is_doubled && !is_torn && !is_wrong && only_repeats(self.run, &self.judged.findings);
         let harms = [
             (is_lost && !is_only_doubled, Ending::LostUpdate),
             // What is left of missed work matters less than the work.
@@ -148,22 +187,6 @@ impl Narrator<'_> {
             (is_missed, Ending::Missed),
         ];
         harms.into_iter().find_map(|(applies, ending)| applies.then_some(ending))
-    }
-
-    /// Whether every lost update only replaces a constant with the same constant.
-    fn loses_only_repeats(&self) -> bool {
-        let constant = |id| match self.run.record.event(id).note() {
-            Some(Testimony::Accept(_, write, ..)) if write.from == Cells::default() => {
-                Some(write.value)
-            }
-            _ => None,
-        };
-        self.judged.findings.iter().all(|finding| match *finding {
-            Finding::LostUpdate { event, lost } => {
-                constant(event).is_some() && constant(event) == constant(lost)
-            }
-            _ => true,
-        })
     }
 
     pub(super) fn stall(&self) -> Option<Ending> {
@@ -220,8 +243,8 @@ impl Narrator<'_> {
 
     /// Whether every client had crashed and none had started again when the run ended.
     pub(super) fn nobody_left(&self) -> bool {
-        let mut clients = self.run.names().of_kind(NodeKind::Client).peekable();
-        clients.peek().is_some()
-            && clients.all(|client| self.is_down(client, EventId(u32::MAX - 1)))
+        let account = self.account();
+        account.clients().next().is_some()
+            && account.clients().all(|client| account.node(client).is_down())
     }
 }

@@ -1,16 +1,16 @@
-//! The verdict in at most six words, and who holds the lock while there is no verdict yet.
+//! The verdict in at most six words.
 
-use lockscope_core::judge::{
-    Ask, BeliefEnd, Finding, Interval, IntervalKind, Stall, Testimony, Work,
-};
+use lockscope_core::judge::{Ask, Finding, Stall, Testimony, Work};
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, Micros, ProcId, What, sort};
+use lockscope_core::sim::{EventId, Micros};
 
-use super::format::{and, capital, count, one_line, span, tally, times};
+use super::account::Tone;
+use super::format::{count, one_line, span, tally, times};
 use super::harm::Harm;
 use super::ledger::Ledger;
 use super::narrator::Narrator;
-use super::result::{Ending, Headline, Tone};
+use super::result::{Ending, Headline};
+use super::short_names::name_in_sentence;
 
 const MOST_WORDS: usize = 6;
 /// From this many clients on, the load on the service says more about a calm run than its data does.
@@ -29,26 +29,13 @@ pub fn verdict_line(
     let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
     let narrator = Narrator { events, ..Narrator::of(run) };
     let word = headline.word.trim_end_matches('.');
-    let mut tone = headline.tone;
+
     let is_over = is_final && run.cut_off.is_empty();
-    let mut clients = run.names().of_kind(NodeKind::Client);
-    let is_stuck = is_over && clients.any(|client| has_unanswered_write(run, client));
     let (result, detail) = match headline.tone {
-        // The lessons keep “duplicate work” for a repeat that leaves nothing to repair.
-        Tone::Harm if ending == Ending::Duplicate => match narrator.counted_twice() {
-            Some(sum) => ("Wrong data", Some(sum)),
-            None => {
-                tone = Tone::Near;
-                (word, narrator.repeats())
-            }
-        },
+        Tone::Harm if ending == Ending::CountedTwice => (word, narrator.counted_twice()),
+        Tone::Harm if ending == Ending::Duplicate => (word, narrator.repeats()),
         Tone::Harm if matches!(ending, Ending::Missed | Ending::CommitLost) => (word, None),
         Tone::Harm => narrator.short_harm(word),
-        // “Safe” would hide that a write has never arrived.
-        Tone::Fenced | Tone::Calm if is_stuck => {
-            tone = Tone::Near;
-            ("Write never applied", narrator.only_value())
-        }
         Tone::Fenced => match (narrator.has_retried(), is_over) {
             (true, true) => ("Safe", narrator.only_value()),
             (true, false) => ("Retry accepted", narrator.only_value()),
@@ -59,9 +46,7 @@ pub fn verdict_line(
         Tone::Near if matches!(ending, Ending::Stalled(stall) if stall != Stall::Victim) => {
             (word, None)
         }
-        Tone::Near if is_stuck && ending == Ending::NearMiss => {
-            (word, Some("a write never arrived".into()))
-        }
+        Tone::Near if ending == Ending::NeverApplied => (word, narrator.only_value()),
         Tone::Near => (word, narrator.short_risk().map(String::from)),
         Tone::Calm if is_final && run.judgement.verdict.orphan_us >= NOTABLE_WAIT.0 => {
             let unused = span(Micros(run.judgement.verdict.orphan_us));
@@ -75,97 +60,14 @@ pub fn verdict_line(
     };
     // A long name can leave no room for the detail.
     let both = detail.map(|detail| format!("{result}: {detail}"));
-    (tone, both.filter(|both| is_short(both)).unwrap_or_else(|| result.into()))
-}
-
-/// Whether the last write of a client never arrives, for example because of a partition.
-pub fn has_unanswered_write(run: &Run, client: ProcId) -> bool {
-    let mut own = run.record.events.iter().rev().filter(|event| event.node == client);
-    let last = own.find(|event| matches!(event.note(), Some(Testimony::Write(..))));
-    last.is_some_and(|write| {
-        matches!(write.what, What::Send(id, _) if run.record.message(id).delivered.is_none())
-    })
+    (ending.tone(), both.filter(|both| is_short(both)).unwrap_or_else(|| result.into()))
 }
 
 fn is_short(words: &str) -> bool {
     words.split_whitespace().count() <= MOST_WORDS
 }
 
-/// Who holds a lock after the event `last`, and who only thinks so. Empty before the first grant.
-pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
-    let noun = run.names().wording.lock;
-    let narrator = Narrator::of(run);
-    let begun = || run.judgement.intervals.iter().filter(|i| i.began <= last);
-    let lasts = |i: &Interval| i.ended.map_or(i.open || now < i.to, |end| last < end);
-    let open = |kind| begun().filter(move |i| i.kind == kind && lasts(i));
-    let truths: Vec<_> = open(IntervalKind::Truth).collect();
-    let is_stale = |i: &&Interval| !truths.iter().any(|t| (t.lock, t.client) == (i.lock, i.client));
-    let stale: Vec<_> = open(IntervalKind::Belief).filter(is_stale).collect();
-    // Of several locks, tell of the one that is in dispute or was taken last.
-    let Some(lock) = stale.last().or(truths.last()).map(|i| i.lock) else {
-        let free = if run.names().locks.len() > 1 {
-            format!("All {noun}s are")
-        } else {
-            format!("The {noun} is")
-        };
-        return begun().next().map_or_else(String::new, |_| format!("{free} free."));
-    };
-    let clients = |intervals: &[&Interval]| {
-        let mut all: Vec<_> =
-            intervals.iter().filter(|i| i.lock == lock).map(|i| i.client).collect();
-        sort(&mut all);
-        all.dedup();
-        all
-    };
-    let (holding, mistaken) = (clients(&truths), clients(&stale));
-    let has = narrator.clause(&holding, "has", "have");
-    if let ([holder], []) = (&holding[..], &mistaken[..]) {
-        let (who, lock) = (narrator.short_label(*holder), narrator.lock(lock));
-        let belief = begun().rfind(|i| i.kind == IntervalKind::Belief && i.client == *holder);
-        let is_kept = |belief: &&Interval| truths.iter().any(|truth| truth.grant == belief.grant);
-        let end = belief.filter(is_kept).and_then(|belief| belief.ended).filter(|end| *end <= last);
-        let doubt = end.and_then(|end| run.record.event(end).note());
-        if is_down(run, *holder, last) {
-            return capital(&format!("{who} is down, but still has {lock}."));
-        } else if matches!(doubt, Some(Testimony::Doubt(_, why)) if *why != BeliefEnd::Released) {
-            return capital(&format!("{lock} is still in {who}’s name."));
-        }
-    }
-    if mistaken.is_empty() {
-        return capital(&format!("{has} {}.", narrator.lock(lock)));
-    }
-    let thinks = narrator.clause(&mistaken, "thinks it holds", "think they hold");
-    let fact = if holding.is_empty() { "it is free".into() } else { has + " it" };
-    capital(&format!("{thinks} the {noun}, but {fact}."))
-}
-
-fn is_down(run: &Run, node: ProcId, last: EventId) -> bool {
-    let past = run.record.events.iter().take(last.0 as usize + 1).rev();
-    let mut own = past.filter(|event| event.node == node).map(|event| &event.what);
-    let latest = own.find(|what| matches!(what, What::Crash(_) | What::Restart | What::Send(..)));
-    matches!(latest, Some(What::Crash(_)))
-}
-
 impl Narrator<'_> {
-    /// `A has`, `A and B have`, `three clients have`.
-    fn clause(&self, clients: &[ProcId], singular: &str, plural: &str) -> String {
-        match *clients {
-            [one] => format!("{} {singular}", self.short_label(one)),
-            [one, other] => format!("{} {plural}", and(&[one, other].map(|c| self.short_label(c)))),
-            _ => format!("{} clients {plural}", count(clients.len())),
-        }
-    }
-
-    /// `A` for `Client A`. A bare number would read as a count, so `Client 1` stays.
-    fn short_label(&self, client: ProcId) -> String {
-        let label = self.name(client);
-        let short = ["Client ", "Consumer "]
-            .iter()
-            .find_map(|role| label.strip_prefix(role))
-            .filter(|rest| rest.starts_with(char::is_alphabetic));
-        short.unwrap_or(&label).into()
-    }
-
     fn short_harm<'w>(&self, word: &'w str) -> (&'w str, Option<String>) {
         let mut lost = self.findings_so_far().filter(|f| matches!(f, Finding::LostUpdate { .. }));
         match (lost.next(), lost.count()) {
@@ -195,7 +97,7 @@ impl Narrator<'_> {
             Harm::SumErased(sum, _) => Harm::SumErased(sum, None),
             harm => harm,
         };
-        Some(harm.words(self.run, &|client| self.short_label(client)))
+        Some(harm.words(self.run, &|client| name_in_sentence(self.run, client)))
     }
 
     /// `balance is 130`, if the run has one cell and somebody has written it.
@@ -241,7 +143,7 @@ impl Narrator<'_> {
         let ranked = self.findings_so_far().filter_map(|finding| match finding {
             Finding::StaleAccepted { .. } => Some((0, "stale write accepted")),
             Finding::Overlap { .. } => Some((1, "two holders at once")),
-            Finding::DoubleGrant { .. } => Some((2, "lock granted twice")),
+            Finding::DoubleGrant { .. } => Some((2, "lock taken too early")),
             Finding::Broken { .. } => Some((3, "lease ended early")),
             Finding::Outlived { .. } => Some((4, "client overran its lease")),
             _ => None,

@@ -1,9 +1,12 @@
 //! Says who makes no progress, and why.
 
-use lockscope_core::judge::{IntervalKind, Stall, Testimony, WaitFor};
-use lockscope_core::sim::{Event, EventId, ProcId, What};
+use lockscope_core::judge::{Stall, Testimony, WaitFor};
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, What};
+use lockscope_core::systems::Fact;
 
-use super::format::and;
+use super::account::{Process, Tenure};
+use super::format::{and, moment, span};
 use super::narrator::Narrator;
 use super::result::Ending;
 
@@ -38,17 +41,55 @@ impl Narrator<'_> {
     pub fn causes_of_stall(&self) -> [Option<String>; 2] {
         match self.judged.blockers.first() {
             Some(&(client, blocker)) => [Some(self.blocked_by(client, blocker)), None],
-            None => [self.kept(), self.what_keeps().or_else(|| self.stalled_holder())],
+            None => {
+                let cause = self.coming_expiry().or_else(|| self.what_keeps());
+                [self.kept(), cause.or_else(|| self.stalled_holder())]
+            }
         }
+    }
+
+    /// Says when a lock that nobody uses will expire. A run can end in the middle of a takeover.
+    fn coming_expiry(&self) -> Option<String> {
+        let (account, wording) = (self.account(), self.run.names().wording);
+        let is_gone = |client| account.node(client).process != Process::Started;
+        let hold = account.held().find(|hold| is_gone(hold.client))?;
+        let lease =
+            (0..).map(EventId).zip(self.events).filter_map(|(id, event)| match *event.note()? {
+                Testimony::Grant { expires, .. } if id == hold.grant.0 => Some(expires),
+                Testimony::Extend(of, _, expires, _) | Testimony::Expires(of, expires)
+                    if of == hold.grant =>
+                {
+                    Some(expires)
+                }
+                _ => None,
+            });
+        let (what, until) = match lease.last().flatten() {
+            Some(until) => (wording.timed_grant, until),
+            None => (wording.untimed_grant, self.session_end(hold.client)?),
+        };
+        let (whose, left) = (self.whose(hold.client), span(until.since(self.now)));
+        let at = moment(until);
+        (until > self.now).then(|| {
+            format!("{whose} {what} has {left} left, so another client can take over at {at}.")
+        })
+    }
+
+    fn session_end(&self, client: ProcId) -> Option<Micros> {
+        let world = self.run.world_at(self.last()?);
+        let servers =
+            self.run.names().of_kind(NodeKind::Service).filter(|own| !world.is_down(*own));
+        servers.flat_map(|server| world.facts(server)).find_map(|fact| match fact {
+            Fact::Session { client: of, until, .. } if of == client => until,
+            _ => None,
+        })
     }
 
     /// Describes a stalled client that waits for nothing, and has the lock itself.
     fn stalled_holder(&self) -> Option<String> {
-        let last = EventId((self.events.len() as u32).checked_sub(1)?);
         let is_stalled = |client| self.judged.stalled.contains(&(client, Stall::Outage));
-        let held = self.open_at(IntervalKind::Truth, last).find(|i| is_stalled(i.client))?;
+        let held = self.account().held().find(|hold| is_stalled(hold.client))?;
         let (who, lock) = (self.name(held.client), self.lock(held.lock));
-        Some(match self.believes(held.grant, last) {
+        Some(match held.tenure == Tenure::Holding {
             true => format!("{who} still holds {lock}, but has stopped working."),
             false => format!("{who} holds {lock}, but does not know it."),
         })
@@ -71,7 +112,7 @@ impl Narrator<'_> {
             return format!("{who} needs {what}, and another of its own tasks keeps it.");
         }
         let has_ended = !self.run.cut_off.contains(&blocker) && self.tells_all();
-        let state = match self.is_down(blocker, EventId(self.events.len() as u32 - 1)) {
+        let state = match self.account().node(blocker).is_down() {
             true => " although it is down",
             false if has_ended => " although it has ended",
             false => "",

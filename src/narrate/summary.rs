@@ -1,11 +1,13 @@
 //! The one-line summary under the picture: what clients believe, what the service says, and what
 //! the resource has seen.
 
-use lockscope_core::judge::{IntervalKind, LockId};
+use lockscope_core::internal::Mechanism;
+use lockscope_core::judge::LockId;
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, ProcId, World};
 use lockscope_core::systems::{Fact, Locks};
 
+use super::account::{Account, Moment, Tenure};
 use super::articles::sentence_case;
 use super::format::{and, one_line, stopped};
 use super::narrator::Narrator;
@@ -15,11 +17,12 @@ pub fn summary(run: &Run, world: &World<Locks>) -> String {
     let narrator = Narrator::of(run);
     let mut parts = Vec::new();
     if let Some(last) = world.events().checked_sub(1).map(EventId) {
+        let account = Account::at(run, Moment { event: Some(last.0), at: world.now() });
         for lock in 0..run.names().locks.len() {
-            parts.extend(narrator.beliefs(world, LockId(lock as u16), last));
+            parts.extend(narrator.beliefs(&account, LockId(lock as u16), last));
         }
         for lock in 0..run.names().locks.len() {
-            parts.push(narrator.truths(world, LockId(lock as u16), last));
+            parts.push(narrator.truths(&account, LockId(lock as u16), last));
         }
     }
     let resources = run.names().database.into_iter().chain(run.names().of_kind(NodeKind::Gateway));
@@ -33,11 +36,11 @@ pub fn summary(run: &Run, world: &World<Locks>) -> String {
 
 impl Narrator<'_> {
     /// One clause for each client that believes it holds a lock.
-    fn beliefs(&self, world: &World<Locks>, lock: LockId, last: EventId) -> Vec<String> {
-        let open = self.open_at(IntervalKind::Belief, last);
-        let open = open.filter(|i| i.lock == lock && i.ended != Some(last));
+    fn beliefs(&self, account: &Account, lock: LockId, last: EventId) -> Vec<String> {
+        let open =
+            account.believed().filter(|hold| hold.lock == lock && hold.tenure != Tenure::AsksAgain);
         open.map(|i| {
-            let halt = world.halt(i.client);
+            let halt = account.halt(i.client);
             let paused =
                 halt.map_or_else(String::new, |(how, _)| format!(" is {} and", stopped(how)));
             let what = self.lock(lock) + &self.bracket(i.grant, last);
@@ -47,23 +50,25 @@ impl Narrator<'_> {
     }
 
     /// Names the holders of a lock according to the service.
-    fn truths(&self, world: &World<Locks>, lock: LockId, last: EventId) -> String {
+    fn truths(&self, account: &Account, lock: LockId, last: EventId) -> String {
         let mut services = self.run.names().of_kind(NodeKind::Service).peekable();
-        if services.peek().is_some() && services.all(|p| world.is_down(p)) {
+        if services.peek().is_some() && services.all(|p| account.node(p).is_down()) {
             return format!("{} is down", self.service());
         }
-        let open = self.open_at(IntervalKind::Truth, last);
-        let open = open.filter(|i| i.lock == lock && i.ended != Some(last));
+        let open = account.held().filter(|hold| hold.lock == lock);
         let holders: Vec<String> = open
             .map(|i| {
                 let what = self.lock(lock) + &self.bracket(i.grant, last);
                 format!("{} holds {what}", self.name(i.client))
             })
             .collect();
-        if holders.is_empty() {
-            return format!("{} says that {} is free", self.service(), self.lock(lock));
+        let fact =
+            if holders.is_empty() { format!("{} is free", self.lock(lock)) } else { and(&holders) };
+        match self.run.mechanism() {
+            Mechanism::Queue(_) => format!("By the queue, {fact}"),
+            Mechanism::Quorum => format!("By the keys on the nodes, {fact}"),
+            Mechanism::Grant | Mechanism::Record => format!("{} says that {fact}", self.service()),
         }
-        format!("{} says that {}", self.service(), and(&holders))
     }
 
     /// The highest token that a resource has seen, or its cell values if it checks no tokens.

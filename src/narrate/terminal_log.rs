@@ -47,7 +47,7 @@ fn written(run: &Run, lines: Vec<LogLine>, grants: Vec<Vec<String>>, note: &str)
     let headline = headline(run);
     let _ = write!(text, "\n{} {}\n", headline.word, headline.rest);
     section(&mut text, "Verdict", &verdict_table(run));
-    section(&mut text, "Grants", &table(&grants, &[Align::Left; 5], "  "));
+    section(&mut text, "Holders", &table(&grants, &[Align::Left; 5], "  "));
     for note in notes(run) {
         let _ = write!(text, "\nNote: {note}\n");
     }
@@ -155,7 +155,9 @@ fn lines(run: &Run) -> Vec<LogLine> {
 
 /// The non-zero counts, and a zero that shows that the invariant was never judged.
 pub(super) fn listed_counts(run: &Run) -> Vec<Count> {
-    let counts = counts(run).into_iter();
+    // Random values are no tokens, so their order matters only if somebody compares them.
+    let has_order = Narrator::of(run).last().is_some_and(|last| run.compares_tokens(last));
+    let counts = counts(run).into_iter().filter(|c| has_order || c.key != "token_regress");
     counts.filter(|c| c.value.is_some_and(|n| n > 0) || never_judged(c)).collect()
 }
 

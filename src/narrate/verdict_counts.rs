@@ -39,12 +39,12 @@ type Row = (&'static str, Option<u64>, &'static str);
 
 fn order(v: &Verdict) -> Vec<Row> {
     vec![
-        ("grants", Some(v.grants), "times a lock was granted, not counting renewals"),
+        ("grants", Some(v.grants), "times a client got a lock, not counting renewals"),
         ("overlap_us", Some(v.overlap_us), "time with two or more holders at once"),
         (
             "double_grant",
             Some(v.double_grant),
-            "grants while another client was entitled to the lock",
+            "times a client got the lock while another was entitled to it",
         ),
         ("broken_promises", Some(v.broken_promises), "leases that ended early"),
         ("outlived", Some(v.outlived), "times a client overran its lease"),
@@ -83,7 +83,7 @@ fn service(v: &Verdict) -> Vec<Row> {
     vec![
         ("false_expiry", Some(v.false_expiry), "locks that expired while the holder was alive"),
         ("foreign_release", Some(v.foreign_release), "requests that deleted another client's lock"),
-        ("silent_reacquire", Some(v.silent_reacquire), "locks granted without an acquire request"),
+        ("silent_reacquire", Some(v.silent_reacquire), "locks taken without an acquire request"),
         (
             "loss_unreported",
             Some(v.loss_unreported),

@@ -1,7 +1,7 @@
 //! The answer to "Why not?": the condition that a node waits for, and the rule behind a belief.
 
 use lockscope_core::judge::{
-    Ask, Interval, IntervalKind, LockId, Operation, Reason, Rejection, SessionState, Testimony,
+    Ask, Interval, LockId, Operation, Reason, Rejection, SessionState, Testimony,
 };
 use lockscope_core::run::{Run, event, why as causes};
 use lockscope_core::sim::{
@@ -9,6 +9,7 @@ use lockscope_core::sim::{
 };
 use lockscope_core::systems::{Fact, Locks};
 
+use super::account::Account;
 use super::articles::sentence_case;
 use super::format::{and, moment, span, stopped};
 use super::narrator::Narrator;
@@ -123,8 +124,7 @@ fn blocker(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
 pub fn beliefs(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<Missing> {
     let narrator = Narrator::of(run);
     let Some(last) = world.events().checked_sub(1).map(EventId) else { return Vec::new() };
-    let open = narrator.open_at(IntervalKind::Belief, last);
-    let own = open.filter(|i| i.client == node && i.ended != Some(last));
+    let own = narrator.after(last).beliefs(run).filter(|belief| belief.client == node);
     own.map(|belief| Missing {
         words: sentence_case(run.names(), &narrator.rule(world, belief, last)),
         because: Some(belief.began),
@@ -158,8 +158,7 @@ impl Narrator<'_> {
 
     /// The truths of a lock after an event.
     pub fn holders(&self, lock: LockId, last: EventId) -> Vec<&Interval> {
-        let open = self.open_at(IntervalKind::Truth, last);
-        open.filter(|i| i.lock == lock && i.ended != Some(last)).collect()
+        self.after(last).truths(self.run).filter(|truth| truth.lock == lock).collect()
     }
 
     fn would_pass(
@@ -240,7 +239,8 @@ impl Narrator<'_> {
         let is_leased = wording.untimed_grant == wording.timed_grant;
         let by_time =
             is_leased || by_clock.is_some() || holders.iter().any(|i| self.term(i.grant).is_some());
-        let is_down = holders.iter().all(|i| self.is_down(i.client, last));
+        let account = Account::at(self.run, self.after(last));
+        let is_down = holders.iter().all(|i| account.node(i.client).is_down());
         let is_session = |what: &What<Testimony>| matches!(what, What::Note(Testimony::Session(_)));
         let has_session = |i: &&Interval| self.previous(i.client, last, is_session).is_some();
         let has_exited =

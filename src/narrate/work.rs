@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Finding, OwnEvent, Repeat, RowId, Section, Subject, Testimony, Work};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, ProcId};
+use lockscope_core::sim::EventId;
 
 use super::format::{and, capital, count, one_line, quoted, times};
 use super::headline_clauses::in_total;
@@ -153,8 +153,7 @@ impl<'r> Narrator<'r> {
 
     /// `Client A never made its write.`, for clients that ended after a failed write.
     pub fn unmade(&self) -> Option<String> {
-        let mut clients: Vec<ProcId> = self.judged.unmade.iter().map(|unmade| unmade.0).collect();
-        clients.dedup();
+        let clients = self.unmade_writers();
         let who = match clients[..] {
             [] => return None,
             [one] => return Some(format!("{} ended without making its write.", self.name(one))),

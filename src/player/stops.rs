@@ -1,9 +1,10 @@
 //! Finds where time waits for the learner. It also stops at each of the cluster's outcomes.
 
 use lockscope_cluster::{Moment, hand};
-use lockscope_core::judge::{Ask, Grant, IntervalKind, Testimony};
+use lockscope_core::judge::{Ask, Grant, Testimony};
 use lockscope_core::run::{Edit, Run};
 use lockscope_core::sim::{Event, EventId, Micros, ProcId, What};
+use lockscope_narrate::account::Account;
 
 /// After the last write of a run, time goes on this long at most. That covers an expiry and what
 /// follows from it. Retries would go on for ever.
@@ -64,11 +65,8 @@ fn overtaken(run: &Run) -> Option<Micros> {
 /// Whether a fault holds back a message, or a client that is using a lock or the data.
 fn may_turn_stale(run: &Run, fault: EventId) -> bool {
     let event = run.record.event(fault);
-    let mut intervals = run.judgement.intervals.iter();
-    let believes = intervals.any(|belief| {
-        let lasts = belief.began < fault && belief.ended.is_none_or(|end| fault < end);
-        (belief.kind, belief.client) == (IntervalKind::Belief, event.node) && lasts
-    });
+    let account = Account::at(run, Moment::of_event(run, fault.0));
+    let believes = account.believed().any(|hold| hold.client == event.node);
     believes || event.message().is_some() || run.judgement.metrics.attempts == 0
 }
 

@@ -97,6 +97,7 @@ mod search {
     mod threshold;
 }
 mod narrate {
+    mod causes;
     mod durations;
     mod exports;
     mod headline;
@@ -171,6 +172,7 @@ mod playground {
     mod learner;
     mod links;
     mod random_presses;
+    mod surfaces;
 }
 mod released;
 mod search_index;

@@ -1,6 +1,7 @@
 //! The clients: a card for each, or a dot for each of a crowd.
 
 use lockscope_diagram::{Element, tag};
+use lockscope_narrate::account::Attempt;
 
 use super::html::{aloud, icon, nothing, seconds, when, words};
 use super::nodes::press;
@@ -46,10 +47,10 @@ impl Painter<'_> {
     fn client_class(&self, client: &Client) -> String {
         let belief = match client.belief {
             Belief::True => "is-held ",
-            Belief::Stale if client.asks_again => "",
+
             Belief::Stale => "is-stale ",
             Belief::Done => "is-done ",
-            Belief::Waits | Belief::Lost | Belief::GaveUp | Belief::None | Belief::Idle => "",
+            _ => "",
         };
         [
             &self.hue(client.node),
@@ -67,10 +68,12 @@ impl Painter<'_> {
         let lock = lock.map(|lock| names.lock(lock)).filter(|name| *name != noun);
         match client.belief {
             _ if client.condition.is_down => String::new(),
-            Belief::Stale if client.asks_again => "asks again".into(),
+            Belief::AsksAgain => "asks again".into(),
+            Belief::GrantUnderWay => "grant under way".into(),
             Belief::True | Belief::Stale if let Some(lock) = lock => format!("“I have {lock}”"),
             Belief::True | Belief::Stale => format!("“I have the {noun}”"),
-            Belief::Waits if client.is_too_late => "too late".into(),
+            Belief::Waits if client.attempt == Attempt::TooLate => "too late".into(),
+            Belief::Waits if client.attempt == Attempt::Failed => "last try failed".into(),
             Belief::Waits if !client.votes.is_empty() => {
                 let (yes, needed) = (yes_votes(client), client.votes.len() / 2 + 1);
                 if yes < needed { format!("needs {needed}") } else { "checks the time".into() }
@@ -113,7 +116,7 @@ impl Painter<'_> {
             self.token(client.token, false),
             self.client_buttons(client),
         ];
-        let is_wrong = client.belief == Belief::Stale && !client.asks_again;
+        let is_wrong = client.belief == Belief::Stale;
         let wrong = if is_wrong {
             words("mistaken", " · wrong").with("aria-hidden", "true")
         } else {
@@ -140,10 +143,10 @@ impl Painter<'_> {
             None => words("tick", ""),
         });
         let ticks = tag("span", "vote-ticks", ticks).with("aria-hidden", "true");
-        let yes = yes_votes(client);
+        let (yes, is_past) = (yes_votes(client), client.attempt != Attempt::Current);
         let count = match client.votes.len() {
             0 => String::new(),
-            all => format!("{yes} of {all} "),
+            all => format!("{}{yes} of {all} ", when(is_past, "had ")),
         };
         let valid = client.deadline.filter(|_| !self.options.hides_deadlines).map(|until| {
             match until.since(self.now) {
@@ -153,7 +156,7 @@ impl Painter<'_> {
         });
         tag(
             "p",
-            "votes",
+            &["votes", when(is_past, " is-past")].concat(),
             [ticks, words("tally", &count), words("validity", &valid.unwrap_or_default())],
         )
     }

@@ -4,9 +4,9 @@ use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::Micros;
 use lockscope_diagram::{Element, hue_class, tag, text_tag};
 use lockscope_narrate::isolated;
+use lockscope_narrate::short_name;
 
 use crate::hand::Act;
-use crate::tiers::short_name;
 
 pub const PADLOCK: &str = "M5 9h10v8H5zM7 9V6a3 3 0 0 1 6 0v3";
 pub const PAUSE: &str = "M7 5v10M13 5v10";

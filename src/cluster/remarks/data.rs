@@ -1,10 +1,13 @@
 //! Remarks on writes: harm, rejections and near misses.
 
+use lockscope_core::internal::Check;
 use lockscope_core::judge::{Finding, Operation, Rejection, Testimony, Unmet, Write};
 use lockscope_core::sim::EventId;
-use lockscope_narrate::{self as narrate, Tone};
+use lockscope_narrate::account::{Progress, Severity};
+use lockscope_narrate::{self as narrate, Tone, VERSION_RULE};
 
-use super::teller::{Progress, Teller};
+use super::teller::Teller;
+use crate::tiers::sent_token_name;
 
 impl Teller<'_> {
     /// The node that the event happens at.
@@ -21,17 +24,26 @@ impl Teller<'_> {
             _ => None,
         });
         let is_stale = self.findings.iter().any(|f| matches!(f, Finding::StaleAccepted { .. }));
-        let sleeper =
-            self.stale_other(node).filter(|(_, other)| other.progress == Progress::HasRead);
+        let sleeper = self
+            .stale_other(node)
+            .filter(|other| self.account.node(*other).progress == Progress::HasRead);
         let title = format!("{who} wrote {value}.");
-        if let Some(lost) = lost {
+        let severity = Severity::of_event(self.run, self.ledger, self.id);
+        if severity == Severity::Waste {
+            // `other_harm` tells the repeated work.
+            self.mention(title);
+        } else if let Some(lost) = lost {
             self.erases(op, write, lost);
         } else if is_stale {
             let title = format!("{who}’s stale write of {value} was accepted.");
             let why =
                 if self.is_read_current(op) { " Nobody had written since its read." } else { "" };
-            self.say(Tone::Near, title, format!("It erased nothing.{why}"));
-        } else if let Some((other, _)) = sleeper {
+            let text = match self.run.check(self.id) {
+                Check::Version => format!("{why} {VERSION_RULE}").trim_start().into(),
+                _ => format!("It erased nothing.{why}"),
+            };
+            self.say(Tone::Near, title, text);
+        } else if let Some(other) = sleeper {
             self.say(
                 Tone::Near,
                 title,
@@ -39,7 +51,11 @@ impl Teller<'_> {
             );
         } else if has_retried {
             let text = "This time it erased nothing.".into();
-            self.say(Tone::Fenced, format!("{who} tried again and wrote {value}."), text);
+            self.conclude(
+                Severity::Prevented,
+                format!("{who} tried again and wrote {value}."),
+                text,
+            );
         } else {
             self.mention(title);
         }
@@ -73,12 +89,13 @@ impl Teller<'_> {
         if self.client(op.section.client).ignores_loss {
             text += &format!(" {who}’s program did not check for a lost {}.", self.noun());
         }
-        self.say(Tone::Harm, title + ".", text);
+        self.outcome(title + ".", text);
     }
 
     pub fn rejects(&mut self, op: &Operation, is_write: bool, why: Rejection) {
         let (names, node) = (self.run.names(), op.section.client);
-        let (who, storage, token) = (self.name(node), self.storage(), names.wording.token);
+        let (who, storage) = (self.name(node), self.storage());
+        let token = if op.fenced { sent_token_name(self.run) } else { names.wording.token };
         self.client(node).was_rejected = true;
         let what = if is_write { "write" } else { "read" };
         let text = match (why, op.token) {
@@ -87,21 +104,23 @@ impl Teller<'_> {
                 format!("{who} sent {token} {own}, but {storage} had already seen {seen}.")
             }
             (Rejection::Version | Rejection::Unmet(Unmet::Version), _) => {
-                format!(
-                    "the {} had changed since {who} read it. Nothing was erased.",
-                    names.cell(op.cell)
-                )
+                let is_holder = op.grant.is_some_and(|grant| self.account.is_held(grant));
+                let end = if is_holder { VERSION_RULE } else { "Nothing was erased." };
+                format!("the {} had changed since {who} read it. {end}", names.cell(op.cell))
             }
             _ => format!("{storage} changed nothing."),
         };
-        let is_stale = op.grant.is_some_and(|grant| !self.truths.contains(&grant));
+        let is_stale = op.grant.is_some_and(|grant| !self.account.is_held(grant));
         let stale = if is_stale { "stale " } else { "" };
-        self.say(Tone::Fenced, format!("{who}’s {stale}{what} is rejected."), text);
+        self.outcome(format!("{who}’s {stale}{what} is rejected."), text);
     }
 
     /// Tells harm that no lost update explains.
     pub fn other_harm(&mut self) {
-        let Some(harm) = self.findings.iter().find(|finding| finding.is_harm()) else { return };
+        let harms = self.findings.iter().filter(|finding| finding.is_harm());
+        let Some(harm) = harms.min_by_key(|own| !matches!(own, Finding::Duplicate { .. })) else {
+            return;
+        };
         let is_told = |event: u32| {
             self.remarks.iter().rev().any(|r| r.tone == Tone::Harm && r.event >= event)
         };
@@ -119,6 +138,6 @@ impl Teller<'_> {
             Finding::LostCommit { .. } => "One commit is lost.",
             _ => "The data went wrong.",
         };
-        self.say(Tone::Harm, title.into(), String::new());
+        self.outcome(title.into(), String::new());
     }
 }

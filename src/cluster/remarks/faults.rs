@@ -2,14 +2,15 @@
 
 use lockscope_core::run::{Edit, EditTarget};
 use lockscope_core::sim::{CrashKind, Halt, ProcId, What};
+use lockscope_narrate::account::{Belief, Progress};
 use lockscope_narrate::{self as narrate, Tone};
 
-use super::teller::{Progress, Teller};
+use super::teller::Teller;
 use super::words::listed;
 
 impl<'r> Teller<'r> {
     pub fn halts(&mut self, node: ProcId, how: Halt) {
-        let (who, noun, client) = (self.name(node), self.noun(), *self.client(node));
+        let (who, noun, client) = (self.name(node), self.noun(), *self.account.node(node));
         let text = match client.progress {
             _ if !self.is_client(node) => "It answers no message.",
             Progress::HasRead => "It has sent its read, but not its write.",
@@ -20,7 +21,9 @@ impl<'r> Teller<'r> {
         self.say(Tone::Calm, format!("{who} is {}.", narrate::stopped(how)), text.into());
         if client.progress == Progress::HasWritten {
             self.advise("The dangerous time is between a read and its write.".into());
-        } else if client.belief.is_none() && client.granted.is_none() && self.is_client(node) {
+        } else if self.is_client(node)
+            && self.account.held().chain(self.account.believed()).all(|own| own.client != node)
+        {
             self.advise(format!(
                 "For a stale write, pause a client that says “I have the {noun}”."
             ));
@@ -28,28 +31,27 @@ impl<'r> Teller<'r> {
     }
 
     pub fn resumes(&mut self, node: ProcId) {
-        let (who, noun, client) = (self.name(node), self.noun(), *self.client(node));
+        let (who, noun, client) = (self.name(node), self.noun(), *self.account.node(node));
         let title = format!("{who} woke up.");
-        match (client.belief, client.progress) {
+        match (self.account.belief(node), client.progress) {
             _ if !self.is_client(node) || self.run.judgement.metrics.attempts == 0 => {
                 self.say(Tone::Calm, title, String::new());
             }
             (_, Progress::HasWritten) => {
                 self.say(Tone::Calm, title, "It had sent its write before the pause.".into());
             }
-            (None, _) => self.say(Tone::Calm, title, format!("It was not using the {noun}.")),
-            _ if self.is_stale(&client) => {
+            (Belief::Stale | Belief::AsksAgain, _) => {
                 self.say(Tone::Near, title, format!("It had lost the {noun} by then."));
             }
-            _ => {
+            (Belief::True, _) => {
                 self.say(Tone::Calm, title, format!("Its {noun} had outlasted the pause."));
                 self.advise("Try a longer pause.".into());
             }
+            _ => self.say(Tone::Calm, title, format!("It was not using the {noun}.")),
         }
     }
 
     pub fn crashes(&mut self, node: ProcId, how: CrashKind) {
-        self.down.insert(node);
         let (title, text) = match (self.is_client(node), how) {
             (true, CrashKind::Clean) => ("has shut down", "Its program stopped where it was."),
             (true, _) => ("has crashed", "It sends nothing more."),
@@ -60,7 +62,6 @@ impl<'r> Teller<'r> {
     }
 
     pub fn restarts(&mut self, node: ProcId) {
-        self.down.remove(&node);
         let title = format!("{} restarted.", self.name(node));
         match self.forgotten_by(node) {
             Some(owner) => {
@@ -72,6 +73,16 @@ impl<'r> Teller<'r> {
                 );
             }
             None => self.say(Tone::Calm, title, String::new()),
+        }
+    }
+
+    pub fn leads(&mut self, server: ProcId) {
+        if self.account.has_changed_leader() {
+            self.say(
+                Tone::Calm,
+                format!("{} was elected leader.", self.name(server)),
+                String::new(),
+            );
         }
     }
 

@@ -1,47 +1,76 @@
 //! Remarks on getting and losing a lock.
 
-use lockscope_core::judge::{Grant, Testimony, TruthEnd};
-use lockscope_core::run::event::grantee;
+use lockscope_core::judge::{Finding, Grant, Testimony};
 use lockscope_core::sim::{ProcId, What};
-use lockscope_narrate::Tone;
+use lockscope_narrate::account::{Progress, is_regained};
+use lockscope_narrate::{self as narrate, Loss, LossKind, Tone};
 
-use super::teller::{Progress, Teller};
+use super::teller::Teller;
 
 impl Teller<'_> {
-    pub fn believes(&mut self, node: ProcId) {
+    pub fn believes(&mut self, node: ProcId, grant: Grant) {
         let (who, noun) = (self.name(node), self.noun());
-        match self.stale_other(node).filter(|(_, other)| !other.was_paused) {
-            Some((other, _)) => {
+        match self.stale_other(node).filter(|other| !self.client(*other).was_paused) {
+            Some(other) => {
                 let title = format!(
                     "{who} got the {noun}, although {} had not been paused.",
                     self.name(other)
                 );
                 self.surprise(title, String::new());
             }
+            None if let Some((title, why)) = self.repeated_token(&who, grant) => {
+                self.say(Tone::Near, title, why)
+            }
             None => self.mention(format!("{who} got the {noun}.")),
         }
     }
 
-    pub fn frees(&mut self, grant: Grant, why: TruthEnd) {
-        let Some(node) = grantee(&self.run.record, grant).filter(|_| !why.is_routine()) else {
+    /// A token that does not rise looks like a mistake of the simulation, unless its reason is told.
+    fn repeated_token(&self, who: &str, grant: Grant) -> Option<(String, String)> {
+        let (run, noun, wording) = (self.run, self.noun(), self.run.names().wording);
+        let token = run.token_of(grant).filter(|_| run.has_ordered_tokens())?;
+        let token = format!("{} {}", wording.token, narrate::figure(run.names(), token));
+        if is_regained(run, grant, self.id) {
+            let lease =
+                if self.tiers.has_queue { wording.untimed_grant } else { wording.timed_grant };
+            return Some((
+                format!("{who} got the {noun} again, with the same {token}."),
+                format!("Its earlier {lease} had not ended."),
+            ));
+        }
+        run.judgement.findings.contains(&Finding::TokenRegress { event: grant.0 }).then(|| {
+            (
+                format!("{who} got {token}, which is no higher than an earlier one."),
+                narrate::lost_counter(run, grant.0).unwrap_or_default(),
+            )
+        })
+    }
+
+    pub fn frees(&mut self, grant: Grant) {
+        let Some(Loss { client: node, kind, .. }) = Loss::of(self.run, grant) else {
             return;
         };
         let (who, noun, wording) = (self.name(node), self.noun(), self.run.names().wording);
-        let title = match why {
+        let title = match kind {
+            LossKind::NeverHeld => format!("{who} wrongly assumed that it had the {noun}."),
             _ if self.is_independent() => format!("{who}’s keys fell below a quorum."),
-            TruthEnd::Expired(_) if wording.held_by_session || self.tiers.has_queue => {
+            LossKind::Expired if wording.held_by_session || self.tiers.has_queue => {
                 format!("{who}’s {} expired.", wording.untimed_grant)
             }
-            TruthEnd::Expired(_) => format!("{who}’s {noun} expired."),
+            LossKind::Expired => format!("{who}’s {noun} expired."),
+            LossKind::Removed(by) => {
+                format!("{} {} {who}’s {noun}.", self.name(by), narrate::removed(self.run, self.id))
+            }
             _ => format!("{who} lost the {noun}."),
         };
-        let client = *self.client(node);
-        match (client.belief == Some(grant), client.is_paused) {
+        let client = *self.account.node(node);
+        let is_unnoticed = self.account.stale().any(|hold| hold.grant == grant);
+        match (is_unnoticed, client.is_halted()) {
             (true, true) => {
                 self.say(Tone::Near, title, format!("{who} was paused, so it did not notice."))
             }
             (true, false) => self.say(Tone::Near, title, String::new()),
-            _ if why == TruthEnd::SessionEnded && !self.down.contains(&node) => {}
+            _ if kind == LossKind::SessionEnded && !client.is_down() => {}
             _ => self.say(Tone::Calm, title, String::new()),
         }
     }
@@ -60,8 +89,9 @@ impl Teller<'_> {
     /// A library may report a loss while the program goes on. That needs a word, or the write that
     /// follows looks like a mistake of the simulation.
     pub fn doubts(&mut self, node: ProcId) {
-        let client = *self.client(node);
-        if client.progress == Progress::HasWritten || client.was_rejected {
+        if self.account.node(node).progress == Progress::HasWritten
+            || self.client(node).was_rejected
+        {
             return;
         }
         let later = self.run.record.events[self.id.0 as usize..].iter();

@@ -13,9 +13,9 @@ mod teller;
 mod words;
 
 pub use teller::Remark;
-pub(crate) use words::{capital, listed, name_in_sentence};
+pub(crate) use words::{capital, listed};
 
-use lockscope_core::judge::Testimony;
+use lockscope_core::judge::{ServerRole, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, What};
 use lockscope_narrate::Ledger;
@@ -30,9 +30,10 @@ pub(crate) fn tell(run: &Run, tiers: &Tiers, ledger: &Ledger) -> Vec<Remark> {
         teller.hear(id, event);
         let node = event.node;
         match (&event.what, event.note()) {
-            (_, Some(Testimony::Believe(..))) => teller.believes(node),
+            (_, Some(Testimony::Believe(_, grant, _))) => teller.believes(node, *grant),
+            (_, Some(Testimony::Stand(ServerRole::Leads(_)))) => teller.leads(node),
             (_, Some(Testimony::Doubt(_, why))) if why.is_loss() => teller.doubts(node),
-            (_, Some(Testimony::Free(grant, why))) => teller.frees(*grant, *why),
+            (_, Some(Testimony::Free(grant, why))) if !why.is_routine() => teller.frees(*grant),
             (_, Some(Testimony::Watched { watcher, of: Some(of), .. })) => {
                 teller.watches(*watcher, *of)
             }

@@ -1,13 +1,13 @@
 //! What the remarks remember of each client. The file of each subject adds its own methods.
 
-use lockscope_core::judge::{Ask, Finding, Grant, Testimony, TruthEnd};
+use lockscope_core::judge::{Ask, Finding, Testimony, TruthEnd};
 use lockscope_core::run::Run;
 use lockscope_core::run::event::grantee;
-use lockscope_core::sim::{Event, EventId, ProcId, Set, What};
-use lockscope_narrate::Ledger;
-use lockscope_narrate::Tone;
+use lockscope_core::sim::{Event, EventId, ProcId, What};
+use lockscope_narrate::account::{Account, Moment, Severity};
+use lockscope_narrate::{Ledger, Tone, name_in_sentence};
 
-use super::words::{capital, name_in_sentence};
+use super::words::capital;
 use crate::tiers::Tiers;
 
 /// Something that has happened, in words.
@@ -23,31 +23,17 @@ pub struct Remark {
     pub text: String,
     /// What a lesson suggests to try next. It may be empty.
     pub advice: String,
+    /// It tells of harm or a rejection, so nothing else competes with it.
+    pub is_outcome: bool,
     /// It is easy to miss, and no harm follows yet.
     pub is_surprise: bool,
     /// It also happens in a run without faults.
     pub is_routine: bool,
 }
 
-/// How far a client has come with its update.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(super) enum Progress {
-    #[default]
-    Nothing,
-    HasRead,
-    /// It has sent a write, and its program may have another.
-    MayWriteMore,
-    HasWritten,
-}
-
+/// What earlier remarks have told of a client. How things stand is in the account.
 #[derive(Clone, Copy, Default)]
-pub(super) struct ClientState {
-    /// The grant that the client acts under.
-    pub belief: Option<Grant>,
-    /// The grant that it holds, which it may not have heard of.
-    pub granted: Option<Grant>,
-    pub progress: Progress,
-    pub is_paused: bool,
+pub(super) struct Told {
     /// It has been paused since it got its lock.
     pub was_paused: bool,
     /// Its library has reported the loss of the lock, and its program goes on.
@@ -66,16 +52,15 @@ pub(super) struct Teller<'r> {
     /// The event that is being told, and its findings.
     pub id: EventId,
     pub findings: &'r [Finding],
-    pub truths: Set<Grant>,
-    pub down: Set<ProcId>,
-    clients: Vec<ClientState>,
+    pub account: Account<'r>,
+    clients: Vec<Told>,
 }
 
 impl<'r> Teller<'r> {
     pub fn new(run: &'r Run, tiers: &'r Tiers, ledger: &'r Ledger) -> Teller<'r> {
-        let clients = vec![ClientState::default(); run.names().nodes.len()];
-        let (remarks, truths, down) = Default::default();
-        Teller { run, tiers, ledger, remarks, id: EventId(0), findings: &[], truths, down, clients }
+        let clients = vec![Told::default(); run.names().nodes.len()];
+        let (remarks, account) = (Vec::new(), Account::at(run, Moment::default()));
+        Teller { run, tiers, ledger, remarks, id: EventId(0), findings: &[], account, clients }
     }
 
     /// Brings the memory up to this event.
@@ -83,38 +68,23 @@ impl<'r> Teller<'r> {
         let findings = &self.run.judgement.findings;
         let [from, to] = [id.0, id.0 + 1].map(|n| findings.partition_point(|f| f.event().0 < n));
         (self.id, self.findings) = (id, &findings[from..to]);
+        // Most events only move a message, and no remark on those asks how things stand.
+        if event.note().is_some() || event.message().is_none() {
+            self.account.advance(Moment::of_event(self.run, id.0));
+        }
         let client = &mut self.clients[usize::from(event.node.0)];
         match (&event.what, event.note()) {
-            (_, Some(Testimony::Grant { client, .. })) => {
-                self.truths.insert(Grant(id));
-                self.client(*client).granted = Some(Grant(id));
+            (_, Some(Testimony::Believe(..))) => {
+                (client.ignores_loss, client.was_paused, client.watched) = (false, false, None)
             }
-            (_, Some(Testimony::Free(grant, _))) => {
-                self.truths.remove(grant);
-                let owner = self.clients.iter_mut().find(|own| own.granted == Some(*grant));
-                owner.into_iter().for_each(|owner| owner.granted = None);
-            }
-            (_, Some(Testimony::Believe(_, grant, _))) => {
-                (client.belief, client.progress) = (Some(*grant), Progress::Nothing);
-                (client.ignores_loss, client.was_paused, client.watched) = (false, false, None);
-            }
-            (_, Some(Testimony::Doubt(..))) => client.belief = None,
-            (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => {
-                (client.progress, client.watched) = (Progress::Nothing, None);
-            }
-            (_, Some(Testimony::Read(_))) => client.progress = Progress::HasRead,
-            (_, Some(Testimony::Write(_, write))) => {
-                client.progress =
-                    if write.more { Progress::MayWriteMore } else { Progress::HasWritten }
-            }
-            (What::Halt(..), _) => (client.is_paused, client.was_paused) = (true, true),
-            (What::Resume, _) => client.is_paused = false,
-            (What::Crash(_), _) => *client = ClientState::default(),
+            (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => client.watched = None,
+            (What::Halt(..), _) => client.was_paused = true,
+            (What::Crash(_), _) => *client = Told::default(),
             _ => {}
         }
     }
 
-    pub fn client(&mut self, node: ProcId) -> &mut ClientState {
+    pub fn client(&mut self, node: ProcId) -> &mut Told {
         &mut self.clients[usize::from(node.0)]
     }
 
@@ -122,15 +92,9 @@ impl<'r> Teller<'r> {
         self.tiers.row(node) == Some(self.tiers.clients)
     }
 
-    /// Whether a client thinks it holds a lock, and does not.
-    pub fn is_stale(&self, client: &ClientState) -> bool {
-        client.belief.is_some_and(|grant| !self.truths.contains(&grant))
-    }
-
-    /// Another client that is stale.
-    pub fn stale_other(&self, node: ProcId) -> Option<(ProcId, ClientState)> {
-        let mut all = (0..).map(ProcId).zip(self.clients.iter().copied());
-        all.find(|(other, state)| *other != node && self.is_stale(state))
+    /// Another client that only thinks it holds a lock.
+    pub fn stale_other(&self, node: ProcId) -> Option<ProcId> {
+        self.account.stale().map(|hold| hold.client).find(|other| *other != node)
     }
 
     /// The client whose lock or key this restart of a server has wiped out.
@@ -174,9 +138,22 @@ impl<'r> Teller<'r> {
             title,
             text,
             advice,
+            is_outcome: false,
             is_surprise: false,
             is_routine: false,
         });
+    }
+
+    /// Tells what the event has done to the data, in the colour that it has everywhere.
+    pub fn outcome(&mut self, title: String, text: String) {
+        self.conclude(Severity::of_event(self.run, self.ledger, self.id), title, text);
+    }
+
+    pub fn conclude(&mut self, severity: Severity, title: String, text: String) {
+        self.say(severity.tone(), title, text);
+        if let Some(last) = self.remarks.last_mut() {
+            last.is_outcome = true;
+        }
     }
 
     /// Adds advice to the last remark.

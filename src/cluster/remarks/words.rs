@@ -1,19 +1,7 @@
-//! Names and lists within a sentence.
-
-use lockscope_core::run::Run;
-use lockscope_core::sim::ProcId;
-use lockscope_narrate::with_article;
-
-use crate::tiers::short_name;
+//! Lists and capitals within a sentence.
 
 /// A longer list is only counted.
 const MOST_LISTED: usize = 4;
-
-/// `A`, `the storage`, `Client 7`.
-pub(crate) fn name_in_sentence(run: &Run, node: ProcId) -> String {
-    let short = short_name(run, node);
-    if short.len() == 1 { short } else { with_article(&run.names().node(node).label) }
-}
 
 /// `A`, `A and B`, `A, B and C`, `7 nodes`.
 pub(crate) fn listed(names: &[String]) -> String {

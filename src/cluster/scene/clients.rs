@@ -1,16 +1,16 @@
 //! A client's card: what it thinks, its token, and the votes that it has counted.
 
-use lockscope_core::judge::{Ask, BeliefEnd, CellId, SessionState, Testimony, WaitFor};
+use lockscope_core::judge::{CellId, Testimony};
 use lockscope_core::run::event;
-use lockscope_core::sim::{EventId, Micros, ProcId, TaskState, What, World};
+use lockscope_core::sim::{EventId, Micros, ProcId, What, World};
 use lockscope_core::systems::{Fact, Locks};
 use lockscope_diagram::server_command;
 use lockscope_narrate as narrate;
+use lockscope_narrate::account::{Attempt, Belief, WriteFate};
 
-use super::model::{Belief, Client};
+use super::model::Client;
 use super::program::{Steps, other_tasks, steps};
 use super::reading::{READ_COLUMN, Reading};
-use crate::tiers::LOCK_WORDS;
 
 /// From this many clients on, the picture counts what their waiting costs.
 const MANY: usize = 4;
@@ -32,15 +32,13 @@ impl Reading<'_> {
         let Steps { words: mut steps, current } =
             steps(self.run, self.tiers, world, node, read.as_deref());
         self.name_command(node, &mut steps, current);
-        let (step, doing) = current.unzip();
-        let belief = self.belief(node, doing);
-        let asks_again = matches!(belief, Belief::True | Belief::Stale) && doing == Some("acquire");
-        let beliefs = self.beliefs.iter().filter(|belief| belief.client == node);
+        let (step, belief) = (current.map(|(step, _)| step), self.account.belief(node));
+        let beliefs = self.account.believed().filter(|hold| hold.client == node);
         let held = beliefs.clone().next_back();
         let (mut votes, mut deadline) = (Vec::new(), None::<Micros>);
         // The votes of a new attempt say nothing about a lock that the client still has.
         let shows_votes = match belief {
-            Belief::True => !asks_again,
+            Belief::True => !self.account.is_asking(node),
             _ => held.is_some() || belief == Belief::Waits,
         };
         let mut tasks = other_tasks(self.run, self.world, node);
@@ -66,11 +64,14 @@ impl Reading<'_> {
             node,
             name: self.name(node),
             condition,
-            is_too_late: belief == Belief::Waits && !votes.is_empty() && self.is_too_late(node),
+            attempt: if votes.is_empty() {
+                Attempt::Current
+            } else {
+                self.account.node(node).attempt
+            },
             lock: held.map(|belief| belief.lock).filter(|_| beliefs.count() == 1),
             last_words: if belief == Belief::Done { self.last_words(node) } else { "" },
             belief,
-            asks_again,
             token: held.and_then(|belief| belief.token),
             version: (belief != Belief::Done && !self.tiers.is_crowd)
                 .then(|| self.version_read(node, None, EventId(self.moment.count() as u32)))
@@ -114,10 +115,8 @@ impl Reading<'_> {
     /// What is wrong with a client's connection. Its one wire cannot show which server it uses.
     fn connection(&self, node: ProcId) -> Option<String> {
         let group = &self.tiers.group;
-        let mut notes = self.own_past(node).filter_map(|event| event.note());
-        let session =
-            group.first().and_then(|_| notes.find(|note| matches!(note, Testimony::Session(_))))?;
-        if matches!(session, Testimony::Session(SessionState::Unsure)) {
+        group.first()?;
+        if self.account.node(node).is_reconnecting {
             return Some("disconnected".into());
         }
         let messages = self.own_past(node).filter_map(|event| event.message());
@@ -126,16 +125,6 @@ impl Reading<'_> {
             .find(|from| group.contains(from))?;
         let unreached = group.iter().filter(|other| self.is_apart(server, **other)).count();
         (2 * unreached >= group.len()).then(|| format!("talks to {}", self.name(server)))
-    }
-
-    /// Whether a client's last attempt got its majority after the time was up.
-    fn is_too_late(&self, node: ProcId) -> bool {
-        let last = self.own_past(node).find_map(|event| match event.note()? {
-            Testimony::Count(_, _, ballot, _, left) => Some(ballot.carried() && left.is_none()),
-            Testimony::Ask { ask: Ask::Acquire, .. } => Some(false),
-            _ => None,
-        });
-        last == Some(true)
     }
 
     /// The pause or crash that a client has come back from since it last got a lock.
@@ -187,61 +176,11 @@ impl Reading<'_> {
     /// What a client whose program has ended says of itself.
     fn last_words(&self, node: ProcId) -> &'static str {
         let mut verbs = self.run.names().verbs[usize::from(node.0)].iter().flatten();
-        match self.own_past(node).any(|e| matches!(e.note(), Some(Testimony::Write(..)))) {
-            true if narrate::has_unanswered_write(self.run, node) => "gave up, no reply",
-            false if verbs.any(|verb| *verb == "write") => "stopped, no write",
+        match self.account.node(node).write {
+            WriteFate::Unanswered => "gave up, no reply",
+            WriteFate::None if verbs.any(|verb| *verb == "write") => "stopped, no write",
             _ => "done",
         }
-    }
-
-    fn belief(&self, node: ProcId, doing: Option<&str>) -> Belief {
-        let mut own = self.beliefs.iter().filter(|belief| belief.client == node).peekable();
-        if own.peek().is_some() {
-            let is_true = own.all(|belief| self.truths.iter().any(|t| t.grant == belief.grant));
-            return if is_true { Belief::True } else { Belief::Stale };
-        }
-        match (self.world.task(node, 0), doing) {
-            _ if self.world.has_ended(node) => Belief::Done,
-            (Some((TaskState::Idle, _)) | None, _) => Belief::Idle,
-            (_, Some(word)) if LOCK_WORDS.contains(&word) => Belief::Waits,
-            (_, Some(word)) if self.is_trying(node, word) => Belief::Waits,
-            _ if self.tiers.is_crowd => Belief::None,
-            _ if self.waits_for_row(node) => Belief::Waits,
-            _ => self.after_belief(node),
-        }
-    }
-
-    /// Whether a program that retries by itself asks for the lock, or sleeps after a failed try.
-    fn is_trying(&self, node: ProcId, doing: &str) -> bool {
-        let Some(verb) = self.run.names().single_try(node) else { return false };
-        let last = self.own_past(node).find_map(|event| event.note());
-        (doing == "sleep" || doing.eq_ignore_ascii_case(verb))
-            && matches!(
-                last,
-                Some(
-                    Testimony::Ask { ask: Ask::Acquire, .. }
-                        | Testimony::Answer(_, Ask::Acquire, _)
-                )
-            )
-    }
-
-    /// Whether a database has made a client's statement wait, and the client has done nothing since.
-    fn waits_for_row(&self, node: ProcId) -> bool {
-        let mut since = self.past().take_while(|(_, event)| event.node != node);
-        since.any(|(_, event)| {
-            matches!(event.note(), Some(Testimony::Own(own)) if own.wait_of(node) == Some(WaitFor::Row))
-        })
-    }
-
-    /// What a client without a lock thinks, by its last news of one.
-    fn after_belief(&self, node: ProcId) -> Belief {
-        let last = self.own_past(node).find_map(|event| match event.note()? {
-            Testimony::Doubt(_, BeliefEnd::Deadline | BeliefEnd::GivenUp) => Some(Belief::GaveUp),
-            Testimony::Doubt(_, why) if why.is_loss() => Some(Belief::Lost),
-            Testimony::Doubt(..) | Testimony::Ask { ask: Ask::Acquire, .. } => Some(Belief::None),
-            _ => None,
-        });
-        last.unwrap_or(Belief::None)
     }
 
     /// The clients that were notified since the lock was last freed.

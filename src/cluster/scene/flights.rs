@@ -1,6 +1,6 @@
 //! The messages on the wires, with their labels.
 
-use lockscope_core::judge::{Rejection, Testimony, Token, Unmet};
+use lockscope_core::judge::{Testimony, Token};
 use lockscope_core::run::EditTarget;
 use lockscope_core::sim::{MessageInfo, MsgId, What};
 use lockscope_core::systems::Body;
@@ -8,7 +8,6 @@ use lockscope_diagram::{CONFLICT, Role, message_words};
 
 use super::model::Flight;
 use super::reading::{LINGER, Reading};
-use super::storage::role_of_rejection;
 use crate::traffic::Traffic;
 
 impl Reading<'_> {
@@ -78,13 +77,13 @@ impl Reading<'_> {
         let role = match (sending.note(), cause.and_then(|cause| record.event(cause).note())) {
             (Some(note), _) => {
                 let grant = note.operation().and_then(|op| op.grant);
-                let is_stale = grant.is_some_and(|g| self.truths.iter().all(|t| t.grant != g));
+                let is_stale = grant.is_some_and(|grant| !self.account.is_held(grant));
                 if is_stale { Role::Stale } else { Role::Ink }
             }
             (None, Some(Testimony::Grant { .. } | Testimony::Mint(..))) => Role::Hold,
-            (None, Some(Testimony::Reject(.., Rejection::Unmet(Unmet::Cells)))) => Role::Ink,
+
             (None, Some(Testimony::Reject(..))) => {
-                cause.map_or(Role::Fenced, |id| role_of_rejection(&self.run.judgement.findings, id))
+                cause.map_or(Role::Fenced, |id| self.role_of(id, Role::Ink))
             }
             (None, Some(Testimony::Own(own))) if own.spec.kind == CONFLICT => Role::Fenced,
             (None, _) => Role::Ink,

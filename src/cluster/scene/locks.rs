@@ -41,7 +41,7 @@ impl<'r> Reading<'r> {
             return;
         }
         let locks = (0..self.run.names().locks.len() as u16).map(LockId);
-        for lock in locks.filter(|lock| !self.run.is_in_table(*lock)) {
+        for lock in locks.filter(|lock| !self.run.is_unserved(*lock)) {
             if self.tiers.has_queue {
                 server.queues.push((lock, self.queue(lock, facts)));
             } else {
@@ -68,10 +68,10 @@ impl<'r> Reading<'r> {
         for fact in facts {
             match *fact {
                 Fact::Holder { lock: of, client, token, .. } if of == lock => {
-                    let truth = self.truth(lock, client);
-                    let token = token.or(truth.and_then(|truth| truth.token));
+                    let hold = self.held(lock, client);
+                    let token = token.or(hold.and_then(|hold| hold.token));
                     let (holder, holds, timer) =
-                        (Some(client), truth.is_some(), self.session(client, facts));
+                        (Some(client), hold.is_some(), self.session(client, facts));
                     keys.push(Key { holder, holds, token, timer, ..Key::vacant(lock, "") });
                 }
                 Fact::Copy { lock: of, token } if of == lock => {
@@ -129,7 +129,7 @@ impl<'r> Reading<'r> {
 
     /// The TTL of a holder's grant. A program can name another one than the setting.
     fn term(&self, lock: LockId, holder: ProcId) -> Option<Micros> {
-        match self.run.record.event(self.truth(lock, holder)?.began).note()? {
+        match self.run.record.event(self.held(lock, holder)?.grant.0).note()? {
             Testimony::Grant { term, .. } => *term,
             _ => None,
         }
@@ -182,13 +182,13 @@ impl<'r> Reading<'r> {
         for fact in facts {
             let Fact::Seat { lock: of, client, number, ref name, holds } = *fact else { continue };
             if of == lock {
-                let truth = self.truth(lock, client).filter(|_| holds);
+                let hold = self.held(lock, client).filter(|_| holds);
                 entries.push(Entry {
                     client,
                     number,
                     name: name.clone(),
-                    holds: truth.is_some(),
-                    token: truth.and_then(|truth| truth.token),
+                    holds: hold.is_some(),
+                    token: hold.and_then(|hold| hold.token),
                     timer: self.session(client, facts),
                     watches: self.watched_by(client),
                     gone: None,

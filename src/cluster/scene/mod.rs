@@ -12,8 +12,9 @@ mod riders;
 mod servers;
 mod storage;
 
+pub use lockscope_narrate::account::Belief;
 pub use model::{
-    Belief, Client, Condition, Entry, Flight, Key, Member, News, OUT_OF_REACH, Partition, Scene,
-    Server, Table, Timer, Value, Write,
+    Client, Condition, Entry, Flight, Key, Member, News, OUT_OF_REACH, Partition, Scene, Server,
+    Table, Timer, Value, Write,
 };
 pub(crate) use reading::Reading;

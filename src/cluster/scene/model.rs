@@ -6,6 +6,7 @@ use lockscope_core::judge::{CellId, LockId, Token};
 use lockscope_core::sim::{Clock, Halt, Micros, MsgId, ProcId};
 use lockscope_core::systems::TableRow;
 use lockscope_diagram::Role;
+use lockscope_narrate::account::{Attempt, Belief};
 
 /// What stands in place of the state of a server that is down.
 pub const OUT_OF_REACH: &str = "out of reach";
@@ -224,27 +225,6 @@ pub struct Write {
     pub is_erased: bool,
 }
 
-/// What a client thinks.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Belief {
-    /// It thinks it holds a lock, and does.
-    True,
-    /// It thinks it holds a lock, and does not.
-    Stale,
-    /// It waits for a lock, or for a locked row.
-    Waits,
-    /// It has learned that its lock is gone.
-    Lost,
-    /// It has stopped using its lock by its own decision.
-    GaveUp,
-    /// It runs without a lock.
-    None,
-    /// Its program has not begun.
-    Idle,
-    /// Its program has ended.
-    Done,
-}
-
 /// A client.
 #[derive(Debug)]
 pub struct Client {
@@ -256,8 +236,6 @@ pub struct Client {
     pub condition: Condition,
     /// What it thinks.
     pub belief: Belief,
-    /// Its program asks for the lock again, and has not released it.
-    pub asks_again: bool,
     /// The lock that it thinks it holds, if that is exactly one.
     pub lock: Option<LockId>,
     /// How its program has ended, if it has: `done`, or why its write is missing.
@@ -276,8 +254,8 @@ pub struct Client {
     pub tasks: Vec<String>,
     /// The answers of independent servers to its last request.
     pub votes: Vec<Option<bool>>,
-    /// These answers are a majority, but they came after the time was up.
-    pub is_too_late: bool,
+    /// What became of the attempt that got these answers.
+    pub attempt: Attempt,
     /// The deadline that it has computed for itself.
     pub deadline: Option<Micros>,
     /// The lock service has notified it since the queue last lost an entry.

@@ -1,18 +1,17 @@
 //! What every part of a scene is read from. The file of each part adds its own methods.
 
-use lockscope_core::judge::{Interval, IntervalKind, LockId, Testimony};
+use lockscope_core::judge::{LockId, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{
-    Clock, ClockKind, CrashKind, Event, EventId, Micros, ProcId, Ratio, What, World,
+    Clock, ClockKind, CrashKind, Event, EventId, Micros, ProcId, Ratio, World,
 };
 use lockscope_core::systems::{Fact, Locks};
 use lockscope_narrate as narrate;
-use lockscope_narrate::Ledger;
+use lockscope_narrate::account::{Account, Hold, Moment, Process};
+use lockscope_narrate::{Ledger, short_name};
 
 use super::model::{Condition, News, Scene};
-use crate::moment::Moment;
-use crate::tiers::peers;
-use crate::tiers::{Tiers, short_name};
+use crate::tiers::{Tiers, peers};
 use crate::traffic::Traffic;
 use crate::waiting_cost::WaitingCost;
 
@@ -32,8 +31,7 @@ pub(crate) struct Reading<'r> {
     pub(super) ledger: &'r Ledger,
     pub(super) world: &'r World<Locks>,
     pub(super) moment: Moment,
-    pub(super) truths: Vec<&'r Interval>,
-    pub(super) beliefs: Vec<&'r Interval>,
+    pub(super) account: Account<'r>,
     /// The facts of each node.
     facts: Vec<Vec<Fact>>,
 }
@@ -47,13 +45,12 @@ impl<'r> Reading<'r> {
         world: &'r World<Locks>,
         moment: Moment,
     ) -> Reading<'r> {
-        let [truths, beliefs] =
-            [IntervalKind::Truth, IntervalKind::Belief].map(|kind| moment.open(run, kind));
+        let account = Account::at(run, moment);
         let nodes = (0..run.names().nodes.len() as u16).map(ProcId);
         // The dot of a client in a crowd shows none of its facts.
         let is_dot = |node| tiers.is_crowd && tiers.row(node) == Some(tiers.clients);
         let facts = nodes.map(|n| if is_dot(n) { Vec::new() } else { world.facts(n) }).collect();
-        Reading { run, tiers, traffic, ledger, world, moment, truths, beliefs, facts }
+        Reading { run, tiers, traffic, ledger, world, moment, account, facts }
     }
 
     pub fn scene(&self, cost: &WaitingCost) -> Scene {
@@ -98,12 +95,12 @@ impl<'r> Reading<'r> {
         self.past().map(|(_, event)| event).take_while(move |event| event.at >= since)
     }
 
-    pub(super) fn truth(&self, lock: LockId, client: ProcId) -> Option<&'r Interval> {
-        self.truths.iter().copied().find(|truth| (truth.lock, truth.client) == (lock, client))
+    pub(super) fn held(&self, lock: LockId, client: ProcId) -> Option<Hold> {
+        self.account.held().find(|hold| (hold.lock, hold.client) == (lock, client))
     }
 
     pub(super) fn is_apart(&self, one: ProcId, other: ProcId) -> bool {
-        self.world.is_cut(one, other) || self.world.is_cut(other, one)
+        self.account.is_apart(one, other)
     }
 
     /// A wire to a group is cut if it reaches none of the servers.
@@ -115,18 +112,11 @@ impl<'r> Reading<'r> {
         let world = self.world;
         let has_cut = (0..self.facts.len() as u16).any(|other| self.is_apart(node, ProcId(other)));
         let is_isolated = has_cut && peers(self.run, node).all(|other| self.is_apart(node, other));
-        if world.is_down(node) {
-            let crash = self.own_past(node).find(|event| matches!(event.what, What::Crash(_)));
-            let is_shut_down =
-                crash.is_some_and(|e| matches!(e.what, What::Crash(CrashKind::Clean)));
+        if let Process::Down(how) = self.account.node(node).process {
+            let is_shut_down = how == CrashKind::Clean;
             return Condition { is_down: true, is_shut_down, is_isolated, ..Condition::default() };
         }
-        let halt = world.halt(node).map(|(how, _)| {
-            let own = self.past().filter(|(_, event)| event.node == node);
-            let halts = own.take_while(|(_, event)| !matches!(event.what, What::Resume));
-            let first = halts.filter(|(_, event)| matches!(event.what, What::Halt(..))).last();
-            (how, first.map_or(self.moment.at, |(_, event)| event.at))
-        });
+        let halt = self.account.halt(node);
         let mut tasks = self.run.names().tasks.get(usize::from(node.0)).into_iter().flatten();
         let mut indices = 0..;
         let paused_task = tasks.find(|_| {

@@ -6,7 +6,8 @@ use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
 use lockscope_core::systems::Fact;
 use lockscope_diagram::Role;
-use lockscope_narrate::{self as narrate, Harm};
+use lockscope_narrate as narrate;
+use lockscope_narrate::account::Severity;
 
 use super::model::{Server, Table, Value, Write};
 use super::reading::Reading;
@@ -113,7 +114,9 @@ impl Reading<'_> {
             }
             _ => return None,
         };
-        let is_damage = |finding| self.is_damage(finding);
+        let is_damage = |finding: &Finding| {
+            Severity::of_event(self.run, self.ledger, finding.event()) == Severity::Damage
+        };
         (place.or(data.first().copied()) == Some(node)).then(|| (words, seen.any(is_damage)))
     }
 
@@ -191,7 +194,7 @@ impl Reading<'_> {
             Testimony::Accept(op, write, ..) => {
                 let erases =
                     |f: &Finding| matches!(f, Finding::LostUpdate { lost, .. } if *lost == id);
-                let (text, role) = (self.write_text(op, write), self.role_of_write(findings, id));
+                let (text, role) = (self.write_text(op, write), self.role_of(id, Role::Hold));
                 let token = op.token.filter(|_| compares_tokens || op.fenced);
                 let write = checked(Some(op.section.client), text, token, role)?;
                 Some(Write { is_erased: findings.iter().any(erases), ..write })
@@ -211,16 +214,14 @@ impl Reading<'_> {
                     op.token.filter(|_| matches!(why, Rejection::Lower(_) | Rejection::Unclaimed));
                 let text = format!("{} rejected{}", self.write_text(op, write), reason(*why));
                 let version = self.version_read(op.section.client, Some(op.cell), id);
-                // A program's own condition may as well be the failure as the protection.
-                let is_own = matches!(why, Rejection::Unmet(Unmet::Cells));
-                let role = if is_own { Role::Ink } else { role_of_rejection(findings, id) };
+                let role = self.role_of(id, Role::Ink);
                 Some(Write { version, ..checked(Some(op.section.client), text, token, role)? })
             }
             Testimony::Reject(op, None, _) if !op.claims => checked(
                 Some(op.section.client),
                 format!("{}: read rejected", self.name(op.section.client)),
                 op.token,
-                role_of_rejection(findings, id),
+                self.role_of(id, Role::Ink),
             ),
             Testimony::Hand(_, token, why) => {
                 let (fate, role) =
@@ -234,20 +235,14 @@ impl Reading<'_> {
         writes
     }
 
-    /// Red is kept for damage. Work that was only repeated is marked like a stale write.
-    fn role_of_write(&self, findings: &[Finding], id: EventId) -> Role {
-        let mut own = findings.iter().filter(|finding| finding.event() == id);
-        if own.clone().any(|finding| self.is_damage(finding)) {
-            Role::Danger
-        } else if own.any(|f| f.is_harm() || matches!(f, Finding::StaleAccepted { .. })) {
-            Role::Stale
-        } else {
-            Role::Hold
+    /// The colour of what the storage has decided. `plain` is that of a decision without consequence.
+    pub(super) fn role_of(&self, id: EventId, plain: Role) -> Role {
+        match Severity::of_event(self.run, self.ledger, id) {
+            Severity::None => plain,
+            Severity::Prevented => Role::Fenced,
+            Severity::Risk | Severity::Waste => Role::Stale,
+            Severity::Damage => Role::Danger,
         }
-    }
-
-    fn is_damage(&self, finding: &Finding) -> bool {
-        finding.is_harm() && self.ledger.harm(self.run, finding).is_none_or(Harm::is_damage)
     }
 
     fn write_text(&self, op: &Operation, write: &lockscope_core::judge::Write) -> String {
@@ -275,10 +270,4 @@ fn reason(why: Rejection) -> &'static str {
         Rejection::Again(_) => ": token used",
         _ => "",
     }
-}
-
-/// A check that turns the true holder away has protected nothing.
-pub(super) fn role_of_rejection(findings: &[Finding], id: EventId) -> Role {
-    let is_holders = |f: &Finding| f.event() == id && matches!(f, Finding::LegitRejected { .. });
-    if findings.iter().any(is_holders) { Role::Stale } else { Role::Fenced }
 }

@@ -175,7 +175,7 @@ impl Run {
 
     /// Whether only `locked` lines tell this lock's holders, as with a table. No server knows them.
     #[doc(hidden)]
-    pub fn is_in_table(&self, lock: LockId) -> bool {
+    pub fn is_unserved(&self, lock: LockId) -> bool {
         self.compiled.setup.unserved_locks.contains(&lock)
     }
 

@@ -1,10 +1,11 @@
 //! Words the status line under each lane's name, such as `has token 42`, and fits it to the header.
 
 use lockscope_core::internal::Check;
-use lockscope_core::judge::{Ask, Grant, Rejection, Testimony, Token};
-use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table, What};
+use lockscope_core::judge::{Rejection, Testimony, Token};
+use lockscope_core::run::{NodeKind, Run, event};
+use lockscope_core::sim::{EventId, ProcId, Table, What};
 use lockscope_narrate as narrate;
+use lockscope_narrate::account::{Account, Belief, Moment, WriteFate};
 
 use super::short_names::cut_short;
 use crate::palette::Role;
@@ -14,52 +15,52 @@ use crate::scene::names::value;
 use crate::scene::queue::Woken;
 use crate::text_width::{SIZE, fit, width as width_of};
 
+const DOWN: &str = "down";
+
 /// Builds the status line of each lane, event by event.
 pub(super) struct LaneStatuses<'r> {
     run: &'r Run,
     lines: Table<ProcId, Vec<LaneStatus>>,
-    tokens: Table<Grant, (ProcId, ProcId, Option<Token>)>,
-    believed: Table<ProcId, Grant>,
-    held: Table<ProcId, Vec<Grant>>,
+    account: Account<'r>,
     highest: Table<ProcId, Token>,
-    down: Set<ProcId>,
 }
 
 impl LaneStatuses<'_> {
     pub fn of(run: &Run) -> Table<ProcId, Vec<LaneStatus>> {
-        let mut statuses = LaneStatuses {
-            run,
-            lines: Table::new(),
-            tokens: Table::new(),
-            believed: Table::new(),
-            held: Table::new(),
-            highest: Table::new(),
-            down: Set::default(),
-        };
+        let account = Account::at(run, Moment::default());
+        let mut statuses =
+            LaneStatuses { run, account, lines: Table::new(), highest: Table::new() };
         statuses.begin();
-        for (index, event) in run.record.events.iter().enumerate() {
-            let id = EventId(index as u32);
-            match event.what {
-                What::Crash(_) => statuses.set(id, event.node, "down".into()),
-                What::Restart => statuses.restarted(id, event.node),
-                What::End(0) => statuses.set(id, event.node, "done".into()),
-                _ => {}
-            }
-            if let Some(note) = event.note() {
-                statuses.apply(id, event.node, note);
-            }
-            // A crashed process keeps the status "down" until it restarts.
-            match event.what {
-                What::Crash(_) => {
-                    statuses.down.insert(event.node);
-                }
-                What::Restart => {
-                    statuses.down.remove(&event.node);
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+            statuses.look_before(id);
+            statuses.account.advance(Moment::of_event(run, id.0));
+            match (&event.what, event.note()) {
+                (What::Crash(_), _) => statuses.set(id, event.node, DOWN.into()),
+                (What::Restart, _) => statuses.restarted(id, event.node),
+                (What::End(0), _) => statuses.client(id, event.node),
+                (_, Some(note)) => {
+                    statuses.apply(id, event.node, note);
+                    statuses.client(id, event::client(&run.record, event).unwrap_or(event.node));
                 }
                 _ => {}
             }
         }
         statuses.lines
+    }
+
+    /// A lease can run out between two events, on a server that is down or paused.
+    fn look_before(&mut self, next: EventId) {
+        let last = self.account.moment();
+        let change = Moment { at: self.run.record.event(next).at, ..last }.last_change(self.run);
+        if change != last {
+            let held = Vec::from_iter(self.account.held());
+            self.account.advance(change);
+            for hold in held {
+                if !self.account.is_held(hold.grant) {
+                    self.client(EventId(next.0 - 1), hold.client);
+                }
+            }
+        }
     }
 
     fn figure(&self, token: Token) -> String {
@@ -94,10 +95,8 @@ impl LaneStatuses<'_> {
     }
 
     fn set(&mut self, event: EventId, node: ProcId, text: String) {
-        if self.down.contains(&node) && text != "restarted" {
-            return;
-        }
-        let from = self.run.record.events.get(event.0 as usize).map_or(Micros::ZERO, |e| e.at);
+        let text = if self.account.node(node).is_down() { DOWN.into() } else { text };
+        let from = self.account.moment().at;
         let lines = self.lines.entry(node).or_default();
         if lines.last().is_none_or(|s| s.text != text) {
             lines.push(LaneStatus { from, event, text, role: Role::Muted });
@@ -106,33 +105,13 @@ impl LaneStatuses<'_> {
 
     fn apply(&mut self, id: EventId, node: ProcId, note: &Testimony) {
         match note {
-            Testimony::Ask { ask: Ask::Acquire, first: true, .. } => {
-                self.set(id, node, "asks".into());
-            }
-            Testimony::Queue(_, client, _) | Testimony::Refuse(_, client, Ask::Acquire, _) => {
-                self.set(id, *client, "waits".into());
-            }
-            Testimony::Count(_, Ask::Acquire, _, _, None) => self.set(id, node, "waits".into()),
-            Testimony::Grant { client, token, .. } => {
-                self.tokens.insert(Grant(id), (node, *client, *token));
-                self.held.entry(node).or_default().push(Grant(id));
+            Testimony::Grant { .. } => self.service(id, node),
+            Testimony::Keep { of, .. } => self.keeps(id, node, *of),
+            Testimony::Mint(grant, _) | Testimony::Free(grant, _) => {
+                // One server may end a grant that another server made.
+                self.service(id, self.run.record.event(grant.0).node);
                 self.service(id, node);
             }
-            Testimony::Keep { of, .. } => self.keeps(id, node, *of),
-            Testimony::Mint(grant, token) => {
-                if let Some(known) = self.tokens.get_mut(grant) {
-                    known.2 = Some(*token);
-                }
-            }
-            Testimony::Believe(_, grant, _) => {
-                self.believed.insert(node, *grant);
-                self.believer(id, node);
-            }
-            Testimony::Doubt(..) => {
-                self.believed.remove(&node);
-                self.set(id, node, format!("no {}", self.run.names().wording.lock));
-            }
-            Testimony::Free(grant, _) => self.freed(id, node, *grant),
             Testimony::Accept(op, write, ..) => {
                 if let Some(token) = op.token.filter(|_| self.checks()) {
                     self.saw(id, node, token);
@@ -165,29 +144,12 @@ impl LaneStatuses<'_> {
         }
     }
 
-    /// Updates the status of the servers when a grant ends, and of a client that still believes in
-    /// it.
-    fn freed(&mut self, id: EventId, node: ProcId, grant: Grant) {
-        let known = self.tokens.get(&grant).copied();
-        // One server may end a grant that another server made.
-        let other = known.map(|known| known.0).filter(|other| *other != node);
-        for server in [Some(node), other].into_iter().flatten() {
-            self.held.entry(server).or_default().retain(|g| *g != grant);
-            self.service(id, server);
-        }
-        if let Some((_, client, _)) = known
-            && self.believed.get(&client) == Some(&grant)
-        {
-            self.believer(id, client);
-        }
-    }
-
     /// A client's name for a status line, shortened to leave room for a token and an arrow.
     fn named(&self, client: ProcId) -> String {
         cut_short(self.run, client, 64, SIZE, false)
     }
 
-    /// Shows one server's own record of a majority lock.
+    /// Shows the holder that a server has on record.
     fn keeps(&mut self, id: EventId, node: ProcId, of: Option<(ProcId, Option<Token>)>) {
         let text = match of {
             None => "free".into(),
@@ -225,38 +187,42 @@ impl LaneStatuses<'_> {
         self.set(id, node, text);
     }
 
-    fn believer(&mut self, id: EventId, client: ProcId) {
-        let Some(grant) = self.believed.get(&client) else { return };
-        let Some((service, _, token)) = self.tokens.get(grant).copied() else { return };
-        let true_still = self.held.get(&service).is_some_and(|h| h.contains(grant));
-        let text = match token {
-            Some(token) if true_still => format!("has token {}", self.figure(token)),
-            Some(token) => format!("stale token {}", self.figure(token)),
-            None if true_still => "holder".into(),
-            None => "stale holder".into(),
+    fn client(&mut self, id: EventId, client: ProcId) {
+        if self.run.names().node(client).kind != NodeKind::Client {
+            return;
+        }
+        let token =
+            self.account.believed().rfind(|hold| hold.client == client).and_then(|hold| hold.token);
+        let text = match (self.account.belief(client), token) {
+            (Belief::True, Some(token)) => format!("has token {}", self.figure(token)),
+            (Belief::Stale, Some(token)) => format!("stale token {}", self.figure(token)),
+            (Belief::True, None) => "holder".into(),
+            (Belief::Stale, None) => "stale".into(),
+            (Belief::Waits | Belief::GrantUnderWay | Belief::AsksAgain, _) => "waits".into(),
+            (Belief::Done, _) if self.account.node(client).write == WriteFate::Unanswered => {
+                "gave up".into()
+            }
+            (Belief::Done, _) => "done".into(),
+            (Belief::Lost | Belief::GaveUp | Belief::None | Belief::Idle, _) => {
+                format!("no {}", self.run.names().wording.lock)
+            }
         };
         self.set(id, client, text);
     }
 
     fn service(&mut self, id: EventId, node: ProcId) {
-        if self.run.names().member(node).is_some() && !self.run.names().deployment.is_consensus() {
-            // A server of a majority lock shows only its own record. No single server owns the
-            // grant.
+        let names = self.run.names();
+        // One of several independent servers shows only its own key.
+        if names.node(node).kind != NodeKind::Service || names.deployment.is_independent() {
             return;
         }
-        let held = self.held.get(&node).cloned().unwrap_or_default();
-        let text = match held.as_slice() {
-            [] => "free".into(),
-            [grant] => match self.tokens.get(grant) {
-                Some((_, client, Some(token))) => {
-                    format!("{} → {}", self.figure(*token), self.named(*client))
-                }
-                Some((_, client, None)) => format!("held by {}", self.named(*client)),
-                None => String::new(),
-            },
-            many => format!("{} grants", many.len()),
-        };
-        self.set(id, node, text);
+        let own =
+            self.account.held().filter(|hold| self.run.record.event(hold.grant.0).node == node);
+        match Vec::from_iter(own)[..] {
+            [] => self.keeps(id, node, None),
+            [hold] => self.keeps(id, node, Some((hold.client, hold.token))),
+            ref many => self.set(id, node, format!("{} holders", many.len())),
+        }
     }
 }
 
@@ -288,7 +254,7 @@ pub(super) fn shorten(status: &mut LaneStatus, most: i32) {
     }
     // A token's state says more than the word "token".
     if width_of(&status.text, SIZE, false, false) > most {
-        status.text = status.text.replace(" token ", " ").replace("stale holder", "stale");
+        status.text = status.text.replace(" token ", " ");
     }
     let rest = status.text.split_once(' ').map(|(_, rest)| rest.to_string());
     if let Some(rest) = rest.filter(|_| width_of(&status.text, SIZE, false, false) > most) {

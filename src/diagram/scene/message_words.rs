@@ -1,5 +1,6 @@
 //! What a message says, in the same words on a wire of the cluster and on an arrow of the diagram.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Ask, Testimony, Token};
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::MsgId;
@@ -32,7 +33,7 @@ pub fn message_words(run: &Run, id: MsgId) -> (String, Option<Token>) {
         (None, Some(Testimony::Grant { .. } | Testimony::Mint(..)))
             if words.is_empty() || is_number =>
         {
-            "granted".into()
+            if run.mechanism() == Mechanism::Grant { "granted" } else { "OK" }.into()
         }
         (None, Some(Testimony::Accept(..))) if answers_commit(run, id) => "committed".into(),
         (None, Some(Testimony::Accept(..) | Testimony::Mark(_))) => "accepted".into(),

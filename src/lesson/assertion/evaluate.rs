@@ -104,11 +104,13 @@ pub fn cells_at_end(run: &Run) -> Vec<i64> {
 
 fn verdict_begins(words: &str, run: &Run) -> Result<(), String> {
     let verdict = lockscope_narrate::result(run).word;
-    let (start, rest) = verdict.split_at_checked(words.len()).unwrap_or_default();
-    if start.eq_ignore_ascii_case(words)
-        && !rest.starts_with(char::is_alphabetic)
-        && !start.is_empty()
-    {
+    let begins = |verdict: &str| {
+        let (start, rest) = verdict.split_at_checked(words.len()).unwrap_or_default();
+        start.eq_ignore_ascii_case(words)
+            && !rest.starts_with(char::is_alphabetic)
+            && !start.is_empty()
+    };
+    if begins(&verdict) || begins(&lockscope_narrate::former_result(run)) {
         return Ok(());
     }
     Err(format!("the verdict is “{}”", verdict.trim_end_matches('.')))

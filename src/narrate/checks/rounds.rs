@@ -11,7 +11,7 @@ use crate::result::Ending;
 impl Narrator<'_> {
     /// Says where `begin` belongs, if that would leave none of the harm that the result names.
     pub(super) fn missing_begin(&self) -> Option<String> {
-        let (ending, verdict) = (self.ending(), &self.judged.verdict);
+        let (ending, verdict) = (self.judged_ending(), &self.judged.verdict);
         let (reading, unit) = match ending {
             Ending::HalfFinished => {
                 ("all rounds of the loop for one update. If each is an update of its own", "round")

@@ -6,6 +6,7 @@ use lockscope_core::judge::{
 };
 use lockscope_core::sim::{Event, EventId, Outcome, ProcId, What};
 
+use crate::account::is_regained;
 use crate::format::ordinal;
 use crate::narrator::Narrator;
 
@@ -41,14 +42,18 @@ impl Narrator<'_> {
             .interval(IntervalKind::Truth, grant)
             .filter(|i| i.ended.is_some_and(|end| end < id))
             .map_or_else(String::new, |_| self.in_fact(me, grant));
-        format!("{me} now thinks it {holds} {name}{token}.{over}")
+        let again = match is_regained(self.run, grant, id) && over.is_empty() {
+            true => format!(" Its earlier hold on {name} had not ended, so this is the same one."),
+            false => String::new(),
+        };
+        format!("{me} now thinks it {holds} {name}{token}.{over}{again}")
     }
 
     /// Corrects a client that relies on a grant that has ended or never existed.
     fn in_fact(&self, me: &str, grant: Grant) -> String {
         let noun = self.run.names().wording.lock;
         match self.is_only_assumed(grant) {
-            true => format!(" In fact, the lock service has not granted {me} the lock."),
+            true => format!(" In fact, {me} is not the holder."),
             false => format!(" In fact, {me} has already lost the {noun}."),
         }
     }
@@ -71,10 +76,7 @@ impl Narrator<'_> {
 
     /// Whether the service says, at this event, that a client holds a lock.
     pub fn holds_at(&self, client: ProcId, lock: LockId, id: EventId) -> bool {
-        self.open_at(IntervalKind::Truth, id).any(|i| {
-            let his = i.client == client && i.lock == lock;
-            his && i.began < id && i.ended.is_none_or(|end| end > id)
-        })
+        self.holders(lock, id).iter().any(|truth| truth.client == client)
     }
 
     pub(super) fn doubt(&self, id: EventId, node: ProcId, which: LockId, why: BeliefEnd) -> String {

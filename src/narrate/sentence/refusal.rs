@@ -283,7 +283,7 @@ impl Narrator<'_> {
                 format!("{me} learns that too few nodes still had its key for {lock}.")
             }
             Outcome::Ok if ask == Ask::Acquire => {
-                format!("{me} learns that it was granted {lock}.")
+                format!("{me} learns that it has got {lock}.")
             }
             Outcome::Ok if ask == Ask::Token => format!("{me} receives its token."),
             Outcome::Ok if ask == Ask::Holder => format!("{me} learns that it holds {lock}."),
@@ -317,7 +317,7 @@ impl Narrator<'_> {
             // The program may try again.
             _ if self.run.names().single_try(node).is_some() => return None,
             Outcome::Refused if self.run.names().deployment.is_independent() => {
-                "too few nodes granted its last request".into()
+                "too few nodes accepted its last request".into()
             }
             Outcome::Timeout if self.run.names().deployment.is_independent() => {
                 "too few nodes replied to its last request".into()

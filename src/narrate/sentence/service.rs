@@ -1,10 +1,11 @@
 //! Sentences for the lock service: grants, renewals, expiries and releases.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{BeliefEnd, Grant, IntervalKind, LockId, Mode, Testimony, TruthEnd};
-use lockscope_core::run::{event, why};
+use lockscope_core::run::{NodeKind, event, why};
 use lockscope_core::sim::{EventId, Micros, ProcId};
 
-use crate::format::{moment, span};
+use crate::format::{moment, ordinal, span};
 use crate::narrator::Narrator;
 
 impl Narrator<'_> {
@@ -40,7 +41,11 @@ impl Narrator<'_> {
                     }
                     false => String::new(),
                 };
-                format!("{me} grants {who} {lock}{how}{term}{unasked}{token}.{gone}")
+                let held = format!("{lock}{how}{term}{unasked}{token}");
+                match self.what_makes_holder(id, *client, *mode) {
+                    Some(fact) => format!("{fact}, so {who} holds {held}.{gone}"),
+                    None => format!("{me} grants {who} {held}.{gone}"),
+                }
             }
             Testimony::Mint(grant, token) if self.holder_name(*grant) == me => {
                 format!("{me} uses {} as its fencing token.", self.token(*token))
@@ -52,6 +57,9 @@ impl Narrator<'_> {
             Testimony::Expires(grant, at) => {
                 let whose = self.holder(*grant).map_or_else(|| "a".into(), |p| self.whose(p));
                 match at {
+                    Some(at) if self.run.mechanism() == Mechanism::Quorum => {
+                        format!("{whose} key will now be on a quorum until {}.", moment(*at))
+                    }
                     Some(at) => {
                         format!("{me} will now expire {whose} lease at {}.", moment(*at))
                     }
@@ -82,6 +90,23 @@ impl Narrator<'_> {
         }
     }
 
+    /// The fact that makes a client the holder, where no server grants the lock.
+    fn what_makes_holder(&self, id: EventId, client: ProcId, mode: Mode) -> Option<String> {
+        let (me, whose) = (self.actor(id), self.whose(client));
+        Some(match self.run.mechanism() {
+            Mechanism::Grant => return None,
+            Mechanism::Record => format!("{me} stores {whose} name in the record"),
+            Mechanism::Queue(entry) if mode == Mode::Shared => {
+                format!("No writer's {entry} is lower than {whose}")
+            }
+            Mechanism::Queue(entry) => format!("{whose} {entry} is the lowest"),
+            Mechanism::Quorum => {
+                let quorum = self.run.names().of_kind(NodeKind::Service).count() as u32 / 2 + 1;
+                format!("{me} is the {} node with {whose} key. That is a quorum", ordinal(quorum))
+            }
+        })
+    }
+
     /// Describes a renewal. Names the requester if that is not the holder.
     fn renews(&self, me: &str, grant: Grant, term: Option<Micros>, by: ProcId) -> String {
         let holder = self.holder(grant);
@@ -91,6 +116,10 @@ impl Narrator<'_> {
             false => format!(" at {} request", self.whose(by)),
         };
         match term {
+            Some(t) if self.run.mechanism() == Mechanism::Quorum => format!(
+                "A quorum has extended {whose} key{for_whom}, which is now valid for {}.",
+                span(t)
+            ),
             Some(t) => format!("{me} renews {whose} lease for {}{for_whom}.", span(t)),
             None => format!("{me} accepts {whose} renewal{for_whom}."),
         }
@@ -116,6 +145,10 @@ impl Narrator<'_> {
             TruthEnd::LeftGroup => format!("{me} revokes {held} because {who} has left the group."),
             TruthEnd::Expired(_) if who == me => {
                 return format!("{me}'s keys are no longer on a quorum of the nodes.");
+            }
+            // The node's own sentence says what has become of its key.
+            _ if self.run.mechanism() == Mechanism::Quorum && who != me => {
+                format!("{who}'s key{of_lock}{token} is no longer on a quorum.")
             }
             TruthEnd::Expired(moment) => {
                 let by_time = self.term(grant).is_some();
@@ -168,7 +201,19 @@ impl Narrator<'_> {
                      holds {name}."
                 )
             }
-            _ => format!("{me} frees {name} because {reason}."),
+            _ => match self.run.mechanism() {
+                Mechanism::Queue(entry) => format!(
+                    "{me} deletes {} {entry} for {name} because {reason}.",
+                    self.whose(client)
+                ),
+                Mechanism::Quorum => format!(
+                    "{} key for {name} is no longer on a quorum because {reason}.",
+                    self.whose(client)
+                ),
+                Mechanism::Grant | Mechanism::Record => {
+                    format!("{me} frees {name} because {reason}.")
+                }
+            },
         }
     }
 

@@ -1,9 +1,9 @@
 //! Decides between failure, pass and partial answer, and assembles the report.
 
 use lockscope_adversary::{Attack, Cause, CountedLoop, Search};
-use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Set, What};
+use lockscope_core::sim::What;
+use lockscope_narrate::account::{Account, Moment};
 use lockscope_narrate::adversary::{self as words, and, capital, extra_name, fault_count};
 use lockscope_narrate::tally;
 
@@ -131,17 +131,11 @@ fn pass(problem: &Problem, programs: &[String], calm: &Run, samples: Vec<ShownRu
 
 /// Whether the clients take a lock, and yet none works while it holds one.
 fn works_only_unlocked(run: &Run) -> bool {
-    let (mut holders, mut has_locked) = (Set::new(), false);
-    let works_locked = run.record.events.iter().any(|event| {
-        match event.note() {
-            Some(Testimony::Grant { client, .. }) => has_locked |= holders.insert(*client),
-            Some(Testimony::Free(grant, _)) => {
-                let holder = run.record.event(grant.0).note().and_then(Testimony::client);
-                holders.retain(|client| Some(*client) != holder);
-            }
-            _ => {}
-        }
-        matches!(event.what, What::Work(_)) && holders.contains(&event.node)
-    });
-    has_locked && !works_locked
+    let mut account = Account::at(run, Moment::default());
+    let mut work = (0..).zip(&run.record.events).filter(|own| matches!(own.1.what, What::Work(_)));
+    run.judgement.verdict.grants > 0
+        && work.all(|(id, event)| {
+            account.advance(Moment::of_event(run, id));
+            account.held().all(|hold| hold.client != event.node)
+        })
 }

@@ -1,12 +1,12 @@
 //! Finds what leads from an attack to its result. Only a failed attempt gets these warnings, so
 //! they never disturb a solution.
 
-use lockscope_core::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
+use lockscope_core::judge::{Ask, BeliefEnd, Testimony};
 use lockscope_core::sim::{Event, EventId, Expr, Instr, Line, Micros, Outcome, ProcId, Set, Table};
 use lockscope_core::systems::Op;
 use lockscope_editor::{MarkKind, mentions};
 use lockscope_narrate::adversary::capital;
-use lockscope_narrate::{Harm, Ledger, amount, span};
+use lockscope_narrate::{Harm, Ledger, Loss, LossKind, amount, losses_behind, span};
 
 use super::scene::{Scene, is_calling};
 
@@ -27,10 +27,11 @@ impl Scene<'_> {
             )];
         }
         let (unchecked, overwrite) = (self.unchecked_call(), self.overwrite());
-        let writers = overwrite.as_ref().map(|clue| self.last_writers(clue.0));
-        let lost = self.lost_lock(writers.as_deref());
-        let lost_earlier = lost.as_ref().and_then(|lost| self.removers_loss(lost.0));
-        if let Some(writers) = writers {
+        let writes = overwrite.as_ref().map_or_else(Vec::new, |clue| self.last_writes(clue.0));
+        let mut losses = losses_behind(self.run, &writes);
+        let [lost, lost_earlier] = [losses.pop(), losses.pop()].map(|loss| self.lost_lock(&loss?));
+        if overwrite.is_some() {
+            let writers = Vec::from_iter(writes.iter().filter_map(|write| self.client(*write)));
             in_order([lost_earlier, lost, unchecked, self.unlocked_write(&writers), overwrite])
         } else if unchecked.is_some() && self.run.compiled.scenario.tables.is_empty() {
             in_order([lost, unchecked])
@@ -70,13 +71,12 @@ impl Scene<'_> {
         })
     }
 
-    /// The two clients of an overwrite.
-    fn last_writers(&self, overwrite: EventId) -> Vec<ProcId> {
-        let writers = self.events().rev().filter_map(|(id, event)| match event.note()? {
-            Testimony::Accept(op, ..) if id <= overwrite => Some(op.section.client),
-            _ => None,
+    /// An overwrite, and the write that it has replaced.
+    fn last_writes(&self, overwrite: EventId) -> Vec<EventId> {
+        let writes = self.events().rev().filter(|(id, event)| {
+            *id <= overwrite && matches!(event.note(), Some(Testimony::Accept(..)))
         });
-        writers.take(2).collect()
+        writes.map(|(id, _)| id).take(2).collect()
     }
 
     /// A write by one of these clients, which does not even think it holds the lock.
@@ -109,37 +109,31 @@ impl Scene<'_> {
         })
     }
 
-    fn holder(&self, grant: EventId) -> Option<ProcId> {
-        self.run.record.event(grant).note()?.client()
+    fn client(&self, event: EventId) -> Option<ProcId> {
+        self.run.record.event(event).note()?.client()
     }
 
-    /// The first lock that a client loses, or one of these clients.
-    fn lost_lock(&mut self, among: Option<&[ProcId]>) -> Clue {
-        self.events().find_map(|(id, event)| {
-            let Testimony::Free(grant, end) = event.note()? else { return None };
-            let how = match (end, self.run.record.event(grant.0).note()?) {
-                (TruthEnd::Expired(_), Testimony::Grant { term: Some(ttl), .. }) => {
-                    format!("expires (TTL {})", span(*ttl))
-                }
-                (TruthEnd::Expired(_), _) => "expires".into(),
-                (TruthEnd::Removed(other), _) => format!("is removed by {}", self.name(*other)),
-                (TruthEnd::Forgotten, _) => "is forgotten by the server".into(),
-                _ => return None,
-            };
-            let holder =
-                self.holder(grant.0).filter(|one| among.is_none_or(|all| all.contains(one)))?;
-            let line = self.before(id).source_line(holder, 0)?.1;
-            let line = self.mark(holder, line, MarkKind::Client, " loses the lock");
-            let (at, name) = (span(event.at), self.name(holder));
-            Some((id, format!("At {at}, {name} is at {line}, and its lock {how}.")))
-        })
-    }
-
-    /// A client that removes another's lock has mostly lost its own before, which is the cause.
-    fn removers_loss(&mut self, removal: EventId) -> Clue {
-        let note = self.run.record.event(removal).note()?;
-        let Testimony::Free(_, TruthEnd::Removed(remover)) = note else { return None };
-        self.lost_lock(Some(&[*remover])).filter(|clue| clue.0 < removal)
+    /// Tells a loss with the line that its client had reached.
+    fn lost_lock(&mut self, loss: &Loss) -> Clue {
+        let how = match (&loss.kind, loss.ttl) {
+            (LossKind::Expired, Some(ttl)) => format!("expires (TTL {})", span(ttl)),
+            (LossKind::Expired, None) => "expires".into(),
+            (LossKind::Removed(other), _) => format!("is removed by {}", self.name(*other)),
+            (LossKind::Forgotten(_), _) => "is forgotten in the server’s restart".into(),
+            (LossKind::Failover(new, _), _) => {
+                format!("is lost in the failover to {}", self.name(*new))
+            }
+            (LossKind::Evicted(server), _) => format!("is deleted on {}", self.name(*server)),
+            (LossKind::StrayRelease, _) => "is freed by an earlier release of its own".into(),
+            (LossKind::SessionEnded | LossKind::LeftGroup, _) => "ends with its session".into(),
+            (LossKind::NeverHeld, _) => "is one that it only assumes".into(),
+            // The program's own line says that.
+            (LossKind::Released, _) => return None,
+        };
+        let line = self.before(loss.event).source_line(loss.client, 0)?.1;
+        let line = self.mark(loss.client, line, MarkKind::Client, " loses the lock");
+        let (at, name) = (span(loss.at), self.name(loss.client));
+        Some((loss.event, format!("At {at}, {name} is at {line}, and its lock {how}.")))
     }
 
     /// A test after a release is often meant for the write before it.
@@ -183,7 +177,7 @@ impl Scene<'_> {
         let length = |(id, end): &(EventId, Micros)| end.since(run.record.event(*id).at);
         let (id, end) =
             ends.into_iter().max_by_key(length).filter(|held| length(held).0 > run.end.0 / 4)?;
-        let holder = self.holder(id).filter(|holder| run.cut_off != [*holder])?;
+        let holder = self.client(id).filter(|holder| run.cut_off != [*holder])?;
         let (name, from) = (self.name(holder), span(run.record.event(id).at));
         let to = if end == run.end { "the end".into() } else { span(end) };
         let renewer = self.events().find_map(|(_, event)| match event.note()? {

@@ -25,7 +25,7 @@ pub use {CLUSTER as TOPOLOGY, SHOWS_CLUSTER as SHOWS_TOPOLOGY};
 
 /// The figures under the full verdict, by their keys. Exports have the others too.
 pub const VERDICT_FIGURES: [(&str, &str); 10] = [
-    ("grants", "Times a lock was granted"),
+    ("grants", "Times a client got a lock"),
     ("overlap_us", "Two holders at once"),
     ("broken_promises", "Leases that ended early"),
     ("stale_accepted", "Stale writes accepted"),

@@ -15,7 +15,7 @@ const LAYERS: [(&str, &str); 4] = [
     ),
     (
         "src/cluster",
-        "moment program tiers traffic waiting_cost hand offer tempo fix scene markup remarks caption cluster released lib",
+        "program tiers traffic waiting_cost hand offer tempo fix scene markup remarks caption cluster released lib",
     ),
     ("src/web", "browser view lib"),
 ];
@@ -209,5 +209,36 @@ fn token_order_and_the_storages_check_are_asked_by_type() {
         assert_eq!(source.mentions(&["is_unordered", "UNORDERED"]), None, "{}", source.file);
         let has_key = source.strings.iter().any(|text| text == "resource.check");
         assert!(!has_key, "{}: ask `Run::check_at`", source.file);
+    }
+}
+
+/// Surfaces that work out holders on their own end up disagreeing.
+#[test]
+fn the_surfaces_ask_the_account_who_holds_a_lock() {
+    let surfaces = [
+        "src/cluster/",
+        "src/player/",
+        "src/playground/",
+        "src/problem/report/",
+        "src/web/",
+        "src/cli/",
+        "src/diagram/layout/status_lines.rs",
+        "src/narrate/holders.rs",
+        "src/narrate/short_verdict.rs",
+        "src/narrate/stalls.rs",
+        "src/narrate/summary.rs",
+    ];
+    let intervals = ["IntervalKind", "intervals", "intervals_around", "open_at", "truths"];
+    // A state machine of its own would have to remember grants.
+    let memories = ["Set<Grant", "Table<Grant", "Vec<Grant", "Option<Grant", ", Grant>"];
+    let (sources, files) = (sources("src"), files("src"));
+    for surface in surfaces {
+        let own = Vec::from_iter(sources.iter().filter(|own| own.file.starts_with(surface)));
+        assert!(!own.is_empty(), "{surface} has moved");
+        for source in own {
+            let (file, text) = files.iter().find(|own| own.0 == source.file).unwrap();
+            let memory = memories.into_iter().find(|memory| text.contains(memory));
+            assert_eq!(source.mentions(&intervals).or(memory), None, "{file}: ask `Account`");
+        }
     }
 }

@@ -343,6 +343,6 @@ fn an_edit_without_an_occasion_is_noted() {
 fn the_table_of_grants_shows_every_belief_of_a_grant() {
     let program = "acquire; give-up; sleep 1s; acquire; sleep 1s; release";
     let log = narrate::log(&crate::support::Case::new(&[]).client("client-a", "0s", program).run());
-    let table = log.split("\nGrants\n").nth(1).expect("the log has the table");
+    let table = log.split("\nHolders\n").nth(1).expect("the log has the table");
     assert!(table.contains("0.10 to 0.10 s") && table.contains("1.20 to 2.20 s"), "{table}");
 }

@@ -1,11 +1,13 @@
-//! Holds each sentence of a caption against the world and the events so far.
+//! Holds each sentence of a caption, or of the line that names the holder, against the world and the events so far.
 //!
-//! It uses neither the cluster's scene nor the judge's intervals. A sentence that it does not know
+//! It uses no account, scene or interval. A sentence that it does not know
 //! fails the test, so a new sentence needs its check here.
 
-use lockscope::judge::{Ask, Operation, Rejection, Testimony, TruthEnd, Write};
+use lockscope::judge::{
+    Ask, Operation, Rejection, ServerRole, SessionState, Testimony, TruthEnd, Write,
+};
 use lockscope::run::{NodeKind, Run};
-use lockscope::sim::{Event, Micros, ProcId, What, World};
+use lockscope::sim::{Event, EventId, Micros, ProcId, What, World};
 use lockscope::systems::{Fact, Locks};
 use lockscope_cluster::{Moment, short_name};
 
@@ -40,14 +42,45 @@ const NO_CLAIM: [&str; 8] = [
 
 const ON_LOCKS: &[Claim] = &[
     ("Nobody has the {}", |r, _| grants_at(r.past, r.now).is_empty()),
-    ("{} has the {}", |r, w| holders(r.past) == [r.node(w[0])] && believes(r.past, r.node(w[0]))),
-    ("The {} is in {}’s name", |r, w| holders(r.past) == [r.node(w[1])]),
+    ("{} has the {}", |r, w| r.holders() == [r.node(w[0])] && r.knows(r.node(w[0]))),
+    ("The {} is in {}’s name", |r, w| r.holders() == [r.node(w[1])] && !r.knows(r.node(w[1]))),
+    ("The lock is free", |r, _| r.holders().is_empty()),
+    ("The {} is still in {}’s name", |r, w| {
+        r.holders() == [r.node(w[1])] && !r.knows(r.node(w[1]))
+    }),
+    ("{} is down, but still has the {}", |r, w| {
+        r.holders() == [r.node(w[0])] && r.world.is_down(r.node(w[0]))
+    }),
+    ("{}’s grant is under way", |r, w| {
+        r.is_unaware(r.node(w[0])) && r.is_under_way_to(r.node(w[0]))
+    }),
+    ("The {} is {}’s, but {} does not know yet", |r, w| r.is_unaware(r.node(w[1]))),
+    ("{}’s {} is the lowest, but {} does not know yet", |r, w| r.is_unaware(r.node(w[0]))),
+    ("{}’s key is on a quorum, but {} does not know yet", |r, w| r.is_unaware(r.node(w[0]))),
+    ("{} thinks it holds the lock, but {}", |r, w| r.is_mistaken(w[0], w[1])),
+    ("{} think they hold the lock, but {}", |r, w| r.is_mistaken(w[0], w[1])),
+    ("{} got the {} again, with the same {} {}", |r, w| {
+        let own = r.past.iter().filter(|event| event.node == r.node(w[0]));
+        let got = own.filter(|event| matches!(event.note(), Some(Testimony::Believe(..))));
+        let tokens = got.filter_map(|event| r.run.token(event));
+        tokens.filter(|token| lockscope_narrate::figure(r.run.names(), *token) == w[3]).count() > 1
+    }),
+    ("Its earlier {} had not ended", |r, _| {
+        let got = Vec::from_iter(r.past.iter().filter_map(|event| match event.note()? {
+            Testimony::Believe(_, grant, _) => Some(grant),
+            _ => None,
+        }));
+        (0..got.len()).any(|at| got[..at].contains(&got[at]))
+    }),
+    ("{} {} {}’s lock", |r, w| {
+        r.lost_lock(w[2]).is_some_and(|(_, why)| why == TruthEnd::Removed(r.node(w[0])))
+    }),
     ("{} clients think that they have the {}", |r, w| {
         let count = r.clients().filter(|client| believes(r.past, *client)).count();
         w[0] == ["", "", "Two", "Three", "Four", "Five"][count]
     }),
-    ("{} has lost it, and does not know", |r, w| is_stale(r.past, r.node(w[0]))),
-    ("{} still thinks that it has the {}", |r, w| is_stale(r.past, r.node(w[0]))),
+    ("{} has lost it, and does not know", |r, w| r.is_stale(r.node(w[0]))),
+    ("{} still thinks that it has the {}", |r, w| r.is_stale(r.node(w[0]))),
     ("{} waits", |r, w| r.all(w[0], Reality::waits)),
     ("{} wait", |r, w| r.all(w[0], Reality::waits)),
     ("{} got the {}, although {} had not been paused", |r, w| {
@@ -100,7 +133,20 @@ const ON_FAULTS: &[Claim] = &[
         let (up, all) = (r.servers_up(), r.run.names().of_kind(NodeKind::Service).count());
         [w[0], w[1], w[3]]
             == [&*up.to_string(), &all.to_string(), ["no", "still a"][usize::from(2 * up > all)]]
+            && (w[3] == "no" || r.living().all(|client| r.reaches_quorum(client)) && r.is_led())
     }),
+    ("No client can reach a quorum", |r, _| !r.living().any(|client| r.reaches_quorum(client))),
+    ("{} cannot reach a quorum", |r, w| r.all(w[0], |r, client| !r.reaches_quorum(client))),
+    ("The leader is silent, so the others will elect a new one after a timeout", |r, _| {
+        !r.is_led() && r.roles().any(|(_, role)| matches!(role, ServerRole::Follows(_)))
+    }),
+    ("The servers are electing a leader", |r, _| !r.is_led()),
+    ("{} was elected leader", |r, w| {
+        let leads = |e: &Event<_>| matches!(e.note(), Some(Testimony::Stand(ServerRole::Leads(_))));
+        r.latest(leads).1 == r.node(w[0])
+    }),
+    ("{} is reconnecting", |r, w| r.all(w[0], Reality::is_disconnected)),
+    ("{} are reconnecting", |r, w| r.all(w[0], Reality::is_disconnected)),
     ("It has sent its read, but not its write", |r, _| r.progress_at_pause() == "read"),
     ("It has already sent its write", |r, _| r.progress_at_pause() == "write"),
     ("It is not between a read and a write", |r, _| r.progress_at_pause().is_empty()),
@@ -126,7 +172,7 @@ const ON_FAULTS: &[Claim] = &[
         let (at, server) = r.latest(is_restart);
         let crash = r.past[..at].iter().rposition(|e| e.node == server && is_crash(e)).unwrap();
         let keeps = |event: usize| {
-            let facts = r.run.world_at(lockscope::sim::EventId(event as u32)).facts(server);
+            let facts = r.run.world_at(EventId(event as u32)).facts(server);
             facts
                 .iter()
                 .any(|f| matches!(f, Fact::Holder { client, .. } if *client == r.node(w[0])))
@@ -167,7 +213,9 @@ const ON_DATA: &[Claim] = &[
     }),
     ("{}’s ${} is gone", |r, w| r.has_lost(w[1], Some(w[0]))),
     ("${} is gone", |r, w| r.has_lost(w[0], None)),
-    ("{}’s write is gone", |r, w| r.writes().any(|(op, _)| op.section.client == r.node(w[0]))),
+    ("{}’s write is gone", |r, w| {
+        r.has_blind_write() && r.writes().any(|(op, _)| op.section.client == r.node(w[0]))
+    }),
     ("{}’s program did not check for a lost {}", |r, w| {
         r.past.iter().any(|event| event.node == r.node(w[0]) && is_loss(event))
     }),
@@ -211,7 +259,19 @@ const ON_DATA: &[Claim] = &[
     ("The balance had changed since {} read it", |r, w| {
         r.rejection_of(w[0]).is_some_and(|own| own.2)
     }),
-    ("Nothing was erased", |r, _| r.is_checking),
+    ("Nothing was erased", |r, _| {
+        let (at, storage) = r.latest(|e| matches!(e.note(), Some(Testimony::Reject(..))));
+        let [before, after] =
+            [at - 2, at].map(|at| r.run.world_at(EventId(at as u32)).facts(storage));
+        before
+            .iter()
+            .filter(|fact| matches!(fact, Fact::Cell { .. }))
+            .all(|fact| after.contains(fact))
+    }),
+    ("A version check rejects an outdated read, whoever holds the lock", |r, _| {
+        r.run.setting_at("resource.check", r.now) == "version"
+    }),
+    ("The same work was done twice", |r, _| r.writes().count() > 1),
 ];
 
 const ON_WHAT_IS_NEXT: &[Claim] = &[
@@ -270,7 +330,7 @@ impl<'r> Reality<'r> {
         &self.run.record.events[self.past.len()..]
     }
 
-    fn clients(&self) -> impl Iterator<Item = ProcId> {
+    pub fn clients(&self) -> impl Iterator<Item = ProcId> {
         self.run.names().of_kind(NodeKind::Client)
     }
 
@@ -311,12 +371,103 @@ impl<'r> Reality<'r> {
         self.world.halt(node).is_some() && !self.world.is_down(node)
     }
 
-    fn waits(&self, node: ProcId) -> bool {
+    pub fn is_acquiring(&self, node: ProcId) -> bool {
         let program = &self.run.names().programs[usize::from(node.0)][0];
-        let line = self.world.source_line(node, 0).map(|(_, line)| program[line].trim());
+        let line = self
+            .world
+            .source_line(node, 0)
+            .and_then(|(_, line)| program[line].split_whitespace().next());
+        matches!(line, Some("acquire" | "try-acquire" | "enter" | "list" | "watch" | "await"))
+    }
+
+    fn waits(&self, node: ProcId) -> bool {
         let runs = !self.is_paused(node) && !self.world.is_down(node);
-        let holds = grants_at(self.past, self.now).iter().any(|grant| grant.1 == node);
-        runs && !holds && line == Some("acquire")
+        runs && !self.holders().contains(&node) && self.is_acquiring(node)
+    }
+
+    fn holders(&self) -> Vec<ProcId> {
+        grants_at(self.past, self.now).into_iter().map(|(_, client)| client).collect()
+    }
+
+    /// Whether a client thinks that it has a grant which still lasts.
+    fn knows(&self, client: ProcId) -> bool {
+        grants_at(self.past, self.now)
+            .iter()
+            .any(|grant| Some(grant.0) == belief(self.past, client))
+    }
+
+    pub fn is_stale(&self, client: ProcId) -> bool {
+        believes(self.past, client) && !self.knows(client)
+    }
+
+    pub fn is_unaware(&self, client: ProcId) -> bool {
+        self.holders() == [client] && !self.knows(client) && self.is_acquiring(client)
+    }
+
+    /// `fact` is `it is free` or `B has it`.
+    fn is_mistaken(&self, who: &str, fact: &str) -> bool {
+        let holders = fact.strip_suffix(" has it").map_or(Vec::new(), |name| self.nodes(name));
+        let stale = self.clients().filter(|client| self.is_stale(*client)).count();
+        let is_right =
+            if who.ends_with(" clients") { stale > 2 } else { self.all(who, Self::is_stale) };
+        is_right && holders == self.holders()
+    }
+
+    fn is_under_way_to(&self, client: ProcId) -> bool {
+        let is_past = |id: EventId| (id.0 as usize) < self.past.len();
+        let mut own = self.run.record.messages.iter().filter(|own| own.to == client);
+        own.any(|own| is_past(own.sent) && !own.delivered.or(own.lost).is_some_and(is_past))
+    }
+
+    fn living(&self) -> impl Iterator<Item = ProcId> {
+        self.clients().filter(|own| !self.world.is_down(*own) && !self.world.has_ended(*own))
+    }
+
+    fn reached(&self, node: ProcId) -> Vec<ProcId> {
+        let is_apart = |own| self.world.is_cut(node, own) || self.world.is_cut(own, node);
+        let servers = self.run.names().of_kind(NodeKind::Service);
+        servers
+            .filter(|own| !self.world.is_down(*own) && !self.is_paused(*own) && !is_apart(*own))
+            .collect()
+    }
+
+    fn is_quorum(&self, servers: usize) -> bool {
+        2 * servers > self.run.names().of_kind(NodeKind::Service).count()
+    }
+
+    fn reaches_quorum(&self, client: ProcId) -> bool {
+        let has_quorum = |node| self.is_quorum(self.reached(node).len());
+        match self.run.names().deployment.is_independent() {
+            true => has_quorum(client),
+            false => {
+                self.reached(client).into_iter().flat_map(|own| self.reached(own)).any(has_quorum)
+            }
+        }
+    }
+
+    /// The role that each server has announced since it last started.
+    fn roles(&self) -> impl Iterator<Item = (ProcId, ServerRole)> {
+        self.run.names().of_kind(NodeKind::Service).filter_map(|server| {
+            let own = self.past.iter().rev().filter(|event| event.node == server);
+            own.take_while(|event| !is_crash(event)).find_map(|event| match event.note()? {
+                Testimony::Stand(role) => Some((server, *role)),
+                _ => None,
+            })
+        })
+    }
+
+    /// Whether the servers need no leader, or have one that reaches a quorum.
+    fn is_led(&self) -> bool {
+        !self.run.names().deployment.is_consensus()
+            || self.roles().any(|(server, role)| {
+                matches!(role, ServerRole::Leads(_)) && self.is_quorum(self.reached(server).len())
+            })
+    }
+
+    fn is_disconnected(&self, client: ProcId) -> bool {
+        let last = self.last_of(client, |e| matches!(e.note(), Some(Testimony::Session(_))));
+        self.past[last].note() == Some(&Testimony::Session(SessionState::Unsure))
+            && !self.world.is_down(client)
     }
 
     fn servers_up(&self) -> usize {
@@ -340,7 +491,7 @@ impl<'r> Reality<'r> {
         if !names.deployment.is_independent() {
             places = vec![places.concat()];
         }
-        places.push(self.nodes("storage"));
+        places.extend(names.of_kind(NodeKind::Resource).map(|node| vec![node]));
         let is_cut =
             |client, place: &Vec<ProcId>| place.iter().all(|n| self.world.is_cut(client, *n));
         self.clients().map(|client| places.iter().filter(|p| is_cut(client, p)).count()).sum()
@@ -395,7 +546,10 @@ impl<'r> Reality<'r> {
             match note {
                 Testimony::Serve(op, _, value) => reads.push((op.section, *value, balance.clone())),
                 Testimony::Accept(op, write, ..) => {
-                    let (_, read, had) = reads.iter().rfind(|own| own.0 == op.section).unwrap();
+                    let Some((_, read, had)) = reads.iter().rfind(|own| own.0 == op.section) else {
+                        losses.push(Vec::new());
+                        continue;
+                    };
                     let own = (losses.len(), op.section.client, write.value - read);
                     let before = std::mem::replace(&mut balance, [&had[..], &[own]].concat());
                     losses.push(Vec::from_iter(before.into_iter().filter(|d| !had.contains(d))));
@@ -411,6 +565,30 @@ impl<'r> Reality<'r> {
         let lost = self.losses().into_iter().rfind(|lost| !lost.is_empty()).unwrap_or_default();
         sum.parse() == Ok(lost.iter().map(|deposit| deposit.2).sum::<i64>())
             && victim.is_none_or(|name| lost.iter().all(|deposit| deposit.1 == self.node(name)))
+    }
+
+    /// Whether a write has replaced one that its client had not read.
+    pub fn has_blind_write(&self) -> bool {
+        self.losses().iter().any(|lost| !lost.is_empty())
+    }
+
+    pub fn has_lost_money(&self) -> bool {
+        self.run.names().cells == ["balance"] && self.has_blind_write()
+    }
+
+    /// Whether the storage has neither accepted nor rejected the client's last write.
+    pub fn has_unanswered_write(&self, client: ProcId) -> bool {
+        let mut notes = self.past.iter().rev().filter_map(Event::note);
+        let last = notes.clone().find_map(|note| match note {
+            Testimony::Write(op, write) if op.section.client == client => {
+                Some((op.section, write.number))
+            }
+            _ => None,
+        });
+        last.is_some() && !notes.any(|note| {
+            matches!(note, Testimony::Accept(op, write, ..) | Testimony::Reject(op, Some((write, _)), _)
+                if Some((op.section, write.number)) == last)
+        })
     }
 
     fn has_harmless_write(&self) -> bool {
@@ -486,7 +664,7 @@ fn grants(past: Past) -> Vec<(usize, ProcId)> {
     grants_at(past, past.last().map_or(Micros::ZERO, |last| last.at))
 }
 
-pub fn holders(past: Past) -> Vec<ProcId> {
+fn holders(past: Past) -> Vec<ProcId> {
     grants(past).into_iter().map(|(_, client)| client).collect()
 }
 
@@ -502,11 +680,11 @@ fn belief(past: Past, client: ProcId) -> Option<usize> {
     })?
 }
 
-fn believes(past: Past, client: ProcId) -> bool {
+pub fn believes(past: Past, client: ProcId) -> bool {
     belief(past, client).is_some()
 }
 
-pub fn is_stale(past: Past, client: ProcId) -> bool {
+fn is_stale(past: Past, client: ProcId) -> bool {
     belief(past, client).is_some_and(|own| grants(past).iter().all(|grant| grant.0 != own))
 }
 

@@ -1,29 +1,28 @@
 //! Thousands of random presses give no untrue word and no reset.
 
-use std::collections::BTreeMap;
-
+use lockscope::lesson::Lesson;
 use lockscope::run::Run;
 use lockscope::sim::{Micros, ProcId};
-use lockscope_cluster::scene::{Belief, Server};
-use lockscope_cluster::{Act, Moment};
+use lockscope_cluster::scene::Server;
+use lockscope_cluster::{Act, Controls, Moment, Options};
 use lockscope_playground::Press;
-use lockscope_state::Action;
 use lockscope_state::action::{EditAction, PlaybackAction};
+use lockscope_state::{Action, Destination, State};
 
-use super::claims::{Reality, holders, is_stale};
+use super::claims::Reality;
 use super::free_play::type_ttl;
 use super::learner::{FILE, Learner, TABS, parsed};
 use super::links::opened;
+use super::surfaces::{Seen, check_sentences, check_surfaces};
 use crate::cluster::scenes::{check_clients, check_server};
-use crate::support::{replaying, seeds, stream};
+use crate::cluster::support::buttons;
+use crate::support::{lessons, replaying, seeds, stream};
 
 const PRESSES: usize = 30;
 /// A phone has room for this many letters under the stage.
 const MOST_LETTERS: usize = 200;
 
 type Draw<'d> = &'d mut dyn FnMut(u64) -> u64;
-/// How often each kind of sentence was held against the world.
-type Seen = BTreeMap<&'static str, usize>;
 
 /// What has happened before a time.
 fn history(run: &Run, before: Micros) -> Vec<(Micros, String)> {
@@ -115,29 +114,13 @@ fn check_words(learner: &Learner, seen: &mut Seen) -> Result<(), String> {
         return Err(format!("the caption does not fit: {words}"));
     }
     let said = state.notices.notice.map_or(words.as_str(), |notice| words.trim_end_matches(notice));
-    for sentence in said.replace("? ", "?. ").split(". ").map(|own| own.trim_end_matches('.')) {
-        match reality.judge(sentence) {
-            _ if sentence.is_empty() => {}
-            Some((pattern, true)) => *seen.entry(pattern).or_default() += 1,
-            Some(_) => return Err(format!("untrue: {sentence}\nin: {words}")),
-            None => return Err(format!("unknown: {sentence}\nin: {words}")),
-        }
-    }
+    check_sentences(&reality, said, seen)?;
     let scene = state.show.cluster().scene(state.head.moment());
     // A leader may crash before its followers have its last change.
     let is_whole = |server: &&Server| server.members.iter().all(|own| !own.condition.is_down);
     scene.servers.iter().filter(is_whole).for_each(|server| check_server(server, &reality.world));
     check_clients(&scene, &run, &reality.world);
-    for client in &scene.clients {
-        let holds = holders(reality.past).contains(&client.node);
-        assert!(client.belief != Belief::True || holds, "{client:?}");
-        assert_eq!(
-            client.belief == Belief::Stale,
-            is_stale(reality.past, client.node),
-            "{client:?}"
-        );
-    }
-    Ok(())
+    check_surfaces(state, &reality, seen)
 }
 
 fn play_at_random(seed: u64, seen: &mut Seen) -> Result<(), String> {
@@ -173,4 +156,56 @@ fn random_presses_give_only_true_words_and_no_reset_and_a_link_to_the_same_momen
     let faults = Vec::from_iter(seeds(90).filter_map(|seed| play_at_random(seed, &mut seen).err()));
     assert!(faults.is_empty(), "{} series fail:\n{}", faults.len(), faults.join("\n\n"));
     assert!(replaying() || seen.len() >= 50, "only these sentences came up: {seen:#?}");
+}
+
+/// Presses a few buttons of a lesson's cluster, and looks at random moments of each new run.
+fn press_in_lesson(lesson: &Lesson, seed: u64, seen: &mut Seen) -> Result<(), String> {
+    let mut draw = stream(seed, 1);
+    let seek = |state: &State, at| state.after(Action::Playback(PlaybackAction::Seek(Micros(at))));
+    let mut state = State::open(lesson.clone(), &Destination::default()).expect("it opens");
+    for _ in 0..5 {
+        let wait = [500_000, 2_000_000, 15_000_000][draw(2) as usize];
+        state = seek(&state, state.head.at.0 + 1 + draw(wait));
+        let node = ProcId(draw(state.show.run.names().nodes.len() as u64 - 1) as u16);
+        let menu = (draw(3) == 0).then_some(node);
+        let options = Options { menu, controls: Controls::All, ..Options::default() };
+        let mut all = buttons(&state.show.cluster().picture(state.head.moment(), &options));
+        all.retain(|(_, act)| !matches!(act, Act::Menu(_)));
+        state =
+            state.after(Action::Hand(all[draw(all.len() as u64 - 1) as usize].1, state.head.at));
+        let run = state.show.run.clone();
+        let mut any = || run.record.events[draw(run.record.events.len() as u64 - 1) as usize].at;
+        for at in [any(), any(), any(), run.end] {
+            let moment = seek(&state, at.0.max(1));
+            let reality = Reality::at(&moment.show.run, moment.head.moment());
+            let caption = moment.show.cluster().caption(moment.head.moment());
+            check_sentences(&reality, &format!("{} {}", caption.title, caption.text), seen)
+                .and_then(|()| check_surfaces(&moment, &reality, seen))
+                .map_err(|fault| {
+                    format!("{fault}\nSEED={seed}, {} at {at} with {:?}", lesson.id, state.edits)
+                })?;
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn random_presses_in_lessons_give_only_true_words() {
+    let ids = [
+        "break-it",
+        "efficiency-or-correctness",
+        "one-redis",
+        "lease-expiration",
+        "fencing-tokens",
+        "zookeeper-recipe",
+        "etcd",
+        "redlock",
+    ];
+    let (all, mut seen) = (lessons(), Seen::new());
+    let faults = Vec::from_iter(seeds(96).filter_map(|seed| {
+        let lesson = all.iter().find(|own| own.id == ids[seed as usize % ids.len()]).unwrap();
+        press_in_lesson(lesson, seed, &mut seen).err()
+    }));
+    assert!(faults.is_empty(), "{} series fail:\n{}", faults.len(), faults.join("\n\n"));
+    assert!(replaying() || seen.len() >= 30, "only these sentences came up: {seen:#?}");
 }

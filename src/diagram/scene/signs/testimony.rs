@@ -1,5 +1,6 @@
 //! The signs for what nodes testify: writes, rejections, expiries, votes, roles and sessions.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     Ask, BeliefEnd, Grant, Operation, OwnEvent, Rejection, ServerRole, SessionState, Testimony,
     Token, TruthEnd, Unmet, Write,
@@ -275,7 +276,7 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
             TruthEnd::Removed(by) => format!("{} deletes {holder}’s entry", short(run, by)),
             // The client wrongly assumed a grant. Its queue entry is unchanged.
             _ if run.names().node(run.record.event(grant.0).node).kind == NodeKind::Client => {
-                "never granted".into()
+                "never held".into()
             }
             _ => format!("{holder}’s entry deleted"),
         };
@@ -317,5 +318,9 @@ fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
 
 /// The server that completes a majority need not be the one that granted twice.
 fn double_grant(run: &Run) -> &'static str {
-    if run.names().deployment.is_independent() { "second quorum" } else { "granted twice" }
+    match run.mechanism() {
+        Mechanism::Grant => "granted twice",
+        Mechanism::Quorum => "second quorum",
+        Mechanism::Queue(_) | Mechanism::Record => "second holder",
+    }
 }

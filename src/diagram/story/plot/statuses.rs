@@ -102,7 +102,7 @@ impl<'r> Plot<'r> {
         let run = self.run;
         let client = kind == NodeKind::Client;
         let grants = run.names().of_kind(NodeKind::Service).next() == Some(nodes[0]);
-        let free = if run.is_in_table(LockId(0)) { "" } else { "free" };
+        let free = if run.is_unserved(LockId(0)) { "" } else { "free" };
         let first = if grants {
             free
         } else if client && run.judgement.metrics.attempts > 0 {

@@ -1,5 +1,6 @@
 //! The dialog that compares two runs: their divergence, diagrams, verdicts and differing metrics.
 
+use lockscope_narrate::Ending;
 use lockscope_narrate::isolated;
 use lockscope_state::action::SearchAction;
 use lockscope_state::model::Comparison;
@@ -48,10 +49,10 @@ pub fn ComparisonDialog(props: &ComparisonProps) -> Html {
 /// A run's name above its short verdict.
 fn outcome(comparison: &Comparison, index: usize) -> Html {
     let Some(side) = comparison.sides.get(index) else { return html! {} };
-    let verdicts = comparison.verdicts();
+    let ending = comparison.runs().map(|runs| Ending::of(runs[index]));
     html! {
         <span class="run-outcome">
-            { tone(verdicts.and_then(|both| Some(both.get(index)?.tone))) }
+            { tone(ending.map(Ending::tone)) }
             <span>
                 { isolated(&side.name) }
                 if let Some(words) = comparison.outcome(index) {

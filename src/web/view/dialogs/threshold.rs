@@ -129,7 +129,7 @@ fn side(
     html! {
         <section class="edge-side" data-length={length.clone()}>
             <h3>
-                { tone(Some(headline.tone)) }
+                { tone(Some(narrate::Ending::of(run).tone())) }
                 <span>{ &length }{ ": " }{ isolated(&headline.word) }</span>
             </h3>
             <div class="acts">

@@ -1,0 +1,26 @@
+//! The account of a moment: how things stand, as types and without words.
+//!
+//! Cards, caption, lane heads, verdict, terminal and screen reader put it into words, and decide
+//! none of it again. So they cannot disagree.
+//!
+//! | question | file |
+//! |---|---|
+//! | Does a node run? What became of a client's request, and of its write? | `node.rs` |
+//! | Who holds a lock, and who only thinks so? | `holds.rs` |
+//! | Which servers can a client reach? Have they a leader? | `reach.rs` |
+//! | How bad is an outcome? | `severity.rs` |
+
+mod holds;
+mod moment;
+mod node;
+mod reach;
+mod replay;
+mod severity;
+
+pub use holds::{Belief, Hold, Tenure, is_regained};
+pub use moment::Moment;
+pub use node::{Attempt, NodeState, Process, Progress, WriteFate};
+pub use reach::{Leadership, Quorum};
+pub use replay::Account;
+pub(crate) use severity::only_repeats;
+pub use severity::{Severity, Tone};

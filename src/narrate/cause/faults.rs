@@ -1,0 +1,132 @@
+//! The faults that have struck in a run: whom each has hit, and for how long.
+
+use std::rc::Rc;
+
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{
+    Event, EventId, Fault, MessageFault, Micros, MsgId, ProcId, Ratio, Set, What, sort_by_key,
+};
+use lockscope_core::systems::AdminCommand;
+
+use crate::narrator::Narrator;
+
+const FOR_EVER: Micros = Micros(u64::MAX);
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum StrikeKind<'r> {
+    /// A process or a task stands still, or a process is down. Its event says which.
+    Stop,
+    Partition(&'r [(ProcId, ProcId)]),
+    ClockStep(i64),
+    ClockRate(Ratio),
+    Message(MsgId, MessageFault),
+    Admin(AdminCommand),
+}
+
+/// A fault that has taken effect.
+#[derive(Clone, Debug)]
+pub(super) struct Strike<'r> {
+    pub edit: usize,
+    pub event: EventId,
+    pub kind: StrikeKind<'r>,
+    pub from: Micros,
+    pub until: Micros,
+    /// The nodes that have felt it. A partition hits only those whose messages it holds.
+    pub hit: Set<ProcId>,
+}
+
+impl Strike<'_> {
+    /// Whether it is in force at any time between these two.
+    pub fn meets(&self, from: Micros, until: Micros) -> bool {
+        self.from <= until && from <= self.until
+    }
+
+    /// Whether it makes a clock gain time. `None` for a fault of anything but a clock.
+    pub fn hurries(&self) -> Option<bool> {
+        match self.kind {
+            StrikeKind::ClockStep(by) => Some(by > 0),
+            StrikeKind::ClockRate(rate) => Some(rate.num > rate.den),
+            _ => None,
+        }
+    }
+}
+
+impl<'r> Narrator<'r> {
+    /// The faults up to an event, oldest first.
+    pub(super) fn strikes(&self, last: EventId) -> Vec<Strike<'r>> {
+        let edits = 0..self.run.edit_events.len();
+        let mut all = Vec::from_iter(edits.filter_map(|edit| self.strike(edit, last)));
+        sort_by_key(&mut all, |strike| strike.event);
+        all
+    }
+
+    fn strike(&self, edit: usize, last: EventId) -> Option<Strike<'r>> {
+        let (record, event) = (&self.run.record, self.run.edit_events[edit]?);
+        let since = record.events.get(event.0 as usize..=last.0 as usize)?;
+        let Event { at: from, node, ref what, .. } = *since.first()?;
+        let next = |is: &dyn Fn(&What<Testimony>) -> bool| {
+            since[1..]
+                .iter()
+                .find(|own| own.node == node && is(&own.what))
+                .map_or(FOR_EVER, |own| own.at)
+        };
+        let ends = |id| [record.message(id).from, record.message(id).to];
+        let kind = kind(self.run, edit, &since[0])?;
+        let until = match (kind, what) {
+            (_, What::Halt(_, span) | What::PauseTask(_, span)) => {
+                from.plus(*span).min(next(&|what| matches!(what, What::Crash(_))))
+            }
+            (_, What::Crash(_)) => next(&|what| matches!(what, What::Restart)),
+            (_, What::Cut(other)) => next(&|what| matches!(what, What::Heal(own) if own == other)),
+            (_, What::ClockRate(_)) => next(&|what| matches!(what, What::ClockRate(_))),
+            (
+                StrikeKind::Message(_, MessageFault::Delay(by) | MessageFault::Duplicate(Some(by))),
+                _,
+            ) => from.plus(by),
+            _ => from,
+        };
+        let hit = match kind {
+            StrikeKind::Partition(ways) => {
+                let meanwhile = since.iter().take_while(|own| own.at <= until);
+                let held = meanwhile.filter(|own| matches!(own.what, What::Hold(_)));
+                let held = held.filter_map(Event::message).map(ends);
+                held.filter(|[from, to]| ways.contains(&(*from, *to))).flatten().collect()
+            }
+            StrikeKind::Message(id, _) => Set::from_iter(ends(id)),
+            StrikeKind::Admin(AdminCommand::Terminate(client)) => Set::from_iter([client]),
+            _ => Set::from_iter([node]),
+        };
+        Some(Strike { edit, event, kind, from, until, hit })
+    }
+}
+
+/// `None` for an edit that is no fault, such as a restart.
+fn kind<'r>(run: &'r Run, edit: usize, first: &Event<Testimony>) -> Option<StrikeKind<'r>> {
+    let plan = &run.compiled.plan;
+    if let Some((.., fault, _)) = plan.message_faults.iter().find(|own| own.4 == edit) {
+        return Some(StrikeKind::Message(first.message()?, *fault));
+    }
+    match plan.faults.iter().find(|own| own.2 == edit).map(|own| &own.1) {
+        // A stop before an instruction has no time, so the plan keeps it apart.
+        None | Some(Fault::Halt(..) | Fault::PauseTask(..) | Fault::Crash(..)) => {
+            Some(StrikeKind::Stop)
+        }
+        Some(Fault::Cut(ways, _)) => Some(StrikeKind::Partition(ways)),
+        Some(Fault::ClockStep(_, by)) => Some(StrikeKind::ClockStep(*by)),
+        Some(Fault::ClockRate(_, rate)) => Some(StrikeKind::ClockRate(*rate)),
+        Some(Fault::Outside(_, body)) => body.get().copied().map(StrikeKind::Admin),
+        Some(Fault::Heal(_) | Fault::Restart(_) | Fault::Set(_)) => None,
+    }
+}
+
+/// The same run without these faults.
+pub(super) fn without(run: &Run, strikes: &[Strike]) -> Run {
+    let mut compiled = run.compiled.clone();
+    let (plan, stays) =
+        (Rc::make_mut(&mut compiled.plan), |edit| strikes.iter().all(|own| own.edit != edit));
+    plan.faults.retain(|fault| stays(fault.2));
+    plan.stops.retain(|stop| stays(stop.edit));
+    plan.message_faults.retain(|fault| stays(fault.4));
+    Run::of(compiled)
+}

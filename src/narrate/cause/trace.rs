@@ -1,0 +1,274 @@
+//! Follows a result back: to the lock that was lost, and to the faults that made a client lose it.
+
+use lockscope_core::internal::Mechanism;
+use lockscope_core::judge::{Finding, Grant, IntervalKind, Section, Testimony};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Micros, ProcId, sort_by_key};
+
+use super::faults::{Strike, StrikeKind, without};
+use super::loss::{Loss, LossKind, between};
+use crate::narrator::Narrator;
+use crate::result::Ending;
+
+/// A verdict names at most this many faults for each lost lock: the latest ones.
+const MOST_STRIKES: usize = 3;
+
+/// What led to a result.
+#[derive(Default)]
+pub(crate) struct Cause<'r> {
+    /// The lost locks, oldest first. The last one led to the result, and the one before it to that.
+    pub losses: Vec<Loss>,
+    pub(super) strikes: Vec<Strike<'r>>,
+}
+
+/// Where a result shows.
+struct Symptom {
+    event: EventId,
+    /// The events whose clients take part in it, the most suspect first.
+    parts: Vec<EventId>,
+}
+
+/// The lost locks behind some operations, such as a write and the one that it has erased. Without
+/// operations, those behind the run's end.
+pub fn losses_behind(run: &Run, operations: &[EventId]) -> Vec<Loss> {
+    let narrator = Narrator::of(run);
+    let event = operations.iter().copied().max().or(narrator.last());
+    event.map_or_else(Vec::new, |event| {
+        narrator.losses(&Symptom { event, parts: operations.to_vec() })
+    })
+}
+
+impl<'r> Narrator<'r> {
+    pub(crate) fn cause(&self, ending: Ending) -> Cause<'r> {
+        let finding = self.deciding_finding(ending);
+        let symptom = finding.map(|finding| self.symptom(finding));
+        let Some(symptom) = symptom.or_else(|| self.symptom_without_finding(ending)) else {
+            return Cause::default();
+        };
+        let (losses, all) = (self.losses(&symptom), self.strikes(symptom.event));
+        let mut strikes = Vec::from_iter(losses.iter().flat_map(|loss| {
+            let since = self.last_heard(loss);
+            latest(&all, &|strike| self.leads_to(strike, (loss, since), &symptom))
+        }));
+        // A restart, a failover and an eviction are faults themselves.
+        let is_explained = losses.iter().any(|loss| {
+            matches!(
+                loss.kind,
+                LossKind::Forgotten(_) | LossKind::Failover(..) | LossKind::Evicted(_)
+            )
+        });
+        if strikes.is_empty() && !is_explained {
+            strikes = self.needed(&all, &symptom, finding);
+        }
+        sort_by_key(&mut strikes, |strike| strike.event);
+        strikes.dedup_by_key(|strike| strike.edit);
+        Cause { losses, strikes }
+    }
+
+    /// The first finding of the kind that gives a result its name, or else the nearest miss.
+    fn deciding_finding(&self, ending: Ending) -> Option<&'r Finding> {
+        let rank = |finding: &Finding| match (finding, ending) {
+            (Finding::LostUpdate { .. }, Ending::LostUpdate)
+            | (Finding::Torn { .. }, Ending::HalfFinished)
+            | (Finding::Corruption { .. }, Ending::Inconsistent)
+            | (Finding::LostCommit { .. }, Ending::CommitLost)
+            | (Finding::InvariantBroken { .. } | Finding::FinalBroken { .. }, Ending::WrongData)
+            | (Finding::Duplicate { .. }, Ending::Duplicate | Ending::CountedTwice)
+            | (Finding::Missed { .. }, Ending::Missed) => Some(0),
+            (Finding::StaleAccepted { .. }, _) => Some(1),
+            (Finding::StaleRejected { .. }, _) => Some(2),
+            (Finding::Overlap { .. }, _) => Some(3),
+            (Finding::Broken { .. } | Finding::Outlived { .. }, Ending::NearMiss) => Some(4),
+            (Finding::LegitRejected { .. }, _) => Some(5),
+            _ => None,
+        };
+        self.judged.findings.iter().filter(|own| rank(own).is_some()).min_by_key(|own| rank(own))
+    }
+
+    fn symptom(&self, finding: &Finding) -> Symptom {
+        let event = finding.event().min(self.last().unwrap_or(EventId(0)));
+        let parts = match *finding {
+            Finding::LostUpdate { lost, .. } => vec![event, lost],
+            Finding::Corruption { culprit, .. } => vec![culprit, event],
+            Finding::Torn { section, .. } | Finding::LostCommit { section, .. } => {
+                Vec::from_iter(self.beginning(section, event))
+            }
+            Finding::Broken { grant, .. } => vec![grant.0],
+            Finding::Overlap { lock, .. } => {
+                let beliefs = self.open_at(IntervalKind::Belief, event);
+                beliefs.filter(|own| own.lock == lock).map(|own| own.began).collect()
+            }
+            Finding::StaleAccepted { .. }
+            | Finding::StaleRejected { .. }
+            | Finding::Outlived { .. } => vec![event],
+            _ => Vec::new(),
+        };
+        Symptom { event, parts }
+    }
+
+    fn symptom_without_finding(&self, ending: Ending) -> Option<Symptom> {
+        let part = match ending {
+            Ending::NeverApplied => self.unmade_writers().first().and_then(|client| {
+                let mut own =
+                    between(self.run, EventId(0), self.last()?).filter(|own| own.1.node == *client);
+                own.find(|own| matches!(own.1.note(), Some(Testimony::Begin(_)))).map(|own| own.0)
+            }),
+            _ => self.assumed_grant().map(|truth| truth.began),
+        };
+        Some(Symptom { event: self.last()?, parts: vec![part?] })
+    }
+
+    fn beginning(&self, section: Section, before: EventId) -> Option<EventId> {
+        let mut earlier = between(self.run, EventId(0), before);
+        earlier
+            .find(|own| matches!(own.1.note(), Some(Testimony::Begin(of)) if *of == section))
+            .map(|own| own.0)
+    }
+
+    fn takes_part(&self, client: ProcId, symptom: &Symptom) -> bool {
+        let whose =
+            |part: &EventId| self.client(*part).unwrap_or(self.run.record.event(*part).node);
+        self.is_client(client)
+            && (symptom.parts.is_empty() || symptom.parts.iter().any(|part| whose(part) == client))
+    }
+
+    fn is_client(&self, node: ProcId) -> bool {
+        self.run.names().node(node).kind == NodeKind::Client
+    }
+
+    /// When the first of the critical sections began that take part in a symptom.
+    fn onset(&self, symptom: &Symptom) -> Micros {
+        let began = symptom.parts.iter().map(|part| {
+            let section = match self.run.record.event(*part).note() {
+                Some(Testimony::Own(own)) => own.writer(),
+                note => note.and_then(Testimony::operation).map(|op| op.section),
+            };
+            section.and_then(|section| self.beginning(section, *part)).unwrap_or(*part)
+        });
+        began.min().map_or(Micros::ZERO, |first| self.run.record.event(first).at)
+    }
+
+    fn losses(&self, symptom: &Symptom) -> Vec<Loss> {
+        let direct = symptom.parts.iter().find_map(|part| {
+            let event = self.run.record.event(*part);
+            let loss = Loss::of(self.run, lockscope_core::run::event::grant(*part, event)?)?;
+            let is_operation = event.note().and_then(Testimony::operation).is_some();
+            (loss.event <= if is_operation { *part } else { symptom.event }).then_some(loss)
+        });
+        let loss = direct.or_else(|| {
+            let loss = self.last_loss_in_use(symptom.event, &|own| self.takes_part(own, symptom));
+            loss.filter(|loss| loss.at >= self.onset(symptom))
+        });
+        // A client that removes another's lock has mostly lost its own before.
+        let earlier = loss.as_ref().and_then(|loss| {
+            let LossKind::Removed(by) = loss.kind else { return None };
+            let own = Loss::of(self.run, self.last_grant(by, loss)?)?;
+            (own.event < loss.event && own.kind != LossKind::Released).then_some(own)
+        });
+        earlier.into_iter().chain(loss).collect()
+    }
+
+    /// A client's latest grant of the same lock before somebody's loss.
+    pub(super) fn last_grant(&self, client: ProcId, loss: &Loss) -> Option<Grant> {
+        let mut earlier = self.judged.intervals.iter().filter(|own| own.began < loss.event);
+        earlier.rfind(|own| (own.client, own.lock) == (client, loss.lock)).map(|own| own.grant)
+    }
+
+    /// The latest grant that ended before its client had finished with it.
+    fn last_loss_in_use(&self, by: EventId, is_one: &dyn Fn(ProcId) -> bool) -> Option<Loss> {
+        let beliefs = self.judged.intervals.iter().rev().filter(|own| {
+            own.kind == IntervalKind::Belief && own.began <= by && is_one(own.client)
+        });
+        beliefs.into_iter().find_map(|belief| {
+            let loss = Loss::of(self.run, belief.grant).filter(|loss| loss.event <= by)?;
+            let has_finished = belief.ended.filter(|end| *end <= loss.event).is_some_and(|end| {
+                !matches!(self.run.record.event(end).note(), Some(Testimony::Doubt(_, why)) if why.is_loss())
+            });
+            (!has_finished && loss.kind != LossKind::Released).then_some(loss)
+        })
+    }
+
+    /// When the service last heard from a holder. Nothing that was over by then has cost it its lock.
+    fn last_heard(&self, loss: &Loss) -> Micros {
+        let lapse =
+            between(self.run, loss.grant.0, loss.event).find_map(|own| match *own.1.note()? {
+                Testimony::Lapse { client, heard, .. } if client == loss.client => Some(heard),
+                _ => None,
+            });
+        lapse.unwrap_or(self.run.record.event(loss.renewed).at)
+    }
+
+    /// Whether a fault lies on the direct way to a loss.
+    fn leads_to(&self, strike: &Strike, (loss, since): (&Loss, Micros), symptom: &Symptom) -> bool {
+        let hits_holder = strike.hit.contains(&loss.client);
+        let keeps_time = |node: &ProcId| match self.run.mechanism() {
+            Mechanism::Record => self.is_client(*node) && *node != loss.client,
+            _ => self.run.names().node(*node).kind == NodeKind::Service,
+        };
+        let is_early = loss.early_by(self.run).is_some();
+        match (&loss.kind, strike.kind, strike.hurries()) {
+            (LossKind::Expired, _, Some(true)) => {
+                is_early && strike.meets(since, loss.at) && strike.hit.iter().any(keeps_time)
+            }
+            (LossKind::Expired | LossKind::SessionEnded | LossKind::LeftGroup, _, None) => {
+                !is_early && hits_holder && strike.meets(since, loss.at)
+            }
+            (LossKind::Released, ..) => symptom.parts.iter().any(|part| self.delays(strike, *part)),
+            (LossKind::Removed(_) | LossKind::StrayRelease, ..) => self.delays(strike, loss.event),
+            (
+                LossKind::Failover(_, old),
+                StrikeKind::Stop | StrikeKind::Partition(_) | StrikeKind::Message(..),
+                _,
+            ) => strike.hit.contains(old) && strike.meets(since, loss.at),
+            _ => false,
+        }
+    }
+
+    /// Whether a fault has held back or repeated the message that brings about an event.
+    fn delays(&self, strike: &Strike, event: EventId) -> bool {
+        let (record, StrikeKind::Message(struck, _)) = (&self.run.record, strike.kind) else {
+            return false;
+        };
+        let mut causes =
+            std::iter::successors(Some(event), |id| record.event(*id).causes.iter().next());
+        let arrived = causes.find_map(|id| record.event(id).message());
+        arrived.is_some_and(|id| record.sending(id) == record.sending(struck))
+    }
+
+    /// Where no fault lies on a direct way, only an experiment tells a cause from a coincidence:
+    /// the result must go away without the fault. The nearest faults are tried first.
+    fn needed(
+        &self,
+        all: &[Strike<'r>],
+        symptom: &Symptom,
+        finding: Option<&Finding>,
+    ) -> Vec<Strike<'r>> {
+        let (from, until) = (self.onset(symptom), self.run.record.event(symptom.event).at);
+        let is_needed = |strikes: &[Strike]| {
+            let other = without(self.run, strikes);
+            let Some(finding) = finding else { return Ending::of(&other) != Ending::of(self.run) };
+            let is_last = symptom.event.0 as usize + 1 == self.run.record.events.len();
+            !other.judgement.findings.iter().any(|own| {
+                let at = other.record.events.get(own.event().0 as usize).map(|event| event.at);
+                std::mem::discriminant(own) == std::mem::discriminant(finding)
+                    && (is_last || at <= Some(until))
+            })
+        };
+        let is_near = |strike: &Strike| strike.meets(from, until);
+        let mut circles = [latest(all, &is_near), latest(all, &|own| !is_near(own))].into_iter();
+        let found = circles.find_map(|suspects| {
+            let mut each = suspects.clone();
+            each.retain(|strike| is_needed(std::slice::from_ref(strike)));
+            match each.is_empty() {
+                // Each of two faults may be enough alone.
+                true => (suspects.len() > 1 && is_needed(&suspects)).then_some(suspects),
+                false => Some(each),
+            }
+        });
+        found.unwrap_or_default()
+    }
+}
+
+fn latest<'r>(all: &[Strike<'r>], is_one: &dyn Fn(&Strike) -> bool) -> Vec<Strike<'r>> {
+    all.iter().rev().filter(|strike| is_one(strike)).take(MOST_STRIKES).cloned().collect()
+}

@@ -1,0 +1,280 @@
+//! Tells a cause in the order of time: `Client A was paused for 12 s, and its lease expired after 10 s.`
+
+use lockscope_core::internal::Mechanism;
+use lockscope_core::judge::{Ask, IntervalKind, Testimony};
+use lockscope_core::run::event::is_overwrite;
+use lockscope_core::run::why::forgotten;
+use lockscope_core::sim::{CrashKind, EventId, MessageFault, Micros, MsgId, ProcId, Set, What};
+use lockscope_core::systems::AdminCommand;
+
+use super::faults::{Strike, StrikeKind};
+use super::loss::{Loss, LossKind, between};
+use super::trace::Cause;
+use crate::format::{and, quoted, span, stopped};
+use crate::narrator::Narrator;
+
+impl Narrator<'_> {
+    pub(crate) fn cause_in_words(&self, cause: &Cause) -> Option<String> {
+        let (mut said, mut strikes) = (Vec::new(), &cause.strikes[..]);
+        for loss in &cause.losses {
+            let before;
+            (before, strikes) =
+                strikes.split_at(strikes.partition_point(|own| own.event <= loss.event));
+            said.extend(before.iter().map(|strike| self.strike_in_words(strike)));
+            let is_holders = before.last().is_some_and(|strike| {
+                matches!(strike.kind, StrikeKind::Stop) && strike.hit.contains(&loss.client)
+            });
+            match (said.last_mut().filter(|_| !before.is_empty()), &loss.kind) {
+                (Some(fault), LossKind::Expired) => {
+                    let whose = if is_holders { "its".into() } else { self.whose(loss.client) };
+                    *fault += &format!(", and {}", self.expiry(loss, &whose));
+                }
+                _ => said.push(self.loss_in_words(loss)),
+            }
+        }
+        said.extend(strikes.iter().map(|strike| self.strike_in_words(strike)));
+        (!said.is_empty()).then(|| said.join(". ") + ".")
+    }
+
+    fn names(&self, nodes: &Set<ProcId>) -> String {
+        and(&Vec::from_iter(nodes.iter().map(|node| self.name(*node))))
+    }
+
+    fn loss_in_words(&self, loss: &Loss) -> String {
+        let (who, whose, lock) =
+            (self.name(loss.client), self.whose(loss.client), self.lock(loss.lock));
+        let wording = self.run.names().wording;
+        let (noun, so) = match self.run.mechanism() {
+            Mechanism::Queue(entry) => (entry, String::new()),
+            Mechanism::Quorum => ("key", format!(", so {who} lost its quorum")),
+            Mechanism::Grant | Mechanism::Record => (wording.lock, String::new()),
+        };
+        let held = format!("{whose} {noun}{so}");
+        match loss.kind {
+            LossKind::Expired => self.expiry(loss, &whose) + &self.meanwhile(loss),
+            LossKind::Forgotten(ref servers) => {
+                let is_back = |own: &ProcId| self.restart(*own, loss.grant.0).is_some();
+                let how = if servers.iter().all(is_back) { "restarted" } else { "crashed" };
+                format!("{} {how} and forgot {held}", self.names(servers))
+            }
+            LossKind::Failover(new, old) => {
+                format!("{}, and had no copy of {held}", self.failover(new, old))
+            }
+            LossKind::Evicted(server) if wording.evicts_by_itself => {
+                format!("{} evicted {held}", self.name(server))
+            }
+            LossKind::Evicted(_) => format!("An administrator deleted {held}"),
+            LossKind::Removed(by) => self.removal(loss, by, &held),
+            LossKind::Released => format!("{who} released {lock} before its work had taken effect"),
+            LossKind::StrayRelease => {
+                format!("One of {whose} own release requests freed {lock} while {who} was using it")
+            }
+            LossKind::SessionEnded => format!("{whose} session ended, which freed {lock}"),
+            LossKind::LeftGroup => {
+                format!("{who} did not poll in time, so its library left the group")
+            }
+            LossKind::NeverHeld => self.assumption(loss),
+        }
+    }
+
+    fn expiry(&self, loss: &Loss, whose: &str) -> String {
+        let (wording, renewal) = (self.run.names().wording, self.run.record.event(loss.renewed));
+        let lease = match (self.run.mechanism(), loss.ttl) {
+            (Mechanism::Quorum, _) => {
+                return match loss.early_by(self.run) {
+                    Some(by) => {
+                        format!("{whose} key expired there, so its quorum ended {} early", span(by))
+                    }
+                    None => format!("{whose} keys expired"),
+                };
+            }
+            (_, Some(_)) => format!("{whose} {}", wording.timed_grant),
+            (_, None) => format!("{whose} {}", wording.untimed_grant),
+        };
+        let when = match (loss.early_by(self.run), loss.ttl, renewal.note()) {
+            (Some(by), ..) => format!(" {} early", span(by)),
+            (_, None, _) => String::new(),
+            (_, Some(ttl), Some(&Testimony::Extend(.., by)))
+                if self.term(loss.grant).is_some_and(|first| ttl < first) =>
+            {
+                format!(" after {} renewal had cut the TTL to {}", self.whose(by), span(ttl))
+            }
+            (.., Some(Testimony::Extend(..))) => {
+                format!(" {} after its last renewal", self.lifetime(loss))
+            }
+            _ => format!(" after {}", self.lifetime(loss)),
+        };
+        match self.run.mechanism() {
+            Mechanism::Queue(entry) => format!("{lease} expired{when}, which deleted its {entry}"),
+            _ => format!("{lease} expired{when}"),
+        }
+    }
+
+    /// The TTL, unless the grant has lasted noticeably longer. Redis adds a millisecond.
+    fn lifetime(&self, loss: &Loss) -> String {
+        let lasted = loss.at.since(self.run.record.event(loss.renewed).at);
+        span(loss.ttl.filter(|ttl| lasted.since(*ttl) <= Micros::from_millis(1)).unwrap_or(lasted))
+    }
+
+    /// A further sentence on what the client was doing, for an expiry that needed no fault.
+    fn meanwhile(&self, loss: &Loss) -> String {
+        let (who, lock) = (self.name(loss.client), self.lock(loss.lock));
+        match self.interval(IntervalKind::Belief, loss.grant) {
+            Some(belief) if belief.began > loss.event => {
+                format!(". Only then did {who} begin to use {lock}")
+            }
+            _ if self.believes(loss.grant, loss.event) => {
+                format!(". {who} had not finished by then")
+            }
+            _ => String::new(),
+        }
+    }
+
+    fn removal(&self, loss: &Loss, by: ProcId, held: &str) -> String {
+        let (other, lock) = (self.name(by), self.lock(loss.lock));
+        let has_released = between(self.run, EventId(0), loss.event).any(|(_, event)| {
+            event.node == by
+                && matches!(event.note(), Some(Testimony::Ask { ask: Ask::Release, .. }))
+        });
+        match self.last_grant(by, loss) {
+            _ if is_overwrite(&self.run.record, loss.event) => format!("{other} overwrote {held}"),
+            _ if !has_released => format!("{other} deleted {held}"),
+            Some(_) => format!("{} release deleted {held}", self.whose(by)),
+            None => format!("{other} had never held {lock}, but its release deleted {held}"),
+        }
+    }
+
+    fn assumption(&self, loss: &Loss) -> String {
+        let (who, lock) = (self.name(loss.client), self.lock(loss.lock));
+        let fact = match self.other_holder(loss.lock, loss.client, loss.event) {
+            Some(other) => format!(" while {} was the holder", self.name(other.client)),
+            None => ", but did not".into(),
+        };
+        let assumed = format!("{who} assumed that it had {lock}{fact}");
+        match self.last_to_leave(loss) {
+            Some(gone) => format!("{} entry had left the queue. {assumed}", self.whose(gone)),
+            None => assumed,
+        }
+    }
+
+    /// The last waiter that has left the queue since the client asked for the lock.
+    fn last_to_leave(&self, loss: &Loss) -> Option<ProcId> {
+        let since = self.events_to(loss.event).take_while(|event| {
+            event.node != loss.client
+                || !matches!(event.note(), Some(Testimony::Ask { ask: Ask::Acquire, .. }))
+        });
+        let queues = Vec::from_iter(since.filter_map(|event| match event.note()? {
+            Testimony::Line(lock, seats) if *lock == loss.lock => Some(seats),
+            _ => None,
+        }));
+        queues.windows(2).find_map(|pair| {
+            let mut waiters = pair[1].iter().filter(|seat| !seat.holds);
+            waiters
+                .find(|seat| pair[0].iter().all(|own| own.number != seat.number))
+                .map(|seat| seat.client)
+        })
+    }
+
+    fn failover(&self, new: ProcId, old: ProcId) -> String {
+        format!("{} took over from {} in a failover", self.name(new), self.name(old))
+    }
+
+    /// A node's first restart after an event.
+    fn restart(&self, node: ProcId, after: EventId) -> Option<EventId> {
+        let mut later = (0..).map(EventId).zip(self.events).skip(after.0 as usize);
+        later
+            .find(|(_, own)| own.node == node && matches!(own.what, What::Restart))
+            .map(|own| own.0)
+    }
+
+    /// ` for 12 s`. The length of a fault that still lasts would tell the future.
+    fn length(&self, strike: &Strike, word: &str) -> String {
+        match strike.until <= self.now {
+            true => format!(" {word} {}", span(strike.until.since(strike.from))),
+            false => String::new(),
+        }
+    }
+
+    fn strike_in_words(&self, strike: &Strike) -> String {
+        let node = self.run.record.event(strike.event).node;
+        let (who, whose) = (self.name(node), self.whose(node));
+        match strike.kind {
+            StrikeKind::Stop => self.stop_in_words(strike),
+            StrikeKind::Partition(ways) => self.partition(ways) + &self.length(strike, "for"),
+            StrikeKind::ClockStep(by) => {
+                let way = if by < 0 { "back" } else { "forward" };
+                format!("{whose} clock jumped {way} by {}", span(Micros(by.unsigned_abs())))
+            }
+            StrikeKind::ClockRate(rate) => {
+                format!("{whose} clock ran at {rate} times normal speed")
+            }
+            StrikeKind::Message(id, fault) => {
+                let fate = match fault {
+                    MessageFault::Drop => "was lost",
+                    MessageFault::Delay(_) => &format!("was delayed{}", self.length(strike, "by")),
+                    MessageFault::Duplicate(_) => "arrived twice",
+                };
+                format!("{} {fate}", self.struck_message(id))
+            }
+            StrikeKind::Admin(AdminCommand::Lead { after, .. }) => self.failover(node, after),
+            StrikeKind::Admin(AdminCommand::Evict(lock)) => {
+                match self.run.names().wording.evicts_by_itself {
+                    true => format!("{who} evicted {}", self.lock(lock)),
+                    false => format!("An administrator deleted {}", self.lock(lock)),
+                }
+            }
+            StrikeKind::Admin(AdminCommand::Terminate(client)) => {
+                format!("An administrator terminated {} connection", self.whose(client))
+            }
+        }
+    }
+
+    fn stop_in_words(&self, strike: &Strike) -> String {
+        let event = self.run.record.event(strike.event);
+        let (who, length) = (self.name(event.node), self.length(strike, "for"));
+        let went_down = match event.what {
+            What::Halt(how, _) => return format!("{who} was {}{length}", stopped(how)),
+            What::PauseTask(task, _) => {
+                let task = quoted(&self.run.names().tasks[usize::from(event.node.0)][task]);
+                return format!("{} task {task} was paused{length}", self.whose(event.node));
+            }
+            What::Crash(CrashKind::Clean) => "shut down",
+            What::Crash(CrashKind::Power) => "lost power",
+            _ => "crashed",
+        };
+        let back = match self.restart(event.node, strike.event) {
+            Some(id) if forgotten(self.run, id).is_empty() => " and restarted",
+            Some(_) => " and restarted without its highest token",
+            None => "",
+        };
+        format!("{who} {went_down}{back}")
+    }
+
+    /// Names the smaller side first.
+    fn partition(&self, ways: &[(ProcId, ProcId)]) -> String {
+        let near = Set::from_iter(ways.iter().filter(|way| way.1 == ways[0].1).map(|way| way.0));
+        let far = Set::from_iter(ways.iter().filter(|way| way.0 == ways[0].0).map(|way| way.1));
+        let [few, many] = if near.len() <= far.len() { [near, far] } else { [far, near] };
+        format!("A partition cut {} off from {}", self.names(&few), self.names(&many))
+    }
+
+    /// `Client A's write to the storage`.
+    fn struck_message(&self, id: MsgId) -> String {
+        let record = &self.run.record;
+        let what = match record.event(record.sending(id)).note() {
+            Some(Testimony::Write(..)) => "write",
+            Some(Testimony::Read(_)) => "read request",
+            Some(Testimony::Ask { ask: Ask::Renew, .. }) => "renewal request",
+            Some(Testimony::Ask { ask: Ask::Release, .. }) => "release request",
+            Some(Testimony::Ask { .. }) => "request",
+            Some(Testimony::Wake(..)) => "notification",
+            _ if self.is_answer(id) => "reply",
+            _ => "message",
+        };
+        format!(
+            "{} {what} to {}",
+            self.whose(record.message(id).from),
+            self.name(record.message(id).to)
+        )
+    }
+}

@@ -1,0 +1,111 @@
+//! A verdict names the cause of its harm.
+
+use lockscope::narrate::{Tone, headline};
+use lockscope::run::{NodeKind, Run, compile};
+use lockscope::sim::ProcId;
+use lockscope::systems::Registry;
+
+use crate::support::{Case, Draws, counters, replaying, seeds};
+
+const DEPOSIT: &str =
+    "acquire; if not ok stop; read x; if not ok stop; work 3s; write x = x + 1; release";
+const JOB: &str = "acquire; if not ok stop; read x; if not ok stop; if x > 0 goto sent; job mail; \
+    work 3s; write y = 1; write x = 1; sent:; release";
+
+/// Two designs on each lock service that are right as long as nothing fails.
+fn designs(system: &str) -> [Case; 2] {
+    [DEPOSIT, JOB].map(|program| {
+        let example = Registry::standard().find(system).unwrap().examples()[0];
+        let program = if system == "kafka" { &example.program.join(";") } else { program };
+        let case = Case::new(&[("x", 0), ("y", 0)]).system(system).until("100s");
+        let case = case.client("client-a", "0s", program).client("client-b", "1s", program);
+        match system {
+            "redis" => case.set("redis.replicas", "1"),
+            "redlock" => case.set("redlock.masters", "3"),
+            "postgres" => case.set("postgres.cells", "outside").set("postgres.standby", "yes"),
+            "kafka" => case.set("session.timeout", "10s"),
+            _ => case,
+        }
+    })
+}
+
+/// One fault, and the words of which a verdict needs one to name it or its direct effect.
+fn plant(calm: &Run, draws: &mut Draws) -> (String, Vec<String>) {
+    let names = calm.names();
+    let servers = Vec::from_iter(names.of_kind(NodeKind::Service));
+    let anyone = ProcId(draws.up_to(names.nodes.len() as u64 - 1) as u16);
+    let node = names.node(draws.pick(&[ProcId(0), servers[0], anyone]));
+    let (id, who) = (&node.id, &node.label);
+    let at = format!("at {}ms", draws.up_to(5000));
+    let span = format!("{}ms", 5000 + draws.up_to(40_000));
+    let of_clients = calm.record.messages.iter().filter(|own| own.from.min(own.to) <= ProcId(1));
+    let message = names.message(draws.pick(&Vec::from_iter(of_clients.take(40))));
+    let others =
+        Vec::from_iter(servers.iter().map(|own| &*names.node(*own).id).filter(|o| o != id));
+    let (edit, words) = match draws.up_to(13) {
+        0 | 1 => (format!("{at} pause {id} for {span}"), format!("{who} was paused")),
+        2 => (format!("{at} freeze {id} for {span}"), format!("{who} was frozen")),
+        3 => (format!("{at} kill {id}"), format!("{who} crashed")),
+        4 => (
+            format!("{at} power-off {id}; {at} restart {id}"),
+            format!("{who} restarted|{who} lost power"),
+        ),
+        5 => (format!("{at} clock {id} +{span}"), format!("{who}'s clock jumped")),
+        6 => (format!("{at} rate {id} 20"), format!("{who}'s clock ran")),
+        7 => (format!("delay {message} by {span}"), "was delayed".into()),
+        8 => (format!("drop {message}"), "was lost".into()),
+        9 => (format!("duplicate {message} after {span}"), "arrived twice".into()),
+        10 => (
+            format!("{at} cut {{{id}}}|{{{},resource}} for {span}", others.join(",")),
+            "partition cut".into(),
+        ),
+        11 => (
+            format!("{at} fail-over {id} to {}", others.first().unwrap_or(&"")),
+            "took over".into(),
+        ),
+        12 => (format!("{at} evict {id} lock"), "evicted|administrator".into()),
+        _ => (format!("{at} terminate {id} client-a"), "administrator".into()),
+    };
+    (edit, words.to_lowercase().split('|').map(String::from).collect())
+}
+
+#[test]
+fn on_every_lock_service_the_verdict_names_a_planted_fault_that_does_harm() {
+    let (registry, mut unnamed) = (Registry::standard(), Vec::new());
+    for system in registry.iter().map(|system| system.name()) {
+        let mut harmful = 0;
+        for mut case in designs(system) {
+            let calm = case.run();
+            assert_eq!(headline(&calm).tone, Tone::Calm, "{system}: {:?}", headline(&calm));
+            for seed in seeds(120) {
+                let (edit, names) = plant(&calm, &mut Draws::new(seed));
+                case.edits = crate::support::lines(&edit);
+                // Not every system has every fault.
+                let Ok(compiled) = compile(&case.scenario, &case.edits, &registry) else {
+                    continue;
+                };
+                let verdict = headline(&Run::of(compiled));
+                harmful += usize::from(verdict.tone == Tone::Harm);
+                let said = verdict.rest.to_lowercase();
+                if verdict.tone == Tone::Harm && !names.iter().any(|name| said.contains(name)) {
+                    unnamed.push(format!("{system}, {edit}: {} {}", verdict.word, verdict.rest));
+                }
+            }
+        }
+        println!("{system}: {harmful} faults do harm");
+        assert!(replaying() || harmful >= 3, "{system}: only {harmful} faults do harm");
+    }
+    assert!(unnamed.is_empty(), "{} causes are missing:\n{}", unnamed.len(), unnamed.join("\n"));
+}
+
+#[test]
+fn a_fault_that_has_nothing_to_do_with_the_harm_is_left_out() {
+    let case = |edits| counters("lease", DEPOSIT, "1s").edits(edits).run();
+    let alone = headline(&case("at 1s pause client-a for 20s"));
+    let among_others = headline(&case(
+        "at 1s pause client-a for 20s; at 3s pause client-b for 1s; at 4s pause resource for 1s; \
+         at 5s cut client-a resource for 1s; at 6s clock resource +1h; at 40s kill lock-service",
+    ));
+    assert!(alone.rest.starts_with("Client A was paused for 20 s"), "{}", alone.rest);
+    assert_eq!(among_others, alone);
+}

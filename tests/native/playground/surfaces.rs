@@ -1,0 +1,126 @@
+//! Holds cards, caption, verdict line and headline against the world, and against each other.
+//!
+//! It reads only the words and classes that reach the screen.
+
+use std::collections::BTreeMap;
+
+use lockscope::diagram::Element;
+use lockscope::judge::{Testimony, TruthEnd};
+use lockscope::narrate::{self, Tone};
+use lockscope::sim::{Event, EventId, ProcId, What};
+use lockscope::systems::Fact;
+use lockscope::ui::state::State;
+use lockscope_cluster::Options;
+
+use super::claims::{Reality, believes};
+use crate::cluster::support::{attribute, descendants, text};
+
+/// How often each kind of sentence was held against the world.
+pub type Seen = BTreeMap<&'static str, usize>;
+
+/// Words of a headline, and an event that they need.
+type Evidence = (&'static str, fn(&Event<Testimony>) -> bool);
+
+const CAUSES: [Evidence; 7] = [
+    ("was paused", |e| matches!(e.what, What::Halt(..))),
+    (" crashed", |e| matches!(e.what, What::Crash(_))),
+    (" restarted", |e| matches!(e.what, What::Restart)),
+    ("A partition", |e| matches!(e.what, What::Cut(_))),
+    ("clock jumped", |e| matches!(e.what, What::Fault("clock", _))),
+    (" was lost", |e| matches!(e.what, What::Lose(_))),
+    (" deleted ", |e| matches!(e.note(), Some(Testimony::Free(_, TruthEnd::Removed(_))))),
+];
+
+pub fn check_sentences(reality: &Reality, words: &str, seen: &mut Seen) -> Result<(), String> {
+    for sentence in words.replace("? ", "?. ").split(". ").map(|own| own.trim_end_matches('.')) {
+        match reality.judge(sentence) {
+            _ if sentence.is_empty() => {}
+            Some((pattern, true)) => *seen.entry(pattern).or_default() += 1,
+            Some(_) => return Err(format!("untrue: {sentence}\nin: {words}")),
+            None => return Err(format!("unknown: {sentence}\nin: {words}")),
+        }
+    }
+    Ok(())
+}
+
+/// Checks the cards, the line that names the holder, and the verdict.
+pub fn check_surfaces(state: &State, reality: &Reality, seen: &mut Seen) -> Result<(), String> {
+    let picture = state.show.cluster().picture(state.head.moment(), &Options::default());
+    for card in with_class(&picture, "client-card") {
+        let node = ProcId(attribute(card, "data-node").unwrap().parse().unwrap());
+        if !is_card_true(card, node, reality) {
+            return Err(format!("untrue card: {}", text(card)));
+        }
+    }
+    let Some(event) = state.head.event else { return Ok(()) };
+    check_sentences(reality, &narrate::holders(reality.run, EventId(event), reality.now), seen)?;
+    check_verdict(state, reality)
+}
+
+fn with_class<'e>(element: &'e Element, class: &str) -> Vec<&'e Element> {
+    let mut all = descendants(element);
+    all.retain(|own| attribute(own, "class").is_some_and(|own| own.split(' ').any(|c| c == class)));
+    all
+}
+
+fn is_card_true(card: &Element, node: ProcId, reality: &Reality) -> bool {
+    let (world, said) = (&reality.world, text(with_class(card, "belief")[0]));
+    let thinks = believes(reality.past, node);
+    let is_counting = |fact: &Fact| matches!(fact, Fact::Ticks { label: "replies so far", .. });
+    let has_live_ticks = with_class(card, "votes").iter().any(|votes| {
+        !with_class(votes, "tick").is_empty() && with_class(votes, "is-past").is_empty()
+    });
+    if has_live_ticks && !thinks && !world.facts(node).iter().any(is_counting) {
+        return false;
+    }
+    match said.split(['.', '·']).next().unwrap().trim() {
+        "" => world.is_down(node),
+        "“I have the lock”" => thinks && said.contains("wrong") == reality.is_stale(node),
+        "asks again" => reality.is_stale(node) && reality.is_acquiring(node),
+        _ if thinks => false,
+        "grant under way" => reality.is_unaware(node),
+        "done" => world.has_ended(node) && !reality.has_unanswered_write(node),
+        "gave up, no reply" => world.has_ended(node) && reality.has_unanswered_write(node),
+        "stopped, no write" => world.has_ended(node),
+        "waits" | "woken" | "too late" | "last try failed" | "checks the time" | "needs 3" => {
+            reality.is_acquiring(node)
+        }
+        "no lock" | "“I lost the lock”" | "gave the lock up" => {
+            !reality.is_acquiring(node) || world.halt(node).is_some()
+        }
+        "idle" => reality.past.iter().all(|own| own.node != node || own.message().is_none()),
+        unknown => panic!("no check for the card “{unknown}”"),
+    }
+}
+
+fn check_verdict(state: &State, reality: &Reality) -> Result<(), String> {
+    let caption = state.show.cluster().caption(state.head.moment());
+    let (Some((tone, line)), Some(headline)) =
+        (state.verdict_line(), state.show.verdict(state.head))
+    else {
+        return if reality.has_lost_money() { Err("a loss has no verdict".into()) } else { Ok(()) };
+    };
+    let (result, word) = (line.split(':').next().unwrap(), headline.word.trim_end_matches('.'));
+    let is_happy_end =
+        word == "Stale write rejected" && ["Safe", "Retry accepted"].contains(&result);
+    let is_missing = reality.clients().any(|client| reality.has_unanswered_write(client));
+    let has_evidence =
+        |(words, is): &Evidence| !headline.rest.contains(words) || reality.past.iter().any(is);
+    let ways = ["expired", "restarted", "deleted", "release", "assumed"];
+    let rules = [
+        ("line and headline agree", result.starts_with(word) || is_happy_end),
+        ("a loss is told", !reality.has_lost_money() || word == "Lost update"),
+        ("only a loss is told as one", word != "Lost update" || reality.has_blind_write()),
+        ("a safe run lacks no write", result != "Safe" || !is_missing),
+        ("caption and line have one colour", caption.tone != Tone::Harm || tone == Tone::Harm),
+        ("each cause has happened", CAUSES.iter().all(has_evidence)),
+        (
+            "a loss has a cause",
+            !reality.has_lost_money() || ways.iter().any(|way| headline.rest.contains(way)),
+        ),
+    ];
+    match rules.iter().find(|(_, holds)| !holds) {
+        Some((rule, _)) => Err(format!("broken: {rule}\nin: {line} / {word}. {}", headline.rest)),
+        None => Ok(()),
+    }
+}
