@@ -22,7 +22,7 @@ pub fn summary(run: &Run, world: &World<Locks>) -> String {
             parts.extend(narrator.beliefs(&account, LockId(lock as u16), last));
         }
         for lock in 0..run.names().locks.len() {
-            parts.push(narrator.truths(&account, LockId(lock as u16), last));
+            parts.push(narrator.holders_by_service(&account, LockId(lock as u16), last));
         }
     }
     let resources = run.names().database.into_iter().chain(run.names().of_kind(NodeKind::Gateway));
@@ -50,7 +50,7 @@ impl Narrator<'_> {
     }
 
     /// Names the holders of a lock according to the service.
-    fn truths(&self, account: &Account, lock: LockId, last: EventId) -> String {
+    fn holders_by_service(&self, account: &Account, lock: LockId, last: EventId) -> String {
         let mut services = self.run.names().of_kind(NodeKind::Service).peekable();
         if services.peek().is_some() && services.all(|p| account.node(p).is_down()) {
             return format!("{} is down", self.service());

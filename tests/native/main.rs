@@ -117,6 +117,7 @@ mod diagram {
     mod story;
 }
 mod cluster {
+    mod agreement;
     mod hand;
     mod program_text;
     pub mod scenes;
@@ -169,7 +170,7 @@ mod playground {
     mod claims;
     mod free_play;
     mod guided_round;
-    mod learner;
+    pub mod learner;
     mod links;
     mod random_presses;
     mod surfaces;

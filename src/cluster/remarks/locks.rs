@@ -16,7 +16,8 @@ impl Teller<'_> {
                     "{who} got the {noun}, although {} had not been paused.",
                     self.name(other)
                 );
-                self.surprise(title, String::new());
+                let token = self.repeated_token(&who, grant).map(|(_, why)| why);
+                self.surprise(title, token.unwrap_or_default());
             }
             None if let Some((title, why)) = self.repeated_token(&who, grant) => {
                 self.say(Tone::Near, title, why)

@@ -1,7 +1,7 @@
 //! Follows a result back: to the lock that was lost, and to the faults that made a client lose it.
 
 use lockscope_core::internal::Mechanism;
-use lockscope_core::judge::{Finding, Grant, IntervalKind, Section, Testimony};
+use lockscope_core::judge::{Finding, Grant, IntervalKind, Section, Testimony, Work};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, sort_by_key};
 
@@ -13,18 +13,23 @@ use crate::result::Ending;
 /// A verdict names at most this many faults for each lost lock: the latest ones.
 const MOST_STRIKES: usize = 3;
 
+/// It follows a chain of releases back through this many lost locks.
+const MOST_LOSSES: usize = 4;
+
 /// What led to a result.
 #[derive(Default)]
 pub(crate) struct Cause<'r> {
-    /// The lost locks, oldest first. The last one led to the result, and the one before it to that.
+    /// The lost locks, oldest first. The last one led to the result, and each other to the next.
     pub losses: Vec<Loss>,
     pub(super) strikes: Vec<Strike<'r>>,
+    /// The event that shows the result. What comes later is no part of its cause.
+    pub(super) until: Option<EventId>,
 }
 
 /// Where a result shows.
 struct Symptom {
     event: EventId,
-    /// The events whose clients take part in it, the most suspect first.
+    /// The events whose clients take part in it.
     parts: Vec<EventId>,
 }
 
@@ -62,7 +67,7 @@ impl<'r> Narrator<'r> {
         }
         sort_by_key(&mut strikes, |strike| strike.event);
         strikes.dedup_by_key(|strike| strike.edit);
-        Cause { losses, strikes }
+        Cause { losses, strikes, until: Some(symptom.event) }
     }
 
     /// The first finding of the kind that gives a result its name, or else the nearest miss.
@@ -93,6 +98,9 @@ impl<'r> Narrator<'r> {
             Finding::Torn { section, .. } | Finding::LostCommit { section, .. } => {
                 Vec::from_iter(self.beginning(section, event))
             }
+            Finding::Duplicate { job, subject, .. } => {
+                self.first_start(Work { job, subject }, event)
+            }
             Finding::Broken { grant, .. } => vec![grant.0],
             Finding::Overlap { lock, .. } => {
                 let beliefs = self.open_at(IntervalKind::Belief, event);
@@ -116,6 +124,15 @@ impl<'r> Narrator<'r> {
             _ => self.assumed_grant().map(|truth| truth.began),
         };
         Some(Symptom { event: self.last()?, parts: vec![part?] })
+    }
+
+    /// Where the work that this event repeats was first begun.
+    fn first_start(&self, work: Work, repeat: EventId) -> Vec<EventId> {
+        let starts = between(self.run, EventId(0), repeat).filter(|(_, event)| {
+matches!(event.note(), Some(&Testimony::Job { job, subject, .. }) if Work { job, subject } == work)
+});
+        // The client that began first has lost its lock to the others.
+        Vec::from_iter(starts.last().map(|own| own.0))
     }
 
     fn beginning(&self, section: Section, before: EventId) -> Option<EventId> {
@@ -149,23 +166,25 @@ impl<'r> Narrator<'r> {
     }
 
     fn losses(&self, symptom: &Symptom) -> Vec<Loss> {
-        let direct = symptom.parts.iter().find_map(|part| {
+        let direct = symptom.parts.iter().filter_map(|part| {
             let event = self.run.record.event(*part);
             let loss = Loss::of(self.run, lockscope_core::run::event::grant(*part, event)?)?;
             let is_operation = event.note().and_then(Testimony::operation).is_some();
             (loss.event <= if is_operation { *part } else { symptom.event }).then_some(loss)
         });
-        let loss = direct.or_else(|| {
+        let loss = direct.min_by_key(|loss| loss.event).or_else(|| {
             let loss = self.last_loss_in_use(symptom.event, &|own| self.takes_part(own, symptom));
             loss.filter(|loss| loss.at >= self.onset(symptom))
         });
         // A client that removes another's lock has mostly lost its own before.
-        let earlier = loss.as_ref().and_then(|loss| {
+        let chain = std::iter::successors(loss, |loss| {
             let LossKind::Removed(by) = loss.kind else { return None };
             let own = Loss::of(self.run, self.last_grant(by, loss)?)?;
             (own.event < loss.event && own.kind != LossKind::Released).then_some(own)
         });
-        earlier.into_iter().chain(loss).collect()
+        let mut chain = Vec::from_iter(chain.take(MOST_LOSSES));
+        chain.reverse();
+        chain
     }
 
     /// A client's latest grant of the same lock before somebody's loss.
@@ -174,18 +193,24 @@ impl<'r> Narrator<'r> {
         earlier.rfind(|own| (own.client, own.lock) == (client, loss.lock)).map(|own| own.grant)
     }
 
-    /// The latest grant that ended before its client had finished with it.
+    /// The latest grant that ended before its client had finished with it. One that let another
+    /// client in comes first.
     fn last_loss_in_use(&self, by: EventId, is_one: &dyn Fn(ProcId) -> bool) -> Option<Loss> {
         let beliefs = self.judged.intervals.iter().rev().filter(|own| {
             own.kind == IntervalKind::Belief && own.began <= by && is_one(own.client)
         });
-        beliefs.into_iter().find_map(|belief| {
+        let mut losses = beliefs.filter_map(|belief| {
             let loss = Loss::of(self.run, belief.grant).filter(|loss| loss.event <= by)?;
             let has_finished = belief.ended.filter(|end| *end <= loss.event).is_some_and(|end| {
                 !matches!(self.run.record.event(end).note(), Some(Testimony::Doubt(_, why)) if why.is_loss())
             });
             (!has_finished && loss.kind != LossKind::Released).then_some(loss)
-        })
+});
+        let has_successor = |loss: &Loss| {
+            let mut later = self.intervals_between(loss.grant, by).iter();
+            later.any(|own| own.lock == loss.lock && own.client != loss.client)
+        };
+        losses.clone().find(has_successor).or_else(|| losses.next())
     }
 
     /// When the service last heard from a holder. Nothing that was over by then has cost it its lock.

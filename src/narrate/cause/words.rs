@@ -10,21 +10,28 @@ use lockscope_core::systems::AdminCommand;
 use super::faults::{Strike, StrikeKind};
 use super::loss::{Loss, LossKind, between};
 use super::trace::Cause;
-use crate::format::{and, quoted, span, stopped};
+use crate::format::{and, quoted, span, stopped, times};
 use crate::narrator::Narrator;
 
 impl Narrator<'_> {
     pub(crate) fn cause_in_words(&self, cause: &Cause) -> Option<String> {
+        let last = cause.until?;
+        Narrator::at(self.run, self.judged, last, self.run.record.event(last).at).chain(cause)
+    }
+
+    fn chain(&self, cause: &Cause) -> Option<String> {
         let (mut said, mut strikes) = (Vec::new(), &cause.strikes[..]);
         for loss in &cause.losses {
             let before;
             (before, strikes) =
                 strikes.split_at(strikes.partition_point(|own| own.event <= loss.event));
-            said.extend(before.iter().map(|strike| self.strike_in_words(strike)));
+            said.extend(self.strikes_in_words(before));
+            // A holder's wrong clock hides the expiry, and does not bring it about.
+            let is_direct = before.last().is_some_and(|strike| strike.hurries() != Some(false));
             let is_holders = before.last().is_some_and(|strike| {
                 matches!(strike.kind, StrikeKind::Stop) && strike.hit.contains(&loss.client)
             });
-            match (said.last_mut().filter(|_| !before.is_empty()), &loss.kind) {
+            match (said.last_mut().filter(|_| is_direct), &loss.kind) {
                 (Some(fault), LossKind::Expired) => {
                     let whose = if is_holders { "its".into() } else { self.whose(loss.client) };
                     *fault += &format!(", and {}", self.expiry(loss, &whose));
@@ -32,7 +39,7 @@ impl Narrator<'_> {
                 _ => said.push(self.loss_in_words(loss)),
             }
         }
-        said.extend(strikes.iter().map(|strike| self.strike_in_words(strike)));
+        said.extend(self.strikes_in_words(strikes));
         (!said.is_empty()).then(|| said.join(". ") + ".")
     }
 
@@ -83,7 +90,7 @@ impl Narrator<'_> {
             (Mechanism::Quorum, _) => {
                 return match loss.early_by(self.run) {
                     Some(by) => {
-                        format!("{whose} key expired there, so its quorum ended {} early", span(by))
+                        format!("{whose} quorum ended {} early because a key expired", span(by))
                     }
                     None => format!("{whose} keys expired"),
                 };
@@ -148,7 +155,7 @@ impl Narrator<'_> {
         let (who, lock) = (self.name(loss.client), self.lock(loss.lock));
         let fact = match self.other_holder(loss.lock, loss.client, loss.event) {
             Some(other) => format!(" while {} was the holder", self.name(other.client)),
-            None => ", but did not".into(),
+            None => ", which was wrong".into(),
         };
         let assumed = format!("{who} assumed that it had {lock}{fact}");
         match self.last_to_leave(loss) {
@@ -193,6 +200,16 @@ impl Narrator<'_> {
             true => format!(" {word} {}", span(strike.until.since(strike.from))),
             false => String::new(),
         }
+    }
+
+    /// One sentence for each fault, or for several that are alike.
+    fn strikes_in_words(&self, strikes: &[Strike]) -> Vec<String> {
+        let each = Vec::from_iter(strikes.iter().map(|strike| self.strike_in_words(strike)));
+        let told = each.chunk_by(String::eq).map(|alike| match alike.len() {
+            1 => alike[0].clone(),
+            many => format!("{}, {}", alike[0], times(many)),
+        });
+        told.collect()
     }
 
     fn strike_in_words(&self, strike: &Strike) -> String {
@@ -263,6 +280,7 @@ impl Narrator<'_> {
         let record = &self.run.record;
         let what = match record.event(record.sending(id)).note() {
             Some(Testimony::Write(..)) => "write",
+            Some(Testimony::Claim(_)) => "claim",
             Some(Testimony::Read(_)) => "read request",
             Some(Testimony::Ask { ask: Ask::Renew, .. }) => "renewal request",
             Some(Testimony::Ask { ask: Ask::Release, .. }) => "release request",

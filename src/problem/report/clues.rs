@@ -28,17 +28,17 @@ impl Scene<'_> {
         }
         let (unchecked, overwrite) = (self.unchecked_call(), self.overwrite());
         let writes = overwrite.as_ref().map_or_else(Vec::new, |clue| self.last_writes(clue.0));
-        let mut losses = losses_behind(self.run, &writes);
-        let [lost, lost_earlier] = [losses.pop(), losses.pop()].map(|loss| self.lost_lock(&loss?));
+        let losses = losses_behind(self.run, &writes);
+        let mut told = Table::from_iter(losses.iter().filter_map(|loss| self.lost_lock(loss)));
+        let is_enough = unchecked.is_some() && self.run.compiled.scenario.tables.is_empty();
+        told.extend(unchecked);
         if overwrite.is_some() {
             let writers = Vec::from_iter(writes.iter().filter_map(|write| self.client(*write)));
-            in_order([lost_earlier, lost, unchecked, self.unlocked_write(&writers), overwrite])
-        } else if unchecked.is_some() && self.run.compiled.scenario.tables.is_empty() {
-            in_order([lost, unchecked])
-        } else {
-            let trail = self.trail(Table::from_iter(lost.into_iter().chain(unchecked)));
-            self.tested_release().into_iter().chain(trail).collect()
+            told.extend(self.unlocked_write(&writers).into_iter().chain(overwrite));
+        } else if !is_enough {
+            return self.tested_release().into_iter().chain(self.trail(told)).collect();
         }
+        told.into_values().collect()
     }
 
     /// Why a client does not end.
@@ -281,10 +281,6 @@ impl Scene<'_> {
             ))
         })
     }
-}
-
-fn in_order<const N: usize>(clues: [Clue; N]) -> Vec<String> {
-    Table::from_iter(clues.into_iter().flatten()).into_values().collect()
 }
 
 /// Whether any way from this instruction to the next call tells the outcome from `ok`.

@@ -74,7 +74,7 @@ pub fn check_clients(scene: &Scene, run: &Run, world: &World<Locks>) {
         };
         let is_running = !world.is_down(client.node) && !world.has_ended(client.node);
         let thinks = is_running && world.facts(client.node).iter().any(says_so);
-        let shown = matches!(client.belief, Belief::True | Belief::Stale);
+        let shown = matches!(client.belief, Belief::True | Belief::Stale | Belief::AsksAgain);
         assert!(shown == thinks || shown && ignores, "{client:#?}");
         assert_eq!(client.condition.is_down, world.is_down(client.node));
         let halt = world.halt(client.node).filter(|_| !world.is_down(client.node));
@@ -162,7 +162,7 @@ fn its_words_tell_who_holds_who_watches_and_why_majorities_meet() {
                 "Any two quorums overlap",
                 "Redis 3 refused B",
                 "3 of 5 valid",
-                "needs 3 . × ✓ ✓ 2 of 5",
+                "last try failed . × ✓ ✓ had 2 of 5",
             ],
         ),
         ("etcd", "mutex", "1s", &["Lowest number holds", "watches"]),

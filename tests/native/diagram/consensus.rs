@@ -322,7 +322,7 @@ fn a_number_is_written_alike_on_plates_and_in_sentences_and_in_full_where_it_is_
     assert_eq!(plates.iter().copied().collect::<Vec<_>>(), ["1:4", "1:7", "1:8"]);
     assert!(words(&picture).iter().any(|w| w.0 == "1:4 < 1:8"));
     let log = narrate::log(&run);
-    for said in ["Client A the lock (czxid 1:4)", "token 1:4 is lower than token 1:8"] {
+    for said in ["Client A holds the lock (czxid 1:4)", "token 1:4 is lower than token 1:8"] {
         assert!(log.contains(said), "{said}\n{log}");
     }
     assert!(!log.contains("42949673"), "{log}");
@@ -397,7 +397,7 @@ fn what_a_client_takes_for_granted_was_granted_by_nobody() {
         let picture = picture(&run, width);
         let said: Vec<&str> = words(&picture).into_iter().map(|(text, _)| text).collect();
         let said = said.join(" ");
-        assert!(said.contains("never") && said.contains("granted"), "{width}: {said}");
+        assert!(said.contains("never") && said.contains("held"), "{width}: {said}");
         assert!(!said.contains("entry deleted"), "{width}: {said}");
     }
 }

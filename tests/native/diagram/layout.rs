@@ -503,7 +503,7 @@ fn a_lane_says_what_is_so_at_each_moment() {
     let said = |node, ms| {
         picture.lane(ProcId(node)).expect("a lane").status(Micros::from_millis(ms)).to_string()
     };
-    assert_eq!(said(0, 0), "asks");
+    assert_eq!(said(0, 0), "waits");
     assert_eq!(said(0, 5_000), "has token 41");
     assert_eq!(said(0, 10_060), "stale token 41");
     assert_eq!(said(1, 2_000), "waits");

@@ -131,7 +131,11 @@ fn the_wrongful_takeover_is_named_before_the_rightful_one() {
     let takes_over = |value| format!("DEL lock; SET lock {value} NX; work 5s");
     let case = two("redis", "SET lock 1 NX; work 9s", "2s", &takes_over(2));
     let case = case.client("client-c", "3s", &takes_over(3)).edits("at 1s kill client-a");
-    says(&case, "Near miss", &["Client C deleted Client B's lock."]);
+    says(
+        &case,
+        "Near miss",
+        &["Client C had never held the lock, but its release deleted Client B's lock."],
+    );
 }
 
 #[test]
@@ -149,7 +153,7 @@ fn a_deposit_that_counts_twice_is_told_with_its_sum() {
         .client("client-a", "0s", deposits)
         .client("client-b", "2s", deposits);
     case.scenario.currency = Some("$".into());
-    says(&case, "Duplicate work", &["$10 counted twice"]);
+    says(&case, "Wrong data", &["$10 counted twice"]);
     let sends = "job mail 1; read emails; write emails = emails + 1";
     let mut mails = counters("lease", sends, "2s");
     (mails.scenario.currency, mails.scenario.invariant) = (Some("$".into()), None);
@@ -162,7 +166,7 @@ fn a_deposit_that_counts_twice_is_told_with_its_sum() {
         invariant: None,
         ..in_database.scenario
     };
-    says(&Case { scenario, edits: Vec::new() }, "Duplicate work", &["$10 counted twice"]);
+    says(&Case { scenario, edits: Vec::new() }, "Wrong data", &["$10 counted twice"]);
     let builds = "job build 1; write x = 1";
     let said =
         headline(&case.client("client-a", "0s", builds).client("client-b", "2s", builds).run());

@@ -22,7 +22,10 @@ fn a_subject_tells_the_rounds_of_a_job_apart() {
     rounds("job scrape every 10s").expect("duplicate_work == 0; missed_work == 0");
     rounds("job scrape every 20s").expect("duplicate_work == 1");
     let restarted = rounds("job scrape n").edits("at 15s kill worker; at 16s restart worker");
-    assert_eq!(explanation(&restarted), "The job “scrape” for 1 ran twice.");
+    assert_eq!(
+        explanation(&restarted),
+        "The worker crashed and restarted. The job “scrape” for 1 ran twice."
+    );
 }
 
 #[test]

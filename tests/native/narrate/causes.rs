@@ -109,3 +109,73 @@ fn a_fault_that_has_nothing_to_do_with_the_harm_is_left_out() {
     assert!(alone.rest.starts_with("Client A was paused for 20 s"), "{}", alone.rest);
     assert_eq!(among_others, alone);
 }
+
+/// Two tellers with a lock in Redis commands. `held` runs under the lock, and `busy` after a refusal.
+fn tellers(held: &str, busy: &str) -> Case {
+    let program = format!(
+        "loop; SET lock 7 NX PX 10000; if ok break; {busy}; end; locked; read x; {held}; write x = x + 1; unlocked; DEL lock"
+    );
+    counters("redis", &program, "2s")
+}
+
+#[test]
+fn the_verdict_begins_with_how_the_lock_was_lost() {
+    let usual = || tellers("work 3s", "sleep 1s");
+    for (case, cause) in [
+        (
+            usual().edits("at 1s kill redis-a; at 1200ms restart redis-a"),
+            "Redis restarted and forgot Client A's lock.",
+        ),
+        (
+            tellers("PEXPIRE lock 30; work 3s", "sleep 1s"),
+            "Client A's lease expired after Client A's renewal had cut the TTL to 30 ms.",
+        ),
+        (
+            tellers("work 12s", "sleep 1s"),
+            "Client A's lease expired after 10 s. Client A had not finished by then.",
+        ),
+        (
+            tellers("work 3s", "DEL lock"),
+            "Client B had never held the lock, but its release deleted Client A's lock.",
+        ),
+        (
+            counters("redis", DEPOSIT, "1s")
+                .client("client-c", "12s", DEPOSIT)
+                .set("lock.release", "del")
+                .edits("delay client-a>redis-a#2 by 8500ms"),
+            "Client A's release request to Redis was delayed by 8.5 s, and Client A's lease expired after 10 s. Client A's release deleted Client B's lock.",
+        ),
+        (
+            counters("redlock", DEPOSIT, "1s").edits(
+                &["a", "b", "c"]
+                    .map(|n| format!("at 1s power-off redis-{n}; at 1s restart redis-{n}"))
+                    .join(";"),
+            ),
+            "Redis A, Redis B and Redis C restarted and forgot Client A's key, so Client A lost its quorum.",
+        ),
+    ] {
+        let verdict = headline(&case.run());
+        assert!(verdict.word == "Lost update." && verdict.rest.starts_with(cause), "{verdict:?}");
+    }
+}
+
+#[test]
+fn a_design_that_fails_by_itself_blames_no_fault() {
+    let case = || counters("lease", "read x; work 3s; write x = x + 1", "1s");
+    assert_eq!(
+        headline(&case().edits("at 1500ms pause resource for 1s").run()),
+        headline(&case().run())
+    );
+}
+
+#[test]
+fn a_run_that_ends_during_a_takeover_says_when_the_lock_expires() {
+    let said =
+        |case: Case| headline(&case.until("5s").edits("at 3s power-off client-a").run()).rest;
+    let by_hand = said(tellers("work 9s", "sleep 1s"));
+    assert!(by_hand.contains("Client A's lease has 5.051 s left"), "{by_hand}");
+    for system in ["lease", "redis", "redlock", "zookeeper", "etcd"] {
+        let rest = said(counters(system, DEPOSIT, "1s"));
+        assert!(rest.contains("left, so another client can take over at"), "{system}: {rest}");
+    }
+}

@@ -132,6 +132,28 @@ fn bounds(run: &Run, before: &str, said: u64) -> (&'static str, u64, u64) {
     } else if before.ends_with("The run stopped at") {
         ("end", run.end.0, run.end.0)
     } else {
+        let (kind, all) = spans_of_a_cause(run, before);
+        let nearest = all.into_iter().min_by_key(|us| us.abs_diff(said)).expect(before);
+        (kind, nearest, nearest)
+    }
+}
+
+/// The durations that a sentence on a fault or an expiry can mean.
+fn spans_of_a_cause(run: &Run, before: &str) -> (&'static str, Vec<u64>) {
+    let leases = run.record.events.iter().filter_map(|event| match *event.note()? {
+        Testimony::Grant { term, expires, .. } | Testimony::Extend(_, term, expires, _) => {
+            term.zip(expires)
+        }
+        _ => None,
+    });
+    let ends = |endings: &[&str]| endings.iter().any(|words| before.ends_with(words));
+    if ends(&["paused for", "delayed by"]) || before.starts_with("A partition") && ends(&["for"]) {
+        ("fault", run.compiled.edits.iter().filter_map(|edit| Some(edit.lasts?.0)).collect())
+    } else if ends(&["expired after", "expired"]) {
+        ("expiry", leases.map(|(ttl, _)| ttl.0).collect())
+    } else if ends(&["lease has", "take over at"]) {
+        ("expiry", leases.flat_map(|(_, end)| [end.0, end.since(run.end).0]).collect())
+    } else {
         panic!("no check knows the duration after “{before}”")
     }
 }

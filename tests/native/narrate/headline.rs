@@ -79,12 +79,13 @@ fn the_headline_says_whose_fault_it_was_and_what_its_client_knew() {
         ),
         (
             steps,
-            "Lost update. Client A's lease ended early, so the lock service granted the lock \
-             twice. The lock had two holders at once for 6.25 s. ",
+            "Lost update. The lock service's clock jumped forward by 60 s, and Client A's lease \
+             expired 26.05 s early. The lock had two holders at once for 6.25 s. ",
         ),
         (
             finds_nothing,
-            "Near miss. Client A's lease ended early, so the lock service granted the lock twice. \
+            "Near miss. The lock service's clock jumped forward by 60 s, and Client A's lease \
+             expired 26.05 s early. \
              The lock had two holders at once for 6.15 s. No stale write reached the data.",
         ),
         (drains(), "Client A sent the write although it knew that it had lost the lock."),
@@ -120,12 +121,14 @@ fn the_headline_says_how_often_it_was_done_and_what_was_refused() {
         ),
         (
             in_turn(&[("sent", 0)], "5s", report).client("client-c", "2s", report),
-            "Duplicate work. The lock had two holders at once for 6.2 s in total. The overlaps \
+            "Duplicate work. Client A's lease expired after 5 s. Client A had not finished by then. \
+             The lock had two holders at once for 6.2 s in total. The overlaps \
              involved three clients. The job “report” ran three times.",
         ),
         (
             in_turn(&[("sent", 0)], "3s", report).client("client-c", "2s", report),
-            "Duplicate work. The lock had up to three holders at once for ",
+            "Duplicate work. Client A's lease expired after 3 s. Client A had not finished by then. \
+             The lock had up to three holders at once for ",
         ),
         (
             in_turn(&[("sent", 0)], "5s", once),
@@ -195,7 +198,7 @@ fn a_dead_holders_etcd_lock_ends_with_its_lease() {
     let case = Case::new(&[]).system("etcd").client("client-a", "0s", "acquire; work 1h");
     let case = case.client("client-b", "1s", "acquire").edits("at 900ms kill client-a");
     let said = narrate::headline(&case.until("30s").run()).rest;
-    assert!(said.contains("The lock becomes free when the lease expires."), "{said}");
+    assert!(said.contains("Client A's lease has 30.4 s left"), "{said}");
 }
 
 #[test]

@@ -150,7 +150,7 @@ fn a_refusal_by_a_server_that_lags_says_so_and_what_keeps_it_back() {
         expect![[r#"
             1.05 s  The link from ZooKeeper C to ZooKeeper A is cut.
             1.06 s  ZooKeeper C's “proposal” message (zxid 1:4) is held up because the link to ZooKeeper A is cut.
-            1.20 s  ZooKeeper C grants Client B the lock (czxid 1:6).
+            1.20 s  Client B's znode is the lowest, so Client B holds the lock (czxid 1:6).
             1.30 s  The resource asks the lock service whether token 1:6 belongs to the holder.
             1.34 s  The resource rejects Client B's read of “x” because the lock service did not confirm token 1:6 as the holder's token. Client B is rejected even though it holds the lock. ZooKeeper A lags behind, so it does not know the new holder yet.
 
@@ -178,7 +178,7 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
             0.66 s  Client A now thinks it holds the lock (czxid 1:4).
             1.66 s  Client B assumes that it holds the lock (czxid 1:6). Client B sorts the queue by full name, so its own entry comes first. In fact, Client A (number 0) is ahead of Client B (number 1).
             1.66 s  The servers do not list Client B as the holder.
-            1.66 s  Client B now thinks it holds the lock (czxid 1:6). In fact, the lock service has not granted Client B the lock. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
+            1.66 s  Client B now thinks it holds the lock (czxid 1:6). In fact, Client B is not the holder. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
         "#]],
     );
     because(
@@ -190,7 +190,7 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
             0.50 s  Client A asks for the lock (create2 /locks/lock/x-72057594039238657-lock-, ephemeral sequential).
             1.66 s  Client B assumes that it holds the lock (czxid 1:6). Client B sorts the queue by full name, so its own entry comes first. In fact, Client A (number 0) is ahead of Client B (number 1).
             1.66 s  The servers do not list Client B as the holder.
-            1.68 s  The resource returns x = 0 to Client B. The lock service had not granted Client B the lock.
+            1.68 s  The resource returns x = 0 to Client B. Client B had never been the holder.
             4.72 s  The resource accepts Client A's write (x = 1, token 1:4).
             5.70 s  Client B sends a write (x = 1) with token 1:6.
             5.72 s  The resource accepts Client B's write (x = 1, token 1:6). The write overwrites Client A's value 1, which Client B never read. The data is now inconsistent.
@@ -212,7 +212,7 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
             0.66 s  Client A now thinks it holds the lock (czxid 1:4).
             1.66 s  Client B assumes that it holds the lock (czxid 1:6). The counter has overflowed, so Client B's number (-2147483648) is lower than Client A's (2147483647).
             1.66 s  The servers do not list Client B as the holder.
-            1.66 s  Client B now thinks it holds the lock (czxid 1:6). In fact, the lock service has not granted Client B the lock. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
+            1.66 s  Client B now thinks it holds the lock (czxid 1:6). In fact, Client B is not the holder. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
         "#]],
     );
 }

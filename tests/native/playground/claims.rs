@@ -161,7 +161,7 @@ const ON_FAULTS: &[Claim] = &[
     }),
     ("It had lost the {} by then", |r, _| {
         let (at, node) = r.latest(is_resume);
-        is_stale(&r.past[..at], node)
+        is_stale(&r.past[..=at], node)
     }),
     ("Its {} had outlasted the pause", |r, _| {
         let (at, node) = r.latest(is_resume);
@@ -639,25 +639,24 @@ fn is_resume(event: &Event<Testimony>) -> bool {
     matches!(event.what, What::Resume)
 }
 
-/// The grants that have not ended, each as its event and its client. A server that is down tells
-/// of no expiry, but its lease runs out all the same.
+/// The grants that have not ended, each as its event and its client. A server may tell of an
+/// expiry late or never, but the lease runs out all the same.
 fn grants_at(past: Past, now: Micros) -> Vec<(usize, ProcId)> {
-    let mut open = Vec::new();
+    let mut open = std::collections::BTreeMap::new();
     for (index, event) in past.iter().enumerate() {
         match event.note() {
-            Some(Testimony::Grant { client, .. }) => open.push((index, *client)),
-            Some(Testimony::Free(grant, _)) => open.retain(|own| own.0 != grant.0.0 as usize),
+            Some(Testimony::Grant { client, expires, .. }) => {
+                _ = open.insert(index, (*client, *expires))
+            }
+            Some(Testimony::Extend(grant, _, expires, _) | Testimony::Expires(grant, expires)) => {
+                open.entry(grant.0.0 as usize).and_modify(|own| own.1 = *expires);
+            }
+            Some(Testimony::Free(grant, _)) => _ = open.remove(&(grant.0.0 as usize)),
             _ => {}
         }
     }
-    open.retain(|(index, _)| {
-        let Some(Testimony::Grant { expires: Some(end), .. }) = past[*index].note() else {
-            return true;
-        };
-        let has_crashed = past[*index..].iter().any(|e| e.node == past[*index].node && is_crash(e));
-        !has_crashed || now < *end
-    });
-    open
+    open.retain(|_, (_, expires)| expires.is_none_or(|end| now < end));
+    open.into_iter().map(|(index, (client, _))| (index, client)).collect()
 }
 
 fn grants(past: Past) -> Vec<(usize, ProcId)> {

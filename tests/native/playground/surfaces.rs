@@ -28,7 +28,7 @@ const CAUSES: [Evidence; 7] = [
     ("A partition", |e| matches!(e.what, What::Cut(_))),
     ("clock jumped", |e| matches!(e.what, What::Fault("clock", _))),
     (" was lost", |e| matches!(e.what, What::Lose(_))),
-    (" deleted ", |e| matches!(e.note(), Some(Testimony::Free(_, TruthEnd::Removed(_))))),
+    ("release deleted", |e| matches!(e.note(), Some(Testimony::Free(_, TruthEnd::Removed(_))))),
 ];
 
 pub fn check_sentences(reality: &Reality, words: &str, seen: &mut Seen) -> Result<(), String> {
@@ -86,7 +86,9 @@ fn is_card_true(card: &Element, node: ProcId, reality: &Reality) -> bool {
             reality.is_acquiring(node)
         }
         "no lock" | "“I lost the lock”" | "gave the lock up" => {
-            !reality.is_acquiring(node) || world.halt(node).is_some()
+            // An etcd client gets its lease before it asks for the lock.
+            let may_prepare = reality.run.compiled.scenario.system == "etcd";
+            !reality.is_acquiring(node) || world.halt(node).is_some() || may_prepare
         }
         "idle" => reality.past.iter().all(|own| own.node != node || own.message().is_none()),
         unknown => panic!("no check for the card “{unknown}”"),

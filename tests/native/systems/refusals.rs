@@ -189,7 +189,7 @@ fn refused_too_late_and_unanswered_are_told_apart_and_programs_read_a_time_out()
         assert_eq!(slept(&run, "tries"), 1, "{system}");
         let (told, why) = end(&run);
         let right = match system {
-            "redlock" => "too few nodes granted its last request",
+            "redlock" => "too few nodes accepted its last request",
             "redis" => "Tries gives up because its last request for the lock was refused.",
             _ => "Tries times out waiting for the lock.",
         };

@@ -69,7 +69,7 @@ fn four_words_of_a_program_do_what_acquire_does_message_by_message() {
             "Client B sees that it is not first in the queue for the lock.",
             "Client B now watches the entry ahead of it in the queue.",
             "Client B sees no entry ahead of its own in the queue for the lock.",
-            "Client B learns that it was granted the lock.",
+            "Client B learns that it has got the lock.",
             "Client B learns that its release request succeeded.",
         ]
     "#]]
@@ -148,7 +148,7 @@ fn a_waiter_woken_by_a_crash_before_it_looks_again_and_is_not_yet_first() {
             "Client C sees that it is not first in the queue for the lock.",
             "Client C now watches the entry ahead of it in the queue.",
             "Client C sees no entry ahead of its own in the queue for the lock.",
-            "Client C learns that it was granted the lock.",
+            "Client C learns that it has got the lock.",
             "Client C learns that its release request succeeded.",
         ]
     "#]]
@@ -334,7 +334,7 @@ fn a_client_that_asks_whether_its_znode_is_there_learns_that_it_is_gone() {
     expect_test::expect![[r#"
         [
             "Client A sees no entry ahead of its own in the queue for the lock.",
-            "Client A learns that it was granted the lock.",
+            "Client A learns that it has got the lock.",
             "Client A learns that its renewal request succeeded.",
             "Client A learns that it no longer holds the lock.",
         ]

@@ -24,7 +24,7 @@ fn an_orphan_stands_in_the_way_until_its_session_ends_and_one_with_letters_is_fo
         [
             "Client A finds its entry in the queue for the lock.",
             "Client A sees no entry ahead of its own in the queue for the lock.",
-            "Client A learns that it was granted the lock.",
+            "Client A learns that it has got the lock.",
             "Client A learns that its release request succeeded.",
         ]
     "#]]

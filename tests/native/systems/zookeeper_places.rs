@@ -64,8 +64,8 @@ fn a_lock_that_a_client_takes_by_its_own_rule_is_not_laid_at_the_door_of_the_ser
         assert!(v.overlap_us >= 1_000_000);
         let log = lockscope::narrate::log(&run);
         assert!(log.contains("Client B assumes that it holds the lock"), "{log}");
-        assert!(log.contains("has not granted Client B the lock"), "{log}");
-        assert!(!log.contains("granted the lock twice"), "{log}");
+        assert!(log.contains("Client B is not the holder"), "{log}");
+        assert!(!log.contains("still entitled"), "{log}");
     }
 }
 
@@ -192,7 +192,7 @@ fn a_client_that_enters_again_after_an_unanswered_create_asks_for_the_lock_again
                 "Client A finds its entry in the queue for the lock.",
                 "Client A learns that it has joined the queue for the lock.",
                 "Client A sees no entry ahead of its own in the queue for the lock.",
-                "Client A learns that it was granted the lock.",
+                "Client A learns that it has got the lock.",
                 "Client A learns that its release request succeeded.",
             ],
         ]
