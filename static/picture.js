@@ -145,8 +145,22 @@ function redraw(element, lifted) {
   return [];
 }
 
-/** The stage and its caption as an SVG file, with its size. */
-function stagePicture() {
+/** The site's fonts as a style sheet that needs no other file. A font that cannot be loaded is left out. */
+async function embeddedFonts() {
+  const rules = [...document.styleSheets].filter(({ href }) => !href || href.startsWith(location.origin)).flatMap((sheet) => [...sheet.cssRules]);
+  const faces = await Promise.allSettled(rules.filter((rule) => rule instanceof CSSFontFaceRule).map(async ({ cssText }) => {
+    const [address = "", file = ""] = /url\([^)]*(fonts\/[^")]+)"?\)/.exec(cssText) ?? [];
+    const bytes = new Uint8Array(await (await fetch(new URL(file, import.meta.url))).arrayBuffer());
+    return cssText.replace(address, `url(data:font/woff2;base64,${btoa(String.fromCharCode(...bytes))})`);
+  }));
+  return faces.map((face) => (face.status === "fulfilled" ? face.value : "")).join("\n");
+}
+
+/**
+ * The stage and its caption as an SVG file, with its size.
+ * @param {string} fonts
+ */
+function stagePicture(fonts) {
   const parts = [...document.querySelectorAll("[data-stage] :is(.stage, .play-words)")];
   const boxes = parts.map((part) => part.getBoundingClientRect());
   const [x, y] = [Math.min(...boxes.map((box) => box.left)) - MARGIN, Math.min(...boxes.map((box) => box.top)) - MARGIN];
@@ -156,6 +170,7 @@ function stagePicture() {
   /** @type {Element[]} */
   const lifted = [];
   const ground = getComputedStyle(document.documentElement).getPropertyValue("--ground");
+  svg.append(Object.assign(shape("style"), { textContent: fonts }));
   svg.append(shape("rect", { x, y, width, height, fill: ground }), ...parts.flatMap((part) => redraw(part, lifted)), ...lifted);
   return { file: new Blob([new XMLSerializer().serializeToString(svg)], { type: "image/svg+xml" }), width, height };
 }
@@ -179,7 +194,7 @@ async function asPng({ file, width, height }) {
  * @param {string} name
  */
 export async function savePicture(name) {
-  const picture = stagePicture();
+  const picture = stagePicture(await embeddedFonts());
   const href = URL.createObjectURL(name.endsWith(".png") ? await asPng(picture) : picture.file);
   Object.assign(document.createElement("a"), { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href));

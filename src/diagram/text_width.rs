@@ -1,7 +1,7 @@
 //! Estimates text width from a fixed table, so that layouts are the same on every platform.
 //!
-//! The table describes DejaVu Sans, the widest font that system font stacks resolve to. Text that
-//! fits in this font also fits in the others.
+//! The tables describe the site's own fonts, and `xtask/subset_fonts.py` prints them. An exported
+//! picture falls back on Arial, which is about as wide or narrower.
 
 /// The height of a line of text of 12 px.
 pub(super) const LINE: i32 = line_height(SIZE);
@@ -12,25 +12,26 @@ pub(super) const FIGURES: i32 = 13;
 
 /// Advances of U+0020 to U+007E in thousandths of the size.
 const REGULAR: [i32; 95] = [
-    318, 401, 460, 838, 637, 951, 780, 275, 391, 391, 500, 838, 318, 361, 318, 337, 637, 637, 637,
-    637, 637, 637, 637, 637, 637, 637, 337, 337, 838, 838, 838, 531, 1000, 685, 687, 699, 771, 632,
-    576, 775, 752, 295, 295, 656, 558, 863, 749, 788, 604, 788, 695, 635, 611, 732, 685, 989, 686,
-    611, 686, 391, 337, 391, 838, 500, 500, 613, 635, 550, 635, 616, 353, 635, 634, 278, 278, 580,
-    278, 975, 634, 612, 635, 635, 412, 521, 393, 634, 592, 818, 592, 592, 525, 637, 337, 637, 838,
+    282, 288, 466, 634, 642, 982, 645, 300, 365, 365, 501, 662, 289, 460, 289, 361, 649, 649, 649,
+    649, 649, 649, 649, 649, 649, 649, 289, 302, 662, 662, 662, 512, 966, 690, 655, 731, 722, 602,
+    591, 747, 744, 269, 571, 672, 566, 904, 754, 765, 639, 765, 644, 642, 646, 745, 690, 986, 683,
+    679, 629, 365, 361, 365, 472, 457, 323, 562, 613, 572, 613, 584, 371, 614, 592, 243, 243, 549,
+    243, 876, 591, 600, 613, 613, 377, 528, 328, 592, 563, 819, 546, 563, 553, 427, 333, 427, 662,
 ];
 
 /// The advances for bold text.
 const STRONG: [i32; 95] = [
-    349, 457, 521, 838, 696, 1002, 873, 307, 458, 458, 523, 838, 380, 416, 380, 366, 696, 696, 696,
-    696, 696, 696, 696, 696, 696, 696, 400, 400, 838, 838, 838, 581, 1000, 774, 763, 734, 831, 684,
-    684, 821, 837, 373, 373, 775, 638, 996, 837, 851, 733, 851, 771, 721, 683, 813, 774, 1104, 771,
-    725, 726, 458, 366, 458, 838, 500, 500, 675, 716, 593, 716, 679, 436, 716, 712, 343, 343, 666,
-    343, 1042, 712, 688, 716, 716, 494, 596, 479, 712, 652, 924, 646, 652, 583, 712, 366, 712, 838,
+    252, 322, 523, 644, 651, 1005, 663, 326, 374, 374, 540, 673, 319, 466, 319, 379, 647, 647, 647,
+    647, 647, 647, 647, 647, 647, 647, 319, 330, 673, 673, 673, 544, 1000, 728, 660, 737, 723, 606,
+    588, 750, 746, 277, 580, 704, 566, 923, 760, 769, 646, 773, 653, 651, 661, 736, 728, 1021, 720,
+    714, 653, 374, 379, 374, 482, 470, 352, 575, 625, 583, 625, 592, 389, 626, 613, 262, 262, 570,
+    262, 901, 612, 609, 625, 625, 397, 550, 354, 613, 587, 840, 569, 589, 566, 455, 359, 455, 673,
 ];
 
 /// The advance of every monospaced character.
 const MONO: i32 = 603;
-/// The advance of a non-ASCII letter, regular and bold. Both are slightly above the average.
+/// The advance of a non-ASCII letter, regular and bold. Both are above the average, because
+/// the reader's own fonts draw most scripts.
 const LETTER: [i32; 2] = [750, 850];
 /// The advance of any other character.
 const OTHER: i32 = 1000;
@@ -48,7 +49,7 @@ pub(super) fn width(text: &str, size: i32, strong: bool, mono: bool) -> i32 {
             (Some(_), _) if mono => MONO,
             (Some(known), _) => *known,
             (None, '\u{c0}'..='\u{1fff}') if c.is_alphabetic() => LETTER[usize::from(strong)],
-            (None, '\u{a0}' | '’') if !mono => table[usize::from(b',' - b' ')],
+            (None, '\u{a0}' | '’' | '·') if !mono => table[usize::from(b',' - b' ')],
             (None, '“' | '”') => table[usize::from(b'0' - b' ')],
             (None, '−' | '×') => table[usize::from(b'+' - b' ')],
             _ => OTHER,

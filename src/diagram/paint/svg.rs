@@ -71,8 +71,8 @@ fn title(run: &Run) -> String {
 /// Colours as classes. The file cannot use the page's variables: many viewers do not know them.
 fn style() -> String {
     let mut out = String::from(
-        "text{font-family:system-ui,-apple-system,\"Segoe UI\",sans-serif}\n\
-         .mono{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,monospace}\n\
+        "text{font-family:Inter,Arial,sans-serif}\n\
+         .mono{font-family:\"JetBrains Mono\",ui-monospace,SFMono-Regular,Menlo,Consolas,monospace}\n\
          .strong{font-weight:600}\n.f-none{fill:none}\npath,line{stroke-linejoin:round}\n",
     );
     colours(&mut out, &LIGHT);

@@ -10,7 +10,7 @@ use crate::pages::html::html;
 pub const WIDTH: i64 = 320;
 pub const HEIGHT: i64 = 120;
 
-const STYLE: &str = "text{font:600 14px system-ui,sans-serif;fill:currentColor}\
+const STYLE: &str = "text{font:600 14px Inter,Arial,sans-serif;fill:currentColor}\
     text.code{font:500 14px ui-monospace,Menlo,Consolas,monospace}\
     path,rect{fill:none;stroke:currentColor;stroke-linecap:round;stroke-linejoin:round}";
 
