@@ -8,8 +8,8 @@ use lockscope_core::run::{Edit, Run};
 use lockscope_core::sim::{Discard, EventId, ProcId, What, World};
 use lockscope_core::systems::Locks;
 use lockscope_diagram::Element;
-use lockscope_narrate::Ledger;
 use lockscope_narrate::account::{Account, Moment};
+use lockscope_narrate::{Ledger, Tone};
 
 use crate::caption::{Caption, caption};
 use crate::hand::Act;
@@ -92,6 +92,20 @@ impl Cluster {
     /// The picture of a moment: an HTML element that fills its parent.
     pub fn picture(&self, moment: Moment, options: &Options) -> Element {
         markup::cluster(&self.run, &self.tiers, &self.scene(moment), moment.at, options)
+    }
+
+    /// The algorithm's steps with the clients on them, if the run follows any.
+    pub fn steps(&self, moment: Moment, options: &Options) -> Option<Element> {
+        let (run, algorithm) = (&self.run, &self.tiers.algorithm);
+        let shows_tokens = options.tokens && run.has_ordered_tokens();
+        (!algorithm.steps.is_empty())
+            .then(|| markup::steps(run, algorithm, &self.scene(moment).clients, shows_tokens))
+    }
+
+    /// What a call was for, if this event is one.
+    pub fn explain(&self, call: EventId) -> Option<Caption> {
+        let (title, text) = self.tiers.algorithm.explain(&self.run, call)?;
+        Some(Caption { tone: Tone::Calm, title: remarks::capital(&title), text: text.into() })
     }
 
     /// What the main button of a client does at a moment, and its verb. `None` once it has ended.

@@ -8,6 +8,7 @@
 //! | where a node stands, and which wires exist | `tiers.rs` |
 //! | what a node or a message says | its file in `scene/` |
 //! | how it is drawn | its file in `markup/` |
+//! | the algorithm's steps | `markup/steps.rs`, with their words in each system's folder |
 //! | what a press does | `hand.rs` |
 //! | where a lesson's deed gets its button | `offer.rs` |
 //! | how fast time passes | `tempo.rs` |

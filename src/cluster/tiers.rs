@@ -5,7 +5,7 @@ use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Instr, ProcId, Set};
 use lockscope_core::systems::{Condition, Fact, Op};
 use lockscope_diagram::{is_crowd, is_inbox};
-use lockscope_narrate::short_name;
+use lockscope_narrate::{Algorithm, short_name};
 
 use crate::program;
 
@@ -33,6 +33,8 @@ pub(crate) struct Tiers {
     pub names_versions: bool,
     /// The mail services, which show emails in place of their cells.
     pub inboxes: Vec<ProcId>,
+    /// The steps that stand above the pictures.
+    pub algorithm: Algorithm,
 }
 
 impl Tiers {
@@ -73,6 +75,7 @@ impl Tiers {
             machines: machines(run),
             has_queue,
             names_versions,
+            algorithm: Algorithm::of(run),
             inboxes: names
                 .of_kind(NodeKind::Resource)
                 .filter(|node| is_inbox(run, *node))

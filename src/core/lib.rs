@@ -13,4 +13,5 @@ pub mod systems;
 pub mod internal {
     pub use crate::systems::mechanism::{Mechanism, TokenOrder};
     pub use crate::systems::resource::check::{Check, Tokens};
+    pub use crate::systems::steps::{Activity, Step};
 }

@@ -74,6 +74,7 @@ pub fn still(file: &Lesson, play: &Play) -> Element {
     let mut diagram = uncovered(&show.run, &show.picture, Some(head.at), &(0..0));
     diagram.children.push(defs());
     let cluster = show.cluster().picture(head.moment(), &play.options());
+    let steps = show.cluster().steps(head.moment(), &play.options());
     let titles = [strings::CLUSTER, strings::SEQUENCE_DIAGRAM]
         .map(|name| tag("p", "", [text_tag("b", "", name)]));
     let stage = [
@@ -98,7 +99,7 @@ pub fn still(file: &Lesson, play: &Play) -> Element {
     });
     let parts = [
         tag("div", "play-bar", [tabs(file, 0), switch(play, Tone::Calm)]),
-        tag("div", "stage cluster-stage has-both", stage),
+        tag("div", "stage cluster-stage has-both", steps.into_iter().chain(stage)),
         tag("div", "play-words", [spoken, button("play-next", "reload", "Try again")]),
         tag("div", "play-tools", [tag("div", "play-ways", ways)]),
     ];

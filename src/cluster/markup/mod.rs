@@ -13,10 +13,12 @@ mod menu;
 mod nodes;
 mod painter;
 mod servers;
+mod steps;
 mod storage;
 mod tiers;
 
 pub(crate) use html::with_hues;
 pub(crate) use nodes::press;
 pub use painter::{Controls, Options};
+pub(crate) use steps::steps;
 pub(crate) use tiers::cluster;

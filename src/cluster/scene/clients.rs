@@ -79,6 +79,7 @@ impl Reading<'_> {
             column: (!self.tiers.is_crowd).then(|| self.column_read(node)).flatten(),
             steps,
             step,
+            algorithm_step: self.tiers.algorithm.step_of(&self.account, node),
             tasks,
             votes,
             deadline,

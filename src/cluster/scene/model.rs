@@ -250,6 +250,8 @@ pub struct Client {
     pub steps: Vec<String>,
     /// The index of the current step.
     pub step: Option<usize>,
+    /// The index of its step in the lock's algorithm.
+    pub algorithm_step: Option<usize>,
     /// The current step of each further task that runs, with its name.
     pub tasks: Vec<String>,
     /// The answers of independent servers to its last request.

@@ -41,6 +41,7 @@ mod released;
 pub(crate) mod resource;
 mod rules;
 mod settings;
+pub(crate) mod steps;
 mod stored;
 mod system;
 mod vocabulary;

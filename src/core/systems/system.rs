@@ -8,6 +8,7 @@ use super::mechanism::{Mechanism, TokenOrder};
 use super::own_word::{OwnOp, OwnWord};
 use super::rules::Rules;
 use super::settings::{Preset, Setting, Settings};
+use super::steps::Step;
 use super::wording::{Wording, is_unordered};
 use crate::judge::{EventSpec, Hearing};
 use crate::sim::{Actor, Cut, ProcId, one_per_line};
@@ -47,6 +48,11 @@ pub trait System: Sync {
     }
     /// The system's own settings, in addition to [`super::COMMON`].
     fn settings(&self) -> &'static [Setting];
+    /// The steps that the client library follows under these settings, if they are worth showing.
+    #[doc(hidden)]
+    fn steps(&self, _settings: &Settings) -> Vec<Step> {
+        Vec::new()
+    }
     /// Named bundles of settings.
     fn presets(&self) -> &'static [Preset] {
         &[]

@@ -1,5 +1,6 @@
 //! What a node's own events say about it.
 
+use lockscope_core::internal::Activity;
 use lockscope_core::judge::{Ask, BeliefEnd, Section, ServerRole, SessionState, Testimony};
 use lockscope_core::sim::{CrashKind, Event, Halt, Micros, Outcome, What};
 
@@ -79,6 +80,8 @@ pub struct NodeState {
     pub process: Process,
     /// How far a client has come with its update.
     pub progress: Progress,
+    /// The part of its lock's algorithm that a client is in.
+    pub activity: Option<Activity>,
     /// What became of a client's latest write.
     pub write: WriteFate,
     /// What became of a client's latest attempt to get a quorum.
@@ -117,6 +120,7 @@ impl NodeState {
     /// Takes one of the node's events. With `retries_itself`, a refusal does not end its waiting.
     pub(super) fn hear(&mut self, event: &Event<Testimony>, retries_itself: bool) {
         self.waits_for_row &= !matches!(event.what, What::Deliver(_) | What::Note(_));
+        self.activity = activity_after(self.activity, event);
         match event.what {
             What::Start | What::Restart => self.process = Process::Started,
             What::Crash(how) => self.stop(Process::Down(how)),
@@ -201,5 +205,36 @@ impl NodeState {
             }
             _ => {}
         }
+    }
+}
+
+fn activity_after(before: Option<Activity>, event: &Event<Testimony>) -> Option<Activity> {
+    use Activity::{Hold, List, ListAgain, Read, Release, Retry, Watch, Work, Write};
+    // Work without a lock is no step of the lock's algorithm.
+    let in_section =
+        |next| if matches!(before, Some(Hold | Read | Work | Write)) { Some(next) } else { before };
+    match event.note() {
+        Some(Testimony::Ask { ask, .. }) => match (ask, before) {
+            (Ask::Acquire | Ask::Enter, _) => Some(Activity::Ask),
+            (Ask::List | Ask::WatchAll, Some(Watch | ListAgain)) => Some(ListAgain),
+            (Ask::List, _) => Some(List),
+            (Ask::Watch | Ask::WatchAll, _) => Some(Watch),
+            (Ask::Release, Some(Retry))
+            | (Ask::Renew | Ask::Token | Ask::Holder | Ask::Find, _) => before,
+            (Ask::Release, _) => Some(Release),
+        },
+        Some(Testimony::Answer(_, Ask::Watch | Ask::WatchAll, _)) => Some(Watch),
+        Some(Testimony::Answer(_, Ask::Acquire, outcome)) if *outcome != Outcome::Ok => None,
+        Some(Testimony::Answer(_, Ask::Release, _) | Testimony::Refuse(_, _, Ask::Release, _))
+            if before != Some(Retry) =>
+        {
+            None
+        }
+        Some(Testimony::Count(_, Ask::Acquire, _, _, None)) => Some(Retry),
+        Some(Testimony::Believe(..)) => Some(Hold),
+        Some(Testimony::Read(_)) => in_section(Read),
+        Some(Testimony::Write(..)) => in_section(Write),
+        None if matches!(event.what, What::Work(_)) => in_section(Work),
+        _ => before,
     }
 }

@@ -17,6 +17,7 @@ mod rules;
 mod server;
 mod settings;
 mod state;
+mod steps;
 mod system;
 
 pub use system::Lease;

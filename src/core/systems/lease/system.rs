@@ -7,6 +7,7 @@ use super::server::Server;
 use super::settings::SETTINGS;
 use crate::sim::ProcId;
 use crate::systems::mechanism::TokenOrder;
+use crate::systems::steps::Step;
 use crate::systems::{
     Example, LockClient, Rules, ServerSpec, Setting, Settings, System, UNORDERED, Wording,
 };
@@ -42,6 +43,10 @@ impl System for Lease {
 
     fn settings(&self) -> &'static [Setting] {
         SETTINGS
+    }
+
+    fn steps(&self, _: &Settings) -> Vec<Step> {
+        super::steps::STEPS.to_vec()
     }
 
     fn rules(&self) -> &'static [Rules] {

@@ -35,6 +35,7 @@ mod redlock_client;
 mod redlock_options;
 mod redlock_presets;
 mod redlock_round;
+mod redlock_steps;
 mod replication;
 mod replication_stream;
 mod rules;

@@ -22,6 +22,7 @@ use crate::judge::EventSpec;
 use crate::sim::Micros;
 use crate::sim::{Cut, ProcId, statements};
 use crate::systems::mechanism::TokenOrder;
+use crate::systems::steps::Step;
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, OwnOp, OwnWord, Preset, Rules,
     ServerSpec, Setting, Settings, System, UNORDERED, Wording,
@@ -153,6 +154,10 @@ impl System for Redlock {
 
     fn presets(&self) -> &'static [Preset] {
         PROFILES
+    }
+
+    fn steps(&self, settings: &Settings) -> Vec<Step> {
+        super::redlock_steps::steps(settings)
     }
 
     fn rules(&self) -> &'static [Rules] {

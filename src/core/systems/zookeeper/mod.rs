@@ -19,6 +19,7 @@ mod rules;
 mod server;
 mod session_tracker;
 mod settings;
+mod steps;
 mod system;
 mod tree;
 mod txn;

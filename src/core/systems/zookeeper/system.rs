@@ -13,6 +13,7 @@ use super::wording::wording;
 use crate::sim::ProcId;
 use crate::systems::consensus::Timing;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
+use crate::systems::steps::Step;
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, OwnWord, Preset, Rules, ServerSpec,
     Setting, Settings, System, Wording,
@@ -50,6 +51,10 @@ impl System for ZooKeeper {
 
     fn presets(&self) -> &'static [Preset] {
         PROFILES
+    }
+
+    fn steps(&self, settings: &Settings) -> Vec<Step> {
+        super::steps::steps(settings)
     }
 
     fn rules(&self) -> &'static [Rules] {

@@ -15,6 +15,7 @@ use super::diagram::{Diagram, Pointed};
 use super::picture_tabs::picture_tabs;
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::dispatch::{Shared, StateProps};
+use crate::browser::svg_nodes::node;
 use crate::browser::{self, use_width};
 use crate::view::workbench_chunk;
 
@@ -91,6 +92,7 @@ pub fn Pictures(props: &PicturesProps) -> Html {
             {onpointerover}
         >
             <div class="stage-ruler" ref={ruler} />
+            { steps(state, &options) }
             { picture_tabs((!shows_both).then_some(view), has_room, &on_choice) }
             if has_cluster {
                 <div class="cluster-scroll" id="stage" tabindex="-1">
@@ -102,6 +104,14 @@ pub fn Pictures(props: &PicturesProps) -> Html {
             }
         </div>
     }
+}
+
+/// The algorithm's steps. Tools, a task and a second run need their room.
+fn steps(state: &State, options: &Options) -> Html {
+    let has_room = !state.workbench && state.tasks.level.is_none() && state.second_run().is_none();
+    let steps =
+        has_room.then(|| state.show.cluster().steps(state.head.moment(), options)).flatten();
+    steps.as_ref().map(node).unwrap_or_default()
 }
 
 /// The stage's width at the normal font size, and whether both pictures of this run fit into it.

@@ -1,0 +1,57 @@
+//! The algorithm's steps, with each client's badge on the step that it is in.
+
+use lockscope_core::internal::{Activity, Step};
+use lockscope_core::run::Run;
+use lockscope_diagram::{Element, hue_class, is_crowd, tag, text_tag};
+use lockscope_narrate::Algorithm;
+
+use super::html::{aloud, when, words};
+use crate::scene::{Belief, Client};
+
+/// A badge has room for this many letters of a name.
+const LETTERS: usize = 2;
+
+/// Without `shows_tokens`, the steps of an update leave the token out, as the pictures do.
+pub fn steps(run: &Run, algorithm: &Algorithm, clients: &[Client], shows_tokens: bool) -> Element {
+    let is_update = algorithm.steps.iter().all(|step| step.activity != Activity::Hold);
+    let items = algorithm.steps.iter().enumerate().map(|(index, step)| {
+        let here =
+            Vec::from_iter(clients.iter().filter(|client| client.algorithm_step == Some(index)));
+        let badges = match here.len() {
+            count @ 1.. if is_crowd(run) => vec![words("step-badge", &count.to_string())],
+            _ => here.iter().map(|client| badge(run, client)).collect(),
+        };
+        let parts = [
+            words("step-number", &(index + 1).to_string()).with("aria-hidden", "true"),
+            name(step, shows_tokens || !is_update),
+            aloud(when(!here.is_empty(), ". In this step: ")),
+            tag("span", "step-badges", badges),
+        ];
+        tag("li", when(!here.is_empty(), "is-in-use"), parts)
+    });
+    let list = tag("ol", "", items).with("aria-label", "Steps of the algorithm");
+    tag("div", "algorithm", [list])
+}
+
+fn name(step: &Step, has_detail: bool) -> Element {
+    let pieces = step.name.split('`').zip(["span", "code"].into_iter().cycle());
+    let pieces =
+        pieces.filter(|(text, _)| !text.is_empty()).map(|(text, kind)| text_tag(kind, "", text));
+    let detail = (has_detail && !step.detail.is_empty())
+        .then(|| words("step-detail", &format!(" {}", step.detail)));
+    tag("span", "step-name", pieces.chain(detail))
+}
+
+/// A long name gets its initials.
+fn badge(run: &Run, client: &Client) -> Element {
+    let class = [
+        "step-badge ",
+        hue_class(run, client.node),
+        when(client.belief == Belief::Stale, " is-mistaken"),
+    ];
+    let letters: String = match client.name.chars().count() {
+        ..=LETTERS => client.name.clone(),
+        _ => client.name.split(' ').filter_map(|word| word.chars().next()).take(LETTERS).collect(),
+    };
+    words(&class.concat(), &letters).with("role", "img").with("aria-label", &client.name)
+}

@@ -1,0 +1,44 @@
+//! The steps of Redlock.
+
+use crate::systems::Settings;
+use crate::systems::steps::{Activity, Step};
+
+pub(super) fn steps(settings: &Settings) -> Vec<Step> {
+    let hold = match settings.choice("redlock.elapsed") {
+        "unchecked" => ["Quorum holds", "", "This client does not check how much time is left."],
+        _ => [
+            "Quorum in time holds",
+            "",
+            "It needs a quorum, and validity time left: the TTL, less the time taken and clock drift.",
+        ],
+    };
+    let retry = match settings.choice("redlock.failed") {
+        "leave" => ["Else retry", "after a wait", "The attempt has failed."],
+        _ => [
+            "Else unlock all",
+            "wait, retry",
+            "A failed attempt deletes its own keys on every node, so that they block nobody.",
+        ],
+    };
+    vec![
+        Step::new(Activity::NoteTime, ["Note the time", "", ""]),
+        Step::new(
+            Activity::Ask,
+            [
+                "`SET NX PX`",
+                "on every node",
+                "A node says OK only if it has no such key. The client counts the answers.",
+            ],
+        ),
+        Step::new(Activity::Hold, hold),
+        Step::new(Activity::Retry, retry),
+        Step::new(
+            Activity::Release,
+            [
+                "Unlock all",
+                "to release",
+                "Each node deletes the key only if it still has this client’s value.",
+            ],
+        ),
+    ]
+}

@@ -1,0 +1,61 @@
+//! The steps of the lock recipe.
+
+use crate::systems::Settings;
+use crate::systems::steps::{Activity, Step};
+
+pub(super) fn steps(settings: &Settings) -> Vec<Step> {
+    let (watch, again) = match settings.choice("lock.watch") {
+        "parent" => (
+            ["Else watch", "the whole list", "Each change to the list then wakes every waiter."],
+            "Changed? List again",
+        ),
+        "lowest" => (
+            ["Else `exists`", "watch the holder", "Each release then wakes every waiter."],
+            "Gone? List again",
+        ),
+        _ => (
+            [
+                "Else `exists`",
+                "watch the predecessor",
+                "Each waiter watches only the znode before its own, so a release wakes one client.",
+            ],
+            "Gone? List again",
+        ),
+    };
+    vec![
+        Step::new(
+            Activity::Ask,
+            [
+                "`create`",
+                "ephemeral, sequential",
+                "The znode’s number is its place in the queue. It goes when its session ends.",
+            ],
+        ),
+        Step::new(
+            Activity::List,
+            [
+                "`getChildren`",
+                "",
+                "ZooKeeper grants nothing. The client holds the lock if its znode is the lowest.",
+            ],
+        ),
+        Step::new(Activity::Hold, ["Lowest holds", "", ""]),
+        Step::new(Activity::Watch, watch),
+        Step::new(
+            Activity::ListAgain,
+            [
+                again,
+                "",
+                "The znode that went may have been a waiter’s, so only a new list tells who is next.",
+            ],
+        ),
+        Step::new(
+            Activity::Release,
+            [
+                "`delete`",
+                "to release",
+                "Deleting the znode releases the lock, and fires the watches on it.",
+            ],
+        ),
+    ]
+}

@@ -1,0 +1,91 @@
+//! The steps of a run's algorithm: which one a client is in, and what a call is for.
+
+use lockscope_core::internal::{Activity, Step};
+use lockscope_core::judge::{Ask, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, ProcId};
+use lockscope_core::systems::Registry;
+
+use super::account::{Account, Moment};
+use super::short_names::name_in_sentence;
+
+/// The steps that a run's clients follow. There may be none.
+#[derive(Debug)]
+pub struct Algorithm {
+    /// The steps, in their order.
+    pub steps: Vec<Step>,
+}
+
+impl Algorithm {
+    /// A program that a learner has typed, or that calls the service by hand, has its own lines
+    /// in place of steps.
+    pub fn of(run: &Run) -> Algorithm {
+        let compiled = &run.compiled;
+        let has = |verb| run.names().verbs.iter().flatten().any(|task| task.contains(&verb));
+        let system = Registry::standard().find(&compiled.scenario.system);
+        let system = system.filter(|_| has("acquire") && !has("enter") && !compiled.scenario.typed);
+        let mut steps = system.map_or_else(Vec::new, |system| system.steps(&compiled.settings));
+        steps.retain(|step| match step.activity {
+            Activity::Read => has("read"),
+            Activity::Work => has("work"),
+            Activity::Write => has("write") || has("insert"),
+            Activity::Release => has("release"),
+            _ => true,
+        });
+        Algorithm { steps }
+    }
+
+    /// The index of the step that a client is in.
+    pub fn step_of(&self, account: &Account, client: ProcId) -> Option<usize> {
+        let activity = account.node(client).activity?;
+        let instead = match activity {
+            Activity::Read | Activity::Work | Activity::Write => Activity::Hold,
+            Activity::Hold => Activity::Ask,
+            own => own,
+        };
+        self.index(activity).or(self.index(instead))
+    }
+
+    fn index(&self, activity: Activity) -> Option<usize> {
+        self.steps.iter().position(|step| step.activity == activity)
+    }
+
+    /// What a client has done in an event, and what for. `None` if the event is no call.
+    pub fn explain(&self, run: &Run, id: EventId) -> Option<(String, &'static str)> {
+        let event = run.record.event(id);
+        let (note, lock) = (event.note()?, run.names().wording.lock);
+        let who = name_in_sentence(run, note.client().unwrap_or(event.node));
+        let activity = Account::at(run, Moment::of_event(run, id.0)).node(event.node).activity;
+        let purpose = |activity| self.index(activity).map_or("", |index| self.steps[index].purpose);
+        let own = activity.map_or("", purpose);
+        let (did, why) = match (note, activity) {
+            (Testimony::Read(op), _) => (
+                format!("asked for the value of {}", run.names().cell(op.cell)),
+                "It will decide by that value, however old it gets.",
+            ),
+            (Testimony::Write(..), _) => {
+                ("sent its write".into(), "Only a check at the storage can stop it now.")
+            }
+            (Testimony::Wake(..), _) => (
+                "was notified".into(),
+                "A notification is not the lock. It only says that something has changed.",
+            ),
+            (Testimony::Count(..), _) => ("counted the answers".into(), purpose(Activity::Hold)),
+            (Testimony::Ask { ask: Ask::Renew, .. }, _) => (
+                format!("asked to renew the {lock}"),
+                "A renewal that succeeds starts the TTL again.",
+            ),
+            (Testimony::Ask { ask: Ask::Token | Ask::Holder | Ask::Find, .. }, _) => return None,
+            (Testimony::Ask { .. }, Some(Activity::Ask)) => (format!("asked for the {lock}"), own),
+            (Testimony::Ask { .. }, Some(Activity::List)) => ("listed the queue".into(), own),
+            (Testimony::Ask { .. }, Some(Activity::ListAgain)) => {
+                ("listed the queue again".into(), own)
+            }
+            (Testimony::Ask { .. }, Some(Activity::Watch)) => ("asked for a watch".into(), own),
+            (Testimony::Ask { .. }, Some(Activity::Retry)) => ("cleaned up".into(), own),
+            (Testimony::Ask { .. }, Some(Activity::Release)) => ("sent its release".into(), own),
+            _ => return None,
+        };
+        Some((format!("{who} {did}."), why))
+    }
+}
