@@ -10,8 +10,11 @@ use super::names::Names;
 use crate::judge::{
     Grant, Interval, Judge, Judgement, LockId, Operation, SessionState, Testimony, Token,
 };
-use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, Table, What, World};
+use crate::sim::{
+    Discard, Event, EventId, Limit, Micros, MsgId, ProcId, Record, Table, What, World,
+};
 use crate::systems::Locks;
+use crate::systems::label::Label;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::resource::check::Check;
 
@@ -251,6 +254,13 @@ impl Run {
     #[doc(hidden)]
     pub fn mechanism(&self) -> Mechanism {
         self.compiled.mechanism
+    }
+
+    /// What the system calls a message in the pictures, unless its name says all.
+    #[doc(hidden)]
+    pub fn label(&self, id: MsgId) -> Option<Label> {
+        let note = self.record.event(self.record.sending(id)).note();
+        (self.compiled.labeller)(&self.record.message(id).body, note, &self.names().locks)
     }
 
     /// The run's name tables.

@@ -18,6 +18,7 @@
 //! | `events.rs` | its own [events](crate::judge::EventSpec), with their sentences and marks |
 //! | `facts.rs` | the state of servers and clients for inspectors and pictures |
 //! | `wording.rs` | its [`Wording`], and the full text of its messages |
+//! | `labels.rs` | what the pictures write on its messages |
 //! | `rules.rs` | the [`Rules`] that it follows, with their evidence |
 
 mod admin;
@@ -28,6 +29,7 @@ mod domain;
 pub mod etcd;
 mod facts;
 mod kafka;
+pub(crate) mod label;
 mod lease;
 pub(crate) mod mechanism;
 mod message;

@@ -4,6 +4,7 @@ use super::LockClient;
 use super::admin::AdminCommand;
 use super::deployment::Deployment;
 use super::domain::Locks;
+use super::label::Labeller;
 use super::mechanism::{Mechanism, TokenOrder};
 use super::own_word::{OwnOp, OwnWord};
 use super::rules::Rules;
@@ -45,6 +46,11 @@ pub trait System: Sync {
         } else {
             TokenOrder::Rising
         }
+    }
+    /// What the pictures write on the system's messages. Without a label, a message has its name.
+    #[doc(hidden)]
+    fn labeller(&self) -> Labeller {
+        |_, _, _| None
     }
     /// The system's own settings, in addition to [`super::COMMON`].
     fn settings(&self) -> &'static [Setting];

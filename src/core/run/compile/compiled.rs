@@ -9,6 +9,7 @@ use crate::run::event;
 use crate::run::names::Names;
 use crate::run::scenario::Scenario;
 use crate::sim::{Discard, Event, EventId, Instr, Plan, ProcId, Record, What, World};
+use crate::systems::label::Labeller;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::{Locks, Op, Settings};
 
@@ -29,6 +30,7 @@ pub struct Compiled {
     pub setup: Setup,
     /// The settings at the start, edits included.
     pub settings: Rc<Settings>,
+    pub(crate) labeller: Labeller,
     pub(crate) mechanism: Mechanism,
     pub(crate) token_order: TokenOrder,
 }

@@ -127,6 +127,7 @@ impl Builder<'_> {
             actors: Rc::new(actors),
             names: Rc::new(names),
             setup,
+            labeller: system.labeller(),
             mechanism: system.mechanism(&settings),
             token_order,
             settings,

@@ -7,6 +7,7 @@
 mod client;
 mod events;
 mod facts;
+mod labels;
 mod lessor;
 mod lock_service;
 mod observer;

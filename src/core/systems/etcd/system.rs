@@ -4,12 +4,14 @@ use std::rc::Rc;
 
 use super::client::EtcdClient;
 use super::events::EVENTS;
+use super::labels::label;
 use super::protocol::KEEPALIVE;
 use super::rules::RULES;
 use super::settings::{Config, SETTINGS, Version};
 use super::state::Server;
 use crate::judge::EventSpec;
 use crate::sim::ProcId;
+use crate::systems::label::Labeller;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, Rules, ServerSpec, Setting, Settings,
@@ -57,6 +59,10 @@ impl System for Etcd {
             beats: &["heartbeat", KEEPALIVE],
             round: ["append", "ack", "commit"],
         }
+    }
+
+    fn labeller(&self) -> Labeller {
+        label
     }
 
     fn settings(&self) -> &'static [Setting] {

@@ -2,12 +2,14 @@
 
 use super::connections::Connections;
 use super::events::EVENTS;
+use super::labels::label;
 use super::rules::RULES;
 use super::settings::{SETTINGS, keeps_cells};
 use super::state::{Role, Server};
 use super::words::WORDS;
 use crate::judge::{EventSpec, Hearing};
 use crate::sim::{Cut, ProcId, statements};
+use crate::systems::label::Labeller;
 use crate::systems::mechanism::TokenOrder;
 use crate::systems::{
     AdminCommand, Example, LockClient, OwnWord, Rules, ServerSpec, Setting, Settings, System,
@@ -37,6 +39,10 @@ impl System for Postgres {
 
     fn wording(&self, _: &Settings) -> Wording {
         Wording { held_by_session: true, ..Wording::default() }
+    }
+
+    fn labeller(&self) -> Labeller {
+        label
     }
 
     fn settings(&self) -> &'static [Setting] {

@@ -6,6 +6,7 @@
 
 mod elector;
 mod events;
+mod labels;
 mod lock_client;
 mod protocol;
 mod rules;

@@ -2,12 +2,14 @@
 
 use super::elector::Elector;
 use super::events::{ELECTOR_EVENTS, LOCK_CLIENT_EVENTS};
+use super::labels::label;
 use super::lock_client::DynamoLockClient;
 use super::protocol::Record;
 use super::server::RecordStore;
 use super::{rules, settings};
 use crate::judge::EventSpec;
 use crate::sim::{Micros, ProcId};
+use crate::systems::label::Labeller;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::{
     Example, LockClient, Rules, ServerSpec, Setting, Settings, System, UNORDERED, Wording,
@@ -41,6 +43,10 @@ impl System for Kubernetes {
 
     fn wording(&self, _: &Settings) -> Wording {
         Wording { token: "epoch", ..Wording::default() }
+    }
+
+    fn labeller(&self) -> Labeller {
+        label
     }
 
     fn settings(&self) -> &'static [Setting] {
@@ -107,6 +113,10 @@ impl System for DynamoDb {
 
     fn wording(&self, _: &Settings) -> Wording {
         Wording { token: UNORDERED, ..Wording::default() }
+    }
+
+    fn labeller(&self) -> Labeller {
+        label
     }
 
     fn settings(&self) -> &'static [Setting] {

@@ -21,6 +21,7 @@ mod instruction;
 mod key_commands;
 mod key_names;
 mod keyspace;
+mod labels;
 mod lock_value;
 mod lua;
 mod named_calls;

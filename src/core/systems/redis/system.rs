@@ -8,6 +8,7 @@ use std::rc::Rc;
 use super::client::RedisClient;
 use super::config::Start;
 use super::events::EVENTS;
+use super::labels::label;
 use super::persistence::{Fsync, Persistence, default_save};
 use super::presets::LIBRARIES;
 use super::redlock_client::RedlockClient;
@@ -21,6 +22,7 @@ use super::words::{WORDS, missing};
 use crate::judge::EventSpec;
 use crate::sim::Micros;
 use crate::sim::{Cut, ProcId, statements};
+use crate::systems::label::Labeller;
 use crate::systems::mechanism::TokenOrder;
 use crate::systems::steps::Step;
 use crate::systems::{
@@ -52,6 +54,10 @@ impl System for Redis {
     fn wording(&self, settings: &Settings) -> Wording {
         let counts = self.token_order(settings) == TokenOrder::Rising;
         wording(if counts { "token" } else { UNORDERED })
+    }
+
+    fn labeller(&self) -> Labeller {
+        label
     }
 
     fn settings(&self) -> &'static [Setting] {
@@ -146,6 +152,10 @@ impl System for Redlock {
 
     fn wording(&self, _settings: &Settings) -> Wording {
         wording(UNORDERED)
+    }
+
+    fn labeller(&self) -> Labeller {
+        label
     }
 
     fn settings(&self) -> &'static [Setting] {

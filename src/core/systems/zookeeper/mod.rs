@@ -6,6 +6,7 @@
 mod client;
 mod connections;
 mod facts;
+mod labels;
 mod leader;
 mod observer;
 mod path;

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::client::lock::ZooKeeperClient;
 use super::client::words::WORDS;
+use super::labels::label;
 use super::path::Path;
 use super::presets::PROFILES;
 use super::rules::RULES;
@@ -12,6 +13,7 @@ use super::settings::SETTINGS;
 use super::wording::wording;
 use crate::sim::ProcId;
 use crate::systems::consensus::Timing;
+use crate::systems::label::Labeller;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::steps::Step;
 use crate::systems::{
@@ -43,6 +45,10 @@ impl System for ZooKeeper {
 
     fn wording(&self, settings: &Settings) -> Wording {
         wording(settings)
+    }
+
+    fn labeller(&self) -> Labeller {
+        label
     }
 
     fn settings(&self) -> &'static [Setting] {

@@ -1,0 +1,62 @@
+//! etcd's calls and replies, as the pictures name them.
+
+use super::protocol::{Field, Keys, Op, Packet, Reply, Request, Response};
+use crate::judge::Testimony;
+use crate::systems::Body;
+use crate::systems::label::Label;
+
+pub(super) fn label(body: &Body, _: Option<&Testimony>, _: &[String]) -> Option<Label> {
+    match body.get()? {
+        Packet::Request(request) => call(request).or_else(|| Some(Label::new(body.name, ""))),
+        Packet::Reply(reply) | Packet::Watched(_, reply) => result(reply),
+        _ => None,
+    }
+}
+
+fn call(request: &Request) -> Option<Label> {
+    Some(match request {
+        Request::Op(op @ Op::Range(range)) if matches!(range.keys, Keys::Prefix(_)) => {
+            Label::new(&operation(op), &format!("last up to revision {}", range.created[1]))
+        }
+        Request::Op(op) => Label::new(&operation(op), ""),
+        Request::Txn(txn) => {
+            let (compare, then) = txn.compare.first().zip(txn.success.first())?;
+            let condition = match (compare.field, compare.number) {
+                (Field::Lease, lease) => format!("if its lease is {lease:x}"),
+                (_, 0) => "if absent".into(),
+                (_, revision) => format!("if of revision {revision}"),
+            };
+            Label::new(&format!("txn {}", operation(then)), &condition)
+        }
+        Request::Grant { ttl, .. } => Label::new(&format!("lease grant {ttl}"), ""),
+        Request::Watch(watch) => Label::new(&format!("watch {}", watch.keys.key()), ""),
+        _ => return None,
+    })
+}
+
+fn operation(op: &Op) -> String {
+    match op {
+        Op::Range(range) => format!("get {}", range.keys.key()),
+        Op::Put(put) => format!("put {}", put.key),
+        Op::Delete(keys) => format!("delete {}", keys.key()),
+    }
+}
+
+fn result(reply: &Reply) -> Option<Label> {
+    let words = match &reply.response {
+        Response::Events(events) => {
+            let event = events.last()?;
+            let kind = if event.is_delete() { "DELETE" } else { "PUT" };
+            return Some(Label::new(&format!("{kind} {}", event.kv.key), ""));
+        }
+        Response::Range { kvs, .. } => kvs.first().map_or("no key", |kv| &kv.key).into(),
+        Response::Txn { succeeded: true, .. } => format!("revision {}", reply.revision),
+        Response::Txn { .. } => "failed".into(),
+        Response::Lease { id, ttl: 1.. } => format!("lease {id:x}"),
+        Response::Locked(key) => key.to_string(),
+        Response::Watching => "created".into(),
+        Response::Done | Response::Put(_) | Response::Delete(_) => "OK".into(),
+        _ => return None,
+    };
+    Some(Label::new("", &words))
+}
