@@ -35,6 +35,7 @@ enum Format {
     Json,
     Mermaid,
     Svg,
+    StorySvg,
     Markdown,
 }
 
@@ -67,6 +68,11 @@ fn printed(run: &Run, format: Option<Format>) -> Report {
         Format::Json => return Report::streamed(&narrate::json(run)),
         Format::Mermaid => narrate::mermaid(run),
         Format::Svg => diagram::svg(run, &diagram::layout(run, &diagram::Layout::default())),
+        Format::StorySvg => {
+            let layout =
+                diagram::StoryLayout { width: 800, height: 450, tokens: true, told: Vec::new() };
+            diagram::svg(run, &diagram::layout_story(run, &layout))
+        }
         Format::Markdown => narrate::markdown(run),
         Format::Log => narrate::log(run),
     };

@@ -3,6 +3,7 @@
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::ProcId;
 
+use crate::palette::Role;
 use crate::picture::{Lane, Mark, Picture, Shape, Style};
 
 /// One class for each of [`Palette::clients`](crate::palette::Palette::clients).
@@ -36,9 +37,17 @@ pub fn mark_hue(run: &Run, picture: &Picture, mark: &Mark) -> &'static str {
     else {
         return "";
     };
+    // A risk and a waste keep their own colour.
+    if mark.role == Role::Stale && !matches!(mark.shape, Shape::Belief { .. }) {
+        return "";
+    }
     let on_lane = || {
-        let (Shape::Valid { area } | Shape::Belief { area }) = mark.shape else { return None };
-        picture.lanes.iter().min_by_key(|lane| (lane.x - area.left).abs()).map(|lane| lane.node)
+        let (Shape::Valid { area } | Shape::Belief { area } | Shape::Truth { area }) = mark.shape
+        else {
+            return None;
+        };
+        let lane = picture.lanes.iter().min_by_key(|lane| (lane.x - area.left).abs())?;
+        (lane.kind == NodeKind::Client).then_some(lane.node)
     };
     let on_wire = || event.message().map(|id| record.message(id)).map(|m| m.from.min(m.to));
     let client = on_lane().or_else(on_wire).or_else(|| event::client(record, event));

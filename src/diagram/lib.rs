@@ -43,6 +43,7 @@ pub use paint::legend::{help_legend, legend_image};
 pub use paint::pointers::{question_mark, ring};
 pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
 pub use paint::shapes::paths;
+pub use paint::story::styled;
 pub use paint::svg::{escape, still_svg, svg, svg_in_theme};
 pub use paint::timeline::{TimelineSign, timeline_pauses, timeline_signs};
 pub use palette::Role;
@@ -53,4 +54,4 @@ pub use picture::{
 };
 pub use scene::inbox::{SEND_EMAIL, is_inbox};
 pub use scene::message_words::{CONFLICT, message_words, server_command};
-pub use story::{StoryLayout, layout_story};
+pub use story::{StoryLayout, layout_story, story_steps};

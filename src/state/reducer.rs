@@ -154,6 +154,9 @@ impl State {
             Action::Page(action) => self.reduce_page(action),
             Action::Hand(act, at) => self.act(act, at),
             Action::Select(SelectAction::View(view)) => self.choose_picture(view),
+            // Selecting a fold opens it. In the workbench, the log selects the same event.
+            Action::Select(SelectAction::Event(event)) if self.unfold(event) && !self.workbench => {
+            }
             Action::Edit(EditAction::Defend(index)) => self.defend(index),
             Action::Edit(EditAction::Undo) => self.undo(),
             Action::Drag(action) => return self.reduce_field(action).map(Action::Drag),

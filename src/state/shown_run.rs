@@ -66,6 +66,8 @@ pub struct ShownRun {
     pub finished: u32,
     /// The end of the time line: just after the last event that matters.
     pub timeline_end: Micros,
+    /// The requests of the folds that the learner has opened.
+    pub(crate) unfolded: Vec<EventId>,
     hash: OnceCell<u64>,
     cluster: Rc<OnceCell<Rc<Cluster>>>,
     wait: OnceCell<Option<(u32, Wait)>>,
@@ -131,6 +133,7 @@ impl ShownRun {
             finished,
             timeline_end,
             run,
+            unfolded: Vec::new(),
             hash: OnceCell::new(),
             cluster: Rc::default(),
             wait: OnceCell::new(),

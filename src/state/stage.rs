@@ -57,7 +57,8 @@ impl State {
         let wanted = if self.shows_full_picture() {
             PictureLayout::Full { width }
         } else {
-            let (tokens, told) = (self.shows_tokens(), self.told_events());
+            let (tokens, mut told) = (self.shows_tokens(), self.told_events());
+            told.extend(&self.show.unfolded);
             PictureLayout::Story(StoryLayout { width, height, tokens, told })
         };
         if self.show.layout.as_ref() == Some(&wanted) {
@@ -70,6 +71,15 @@ impl State {
         };
         let show = Rc::make_mut(&mut self.show);
         (show.picture, show.layout) = (Rc::new(picture), Some(wanted));
+    }
+
+    /// Opens the fold that an event stands for. Returns whether there is one.
+    pub(super) fn unfold(&mut self, event: u32) -> bool {
+        let requests = self.show.picture.folded(EventId(event));
+        if !requests.is_empty() {
+            Rc::make_mut(&mut self.show).unfolded.extend(&requests);
+        }
+        !requests.is_empty()
     }
 
     /// The end of the time line. In a run whose clients go on for ever, it doubles whenever the

@@ -114,6 +114,7 @@ mod diagram {
     mod consensus;
     mod crop;
     mod layout;
+    pub mod rows;
     mod story;
 }
 mod cluster {

@@ -6,12 +6,11 @@ use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_narrate as narrate;
 
-use super::arrows::message_arrow;
 use super::header::{header, heads};
 use super::primitives::{
     Dash, Element, Fill, Ink, Pen, Primitive, filled, in_hue, level, pen, upright,
 };
-use super::shapes::paths;
+use super::story::styled;
 use crate::hue::mark_hue;
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Fate, Mark, Picture, Point, Shape, Style, Words};
@@ -59,10 +58,15 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
     let at = still.at;
     let head = at.map(|at| Cursor::of(picture, at));
     let y = head.as_ref().map_or(picture.height, |h| h.y);
+    // The story's picture has no margin for the cursor's plate. Its newest row shows the moment.
+    let head = head.filter(|_| picture.style == Style::Full);
     let rule = still.rule.map(|at| Cursor::of(picture, at));
     let covered = |m: &Mark| rule.as_ref().is_some_and(|r| r.covers(m));
     let seen = |m: &&Mark| {
-        at.is_none_or(|at| m.from <= at) && head.iter().all(|h| h.leaves(m)) && !covered(m)
+        at.is_none_or(|at| m.from <= at)
+            && !m.is_replaced(at.unwrap_or(run.end))
+            && head.iter().all(|h| h.leaves(m))
+            && !covered(m)
     };
     let (growing, whole): (Vec<&Mark>, Vec<&Mark>) =
         picture.marks.iter().filter(seen).partition(|m| grows_still(m, at));
@@ -80,7 +84,7 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
         svg.with("viewBox", format!("0 {top} {wide} {high}"))
     };
     let passes = |m: &&&Mark| m.bounds.bottom >= top && m.bounds.top <= bottom;
-    let drawn = |m: &&Mark| in_hue(mark_hue(run, picture, m), &mark(m, lit(m), y));
+    let drawn = |m: &&Mark| in_hue(mark_hue(run, picture, m), &mark(picture.style, m, lit(m), y));
     let past = growing.iter().filter(passes).flat_map(drawn);
     let signs = whole.iter().filter(passes).filter(inside).flat_map(drawn);
     let signs = signs.chain(travelling(run, picture, at, &(0..0)));
@@ -113,7 +117,7 @@ pub fn uncovered(
     let (growing, whole): (Vec<&Mark>, Vec<&Mark>) =
         picture.marks.iter().filter(seen).partition(|m| m.grows());
     let high = whole.iter().map(|m| m.bounds.bottom).fold(y, i32::max) + MARGIN;
-    let drawn = |m: &Mark| in_hue(mark_hue(run, picture, m), &mark(m, false, 0));
+    let drawn = |m: &Mark| in_hue(mark_hue(run, picture, m), &mark(picture.style, m, false, 0));
     let window = |high: i32| {
         let svg = Element::new("svg").with("width", picture.width).with("height", high);
         svg.with("viewBox", format!("0 0 {} {high}", picture.width))
@@ -135,7 +139,11 @@ fn travelling(
     pending: &Range<u32>,
 ) -> Vec<Element> {
     let part = |mark: &Mark| {
-        let arrow = message_arrow(&mark.shape.travelled(at?)?, Fate::Arrives, false, mark.role);
+        let Shape::Message { id, sent, arrives, soft, .. } = mark.shape else { return None };
+        // With a head, it would seem to have reached whichever lane it is passing.
+        let (track, fate) = (mark.shape.travelled(at?)?.to_vec(), Fate::Open);
+        let part = Shape::Message { id, track, sent, arrives, fate, soft };
+        let arrow = styled(picture.style, &part, mark.role);
         Some(in_hue(mark_hue(run, picture, mark), &arrow))
     };
     picture
@@ -219,15 +227,15 @@ impl Cursor {
 }
 
 /// The primitives of a mark, with an outline if the mark is highlighted.
-fn mark(mark: &Mark, lit: bool, head: i32) -> Vec<Primitive> {
+fn mark(style: Style, mark: &Mark, lit: bool, head: i32) -> Vec<Primitive> {
     // A span that has just begun is too short to outline.
     let lit = lit && !(mark.grows() && mark.bounds.top + OFF > head);
     let mut drawn = match &mark.shape {
         // The playhead line must not strike through text.
         Shape::Words(words) if mark.bounds.top < head && mark.bounds.bottom > head => {
-            paths(&Shape::Words(Words { halo: true, ..words.clone() }), mark.role)
+            styled(style, &Shape::Words(Words { halo: true, ..words.clone() }), mark.role)
         }
-        shape => paths(shape, mark.role),
+        shape => styled(style, shape, mark.role),
     };
     match &mark.shape {
         shape if !shape.behaviour().outlined => {}

@@ -10,11 +10,13 @@ use super::primitives::{
 use crate::hue::lane_hue;
 use crate::layout::measures::{HEADER, name_font};
 use crate::palette::Role;
-use crate::picture::{Anchor, Area, GroupHeader, Lane, LaneStatus, Picture, Point, Style, Words};
+use crate::picture::{Anchor, Area, GroupHeader, LaneStatus, Picture, Point, Style, Words};
 use crate::text_width::{SIZE, width as width_of};
 
 /// The inset of a crowd's name from the edge of its first lane, which may have a frame.
 const INSET: i32 = 24;
+/// The height of a client's badge.
+const BADGE: i32 = 24;
 
 /// Draws the header: name boxes, status lines and the dotted line from a gateway to its resource.
 /// Before the first event `at` is `None`, and the full picture shows no status.
@@ -69,9 +71,11 @@ pub fn heads(picture: &Picture, at: Option<Micros>) -> Vec<Element> {
 fn story_heads(picture: &Picture, at: Micros) -> Vec<(&'static str, Vec<Primitive>)> {
     let size = picture.style.text();
     let groups = picture.groups.iter().map(|group| {
-        let inside = |lane: &&Lane| (group.area.left..=group.area.right).contains(&lane.x);
-        let kind = picture.lanes.iter().find(inside).map_or(NodeKind::Service, |lane| lane.kind);
-        ("", name_box((kind, size), &group.area, &group.label, group.status(at)))
+        let area = &group.area;
+        let both = group.status(at).map(|status| format!("{}: {}", group.label, status.text));
+        let fits = |words: &String| width_of(words, size, true, false) < area.right - area.left - 4;
+        let name = both.filter(fits).unwrap_or_else(|| group.label.clone());
+        ("", name_box((NodeKind::Service, size), area, &name, None))
     });
     let lanes = picture.lanes.iter().filter(|lane| !lane.label.is_empty()).map(|lane| {
         if !lane.grouped {
@@ -87,41 +91,40 @@ fn story_heads(picture: &Picture, at: Micros) -> Vec<(&'static str, Vec<Primitiv
     groups.chain(lanes).collect()
 }
 
-/// A name and its status, in the shape that this kind of node has in the cluster.
+/// A name and its status. A client has a badge, which is hollow while its belief is stale.
 fn name_box(
     (kind, size): (NodeKind, i32),
     area: &Area,
     name: &str,
     status: Option<&LaneStatus>,
 ) -> Vec<Primitive> {
-    let (x, middle) = ((area.left + area.right) / 2, (area.top + area.bottom) / 2);
-    let line = |words: &str, y: i32, role: Role| {
-        let fits = width_of(words, size, true, false) < area.right - area.left - 4;
+    let (x, wide) = ((area.left + area.right) / 2, area.right - area.left);
+    let line = |words: &str, y: i32, ink: Ink, strong: bool| {
+        let strong = strong && width_of(words, size, true, false) < wide - 2;
         let words = Words::new(words.into(), Point { x, y }, Anchor::Middle);
-        let ink = if kind == NodeKind::Service { Ink::Ground } else { Ink::Role(role) };
-        text(&Words { size, strong: fits && role != Role::Muted, ..words }, ink)
+        text(&Words { size, strong, ..words }, ink)
     };
-    let is_stale = status.is_some_and(|status| status.role == Role::Stale);
-    let outline = pen(Role::Hold, 18, if is_stale { Dash::Dashed } else { Dash::Solid });
-    let (shape, role) = match kind {
-        NodeKind::Client => (filled(area, Some(outline), Fill::Ground, 14), Role::Hold),
-        NodeKind::Service => (filled(area, None, Fill::Solid(Role::Ink), 3), Role::Ink),
-        NodeKind::Gateway => {
-            (filled(area, Some(pen(Role::Muted, 13, Dash::Solid)), Fill::Ground, 3), Role::Ink)
+    let reach = (width_of(name, size, true, false) / 2 + 7).min(wide / 2 - 1).max(BADGE / 2);
+    let badge = Area::sized(x - reach, area.top, 2 * reach, BADGE);
+    let (shape, ink) = match kind {
+        NodeKind::Client if status.is_some_and(|status| status.role == Role::Stale) => {
+            let rim = pen(Role::Hold, 18, Dash::Dashed);
+            (filled(&badge, Some(rim), Fill::Ground, BADGE / 2), Ink::Role(Role::Hold))
         }
-        NodeKind::Resource => (cylinder(area), Role::Ink),
+        NodeKind::Client => (filled(&badge, None, Fill::Solid(Role::Hold), BADGE / 2), Ink::Ground),
+        NodeKind::Service => (filled(area, None, Fill::Solid(Role::Ink), 6), Ink::Ground),
+        NodeKind::Gateway | NodeKind::Resource => {
+            let rim = pen(Role::Muted, 10, Dash::Solid);
+            (filled(area, Some(rim), Fill::Ground, 6), Ink::Role(Role::Ink))
+        }
     };
-    let mut drawn = vec![shape, line(name, middle - 2, role)];
-    drawn.extend(status.map(|status| line(&status.text, middle + size, status.role)));
+    let mut drawn = vec![shape, line(name, area.top + 17, ink, true)];
+    if let Some(status) = status.filter(|own| width_of(&own.text, size, false, false) <= wide - 2) {
+        let ink = if kind == NodeKind::Service { ink } else { Ink::Role(status.role) };
+        let y = area.bottom - if kind == NodeKind::Client { 2 } else { 7 };
+        drawn.push(line(&status.text, y, ink, status.role == Role::Danger));
+    }
     drawn
-}
-
-fn cylinder(&Area { left, top, right, bottom }: &Area) -> Primitive {
-    let (radius, rim) = ((right - left) / 2, top - 1);
-    let arc = |sweep: u8, x: i32, y: i32| format!("A{radius} 3 0 0 {sweep} {x} {y}");
-    let (lid, foot) = (arc(0, right, rim) + &arc(0, left, rim), arc(0, right, bottom - 2));
-    let data = format!("M{left} {rim}{lid}V{}{foot}V{rim}", bottom - 2);
-    Primitive::Path { data, pen: Some(pen(Role::Muted, 13, Dash::Solid)), fill: Fill::None }
 }
 
 /// Draws a group header: the group's name above the short name of each lane.

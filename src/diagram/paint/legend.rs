@@ -6,8 +6,9 @@ use lockscope_core::sim::{Halt, ProcId};
 
 use super::primitives::{Dash, Element, Fill, Ink, Primitive, filled, pen, text};
 use super::shapes::paths;
+use super::story::styled;
 use crate::palette::Role;
-use crate::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
+use crate::picture::{Anchor, Area, Mark, Picture, Point, Shape, Style, Words};
 use crate::scene::names::short;
 use crate::text_width::{SIZE, width};
 
@@ -27,8 +28,8 @@ const LEGEND: &[LegendEntry] = &[
     LegendEntry {
         help: Some((
             "Time runs down",
-            "The lock service is on the left, and the data is on the right. A wavy line skips \
-             time in which nothing new happens.",
+            "The lock service is on the left, and the data is on the right. With every message, \
+             a wavy line skips time in which nothing new happens.",
         )),
         samples: &[(
             Swatch::Sign(
@@ -42,13 +43,36 @@ const LEGEND: &[LegendEntry] = &[
         help: Some((
             "One bar, in the story",
             "A solid bar means that the client holds the lock. A hatched bar means that the \
-             client only thinks it holds the lock. An empty bar means that the client waits in a \
-             queue or works without a lock.",
+             client only thinks it holds the lock. An empty bar means that the client works without \
+             a lock, or has a lock that it does not use. A grey band marks a pause.",
         )),
         samples: &[(Swatch::Truth, ""), (Swatch::Belief(Role::Stale), ""), (Swatch::Section, "")],
     },
     LegendEntry {
-        help: Some(("Eye, large dot", "An eye marks a watch. A large dot marks a notification.")),
+        help: Some((
+            "Arrows, in the story",
+            "A solid arrow is a call, and a dotted arrow is its reply. A late message runs down to \
+             the row on which it arrives. Press a count of repeated calls to see them.",
+        )),
+        samples: &[],
+    },
+    LegendEntry {
+        help: Some((
+            "Circles, in the story",
+            "A tick means that this server agreed, and a cross means that it refused. An empty \
+             circle means that it has not answered.",
+        )),
+        samples: &[
+            (Swatch::Vote(|at| Shape::Yes { at }), ""),
+            (Swatch::Vote(|at| Shape::No { at }), ""),
+            (Swatch::Vote(|at| Shape::Held { at }), ""),
+        ],
+    },
+    LegendEntry {
+        help: Some((
+            "Eye, large dot",
+            "With every message, an eye marks a watch. A large dot marks a notification.",
+        )),
         samples: &[
             (Swatch::Watch(false), ""),
             (Swatch::Sign(|at| Shape::Dot { at, radius: 5 }, Role::Ink), ""),
@@ -78,7 +102,7 @@ const LEGEND: &[LegendEntry] = &[
     LegendEntry { help: None, samples: &[(Swatch::Section, "works without a lock")] },
     LegendEntry {
         help: Some((
-            "Ladder",
+            "Ladder, with every message",
             "The process is not running. Two strokes mark a pause, during which the clocks keep \
              running. A moon marks a suspended host. A snowflake marks a frozen machine, whose \
              clocks all stop.",
@@ -244,6 +268,8 @@ enum Swatch {
     Stopwatch,
     Valid(Role),
     Ballot,
+    /// A server's answer in the story's picture.
+    Vote(fn(Point) -> Shape),
     /// A shape around its centre.
     Sign(fn(Point) -> Shape, Role),
 }
@@ -256,12 +282,13 @@ impl Swatch {
             | (Swatch::Valid(role), Shape::Valid { .. }) => mark.role == role,
             (Swatch::Kept, Shape::Kept { whose, .. })
             | (Swatch::Silent, Shape::Silent { whose, .. }) => *whose == client,
+            // A grey band is a pause.
+            (Swatch::Band, Shape::Band { .. }) => mark.role != Role::Muted,
             (Swatch::Watch(open), Shape::Watch { fired, .. }) => *fired == open,
             (Swatch::Decides, Shape::Round { decides, .. }) => decides.is_some(),
             (Swatch::Truth, Shape::Truth { .. })
             | (Swatch::Waiting, Shape::Waiting { .. })
             | (Swatch::Section, Shape::Section { .. })
-            | (Swatch::Band, Shape::Band { .. })
             | (Swatch::Seats, Shape::Seats { .. })
             | (Swatch::Stopwatch, Shape::Stopwatch { .. })
             | (Swatch::Ballot, Shape::Ballot { .. }) => true,
@@ -274,7 +301,7 @@ impl Swatch {
             Swatch::Kept | Swatch::Silent | Swatch::Stopwatch | Swatch::Valid(_) => 9,
             Swatch::Decides => 10,
             Swatch::Sign(..) => 28,
-            Swatch::Watch(_) => 18,
+            Swatch::Watch(_) | Swatch::Vote(_) => 18,
             Swatch::Belief(_)
             | Swatch::Truth
             | Swatch::Waiting
@@ -316,6 +343,11 @@ impl Swatch {
             }
             Swatch::Valid(role) => paths(&Shape::Valid { area: slim }, role),
             Swatch::Sign(shape, role) => paths(&shape(Point { x: at.x + 14, y: at.y + 6 }), role),
+            Swatch::Vote(shape) => styled(
+                Style::Story { text: SIZE },
+                &shape(Point { x: at.x + 9, y: at.y + 6 }),
+                Role::Hold,
+            ),
             Swatch::Ballot => {
                 let ballot = Ballot::of([Some(true), Some(false), None].into_iter());
                 paths(&Shape::Ballot { at, ballot }, Role::Ink)

@@ -9,5 +9,6 @@ pub(super) mod legend;
 pub(super) mod pointers;
 pub(super) mod primitives;
 pub(super) mod shapes;
+pub(super) mod story;
 pub(super) mod svg;
 pub(super) mod timeline;

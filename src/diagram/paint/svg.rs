@@ -8,7 +8,7 @@ use lockscope_narrate as narrate;
 use super::header::heads;
 use super::legend::legend;
 use super::primitives::{Element, Fill, HATCHED, defs, filled, in_hue};
-use super::shapes::paths;
+use super::story::styled;
 use crate::hue::{HUES, mark_hue};
 use crate::palette::{DARK, LIGHT, Palette, Role};
 use crate::picture::{Area, Picture, Scale};
@@ -45,8 +45,9 @@ pub fn svg(run: &Run, picture: &Picture) -> String {
     write(&mut out, &defs());
     let page = Area { left: 0, top: 0, right: picture.width, bottom: height };
     let page = filled(&page, None, Fill::Ground, 0);
-    let marks = picture.marks.iter();
-    let marks = marks.flat_map(|m| in_hue(mark_hue(run, picture, m), &paths(&m.shape, m.role)));
+    let marks = picture.marks.iter().filter(|mark| !mark.is_replaced(run.end));
+    let marks = marks
+        .flat_map(|m| in_hue(mark_hue(run, picture, m), &styled(picture.style, &m.shape, m.role)));
     let all = [page.element()].into_iter().chain(marks).chain(heads(picture, Some(run.end)));
     all.chain(in_hue("", &legend)).for_each(|element| write(&mut out, &element));
     out.push_str("</svg>\n");
@@ -109,7 +110,7 @@ fn colours(out: &mut String, palette: &Palette) {
         let _ = writeln!(
             out,
             ".{hue} .s-hold,.{hue} .s-stale{{stroke:#{colour:06X}}}\
-             .{hue} .f-hold,.{hue} .f-stale{{fill:#{colour:06X}}}"
+             .{hue} .f-hold,.{hue} .t-hold,.{hue} .f-stale{{fill:#{colour:06X}}}"
         );
     }
     for (word, colour) in [("ground", palette.ground), ("hairline", palette.hairline)] {

@@ -76,7 +76,7 @@ pub struct Mark {
     pub shape: Shape,
     /// The time at which the mark appears.
     pub from: Micros,
-    /// The end time, if the mark shows a span.
+    /// The end time, if the mark shows a span. Words and tints with an end disappear at that time.
     pub until: Option<Micros>,
     /// The bounding box.
     pub bounds: Area,
@@ -113,7 +113,14 @@ impl Mark {
     /// Whether the mark shows at a moment at which the `pending` events have yet to happen.
     #[doc(hidden)]
     pub fn has_appeared(&self, at: Micros, pending: &std::ops::Range<u32>) -> bool {
-        self.from <= at && (self.grows() || !pending.contains(&self.event.0))
+        let is_pending = self.from == at && pending.contains(&self.event.0);
+        self.from <= at && !is_pending && !self.is_replaced(at)
+    }
+
+    /// Whether a later mark has taken this one's place: a fold's count, or the newest row's tint.
+    pub(crate) fn is_replaced(&self, at: Micros) -> bool {
+        matches!(self.shape, Shape::Words(_) | Shape::Fog { .. } | Shape::Backing { .. })
+            && self.until.is_some_and(|until| until <= at)
     }
 }
 
@@ -176,7 +183,14 @@ impl Picture {
     pub(super) fn spot(&self, run: &Run, event: EventId) -> (Point, i32) {
         let shown = self.shows(event);
         let own = self.marks.iter().filter(|mark| mark.event == shown);
-        own.filter_map(|mark| mark.shape.icon()).max_by_key(|icon| icon.1).unwrap_or_else(|| {
+        let icon = own.clone().filter_map(|mark| mark.shape.icon()).max_by_key(|icon| icon.1);
+        // In the story's picture, a reply may end above the playhead.
+        let end = own.filter(|_| self.style != Style::Full).find_map(|mark| match &mark.shape {
+            Shape::Message { track, .. } if shown == event => track.first(),
+            Shape::Message { track, .. } => track.last(),
+            _ => None,
+        });
+        icon.or(end.map(|end| (*end, 8))).unwrap_or_else(|| {
             let event = run.record.events.get(event.0 as usize);
             let x = event.and_then(|e| self.lane(e.node)).map_or(self.width / 2, |lane| lane.x);
             (Point { x, y: self.y_of(event.map_or(run.end, |e| e.at)) }, 8)
@@ -217,6 +231,20 @@ impl Picture {
     pub fn shows(&self, event: EventId) -> EventId {
         let found = self.shared.binary_search_by_key(&event, |shared| shared.0);
         found.ok().and_then(|i| self.shared.get(i)).map_or(event, |shared| shared.1)
+    }
+
+    /// The requests that a fold of the story's picture counts, if this is the event of its mark.
+    #[doc(hidden)]
+    pub fn folded(&self, event: EventId) -> Vec<EventId> {
+        let is_fold = self.folds().any(|fold| fold.event == event);
+        self.shared.iter().filter(|own| is_fold && own.1 == event).map(|own| own.0).collect()
+    }
+
+    /// The marks that stand for repeated calls in the story's picture.
+    #[doc(hidden)]
+    pub fn folds(&self) -> impl Iterator<Item = &Mark> {
+        let marks = self.marks.iter().filter(|_| self.style != Style::Full);
+        marks.filter(|mark| matches!(mark.shape, Shape::Fold { .. }))
     }
 
     /// The first height from `y` down at which a horizontal edge cuts no line of words.

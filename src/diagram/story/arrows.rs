@@ -1,184 +1,134 @@
-//! Places the messages, each with its words.
+//! Draws the messages. One that arrives on a later row runs down the edge of its gutter.
 
-use lockscope_core::sim::ProcId;
-use lockscope_narrate as narrate;
+use lockscope_core::judge::Testimony;
+use lockscope_core::sim::{MsgId, ProcId};
 
 use super::canvas::Canvas;
-use super::labels::Label;
-use super::plot::model::{Arrow, Note};
 use crate::palette::Role;
-use crate::picture::{Area, Fate, Mark, Point, Shape};
-use crate::scene::message_words::message_words;
-use crate::scene::model::{End, Flight};
+use crate::picture::{Fate, Mark, Point, Shape};
 
-/// How far an arrow's head reaches above and below its line.
-const HEAD: i32 = 4;
-/// A message that does not arrive ends this far before its receiver.
-const SHORT: i32 = 28;
+/// The distance from a gutter's labels to a message that runs down beside them.
+const BESIDE: i32 = 4;
+/// An arrow ends this far from a server's lifeline, at its bar or its sign.
+const AT_SERVER: i32 = 7;
 
 impl Canvas<'_> {
-    fn arrow_of(&self, flight: &Flight) -> Arrow {
-        self.plot.arrows[flight.id.0 as usize].unwrap_or(Arrow::ROUTINE)
+    /// Draws messages that leave at a height, as far as their ends are known.
+    pub(super) fn leave(&mut self, messages: &[MsgId], y: i32) {
+        let (plot, record) = (self.plot, &self.plot.run.record);
+        let is_level =
+            |id: &&MsgId| record.message(**id).delivered.is_some() && !plot.detours.contains(id);
+        let nearest = messages.iter().filter(is_level).max_by_key(|id| record.message(**id).from);
+        for id in messages {
+            let message = record.message(*id);
+            self.touch(message.from, plot.time(message.sent), y);
+            let is_vote = self.is_vote(*id);
+            if is_vote {
+                self.vote(*id, y);
+            }
+            if let Some(arrival) = message.delivered.filter(|_| is_level(&id)) {
+                self.touch(message.to, plot.time(arrival), y);
+                // Several dotted lines on one row would look solid.
+                if !is_vote || nearest == Some(id) {
+                    let track = self.ends(*id).map(|x| Point { x, y });
+                    self.arrow(*id, track.to_vec(), Fate::Arrives);
+                }
+            } else if plot.detours.contains(id) || nearest.is_none() || plot.wanted.contains(id) {
+                self.tails.insert(*id, y);
+            }
+        }
+    }
+
+    /// Draws a message from the row on which it has left to this height.
+    pub(super) fn arrive(&mut self, id: MsgId, y: i32) {
+        let message = self.plot.run.record.message(id);
+        let Some((from, arrival)) = self.tails.remove(&id).zip(message.delivered) else { return };
+        let ([tail, head], edge) = (self.ends(id), self.edge(id));
+        self.touch(message.to, self.plot.time(arrival), y);
+        let track = [(tail, from), (edge, from), (edge, y), (head, y)];
+        self.arrow(id, track.map(|(x, y)| Point { x, y }).to_vec(), Fate::Arrives);
+    }
+
+    /// Draws the messages that never arrive. That takes the heights of all moments.
+    pub(super) fn strays(&mut self) {
+        let plot = self.plot;
+        for (id, y) in std::mem::take(&mut self.tails) {
+            let (message, x) = (plot.run.record.message(id), self.edge(id));
+            let end = message.lost.map_or(plot.run.end, |lost| plot.time(lost));
+            let mut track = vec![Point { x: self.ends(id)[0], y }, Point { x, y }];
+            if end > plot.time(message.sent).plus(plot.slow) {
+                track.push(Point { x, y: (self.picture.y_of(end) - 7).max(y + 1) });
+            }
+            self.arrow(id, track, if message.lost.is_some() { Fate::Lost } else { Fate::Open });
+        }
+    }
+
+    /// Whether a message is the reply of one of several independent servers to a client.
+    pub(super) fn is_vote(&self, id: MsgId) -> bool {
+        let (plot, message) = (self.plot, self.plot.run.record.message(id));
+        plot.run.names().deployment.is_independent()
+            && plot.is_service(message.from)
+            && plot.is_client(message.to)
+    }
+
+    fn vote(&mut self, id: MsgId, y: i32) {
+        let (plot, record) = (self.plot, &self.plot.run.record);
+        let message = record.message(id);
+        let at = Point { x: self.x(message.from), y };
+        // What the server has reported since the message before this one.
+        let before = record.events[..record.sending(id).0 as usize].iter().rev();
+        let shape = before.take_while(|event| event.message().is_none()).find_map(|event| {
+            match event.note()? {
+                Testimony::Keep { of: Some(_), .. } => Some(Shape::Yes { at }),
+                Testimony::Decline(..) => Some(Shape::No { at }),
+                _ => None,
+            }
+        });
+        let shape = shape.unwrap_or(Shape::Dot { at, radius: 3 });
+        self.put(message.sent, Role::Hold, plot.time(message.sent), shape);
     }
 
     /// The places of an arrow's tail and head.
-    fn ends(&self, flight: &Flight) -> [i32; 2] {
-        let whole_group = self.arrow_of(flight).whole_group;
-        let x = |node: ProcId| match self.picture.lane(node) {
-            Some(lane) if whole_group && lane.grouped && !self.plot.is_client(node) => {
-                self.group_edge(node) + 10
-            }
-            _ => self.x(node),
-        };
-        let side = (x(flight.to) - x(flight.from)).signum();
-        let bar = if self.plot.is_client(flight.to) { self.half_bar() } else { 0 };
-        [x(flight.from), x(flight.to) - side * bar]
+    fn ends(&self, id: MsgId) -> [i32; 2] {
+        let message = self.plot.run.record.message(id);
+        let (tail, head) = (self.x(message.from), self.x(message.to));
+        let reach =
+            |node: ProcId| if self.plot.is_client(node) { self.half_bar() } else { AT_SERVER };
+        [tail, head - (head - tail).signum() * reach(message.to)]
     }
 
-    /// An arrow's words, on the client's side of the arrow if there is room. They end before a sign
-    /// at its head.
-    fn arrow_label(
-        &self,
-        flight: &Flight,
-        [tail, head]: [i32; 2],
-        has_sign: bool,
-    ) -> Option<Label> {
-        let (names, arrow) = (self.plot.run.names(), self.arrow_of(flight));
-        let mut wordings = match self.plot.arrow_words.get(&flight.id) {
-            Some(own) => own.wordings.clone(),
-            None => vec![message_words(self.plot.run, flight.id).0],
-        };
-        if let Some(token) = arrow.token.filter(|_| self.shows_tokens) {
-            let run = self.plot.run;
-            let sent = run.record.event(run.record.sending(flight.id)).note();
-            let name = match sent.and_then(|note| note.operation()) {
-                _ if run.has_ordered_tokens() => names.wording.token,
-                Some(op) if !run.carries_lock_value(op) => "token",
-                _ => "value",
-            };
-            let figure = narrate::figure(names, token);
-            wordings.iter_mut().for_each(|words| *words += &format!(", {name}\u{a0}{figure}"));
-        }
-        let ends = if self.plot.is_client(flight.to) { [head, tail] } else { [tail, head] };
-        let room = match (has_sign, tail < head) {
-            (false, _) => [0, self.picture.width],
-            (true, true) => [0, head],
-            (true, false) => [head, self.picture.width],
-        };
-        self.label_above(&wordings, ends, room, arrow.role == Role::Fenced)
+    /// Where a message waits: at the end of the last gutter on its way.
+    fn edge(&self, id: MsgId) -> i32 {
+        let [tail, head] = self.ends(id);
+        let crossed = self
+            .gutters
+            .iter()
+            .filter(|own| tail.min(head) < own.left && own.right < tail.max(head));
+        let edges =
+            crossed.map(|own| if tail < head { own.right + BESIDE } else { own.left - BESIDE });
+        edges.min_by_key(|x| (x - head).abs()).unwrap_or((tail + head) / 2)
     }
 
-    fn put_arrow_label(&mut self, flight: &Flight, label: Option<Label>, y: i32) {
-        let run = self.plot.run;
-        let own = self.plot.arrow_words.get(&flight.id).and_then(|words| words.event);
-        let event = own.unwrap_or(flight.event);
-        if let Some(label) = label {
-            self.write(
-                &label,
-                y,
-                (event, run.record.event(event).at),
-                self.arrow_of(flight).role,
-                None,
-            );
+    fn arrow(&mut self, id: MsgId, track: Vec<Point>, fate: Fate) {
+        let (plot, record) = (self.plot, &self.plot.run.record);
+        let message = record.message(id);
+        // Servers that share a lane have only the words.
+        if self.x(message.from) == self.x(message.to) {
+            return;
         }
-    }
-
-    fn row_for_line(&self, line: Area, label: Option<&Label>) -> i32 {
-        let words = label.map(|label| self.skyline.row_for(label.claim()));
-        self.skyline.row_for(line).max(words.unwrap_or(0))
-    }
-
-    /// Places a level arrow with the sign at its head. Returns its row.
-    pub(super) fn level_arrow(&mut self, flight: &Flight, sign: Option<&Note>, least: i32) -> i32 {
-        let [tail, head] = self.ends(flight);
-        if self.x(flight.from) == self.x(flight.to) {
-            return sign.map_or(least, |sign| self.note(sign, least));
-        }
-        let side = (head - tail).signum();
-        let sign = sign.map(|sign| self.set_note(sign, least, Some(tail)));
-        // The words must not depend on the sign, which may be the answer to a question.
-        let before_sign = head - side * sign.as_ref().map_or(0, |_| 12);
-        let label = self.arrow_label(flight, [tail, before_sign], sign.is_some());
-        let line = strip([tail, head]);
-        let mut y = least.max(self.row_for_line(line, label.as_ref()));
-        let mut head = head;
-        if let Some(sign) = sign {
-            (y, head) = (y.max(self.row_for_note(&sign)), head - side * sign.radius());
-            self.put_note(sign, y);
-        }
-        self.skyline.take(line, y);
-        self.put_arrow_label(flight, label, y);
-        self.put_arrow(flight, vec![Point { x: tail, y }, Point { x: head, y }], Fate::Arrives);
-        y
-    }
-
-    /// Places the words and the start of an arrow that slants. Returns its row.
-    pub(super) fn tail(&mut self, flight: &Flight, least: i32) -> i32 {
-        if self.x(flight.from) == self.x(flight.to) {
-            return least;
-        }
-        let ends = self.ends(flight);
-        let (label, line) = (self.arrow_label(flight, ends, false), strip(ends));
-        let y = least.max(self.row_for_line(line, label.as_ref()));
-        self.skyline.take(line, y);
-        self.put_arrow_label(flight, label, y);
-        y
-    }
-
-    /// Draws an arrow from the row of its tail to a new row, which it returns.
-    pub(super) fn slanted_arrow(
-        &mut self,
-        flight: &Flight,
-        from: i32,
-        sign: Option<&Note>,
-        least: i32,
-    ) -> i32 {
-        let [tail, far] = self.ends(flight);
-        let (side, least) = ((far - tail).signum(), least.max(from + 8));
-        let (fate, mut x) = match flight.end {
-            End::Arrives(_) => (Fate::Arrives, far),
-            End::Lost(..) => (Fate::Lost, far - side * SHORT),
-            End::Open => (Fate::Open, far - side * SHORT),
-        };
-        let end = Area::around(Point { x, y: 0 }, 2 * HEAD);
-        let mut y = least.max(self.skyline.row_for(end));
-        if let Some(sign) = sign.map(|sign| self.set_note(sign, least, Some(tail))) {
-            (y, x) = (least.max(self.row_for_note(&sign)), x - side * sign.radius());
-            self.put_note(sign, y);
-        }
-        if self.x(flight.from) == self.x(flight.to) {
-            return y;
-        }
-        self.skyline.take(end, y);
-        let mut track = vec![Point { x: tail, y: from }, Point { x, y }];
-        if let Some((since, until, _)) = flight.held {
-            let x = self.cut_x(flight.from, flight.to);
-            let waits = [since, until].map(|at| Point { x, y: self.y(at).clamp(from + 1, y) });
-            track.splice(1..1, waits);
-            // A message that never gets past the cut ends there.
-            track.truncate(if fate == Fate::Arrives { 4 } else { 2 });
-        }
-        self.put_arrow(flight, track, fate);
-        y
-    }
-
-    fn put_arrow(&mut self, flight: &Flight, track: Vec<Point>, fate: Fate) {
-        let (sent, role) = (flight.sent, self.arrow_of(flight).role);
-        let arrives = match flight.end {
-            End::Arrives(at) | End::Lost(at, _) => Some(at),
-            End::Open => None,
-        };
-        let shape = Shape::Message { id: flight.id, track, sent, arrives, fate, soft: false };
-        let mut mark = Mark::new(flight.event, role, sent, arrives, shape);
+        let sent = plot.time(message.sent);
+        let arrives = message.delivered.or(message.lost).map(|end| plot.time(end));
+        let (soft, is_level) = (plot.pairs.request(id).is_some(), track.len() == 2);
+        let cause = record.event(message.sent).causes.iter().next().filter(|_| soft);
+        let rejection =
+            cause.filter(|id| matches!(record.event(*id).note(), Some(Testimony::Reject(..))));
+        let role = rejection.map_or(Role::Hold, |id| plot.role_of(id, Role::Hold));
+        let shape = Shape::Message { id, track, sent, arrives, fate, soft };
+        let mut mark = Mark::new(message.sent, role, sent, arrives, shape);
         // A level arrow cannot be uncovered from above. It is drawn as it travels, and then appears.
-        if !mark.grows() {
+        if is_level {
             mark.from = arrives.unwrap_or(sent);
         }
         self.picture.marks.push(mark);
     }
-}
-
-/// The box of a level line on a row at height 0.
-fn strip([one, other]: [i32; 2]) -> Area {
-    Area { left: one.min(other) + 4, top: -HEAD, right: one.max(other) - 4, bottom: HEAD }
 }

@@ -1,48 +1,81 @@
-//! The picture while it is drawn. `rows`, `arrows`, `labels` and `spans` add their own methods.
+//! The picture while it is drawn. `rows`, `calls`, `arrows`, `notes` and `spans` add their own methods.
 
-use std::cell::RefCell;
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Table};
 
-use lockscope_core::sim::{EventId, Micros, ProcId, Table};
-
+use super::labels::{Font, Label, Piece};
 use super::plot::Plot;
-use super::skyline::Skyline;
 use crate::palette::Role;
-use crate::picture::{Mark, Picture, Shape};
+use crate::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
+use crate::text_width::line_height;
 
 /// Half the width of a client's bar.
 const HALF_BAR: i32 = 5;
+/// The distance from a lifeline to the labels beside it. Bars, signs and late messages lie between.
+pub(super) const MARGIN: i32 = 20;
+/// In a narrower gutter, a label of more than two lines takes the picture's whole width instead.
+const NARROW: i32 = 170;
 
-/// Lines of words, and the width of the widest.
-pub(super) type Lines = (Vec<String>, i32);
+/// The room for labels on one side of the clients.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Gutter {
+    pub left: i32,
+    pub right: i32,
+    /// The bottom of its last label or arrow.
+    pub floor: i32,
+}
+
+/// The gutters, as indices: that of the services, and that of the storage.
+pub(super) const LEFT: usize = 0;
+pub(super) const RIGHT: usize = 1;
+
+/// A label with its place.
+pub(super) struct Placed {
+    pub label: Label,
+    pub area: Area,
+    pub side: usize,
+    /// It has a line of its own, across the lanes.
+    pub is_across: bool,
+}
 
 /// A story's picture while it is drawn.
 pub(super) struct Canvas<'p> {
     pub plot: &'p Plot<'p>,
     pub picture: Picture,
-    pub skyline: Skyline,
     /// The height of the visible part, under the header.
     pub visible: i32,
     pub shows_tokens: bool,
-    /// The first row of each moment. The moment's knot has its last row.
-    pub first_rows: Table<Micros, i32>,
-    /// The heights at which idle time is left out, each with the time before it.
-    pub breaks: Vec<(i32, Micros)>,
-    /// How words break at a width, strong or not. Clients that loop repeat a few labels very often.
-    pub broken: RefCell<Table<(i32, bool, String), Lines>>,
+    pub gutters: [Gutter; 2],
+    /// The height of the lowest arrow or sign.
+    pub line: i32,
+    /// The first and the last height at which something happens to a node at a time.
+    pub heights: Table<(Micros, ProcId), [i32; 2]>,
+    /// Where the messages have left that are still under way.
+    pub tails: Table<MsgId, i32>,
+    /// Which row is the newest from an event on. A note stands out by itself.
+    pub newest: Vec<(Micros, EventId, Option<Area>)>,
 }
 
 impl<'p> Canvas<'p> {
     /// `frame` has the lanes. `height` is that of the box which shows the picture.
     pub fn new(plot: &'p Plot, frame: Picture, height: i32, shows_tokens: bool) -> Canvas<'p> {
+        let (lanes, floor) = (&frame.lanes, frame.header_height);
+        let first = lanes.partition_point(|lane| plot.is_service(lane.node));
+        let after = first + lanes[first..].partition_point(|lane| plot.is_client(lane.node));
+        let before = |index: usize| Gutter {
+            left: index.checked_sub(1).map_or(4, |index| lanes[index].x + MARGIN),
+            right: lanes.get(index).map_or(frame.width - 4, |lane| lane.x - MARGIN),
+            floor,
+        };
         Canvas {
             plot,
-            skyline: Skyline::new(frame.width, frame.header_height + 1),
-            visible: height - frame.header_height,
+            gutters: [before(first), before(after)],
+            line: floor + 4,
+            visible: height - floor,
             picture: Picture { shared: plot.shared.clone(), ..frame },
             shows_tokens,
-            first_rows: Table::new(),
-            breaks: Vec::new(),
-            broken: RefCell::default(),
+            heights: Table::new(),
+            tails: Table::new(),
+            newest: Vec::new(),
         }
     }
 
@@ -50,16 +83,24 @@ impl<'p> Canvas<'p> {
         self.picture.lane(node).map_or(self.picture.width / 2, |lane| lane.x)
     }
 
-    /// The height at which something begins or ends at this time.
-    pub fn y(&self, at: Micros) -> i32 {
-        self.first_rows.get(&at).copied().unwrap_or_else(|| self.picture.y_of(at))
+    /// Records the height at which something happens to a node.
+    pub fn touch(&mut self, node: ProcId, at: Micros, y: i32) {
+        let [first, last] = self.heights.entry((at, node)).or_insert([y, y]);
+        (*first, *last) = (y.min(*first), y.max(*last));
     }
 
-    /// The lane of a node. For a server of an unfolded group, the group's last lane.
-    pub fn group_edge(&self, node: ProcId) -> i32 {
-        let serves = |node| self.plot.run.names().member(node).is_some();
-        let last = self.picture.lanes.iter().rfind(|lane| serves(node) && serves(lane.node));
-        last.map_or(self.x(node), |lane| lane.x)
+    /// The gutter beside a server, or that of a message between two nodes.
+    pub fn side(&self, one: ProcId, other: ProcId) -> usize {
+        if self.plot.is_service(one) || self.plot.is_service(other) { LEFT } else { RIGHT }
+    }
+
+    pub fn bottom(&self) -> i32 {
+        self.gutters[LEFT].floor.max(self.gutters[RIGHT].floor)
+    }
+
+    /// Keeps later labels of both gutters below a height.
+    pub fn close_gutters(&mut self, y: i32) {
+        self.gutters.iter_mut().for_each(|gutter| gutter.floor = gutter.floor.max(y));
     }
 
     /// Half the width of a client's bar, which stands on its lifeline.
@@ -70,14 +111,53 @@ impl<'p> Canvas<'p> {
         })
     }
 
-    /// Where the link between two nodes is cut: beside the client, or else beside the left one.
-    pub fn cut_x(&self, a: ProcId, b: ProcId) -> i32 {
-        let client = [(a, b), (b, a)].into_iter().find(|pair| self.plot.is_client(pair.0));
-        match client.map(|(client, peer)| (self.x(client), self.x(peer))) {
-            Some((x, peer)) if peer < x => x - 26,
-            Some((x, _)) => x + 15,
-            None => self.x(a).min(self.x(b)) + 15,
+    /// Finds the highest free place from `least` on for a label with this padding.
+    pub fn place(&self, pieces: &[Piece], side: usize, least: i32, padding: Point) -> Placed {
+        let (size, gutter) = (self.picture.style.text(), self.gutters[side]);
+        let room = gutter.right - gutter.left;
+        let inside = (room > NARROW / 3).then(|| Label::set(pieces, room - 2 * padding.x, size));
+        let inside = inside.filter(|own| room >= NARROW || own.lines <= 2 && !own.is_cramped);
+        let (is_across, whole) = (inside.is_none(), self.picture.width);
+        // The signs on the outermost lanes stay in sight.
+        let edge = 2 * MARGIN;
+        let label =
+            inside.unwrap_or_else(|| Label::set(pieces, whole - 2 * (edge + padding.x), size));
+        let (wide, high) =
+            (label.width + 2 * padding.x, label.lines * line_height(size) + 2 * padding.y);
+        let (left, top) = match is_across {
+            true => (gutter.left.min(whole - edge - wide), self.bottom().max(self.line + 4)),
+            false => (gutter.left, gutter.floor),
+        };
+        Placed { label, area: Area::sized(left, least.max(top + 1), wide, high), side, is_across }
+    }
+
+    /// Writes a label in the middle of its place. It appears with an event, at a time.
+    pub fn write(&mut self, placed: &Placed, (event, at): (EventId, Micros), plate: Option<Role>) {
+        let (Placed { label, area, .. }, size) = (placed, self.picture.style.text());
+        let first = self.picture.marks.len();
+        if placed.is_across {
+            self.put(event, Role::Ink, at, Shape::Backing { area: *area });
+            self.close_gutters(area.bottom);
         }
+        if let Some(role) = plate {
+            self.put(event, role, at, Shape::Box { area: *area });
+        }
+        let left = (area.left + area.right - label.width) / 2;
+        let top = (area.top + area.bottom - label.lines * line_height(size)) / 2;
+        for (line, x, piece) in &label.pieces {
+            let start = Point { x: left + x, y: top + line * line_height(size) + size - 1 };
+            let (strong, mono) = (piece.font == Font::Strong, piece.font == Font::Code);
+            let words = Words {
+                size,
+                strong,
+                mono,
+                ..Words::new(piece.text.clone(), start, Anchor::Start)
+            };
+            self.put(event, piece.role, at, Shape::Words(words));
+        }
+        Mark::join(&mut self.picture.marks[first..]);
+        let floor = &mut self.gutters[placed.side].floor;
+        *floor = area.bottom.max(*floor);
     }
 
     /// Adds a mark that appears at one moment.

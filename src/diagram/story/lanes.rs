@@ -1,8 +1,8 @@
-//! Fits the lanes into the width: lock service, clients, resources.
+//! Fits the lanes into the width: services, a gutter, clients, a gutter, storage.
 
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{ProcId, What};
+use lockscope_core::sim::{MsgId, ProcId, What};
 
 use super::plot::Plot;
 use crate::layout::short_names::cut_short;
@@ -10,20 +10,24 @@ use crate::picture::{Area, GroupHeader, Lane, LaneStatus, Picture, Style};
 use crate::scene::names::lane_order;
 use crate::text_width::{fit, width};
 
-/// From this width on, servers can have lanes of their own.
+/// From this width on, the servers of a consensus group can have lanes of their own.
 const WIDE: i32 = 520;
 /// From this width on, text is larger.
 const LARGE: i32 = 720;
 /// The size of the text in a narrow picture, and in a wide one.
 const TEXT: [i32; 2] = [13, 14];
-/// The least and the greatest width of a column.
-const COLUMN: [i32; 2] = [44, 250];
+/// A wider picture only has wider margins, so that labels stay near their clients.
+const WIDEST: i32 = 980;
 /// The distance between the servers of a group.
-const SERVER: i32 = 24;
+const SERVER: i32 = 20;
+/// The distance from the outer edge of a name to the lifeline beside a gutter.
+const EDGE: i32 = 16;
 /// The greatest width of the box around a name.
-const NAME_BOX: i32 = 156;
-/// The height of the row that names the lanes of a group.
-const MEMBERS: i32 = 18;
+const NAME_BOX: i32 = 124;
+/// The top and the bottom of the names, and the top of the row that names a group's lanes.
+const TOP: i32 = 5;
+const BOTTOM: i32 = 45;
+const MEMBERS: i32 = 29;
 
 /// The nodes under one name.
 struct Column {
@@ -36,34 +40,68 @@ struct Column {
 /// A picture with lanes and headers, and no marks yet.
 pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
     let size = TEXT[usize::from(room >= LARGE)];
-    let columns = columns(plot, room);
-    let (left, widths) = widths(&columns, room);
-    let bottom = 4 * size - 8;
-    let members = if columns.iter().any(|column| column.unfolded) { MEMBERS } else { 0 };
-    let mut picture = Picture {
-        width: room.max(left + widths.iter().sum::<i32>()),
-        room,
-        header_height: bottom + members + 4,
-        style: Style::Story { text: size },
-        ..Picture::default()
-    };
-    let mut left = left;
-    for (column, wide) in columns.iter().zip(widths) {
-        let inset = match (column.unfolded, column.kind) {
-            (true, NodeKind::Client) => 2,
-            (true, _) => (wide - NAME_BOX.max(SERVER * column.nodes.len() as i32 + 12)) / 2,
-            (false, _) => (wide - NAME_BOX) / 2,
-        };
-        let inset = inset.max(if wide > 64 { 2 } else { 1 });
-        add(
-            plot,
-            column,
-            Area { left: left + inset, top: 6, right: left + wide - inset, bottom },
-            &mut picture,
-        );
+    let all = columns(plot, room);
+    let (services, rest) = all.split_at(all.partition_point(|own| own.kind == NodeKind::Service));
+    let (clients, stores) = rest.split_at(rest.partition_point(|own| own.kind == NodeKind::Client));
+    let lanes = |own: &Column| if own.unfolded { SERVER * own.nodes.len() as i32 + 12 } else { 0 };
+    let (group, outer) = (services.first().map_or(0, lanes), (all.len() - clients.len()) as i32);
+    let count = (clients.len() as i32).max(1);
+    let whole = room.max(8 + 26 * count + 40 * outer + (group - 40).max(0));
+    let margin = 4 + (whole - WIDEST).max(0) / 2;
+    let inner = whole - 2 * margin;
+    let spare = inner - 56 * outer - (group - 56).max(0);
+    let pitch = client_pitch(plot, inner, count, size).min(spare / count).max(26);
+    let free = inner - pitch * count;
+    let each = (free / outer.max(1)).min((free - group) / (outer - 1).max(1)).min(NAME_BOX);
+    // Only the name beside a gutter can reach over it.
+    let narrow = each.min(inner / 8).max(each.min(60));
+    let style = Style::Story { text: size };
+    let mut picture =
+        Picture { width: whole, room, header_height: BOTTOM + 3, style, ..Picture::default() };
+    let area = |left, wide| Area { left, top: TOP, right: left + wide, bottom: BOTTOM };
+    let mut left = margin;
+    for (index, column) in services.iter().enumerate() {
+        let wide = if index + 1 == services.len() { each.max(group) } else { narrow };
+        add(plot, column, area(left, wide - 3), left + EDGE, &mut picture);
         left += wide;
     }
+    let behind = narrow * (stores.len() as i32 - 1).max(0);
+    let mut right = whole - margin - behind - if stores.is_empty() { 0 } else { each };
+    let from = picture.lanes.last().map_or(margin, |lane| lane.x);
+    let gutters = whole - margin - behind - EDGE - from - pitch * count;
+    let share = match (services.is_empty(), stores.is_empty()) {
+        (true, _) => 0,
+        (_, true) => 100,
+        // Commands are longer than reads and writes.
+        _ if (0..plot.run.record.messages.len() as u32)
+            .take(32)
+            .any(|id| plot.run.label(MsgId(id)).is_some()) =>
+        {
+            64
+        }
+        _ => 50,
+    };
+    let first = (from + gutters * share / 100).min(right - pitch * count).max(left);
+    for (index, column) in (0..).zip(clients) {
+        let left = first + index * pitch;
+        add(plot, column, area(left, pitch), left + pitch / 2, &mut picture);
+    }
+    for (index, column) in stores.iter().enumerate() {
+        let wide = if index == 0 { each } else { narrow };
+        add(plot, column, area(right + 3, wide - 3), right + wide - EDGE, &mut picture);
+        right += wide;
+    }
     picture
+}
+
+/// The width of a client's column: narrow, but wide enough for its name if that can be.
+fn client_pitch(plot: &Plot, room: i32, count: i32, size: i32) -> i32 {
+    if plot.crowd {
+        return room * 3 / 5;
+    }
+    let names = plot.run.names().of_kind(NodeKind::Client).map(|own| plot.name(own));
+    let longest = names.map(|name| width(&name, size, true, false)).max().unwrap_or(0);
+    (room * 23 / 100 / count).min(120).max((longest + 20).min(room * 2 / 5 / count))
 }
 
 fn columns(plot: &Plot, room: i32) -> Vec<Column> {
@@ -81,7 +119,7 @@ fn columns(plot: &Plot, room: i32) -> Vec<Column> {
         NodeKind::Service => uses_service,
         NodeKind::Client | NodeKind::Gateway => true,
     });
-    let cramped = order.len() as i32 * (COLUMN[0] + 18) > room;
+    let cramped = order.len() as i32 * 50 > room;
     let mut columns: Vec<Column> = Vec::new();
     for node in order {
         let kind = names.node(node).kind;
@@ -99,11 +137,9 @@ fn columns(plot: &Plot, room: i32) -> Vec<Column> {
             }),
         }
     }
-    let others = (COLUMN[0] + 18) * columns.len() as i32;
     if let Some(servers) = columns.first_mut().filter(|_| names.group.is_some() && uses_service) {
-        let fits = room >= WIDE.max(others + SERVER * servers.nodes.len() as i32);
         servers.unfolded =
-            fits && (names.deployment.is_independent() || singles_out_a_server(plot));
+            names.deployment.is_independent() || room >= WIDE && singles_out_a_server(plot);
     }
     columns
 }
@@ -119,39 +155,8 @@ fn singles_out_a_server(plot: &Plot) -> bool {
         || told.any(|note| matches!(note, Some(Testimony::Stand(_) | Testimony::Decide(..))))
 }
 
-/// The left margin, and the width of each column.
-fn widths(columns: &[Column], room: i32) -> (i32, Vec<i32>) {
-    let count = (columns.len() as i32).max(1);
-    let extra = |column: &Column| match (column.unfolded, column.kind) {
-        (true, NodeKind::Service) => SERVER * (column.nodes.len() as i32 - 2).max(2),
-        _ => 0,
-    };
-    let free = room - columns.iter().map(extra).sum::<i32>();
-    let is_crowd = |column: &Column| column.unfolded && column.kind == NodeKind::Client;
-    if columns.iter().any(is_crowd) {
-        let each = (free / 6).max(80).min(free / (count + 1)).max(COLUMN[0]);
-        let rest = (free - each * (count - 1)).max(2 * COLUMN[0]);
-        return (
-            0,
-            columns.iter().map(|c| if is_crowd(c) { rest } else { each + extra(c) }).collect(),
-        );
-    }
-    // Results stand right of the last lane, if the other lanes can spare the room.
-    let results = if room >= LARGE {
-        164
-    } else if room >= WIDE {
-        116
-    } else {
-        90
-    };
-    let each = (2 * (free - results) / (2 * count - 1)).max(72).min(free / count);
-    let each = each.clamp(COLUMN[0], COLUMN[1]);
-    let left = (free - each * count - (results - each / 2).max(0)).max(0) / 2;
-    (left, columns.iter().map(|column| each + extra(column)).collect())
-}
-
-/// Adds the lanes of a column under the box of its name.
-fn add(plot: &Plot, column: &Column, area: Area, picture: &mut Picture) {
+/// Adds the lanes of a column under the box of its name. `x` is the place of its first lifeline.
+fn add(plot: &Plot, column: &Column, area: Area, x: i32, picture: &mut Picture) {
     let (run, size) = (plot.run, picture.style.text());
     let wide = area.right - area.left;
     let label = name(run, column, wide - 2, size);
@@ -168,15 +173,16 @@ fn add(plot: &Plot, column: &Column, area: Area, picture: &mut Picture) {
         roles: Vec::new(),
     };
     if !column.unfolded {
-        let lane = lane(column.nodes[0], area.left + wide / 2, area, label);
+        let lane = lane(column.nodes[0], x, area, label);
         return picture.lanes.push(Lane { folded: column.nodes[1..].to_vec(), statuses, ..lane });
     }
     let count = column.nodes.len() as i32;
     let span = if column.kind == NodeKind::Client { wide } else { SERVER * count };
     let pitch = (span / count).max(1);
+    let start = if column.kind == NodeKind::Client { area.left } else { x - SERVER / 2 };
     let every = [1, 5, 10].into_iter().find(|n| n * pitch >= 24).unwrap_or(25);
     for (index, node) in (0..).zip(&column.nodes) {
-        let x = area.left + (wide - span) / 2 + span * (2 * index + 1) / (2 * count);
+        let x = start + span * (2 * index + 1) / (2 * count);
         let label = match run.names().member(*node) {
             Some(name) => name.into(),
             None if index == 0 || (index + 1) % every == 0 => {
@@ -187,11 +193,11 @@ fn add(plot: &Plot, column: &Column, area: Area, picture: &mut Picture) {
         picture.lanes.push(lane(
             *node,
             x,
-            Area::sized(x - pitch / 2, area.bottom, pitch, MEMBERS),
+            Area::sized(x - pitch / 2, MEMBERS, pitch, BOTTOM - MEMBERS),
             label,
         ));
     }
-    picture.groups.push(GroupHeader { area, label, statuses });
+    picture.groups.push(GroupHeader { area: Area { bottom: MEMBERS, ..area }, label, statuses });
 }
 
 fn name(run: &Run, column: &Column, most: i32, size: i32) -> String {
@@ -201,7 +207,14 @@ fn name(run: &Run, column: &Column, most: i32, size: i32) -> String {
     let first = words.next().unwrap_or_default();
     let alone = run.names().of_kind(column.kind).count() == 1;
     let wordings = match column.kind {
-        NodeKind::Client if count == 1 => return cut_short(run, node, most, size, true),
+        NodeKind::Client if count == 1 => {
+            let short = lockscope_narrate::short_name(run, node);
+            return if short == *label {
+                cut_short(run, node, most - 8, size, true)
+            } else {
+                short
+            };
+        }
         NodeKind::Client => vec![format!("{count} clients")],
         NodeKind::Service if count > 1 => {
             vec![format!("{first} ×{count}"), first.into(), "Lock".into()]
@@ -217,8 +230,11 @@ fn name(run: &Run, column: &Column, most: i32, size: i32) -> String {
 
 fn statuses(plot: &Plot, column: &Column, most: i32, size: i32) -> Vec<LaneStatus> {
     let mut statuses: Vec<LaneStatus> = Vec::new();
-    for status in plot.statuses(&column.nodes) {
-        let (text, role) = (fitting(&status.wordings, most, size), status.role);
+    for status in &plot.statuses[usize::from(column.nodes[0].0)] {
+        // The header leaves out a status that does not fit, but a screen reader still gets it.
+        let fits = status.wordings.iter().find(|words| width(words, size, false, false) <= most);
+        let (text, role) =
+            (fits.or(status.wordings.first()).cloned().unwrap_or_default(), status.role);
         if statuses.last().is_none_or(|last| (&last.text, last.role) != (&text, role)) {
             statuses.push(LaneStatus { from: status.from, event: status.event, text, role });
         }

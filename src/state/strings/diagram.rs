@@ -1,6 +1,7 @@
 //! Texts for the stage, the time line and the verdict.
 
 pub const NO_DIAGRAM_NAME: &str = "Sequence diagram";
+pub const OPEN_FOLD: &str = "Show the repeated calls";
 pub const AT_START: &str = "The run has not started yet.";
 pub const ONE_EVENT_BACK: &str = "One event back";
 pub const ONE_EVENT_FORWARD: &str = "One event forward";

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
-use lockscope_diagram::{Element, Mark, Picture, mark_hue};
+use lockscope_diagram::{Element, Mark, Picture, Style, mark_hue};
 use web_sys::Document;
 use yew::prelude::*;
 
@@ -31,7 +31,10 @@ pub struct LayerProps {
     /// The time up to which marks are drawn, or `None` before the first event.
     #[prop_or_default]
     pub at: Option<Micros>,
-    /// The events at that time that have not happened yet.
+    /// The time of the next event. The clip uncovers growing marks until then without a render.
+    #[prop_or_default]
+    pub next: Option<Micros>,
+    /// The events at the time `at` that have not happened yet.
     #[prop_or_default]
     pub pending: Range<u32>,
     /// The vertical range to draw.
@@ -44,9 +47,15 @@ impl LayerProps {
     fn holds(&self, mark: &Mark) -> bool {
         let (top, bottom) = self.stretch;
         let near = mark.bounds.bottom >= top && mark.bounds.top <= bottom;
-        let from = Some(mark.from);
-        let is_past = from < self.at || from == self.at && !self.pending.contains(&mark.event.0);
-        near && mark.grows() == self.grows && is_past
+        let is_past = || self.at.is_some_and(|at| mark.has_appeared(at, &self.pending));
+        // In the story's picture, a bar may begin on a row that the clip has already passed.
+        let is_clipped = || {
+            self.picture.style == Style::Full
+                || self.at < Some(mark.from)
+                    && self.picture.y_of(mark.from.since(Micros(1))) <= mark.bounds.top
+        };
+        near && mark.grows() == self.grows
+            && (is_past() || Some(mark.from) <= self.next && is_clipped())
     }
 }
 
@@ -109,7 +118,7 @@ impl Drawn {
             let node = match found {
                 Some(shown) if shown.look == look => Some(shown.node),
                 found => {
-                    let element = group(mark, look.0, look.1);
+                    let element = group(picture.style, mark, look.0, look.1);
                     match found.or_else(|| spare.iter().position(like).map(|i| spare.remove(i))) {
                         Some(mut shown) => {
                             shown.node.turn_into(element, document);

@@ -1,6 +1,6 @@
 //! Converts the marks and elements of a picture to virtual DOM nodes.
 
-use lockscope_diagram::{Area, Element, Mark, Primitive, Shape, paths};
+use lockscope_diagram::{Area, Element, Mark, Primitive, Shape, Style, styled};
 use yew::Html;
 use yew::virtual_dom::{Key, VNode, VTag, VText};
 
@@ -35,10 +35,10 @@ pub fn nodes(primitives: &[Primitive]) -> Html {
 }
 
 /// Converts a mark to an SVG group. A highlighted mark gets a thicker line or a frame.
-pub fn group(mark: &Mark, hue: &str, lit: bool) -> Element {
+pub fn group(style: Style, mark: &Mark, hue: &str, lit: bool) -> Element {
     let group = Element::new("g").with("data-event", mark.event.0);
-    let group = group.holding(paths(&mark.shape, mark.role).iter().map(Primitive::element));
-    if !lit {
+    let group = group.holding(styled(style, &mark.shape, mark.role).iter().map(Primitive::element));
+    if !lit || matches!(mark.shape, Shape::Fog { .. } | Shape::Backing { .. }) {
         return if hue.is_empty() { group } else { group.with("class", hue) };
     }
     // The CSS class underlines text. A sign gets a frame.
@@ -52,7 +52,7 @@ pub fn group(mark: &Mark, hue: &str, lit: bool) -> Element {
 
 /// Converts a mark to a keyed virtual DOM node.
 pub fn drawn(mark: &Mark, index: usize, lit: bool) -> VNode {
-    let mut group = tag(&group(mark, "", lit));
+    let mut group = tag(&group(Style::Full, mark, "", lit));
     group.key = Some(Key::from(index));
     group.into()
 }

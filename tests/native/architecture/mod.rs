@@ -223,6 +223,7 @@ fn the_surfaces_ask_the_account_who_holds_a_lock() {
         "src/web/",
         "src/cli/",
         "src/diagram/layout/status_lines.rs",
+        "src/diagram/story/",
         "src/narrate/holders.rs",
         "src/narrate/short_verdict.rs",
         "src/narrate/stalls.rs",

@@ -8,6 +8,7 @@ use lockscope::lesson::anchor;
 use lockscope::run::{EditForm, Run};
 use lockscope::sim::{EventId, Micros, ProcId, What};
 
+use super::rows::assert_true;
 use crate::support::{
     Case, cases, lessons, nth_event, postgres, random_case, released, replay_hint, seeds,
 };
@@ -44,18 +45,20 @@ fn is_inside(picture: &Picture, area: Area) -> bool {
     whole.union(&area) == whole
 }
 
-fn assert_readable(picture: &Picture, name: &str) {
+fn assert_readable(run: &Run, picture: &Picture, name: &str) {
+    assert_true(run, picture, name);
     assert!(picture.knots.windows(2).all(|k| k[0].at < k[1].at && k[0].y < k[1].y), "{name}");
-    // The playhead uncovers a hatched bar only once the lease has expired.
+    // A hatched bar begins no higher than the note on the expiry.
     for bar in picture.marks.iter().filter(|mark| matches!(mark.shape, Shape::Belief { .. })) {
-        assert!(picture.y_of(bar.from.since(Micros(1))) <= bar.bounds.top + 1, "{name}: {bar:?}");
+        for sign in picture.marks.iter().filter(|mark| mark.event == bar.event) {
+            let is_expiry = matches!(sign.shape, Shape::Hourglass { .. }) && sign.from == bar.from;
+            assert!(!is_expiry || sign.bounds.top <= bar.bounds.top, "{name}: {bar:?}");
+        }
     }
     let is_label = |mark: &&Mark| matches!(mark.shape, Shape::Words(_) | Shape::Plate { .. });
     let labels: Vec<&Mark> = picture.marks.iter().filter(is_label).collect();
-    for (index, label) in labels.iter().enumerate() {
+    for label in &labels {
         assert!(is_inside(picture, label.bounds), "{name}: {label:?}");
-        let covered = labels[..index].iter().find(|other| other.bounds.meets(&label.bounds));
-        assert_eq!(covered, None, "{name}: {label:?}");
     }
     for slot in &picture.durations {
         let area = slot.area;
@@ -101,7 +104,7 @@ fn every_variant_is_readable_and_has_its_news_at_every_width() {
                 let name = format!("{} {} at {size:?}", lesson.id, variant.name);
                 let picture = story(&run, size, &told);
                 assert_eq!(picture.width, size.0, "{name}");
-                assert_readable(&picture, &name);
+                assert_readable(&run, &picture, &name);
                 assert_has_the_news(&run, &picture, &told, &name);
             }
         }
@@ -114,7 +117,7 @@ fn random_faults_keep_the_picture_readable() {
         let run = random_case(seed).run();
         let told = [EventId((seed * 7 % run.record.events.len() as u64) as u32)];
         let picture = story(&run, SIZES[seed as usize % SIZES.len()], &told);
-        assert_readable(&picture, &replay_hint(seed));
+        assert_readable(&run, &picture, &replay_hint(seed));
         assert_has_the_news(&run, &picture, &told, &replay_hint(seed));
     }
 }
@@ -218,7 +221,7 @@ fn a_transaction_shows_its_write_as_uncommitted_and_then_its_end() {
         let run = postgres::deposits(program).edits(edit).run();
         for size in SIZES {
             let picture = story(&run, size, &[]);
-            assert_readable(&picture, edit);
+            assert_readable(&run, &picture, edit);
             assert_eq!(words_at(&picture, nth_event(&run, "begin", "client-a", 1)), "");
             for kind in ["uncommitted", end] {
                 let words = words_at(&picture, nth_event(&run, kind, "postgres", 1));

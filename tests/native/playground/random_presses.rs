@@ -16,6 +16,7 @@ use super::links::opened;
 use super::surfaces::{Seen, check_sentences, check_surfaces};
 use crate::cluster::scenes::{check_clients, check_server};
 use crate::cluster::support::buttons;
+use crate::diagram::rows::assert_true_at;
 use crate::support::{lessons, replaying, seeds, stream};
 
 const PRESSES: usize = 30;
@@ -156,6 +157,20 @@ fn random_presses_give_only_true_words_and_no_reset_and_a_link_to_the_same_momen
     let faults = Vec::from_iter(seeds(90).filter_map(|seed| play_at_random(seed, &mut seen).err()));
     assert!(faults.is_empty(), "{} series fail:\n{}", faults.len(), faults.join("\n\n"));
     assert!(replaying() || seen.len() >= 50, "only these sentences came up: {seen:#?}");
+}
+
+#[test]
+fn random_presses_keep_the_sequence_diagram_true() {
+    for seed in seeds(6) {
+        let (mut draw, mut learner) =
+            (stream(seed, 2), Learner::guided(seed as usize % TABS.len()));
+        for width in [620, 390, 1200].into_iter().cycle().take(PRESSES) {
+            press_at_random(&mut learner, &mut draw);
+            let name = format!("SEED={seed}, at {width} px with {:?}", learner.play.state.edits);
+            assert_true_at(&learner.play.state.show.run, width, &name);
+            learner.watch(draw(5000) as f64);
+        }
+    }
 }
 
 /// Presses a few buttons of a lesson's cluster, and looks at random moments of each new run.

@@ -1,16 +1,18 @@
 //! The plot while it is collected. The file of each topic adds its own methods.
 
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, MsgId, ProcId, Set, Table, What};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, What};
+use lockscope_narrate::account::Severity;
+use lockscope_narrate::{self as narrate, Ledger};
 
-use lockscope_narrate::Ledger;
-
-use super::model::{Arrow, ArrowWords, ClientBar, Note, Subject};
+use super::model::{Bar, Note, Row, Status};
+use super::pairs::Pairs;
+use crate::palette::Role;
 use crate::scene::queue::Woken;
 use crate::scene::spans::LaneSpans;
 
 /// An event follows the message that triggers it within this many causes.
-const CAUSES: usize = 4;
+const CAUSES: usize = 6;
 
 /// What the story's picture shows of a run, without positions.
 pub(crate) struct Plot<'r> {
@@ -18,13 +20,20 @@ pub(crate) struct Plot<'r> {
     pub told: Set<EventId>,
     /// The clients are too many for routine arrows and words.
     pub crowd: bool,
+    /// A message that takes longer is late.
+    pub slow: Micros,
     pub ledger: Ledger,
     pub spans: LaneSpans,
+    pub pairs: Pairs,
     pub notes: Vec<Note>,
-    /// One entry for each message of the run.
-    pub arrows: Vec<Option<Arrow>>,
-    pub arrow_words: Table<MsgId, ArrowWords>,
-    pub bars: Vec<ClientBar>,
+    /// The messages that a fault or the words concern. They are neither left out nor folded.
+    pub wanted: Set<MsgId>,
+    pub rows: Vec<Row>,
+    /// The messages that arrive on a later row than they leave.
+    pub detours: Set<MsgId>,
+    pub bars: Vec<Bar>,
+    /// For each node, in time order.
+    pub statuses: Vec<Vec<Status>>,
     /// The wake-ups of a crowd.
     pub woken: Vec<Woken>,
     /// Events without a mark of their own, each with the event whose mark shows it.
@@ -36,63 +45,71 @@ impl Plot<'_> {
         self.run.names().node(node).kind == NodeKind::Client
     }
 
+    pub fn is_service(&self, node: ProcId) -> bool {
+        self.run.names().node(node).kind == NodeKind::Service
+    }
+
+    pub fn name(&self, node: ProcId) -> String {
+        narrate::short_name(self.run, node)
+    }
+
+    pub fn time(&self, id: EventId) -> Micros {
+        self.run.record.event(id).at
+    }
+
+    /// The colour of an event's outcome.
+    pub fn role_of(&self, id: EventId, plain: Role) -> Role {
+        match Severity::of_event(self.run, &self.ledger, id) {
+            Severity::None => plain,
+            Severity::Prevented => Role::Fenced,
+            Severity::Risk | Severity::Waste => Role::Stale,
+            Severity::Damage => Role::Danger,
+        }
+    }
+
     /// Whether a routine event is shown.
     pub(super) fn has_room_for(&self, event: EventId) -> bool {
         !self.crowd || self.told.contains(&event)
     }
 
     /// Adds plain words at an event, and returns the note for further changes.
-    pub(super) fn say(&mut self, event: EventId, subject: Subject, wordings: &[&str]) -> &mut Note {
+    pub(super) fn say(&mut self, event: EventId, words: &str) -> &mut Note {
         let index = self.notes.len();
-        self.notes.push(Note::new(self.run, event, subject, wordings));
+        self.notes.push(Note::new(self.run, event, words));
         &mut self.notes[index]
     }
 
-    /// Gives a message an arrow, unless it has one.
-    pub(super) fn draw(&mut self, message: Option<MsgId>, arrow: Arrow) {
-        if let Some(message) = message {
-            self.arrows[message.0 as usize].get_or_insert(arrow);
+    /// Makes sure that a message is drawn, with the request that it answers.
+    pub(super) fn want(&mut self, message: Option<MsgId>) {
+        let request = message.and_then(|message| self.pairs.request(message));
+        for id in message.into_iter().chain(request) {
+            self.wanted.insert(id);
         }
     }
 
-    /// Gives an arrow words of its own. With an `event`, they appear at that event, and show it.
-    pub(super) fn word(
-        &mut self,
-        message: Option<MsgId>,
-        event: Option<EventId>,
-        wordings: &[&str],
-    ) {
-        if let Some(message) = message {
-            let wordings = wordings.iter().map(|words| words.to_string()).collect();
-            self.arrow_words.insert(message, ArrowWords { wordings, event });
-        }
-    }
-
-    /// The message whose arrival made a node act.
+    /// The message whose arrival made a node act in the same instant.
     pub(super) fn trigger(&self, id: EventId) -> Option<MsgId> {
         let record = &self.run.record;
         let mut event = record.event(id);
+        let place = (event.node, event.at);
         for _ in 0..CAUSES {
-            let causes = || event.causes.iter().map(|cause| record.event(cause));
-            let arrival = causes().find(|c| matches!(c.what, What::Deliver(_)));
-            if let Some(arrival) = arrival.filter(|arrival| arrival.node == event.node) {
+            let causes = || {
+                event.causes.iter().map(|id| record.event(id)).filter(|c| (c.node, c.at) == place)
+            };
+            if let Some(arrival) = causes().find(|c| matches!(c.what, What::Deliver(_))) {
                 return arrival.message();
             }
-            let before = causes().find(|c| (c.node, c.at) == (event.node, event.at))?;
+            let before = causes().next()?;
             event = before;
         }
         None
     }
 
-    /// The trigger of an event, if this client sent it.
-    pub(super) fn request(&self, id: EventId, client: ProcId) -> Option<MsgId> {
-        self.trigger(id).filter(|message| self.run.record.message(*message).from == client)
-    }
-
-    /// The message that reports an event.
-    pub(super) fn reply(&self, id: EventId) -> Option<MsgId> {
-        let mut next = self.run.record.events[id.0 as usize..].iter().take(2 * CAUSES);
-        next.find(|e| matches!(e.what, What::Send(..)) && e.causes.iter().any(|c| c == id))?
-            .message()
+    /// The trigger of a server's event, unless another server has sent it.
+    pub(super) fn request(&self, id: EventId) -> Option<MsgId> {
+        self.trigger(id).filter(|id| {
+            let message = self.run.record.message(*id);
+            !self.is_client(message.to) && !self.is_service(message.from)
+        })
     }
 }

@@ -1,11 +1,11 @@
 //! The faults that have no sign in the full picture: pauses, cuts and faults of messages.
 
 use lockscope_core::run::EditForm;
-use lockscope_core::sim::{EventId, Halt, MsgId, ProcId, Set, What};
+use lockscope_core::sim::{EventId, Halt, ProcId, Set, What};
 use lockscope_narrate as narrate;
 
 use super::draft::Plot;
-use super::model::{Arrow, Subject};
+use super::model::Length;
 use crate::scene::model::CutSpan;
 use crate::scene::names::{listed, task_name};
 
@@ -15,21 +15,29 @@ impl Plot<'_> {
         for (index, (edit, id)) in run.compiled.edits.iter().zip(&run.edit_events).enumerate() {
             let Some(id) = *id else { continue };
             let Some(event) = run.record.events.get(id.0 as usize) else { continue };
-            let (subject, what, preposition) = match (&event.what, event.message()) {
-                (What::Halt(how, _), _) => {
-                    (Subject::Pause(*how), narrate::stopped(*how).into(), "for")
-                }
+            let who = self.name(event.node);
+            let (words, preposition) = match (&event.what, event.message()) {
+                (What::Halt(Halt::Pause, _), _) => (format!("{who} pauses"), "for"),
+                (What::Halt(how, _), _) => (format!("{who} is {}", narrate::stopped(*how)), "for"),
                 (What::PauseTask(task, _), _) => {
-                    let words = format!("{} paused", task_name(run, event.node, *task));
-                    (Subject::Pause(Halt::Pause), words, "for")
+                    (format!("{who}’s {} pauses", task_name(run, event.node, *task)), "for")
                 }
                 (_, Some(message)) if edit.fault.form.names_message() => {
-                    self.single_out(message);
+                    self.want(Some(message));
+                    let info = run.record.message(message);
+                    let what = match run.names().member(info.to) {
+                        Some(_) => {
+                            format!("{} to {}", self.message_name(message), self.name(info.to))
+                        }
+                        None => self.message_name(message).into(),
+                    };
                     if !matches!(edit.fault.form, EditForm::MessageBy(_)) {
-                        self.mishap(message);
+                        if let Some(lost) = info.lost {
+                            self.say(lost, &format!("{what} lost")).date();
+                        }
                         continue;
                     }
-                    (Subject::Moment, format!("{} delayed", self.message_name(message)), "by")
+                    (format!("{what} delayed"), "by")
                 }
                 (What::Outside(_), _) => {
                     self.order(id);
@@ -37,13 +45,25 @@ impl Plot<'_> {
                 }
                 _ => continue,
             };
-            // A fault that lasts until the learner ends it has no length yet.
             let lasts = edit.lasts.filter(|lasts| *lasts != run.compiled.plan.until);
-            let in_full = lasts.map_or_else(String::new, |_| format!("{what} {preposition}"));
-            let note = self.say(id, subject, &[&in_full, &what]);
-            (note.strong, note.duration) = (true, lasts.map(|lasts| (index, lasts)));
+            let last = run.record.events.last().map_or(run.end, |last| last.at);
+            let known = lasts.map_or(last, |lasts| event.at.plus(lasts).min(last));
+            let note = self.say(id, &words);
+            (note.strong, note.length) =
+                (true, Some(Length { edit: index, preposition, lasts, known }));
+            if event.message().is_none() {
+                note.date();
+            }
         }
-        self.stray_messages();
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+            match event.what {
+                What::Resume => {
+                    _ = self.say(id, &format!("{} wakes", self.name(event.node))).date()
+                }
+                What::Copy(copy, _) => self.want(Some(copy)),
+                _ => {}
+            }
+        }
         for cuts in self.spans.cuts.clone().chunk_by(|a, b| (a.at, a.until) == (b.at, b.until)) {
             self.cut(cuts);
         }
@@ -56,39 +76,6 @@ impl Plot<'_> {
         match effects.map(|note| note.event).min() {
             Some(effect) => self.shared.push((id, effect)),
             None => self.mention(id),
-        }
-    }
-
-    /// Draws a message to its own server, not to the whole group.
-    pub(super) fn single_out(&mut self, message: MsgId) {
-        self.arrows[message.0 as usize].get_or_insert(Arrow::NEWS).whole_group = false;
-    }
-
-    /// Says that a message is lost, if it is.
-    fn mishap(&mut self, message: MsgId) {
-        if let Some(lost) = self.run.record.message(message).lost {
-            self.mention(lost);
-        }
-    }
-
-    /// Shows copies, and the first request of each client that a single server does not get.
-    fn stray_messages(&mut self) {
-        let run = self.run;
-        let mut seen = Set::new();
-        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
-            match event.what {
-                What::Copy(..) => self.mention(id),
-                What::Lose(message) | What::Hold(message) if !self.crowd => {
-                    let info = run.record.message(message);
-                    let asks =
-                        self.is_client(info.from) && run.record.event(info.sent).note().is_some();
-                    let single = run.names().member(info.to).is_none();
-                    if asks && single && seen.insert((info.from, info.to)) && !self.has_note(id) {
-                        self.mention(id);
-                    }
-                }
-                _ => {}
-            }
         }
     }
 
@@ -109,11 +96,10 @@ impl Plot<'_> {
         let verb = if first.both { "cut off from" } else { "cannot reach" };
         let (these, those) = (listed(self.run, &near), listed(self.run, &far));
         let words = format!("{these} {verb} {those}");
-        let note = self.say(first.event, Subject::Moment, &[&words]);
-        (note.node, note.strong) = (near[0], true);
+        self.say(first.event, &words).date().node = near[0];
         self.shared.extend(cuts[1..].iter().map(|cut| (cut.event, first.event)));
         if let Some(healed) = first.healed {
-            self.say(healed, Subject::Moment, &["healed"]).node = near[0];
+            self.say(healed, &format!("{these} can reach {those} again")).date().node = near[0];
         }
     }
 }

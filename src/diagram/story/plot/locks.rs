@@ -1,80 +1,112 @@
-//! What happens to a lock: grants, refusals, renewals, votes and ends. Repetitions are left out.
+//! The notes on nodes and locks: what happens to them, and what a client concludes.
 
-use lockscope_core::internal::Check;
-use lockscope_core::judge::{Ask, Grant, OwnEvent, ServerRole, SessionState, Testimony, TruthEnd};
+use lockscope_core::internal::{Check, Mechanism};
+use lockscope_core::judge::{
+    Ask, Ballot, Grant, OwnEvent, Rejection, ServerRole, SessionState, Testimony, TruthEnd, Unmet,
+};
 use lockscope_core::run::event;
 use lockscope_core::run::why::{forgotten, is_deleted_by_hand};
-use lockscope_core::sim::{EventId, MsgId, ProcId, Set, Table, What};
+use lockscope_core::sim::{CrashKind, EventId, Micros, Outcome, Table, What};
 use lockscope_narrate as narrate;
 
 use super::draft::Plot;
-use super::model::{Arrow, Note, Subject};
+use super::model::{Bearing, Note};
 use crate::palette::Role;
-use crate::scene::broadcasts::broadcasts;
-use crate::scene::names::short;
+use crate::scene::names::session;
 use crate::scene::signs::{Sign, SignKind, signs};
-use crate::scene::votes::{VoteCount, vote_counts};
-
-/// How many renewals of one grant, or like vote counts in a row, are shown before the rest is not.
-const REPEATS: usize = 2;
 
 impl Plot<'_> {
     /// Takes over the signs of the full picture that have news.
     pub(super) fn signs(&mut self) {
-        for sign in signs(self.run) {
+        let run = self.run;
+        for sign in signs(run) {
             if !self.takes_over(&sign) {
                 continue;
             }
-            let subject = if sign.kind == SignKind::Bare {
-                Subject::Moment
-            } else {
-                Subject::Sign(sign.kind)
-            };
-            let between = if sign.kind == SignKind::Rejected { "\n" } else { " " };
-            let mut lines = sign.words.last().cloned().unwrap_or_default();
-            let said = self.run.record.event(sign.event).note();
-            if let Some(Testimony::Free(..)) = said {
-                // The second line is the time, and this picture has no axis.
-                lines.truncate(1);
-            }
-            if sign.kind == SignKind::Restart {
-                let highest = forgotten(self.run, sign.event).iter().map(|mark| mark.1).max();
-                lines.extend(highest.map(|token| {
-                    format!("forgets token\u{a0}{}", narrate::figure(self.run.names(), token))
-                }));
-            }
-            if let What::Set(edit) = self.run.record.event(sign.event).what
-                && let Some((key, value, _)) = self.run.compiled.edits[edit].setting()
-                && let Some(check) = Check::set_by(key, value)
-            {
-                lines = vec![
-                    if check == Check::None { "accepts every write" } else { "checks each write" }
-                        .into(),
-                ];
-            }
-            let words = lines.join(between);
-            let mut note = Note::new(self.run, sign.event, subject, &[&words]);
+            let lines = sign.words.last().map_or(&[][..], Vec::as_slice);
+            let mut note = Note::new(run, sign.event, &lines.join(" "));
             (note.at, note.node, note.role) = (sign.at, sign.node, sign.role);
-            (note.message, note.strong) = (sign.message, sign.kind != SignKind::Bare);
-            match said {
-                // Red is for what a client loses.
-                Some(Testimony::Grant { .. } | Testimony::Mint(..)) => note.role = Role::Stale,
-                Some(Testimony::Free(grant, why)) => self.word_end(&mut note, *grant, *why),
-                Some(Testimony::Own(own)) if own.span.is_none() => {
-                    if let Some(long) = own.spec.mark.and_then(|mark| mark.long_label) {
-                        note.wordings.insert(0, narrate::fill(self.run, sign.node, own, long));
+            (note.sign, note.strong) = (sign.kind, sign.kind != SignKind::Bare);
+            note.message = self.request(sign.event).filter(|_| sign.at == self.time(sign.event));
+            match run.record.event(sign.event).note() {
+                None => self.word_fault(&mut note),
+                Some(Testimony::Grant { .. } | Testimony::Mint(..)) => {
+                    // Red is for what a client loses.
+                    note.role = Role::Stale;
+                    if let Some(why) = narrate::lost_counter(run, sign.event) {
+                        note.words += &format!("\n{why}");
                     }
-                    // An event with a duration comes from a timer, not from a request.
-                    let request = own.client.and_then(|client| self.request(sign.event, client));
-                    self.draw(request, Arrow::ROUTINE);
                 }
-                Some(Testimony::Reject(_, None, _) | Testimony::Mark(_)) => {
-                    note.message = self.trigger(sign.event);
+                Some(Testimony::Free(grant, why)) => {
+                    note.words = self.ending(sign.event, *grant, *why).unwrap_or(lines[0].clone());
+                    if note.message.is_none() {
+                        note.date();
+                    }
                 }
-                _ => {}
+                Some(Testimony::Reject(.., why)) => {
+                    // A version check knows nothing of the lock.
+                    let is_outdated =
+                        matches!(why, Rejection::Version | Rejection::Unmet(Unmet::Version));
+                    let reason = if is_outdated { "its read is outdated" } else { &lines[0] };
+                    note.words = format!("rejected: {reason}");
+                    note.role = self.role_of(sign.event, Role::Ink);
+                }
+                Some(Testimony::Own(own)) => self.word_own(&mut note, own),
+                Some(_) => self.name_node(&mut note),
+            }
+            if self.crowd && note.strong {
+                self.want(note.message);
             }
             self.notes.push(note);
         }
+    }
+
+    /// A note stands in a gutter, so it has to say whose it is, unless it stands under a request.
+    fn name_node(&self, note: &mut Note) {
+        if note.message.is_none() {
+            note.words = format!("{}: {}", self.name(note.node), note.words);
+        }
+    }
+
+    fn word_own(&self, note: &mut Note, own: &OwnEvent) {
+        if let Some(long) = own.spec.mark.and_then(|mark| mark.long_label) {
+            let template = long.replace('\n', " ") + "{detail}";
+            note.words = narrate::fill(self.run, note.node, own, &template);
+        }
+        self.name_node(note);
+        if note.sign == SignKind::Expired && note.message.is_none() {
+            note.date();
+        } else if self.is_client(note.node) && !note.strong && self.trigger(note.event).is_some() {
+            note.bearing = Bearing::Concludes;
+        }
+    }
+
+    fn word_fault(&self, note: &mut Note) {
+        let (run, who) = (self.run, self.name(note.node));
+        note.words = match run.record.event(note.event).what {
+            What::Crash(CrashKind::Kill) => format!("{who} crashes"),
+            What::Crash(CrashKind::Power) => format!("{who} loses power"),
+            What::Crash(CrashKind::Clean) => format!("{who} shuts down"),
+            What::Restart => match forgotten(run, note.event).iter().map(|mark| mark.1).max() {
+                Some(token) => {
+                    format!(
+                        "{who} restarts\nand forgets token {}",
+                        narrate::figure(run.names(), token)
+                    )
+                }
+                None => format!("{who} restarts"),
+            },
+            What::Set(edit)
+                if let Some((key, value, _)) = run.compiled.edits[edit].setting()
+                    && let Some(check) = Check::set_by(key, value) =>
+            {
+                let does = if check == Check::None { "accepts every" } else { "checks each" };
+                note.words = format!("{who} now {does} write");
+                return;
+            }
+            _ => format!("{who}: {}", note.words),
+        };
+        note.date();
     }
 
     fn takes_over(&self, sign: &Sign) -> bool {
@@ -101,18 +133,18 @@ impl Plot<'_> {
     fn repeats_failure(&self, sign: &Sign) -> bool {
         let shown = match self.run.record.event(sign.event).note() {
             _ if !self.run.names().wording.held_by_session => return false,
-            Some(Testimony::Free(_, TruthEnd::SessionEnded)) => Subject::Sign(SignKind::Expired),
-            Some(Testimony::Doubt(..)) => Subject::Moment,
+            Some(Testimony::Free(_, TruthEnd::SessionEnded)) => SignKind::Expired,
+            Some(Testimony::Doubt(..)) => SignKind::Bare,
             Some(Testimony::Own(_)) if (sign.kind, sign.role) == (SignKind::Bare, Role::Stale) => {
-                Subject::Moment
+                SignKind::Bare
             }
             _ => return false,
         };
-        self.notes.iter().any(|n| (n.node, n.at, n.subject) == (sign.node, sign.at, shown))
+        self.notes.iter().any(|n| (n.node, n.at, n.sign) == (sign.node, sign.at, shown))
     }
 
     /// The failed check that makes a client give up its belief at this event.
-    pub(super) fn failed_check_before(&self, id: EventId) -> Option<EventId> {
+    fn failed_check_before(&self, id: EventId) -> Option<EventId> {
         let before = EventId(id.0.checked_sub(1)?);
         let notes = [before, id].map(|id| self.run.record.event(id).note());
         matches!(notes, [Some(Testimony::Check(_, false)), Some(Testimony::Doubt(..))])
@@ -120,199 +152,93 @@ impl Plot<'_> {
     }
 
     /// Words the end of a grant by its holder's name, because its token may not be shown.
-    fn word_end(&mut self, note: &mut Note, grant: Grant, why: TruthEnd) {
-        let run = self.run;
-        let granted = run.record.event(grant.0);
-        let Some(Testimony::Grant { client, term, .. }) = granted.note() else { return };
-        let (holder, deployment) = (short(run, *client), run.names().deployment);
-        note.wordings = match why {
+    fn ending(&self, id: EventId, grant: Grant, why: TruthEnd) -> Option<String> {
+        let (run, names) = (self.run, self.run.names());
+        let holder = self.name(event::grantee(&run.record, grant)?);
+        Some(match why {
             TruthEnd::Removed(by) if self.is_client(by) => {
-                self.draw(self.request(note.event, by), Arrow::NEWS);
-                (note.role, note.message) = (Role::Danger, self.request(note.event, by));
-                vec![format!(
-                    "{} {} {holder}’s\u{a0}lock",
-                    short(run, by),
-                    narrate::removed(run, note.event)
-                )]
+                format!("{} {} {holder}’s lock", self.name(by), narrate::removed(run, id))
             }
-            TruthEnd::LeftGroup => {
-                vec![format!("{holder} leaves the\u{a0}group"), format!("{holder} leaves")]
+            TruthEnd::LeftGroup => format!("{holder} leaves the group"),
+            _ if is_deleted_by_hand(run, run.record.event(id)) => return None,
+            _ if names.deployment.is_consensus() => return None,
+            _ if names.deployment.is_independent() => format!("{holder}’s quorum is gone"),
+            TruthEnd::Expired(_) if !names.deployment.beats().is_empty() => {
+                format!("{holder}’s {} expires", names.wording.untimed_grant)
             }
-            _ if deployment.is_consensus()
-                || is_deleted_by_hand(run, run.record.event(note.event)) =>
-            {
-                return;
-            }
-            _ if deployment.is_independent() => vec![format!("{holder}’s quorum is\u{a0}gone")],
-            TruthEnd::Expired(_) if !deployment.beats().is_empty() => {
-                let noun = run.names().wording.untimed_grant;
-                vec![format!("{holder}’s {noun} expires"), format!("{noun} expires")]
-            }
-            TruthEnd::Expired(at) if *term == Some(at.since(granted.at)) => {
-                let ttl = narrate::span(at.since(granted.at));
-                vec![
-                    format!("{holder}’s lock expires after {ttl}"),
-                    format!("{holder}’s lock expires"),
-                ]
-            }
-            TruthEnd::Expired(_) => vec![format!("{holder}’s lock expires"), "lock expires".into()],
-            _ => vec![format!("{holder}’s lock is\u{a0}gone")],
-        };
+            TruthEnd::Expired(_) => format!("{holder}’s lock expires"),
+            _ => format!("{holder}’s lock is gone"),
+        })
     }
 
-    pub(super) fn lock_requests(&mut self) {
+    /// Adds what no message says: counts, checks, timeouts, and the end of a waiter's session.
+    pub(super) fn conclusions(&mut self) {
         let run = self.run;
-        let mut refused: Set<(ProcId, Ask)> = Set::new();
-        let mut checked = Table::new();
-        let (mut to_release, mut seats) = (Set::new(), Vec::new());
+        let (mut checked, mut lapsed, mut queues) = (Table::new(), Table::new(), Table::new());
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             let Some(note) = event.note().filter(|_| self.has_room_for(id)) else { continue };
             match *note {
-                Testimony::Grant { client, .. } if run.names().group.is_none() => {
-                    self.draw(self.request(id, client), Arrow::ROUTINE);
-                }
-                Testimony::Line(_, ref now) => {
-                    seats = now.iter().map(|seat| seat.client).collect();
-                }
-                Testimony::Ask { ask: Ask::Acquire | Ask::Enter, first: true, .. }
-                    if run.names().deployment.is_consensus() =>
-                {
-                    self.draw(event.message(), Arrow::ROUTINE);
-                }
-                Testimony::Believe(lock, grant, _) => {
-                    let token = run.record.event(grant.0).note().and_then(Testimony::token);
-                    self.draw(self.trigger(id), Arrow { token, ..Arrow::ROUTINE });
-                    // A waiter in a queue gets no grant. It finds that nobody is ahead of it.
-                    match seats.contains(&event.node) {
-                        true => {
-                            self.word(self.trigger(id), Some(id), &["first in the queue", "first"])
-                        }
-                        false => self.word(self.trigger(id), None, &["granted"]),
-                    }
-                    refused.retain(|refusal| refusal.0 != event.node);
-                    to_release.insert((event.node, lock));
-                }
-                Testimony::Mint(_, token) => {
-                    self.draw(self.trigger(id), Arrow::ROUTINE);
-                    self.draw(self.reply(id), Arrow { token: Some(token), ..Arrow::ROUTINE });
-                }
-                Testimony::Ask { ask: Ask::Release, lock, .. }
-                    if to_release.remove(&(event.node, lock)) =>
-                {
-                    self.draw(event.message(), Arrow::ROUTINE);
-                }
-                // A session that has locked twice frees the lock only with its second release.
-                Testimony::Free(_, TruthEnd::Released) if run.names().wording.held_by_session => {
-                    self.draw(self.trigger(id), Arrow::ROUTINE);
-                }
-                Testimony::Queue(_, client, _) if !run.names().deployment.is_consensus() => {
-                    self.draw(self.request(id, client), Arrow::ROUTINE);
-                    let note = self.say(id, Subject::Moment, &["waits"]);
-                    (note.node, note.role) = (client, Role::Muted);
-                }
-                Testimony::Refuse(_, client, ask @ (Ask::Acquire | Ask::Renew), _)
-                    if refused.insert((client, ask)) =>
-                {
+                Testimony::Count(_, _, ballot, spent, left) => self.count(id, ballot, spent, left),
+                Testimony::Check(_, holds) if checked.insert(event.node, holds) != Some(holds) => {
                     self.mention(id);
                 }
-                // The arrow shows what led to the system's own mark.
-                Testimony::Own(OwnEvent { client: Some(_), .. }) if self.has_note(id) => {
-                    self.draw(self.trigger(id), Arrow::ROUTINE);
+                Testimony::Told(_, outcome) if outcome.unknown() || outcome == Outcome::Closed => {
+                    self.mention(id);
                 }
-                Testimony::Check(_, holds) if checked.insert(event.node, holds) != Some(holds) => {
-                    self.mention(id)
+                Testimony::Answer(_, Ask::Renew, outcome) if outcome.unknown() => self.mention(id),
+                Testimony::Extend(grant, .., by) if self.is_client(by) => {
+                    if let Some(holder) =
+                        event::grantee(&run.record, grant).filter(|own| *own != by)
+                    {
+                        let words =
+                            format!("{} renews {}’s lock", self.name(by), self.name(holder));
+                        self.say(id, &words).stress(Role::Stale).message = self.request(id);
+                    }
                 }
+                Testimony::Lapse { client, which, .. } => _ = lapsed.insert(client, which),
+                Testimony::Line(lock, ref seats)
+                    if let Mechanism::Queue(entry) = run.mechanism() =>
+                {
+                    for seat in queues.insert(lock, &seats[..]).unwrap_or_default() {
+                        let is_gone = seats.iter().all(|own| own.number != seat.number);
+                        let which = is_gone.then(|| lapsed.remove(&seat.client)).flatten();
+                        // A holder's expiry has its sign.
+                        if let Some(which) = which.filter(|_| !seat.holds) {
+                            let whose = session(run, seat.client, which, id);
+                            let words = format!("{whose} expires\nand its {entry} is deleted");
+                            self.say(id, &words).date().sign = SignKind::Expired;
+                        }
+                    }
+                }
+                // An earlier session took no entry with it.
+                Testimony::Ask { ask: Ask::Release, .. } => _ = lapsed.remove(&event.node),
                 _ => {}
             }
         }
     }
 
-    /// Shows the first renewals of each grant, and the last one with their count.
-    pub(super) fn renewals(&mut self) {
-        let run = self.run;
-        let mut all: Table<Grant, Vec<(EventId, ProcId)>> = Table::new();
-        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
-            if let Some(Testimony::Extend(grant, .., by)) = event.note() {
-                all.entry(*grant).or_default().push((id, *by));
+    /// The votes of one attempt, and the sum that gives the validity time.
+    fn count(&mut self, id: EventId, ballot: Ballot, spent: Micros, left: Option<Micros>) {
+        let (event, [yes, _, of]) = (self.run.record.event(id), ballot.counts());
+        let (who, span) = (self.name(event.node), narrate::span);
+        let words = match left {
+            Some(left) => {
+                let ttl = Micros::parse(&self.run.setting_at("lock.ttl", event.at));
+                let sum = ttl.filter(|ttl| spent.plus(left) <= *ttl).map(|ttl| {
+                    let [ttl, spent, drift] = [ttl, spent, ttl.since(spent).since(left)].map(span);
+                    format!(" = {ttl} −\u{a0}{spent} spent −\u{a0}{drift} drift")
+                });
+                format!(
+                    "{who} has a quorum: {yes} of {of}\nvalid for {}{}",
+                    span(left),
+                    sum.unwrap_or_default()
+                )
             }
-        }
-        for (grant, renewals) in all {
-            let holder = event::grantee(&run.record, grant);
-            for (count, &(id, by)) in (1..).zip(&renewals) {
-                let notable = count <= REPEATS || count == renewals.len();
-                if !(notable && !self.crowd && run.names().group.is_none()
-                    || self.told.contains(&id))
-                {
-                    continue;
-                }
-                self.draw(self.request(id, by), Arrow::ROUTINE);
-                let words = match holder.filter(|holder| *holder != by) {
-                    Some(holder) => {
-                        format!("{} renews {}’s lock", short(run, by), short(run, holder))
-                    }
-                    None if count > REPEATS => format!("renewal {count}"),
-                    None => "renewed".into(),
-                };
-                self.say(id, Subject::Moment, &[&words]);
+            None if ballot.carried() => {
+                format!("{who} has {yes} of {of}, but too late\n{} spent", span(spent))
             }
-        }
-    }
-
-    /// Shows each round of a majority lock as one request, one answer and the count.
-    pub(super) fn vote_counts(&mut self) {
-        let record = &self.run.record;
-        let mut requests = Table::new();
-        for broadcast in broadcasts(self.run) {
-            let Some(first) = broadcast.out.first().copied() else { continue };
-            let arrival = |id: &_| record.message(*id).delivered.unwrap_or(EventId(u32::MAX));
-            let quickest = broadcast.out.iter().copied().min_by_key(arrival).unwrap_or(first);
-            // One arrow stands for all, so it must not be the one to a server that is down.
-            self.arrows.swap(first.0 as usize, quickest.0 as usize);
-            let reply = broadcast.back.iter().copied().min_by_key(arrival);
-            requests.insert(record.message(first).sent, (quickest, reply));
-        }
-        let mut repeats: Table<ProcId, usize> = Table::new();
-        for count in vote_counts(self.run) {
-            let renews = matches!(
-                record.event(count.event).note(),
-                Some(Testimony::Count(_, Ask::Renew, ..))
-            );
-            let seen = repeats.entry(count.node).or_default();
-            // Failed attempts and successful renewals are what repeats.
-            *seen = if renews == count.left.is_some() { *seen + 1 } else { 0 };
-            let told = self.told.contains(&count.event) || self.told.contains(&count.asked);
-            if *seen <= REPEATS && !self.crowd || told {
-                let (request, reply) = requests.get(&count.asked).copied().unzip();
-                self.draw(request, Arrow::ROUTINE);
-                let verb = if renews { "renew" } else { "acquire" };
-                let all = format!("{verb} on all\u{a0}{}", count.ballot.counts()[2]);
-                self.word(request, None, &[&all, verb]);
-                // If a timeout ends the round, the first reply stands for those that were counted.
-                let reply = self.trigger(count.event).or(reply.flatten());
-                self.draw(reply, Arrow::ROUTINE);
-                self.vote_count(&count, renews, reply);
-            }
-        }
-    }
-
-    fn vote_count(&mut self, count: &VoteCount, renews: bool, reply: Option<MsgId>) {
-        let record = &self.run.record;
-        let [yes, _, of] = count.ballot.counts();
-        let late = if count.ballot.carried() && count.left.is_none() { ",\ntoo late" } else { "" };
-        let verb = if renews { "extended" } else { "granted" };
-        let share = format!("{yes}\u{a0}of\u{a0}{of}");
-        let wordings = [format!("{share} {verb}{late}"), format!("{share}{late}")];
-        let wordings = wordings.each_ref().map(String::as_str);
-        let arrived = reply.and_then(|reply| record.message(reply).delivered);
-        if arrived.is_some_and(|id| record.event(id).at == record.event(count.event).at) {
-            self.word(reply, Some(count.event), &wordings);
-        } else {
-            self.word(reply, None, &["votes"]);
-            self.say(count.event, Subject::Moment, &wordings).strong = true;
-        }
-        if let Some(request) = record.event(count.asked).message() {
-            self.say(count.event, Subject::Votes(count.ballot), &[]).node =
-                record.message(request).to;
-        }
+            None => format!("{who} has no quorum: {yes} of {of}"),
+        };
+        self.say(id, &words).stress(Role::Hold).bearing = Bearing::Concludes;
     }
 }

@@ -1,51 +1,93 @@
-//! Chooses what the story's picture shows, and words it. A plot knows no pixels.
+//! Chooses what the story's picture shows, words it and puts it into rows. A plot knows no pixels.
 
 mod bars;
 mod data;
 mod draft;
 mod faults;
+mod folds;
 mod locks;
 pub(super) mod model;
-mod queue;
-pub(super) mod statuses;
+mod pairs;
+mod rows;
+mod statuses;
 mod told;
 
 pub(super) use draft::Plot;
+use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Table, sort, sort_by_key};
+use lockscope_core::sim::{EventId, Set, What, sort_by_key};
 use lockscope_narrate::Ledger;
-use model::Standing;
+use lockscope_narrate::account::{Account, Moment};
+use model::Bearing;
+use pairs::Pairs;
 
-use crate::scene::bars::bars;
+use crate::hue::is_crowd;
+use crate::scene::messages::slow;
+use crate::scene::queue::woken;
 use crate::scene::spans::LaneSpans;
 
-/// The plot of a run, with its notes in time order and its bars in drawing order.
-pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], crowd: bool) -> Plot<'r> {
+/// The plot of a run, with its rows and bars in time order.
+pub(super) fn plot<'r>(run: &'r Run, told: &[EventId]) -> Plot<'r> {
+    let crowd = is_crowd(run);
     let mut plot = Plot {
         run,
         told: told.iter().copied().filter(|id| (id.0 as usize) < run.record.events.len()).collect(),
         crowd,
+        slow: slow(run),
         ledger: Ledger::of(run),
-        spans: LaneSpans::of(run, &bars(run)),
+        spans: LaneSpans::of(run, &crate::scene::bars::bars(run)),
+        pairs: Pairs::of(run),
         notes: Vec::new(),
-        arrows: vec![None; run.record.messages.len()],
-        arrow_words: Table::new(),
+        wanted: Set::new(),
+        rows: Vec::new(),
+        detours: Set::new(),
         bars: Vec::new(),
-        woken: Vec::new(),
+        statuses: vec![Vec::new(); run.names().nodes.len()],
+        woken: if crowd { woken(run) } else { Vec::new() },
         shared: Vec::new(),
     };
-    plot.reads_and_writes();
-    plot.results();
     plot.signs();
-    plot.lock_requests();
-    plot.renewals();
-    plot.vote_counts();
-    plot.client_bars();
-    plot.queue();
+    plot.results();
+    plot.conclusions();
+    follow_the_account(&mut plot);
+    plot.other_bars();
+    plot.stored_values();
+    if crowd {
+        plot.crowd_counts();
+    }
     plot.faults();
     plot.told_events();
-    sort_by_key(&mut plot.notes, |note| (note.at, note.event));
-    sort_by_key(&mut plot.bars, |bar| (bar.standing != Standing::Queued, bar.from));
-    sort(&mut plot.shared);
+    sort_by_key(&mut plot.notes, |note| (note.at, note.event, note.bearing == Bearing::Explains));
+    sort_by_key(&mut plot.bars, |bar| bar.from);
+    (plot.rows, plot.detours) = rows::rows(&plot);
+    plot.fold_repeats();
     plot
+}
+
+/// Takes bars and statuses from the account, at each moment at which they can change.
+fn follow_the_account(plot: &mut Plot) {
+    let run = plot.run;
+    let mut account = Account::at(run, Moment::default());
+    let (mut open, mut said) = (Vec::new(), statuses::Said::new(plot));
+    let mut look = |moment| {
+        account.advance(moment);
+        plot.update_bars(&account, &mut open);
+        plot.update_statuses(&account, &mut said);
+    };
+    look(Moment::default());
+    for (index, event) in (0..).zip(&run.record.events) {
+        let is_traffic = matches!(event.what, What::Deliver(_) | What::Send(_, None))
+            || matches!(event.note(), Some(Testimony::Decline(..) | Testimony::Decide(..)));
+        if !is_traffic {
+            look(Moment::of_event(run, index));
+        }
+        // A lease also runs out on a server that cannot report it.
+        let next = run.record.events.get(index as usize + 1).map_or(run.end, |next| next.at);
+        if event.at < next {
+            let change = Moment { event: Some(index), at: next }.last_change(run);
+            if event.at < change.at && change.at < next {
+                look(change);
+            }
+        }
+    }
 }

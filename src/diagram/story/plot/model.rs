@@ -1,25 +1,32 @@
-//! The parts of a plot: notes, arrows and bars.
+//! The parts of a plot: rows, notes and bars.
 
-use lockscope_core::judge::{Ballot, Token};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Halt, Micros, MsgId, ProcId};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
+use lockscope_narrate as narrate;
 
 use crate::palette::Role;
 use crate::scene::signs::SignKind;
 
-/// What the words of a note stand beside.
+/// How a note relates to the calls around it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Subject {
-    Sign(SignKind),
-    Pause(Halt),
-    /// The answers of a group of servers.
-    Votes(Ballot),
-    /// A watch on this node.
-    Watch(ProcId),
-    /// A point of the lifeline.
-    Moment,
-    /// The start of a bar.
-    Bar,
+pub(crate) enum Bearing {
+    /// Something happens to a node. A message that is on its way there arrives below it.
+    Happens,
+    /// A client concludes something from its last call, and is folded with that call.
+    Concludes,
+    /// It explains a bar that the row before has begun.
+    Explains,
+}
+
+/// How long a fault lasts. The learner can drag this number.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Length {
+    pub edit: usize,
+    pub preposition: &'static str,
+    /// `None` while the fault lasts until the learner ends it.
+    pub lasts: Option<Micros>,
+    /// The fault's end. An earlier length would foretell it.
+    pub known: Micros,
 }
 
 /// Something that the picture says about one event.
@@ -28,80 +35,118 @@ pub(crate) struct Note {
     pub event: EventId,
     pub at: Micros,
     pub node: ProcId,
-    pub subject: Subject,
+    pub sign: SignKind,
+    pub bearing: Bearing,
     pub role: Role,
-    /// The words, then shorter ones for less room. `\n` starts a line.
-    pub wordings: Vec<String>,
+    /// A second line, after `\n`, gives details.
+    pub words: String,
+    /// The words stand on a tinted plate, and are never folded away with a server's answer.
     pub strong: bool,
-    /// An edit's index and its duration, which follows the words.
-    pub duration: Option<(usize, Micros)>,
-    /// The message whose arrow ends at the sign.
+    pub names_time: bool,
+    pub length: Option<Length>,
+    /// The request that has this effect at its server.
     pub message: Option<MsgId>,
 }
 
 impl Note {
     /// Plain words on the lane of the event.
-    pub fn new(run: &Run, event: EventId, subject: Subject, wordings: &[&str]) -> Note {
+    pub fn new(run: &Run, event: EventId, words: &str) -> Note {
         let happened = run.record.event(event);
         Note {
             event,
             at: happened.at,
             node: happened.node,
-            subject,
+            sign: SignKind::Bare,
+            bearing: Bearing::Happens,
             role: Role::Ink,
-            wordings: wordings.iter().filter(|w| !w.is_empty()).map(|w| w.to_string()).collect(),
+            words: words.into(),
             strong: false,
-            duration: None,
+            names_time: false,
+            length: None,
             message: None,
         }
     }
 
-    /// The same note in bold.
-    pub fn stressed(self, role: Role) -> Note {
-        Note { role, strong: true, ..self }
+    pub fn stress(&mut self, role: Role) -> &mut Note {
+        (self.role, self.strong) = (role, true);
+        self
+    }
+
+    /// Ends the first line with the note's time.
+    pub fn date(&mut self) -> &mut Note {
+        let time = narrate::moment(Micros((self.at.0 + 5_000) / 10_000 * 10_000));
+        let end = self.words.find('\n').unwrap_or(self.words.len());
+        self.words.insert_str(end, &format!(" at\u{a0}{time}"));
+        (self.names_time, self.strong) = (true, true);
+        self
     }
 }
 
-/// How a message is drawn.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Arrow {
-    pub role: Role,
-    pub token: Option<Token>,
-    /// The arrow stands for the same message to or from each server of a group.
-    pub whole_group: bool,
+/// A message, or the same one to or from several servers, with what follows at once.
+#[derive(Default, Debug)]
+pub(crate) struct Call {
+    pub messages: Vec<MsgId>,
+    /// The messages have left on an earlier row.
+    pub is_arrival: bool,
+    /// What the server does, as indices of notes.
+    pub effects: Vec<usize>,
+    pub replies: Vec<MsgId>,
 }
 
-impl Arrow {
-    pub const ROUTINE: Arrow = Arrow { role: Role::Hold, token: None, whole_group: true };
-    pub const NEWS: Arrow = Arrow { role: Role::Hold, token: None, whole_group: false };
+#[derive(Debug)]
+pub(crate) enum Content {
+    Call(Call),
+    Note(usize),
+    /// A moment of a crowd, which has only bars and dots.
+    Silent,
 }
 
-/// What an arrow says in place of its message's usual words.
-#[derive(Clone, Debug)]
-pub(crate) struct ArrowWords {
-    /// The words, then shorter ones for less room.
-    pub wordings: Vec<String>,
-    /// The event that they tell, if that comes after the message has left.
-    pub event: Option<EventId>,
+#[derive(Debug)]
+pub(crate) struct Row {
+    pub at: Micros,
+    pub event: EventId,
+    /// The row of the request that this row continues.
+    pub origin: Option<usize>,
+    pub is_folded: bool,
+    pub content: Content,
 }
 
-/// What a stretch of a client's bar means.
+impl Row {
+    pub fn call(&self) -> Option<&Call> {
+        if let Content::Call(call) = &self.content { Some(call) } else { None }
+    }
+}
+
+/// What a stretch of a bar means.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Standing {
     Holds,
     /// The client thinks that it holds a lock that it has lost.
     Stale,
-    Queued,
+    /// The lock is in the client's name, but the client does not use it.
+    Unused,
     /// The client works without a lock.
     Unlocked,
+    /// The server has the lock in this client's name.
+    Keeps(ProcId),
 }
 
-/// A stretch of a client's bar.
+/// A stretch of a bar on a node's lane.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ClientBar {
-    pub client: ProcId,
+pub(crate) struct Bar {
+    pub node: ProcId,
     pub event: EventId,
     pub standing: Standing,
     pub from: Micros,
     pub to: Micros,
+}
+
+/// The line under a name, from one moment on.
+#[derive(Clone, Debug)]
+pub(crate) struct Status {
+    pub from: Micros,
+    pub event: EventId,
+    pub role: Role,
+    /// The words, then shorter ones.
+    pub wordings: Vec<String>,
 }

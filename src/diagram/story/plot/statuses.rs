@@ -1,76 +1,164 @@
 //! The line under each name: what the node thinks or has.
 
-use lockscope_core::judge::{Ask, CellId, Interval, IntervalKind, LockId, Testimony};
+use lockscope_core::judge::{Ask, CellId, LockId, Testimony};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, Micros, ProcId, What, sort_by_key};
+use lockscope_core::sim::{EventId, Micros, ProcId, What};
 use lockscope_narrate as narrate;
+use lockscope_narrate::account::{Account, Belief, WriteFate};
 
 use super::draft::Plot;
+use super::model::Status;
 use crate::palette::Role;
-use crate::scene::names::{short, value};
+use crate::scene::names::value;
 
-const NO_LOCK: &str = "no lock";
-const REPLACED: &str = "replaced";
-
-/// A status from one moment on.
-pub(crate) struct Status {
-    pub from: Micros,
-    pub event: EventId,
-    pub role: Role,
-    /// The words, then shorter ones.
-    pub wordings: Vec<String>,
+/// What a status says. Words are made only when this changes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Blank,
+    Down,
+    Paused,
+    GaveUp,
+    Thinks(Belief),
+    /// The number of grants, and the oldest.
+    Grants(usize, Option<(ProcId, LockId)>),
+    Replica,
+    Replaced,
 }
 
-/// Something that can change a status.
-enum Change<'r> {
-    Begins(&'r Interval),
-    Ends(&'r Interval),
-    Down(bool),
-    Paused(bool),
-    /// What a node without a lock says.
-    Idle(&'static str),
-    Stores(CellId, i64),
-    ShouldStore(CellId, i64),
+/// What the statuses so far have said.
+pub(super) struct Said {
+    states: Vec<Option<State>>,
+    /// The servers that have decided who holds a lock, the present one last.
+    primaries: Vec<ProcId>,
 }
 
-/// What the changes so far add up to.
-#[derive(Default)]
-struct State<'r> {
-    open: Vec<&'r Interval>,
-    down: usize,
-    is_paused: bool,
-    idle: &'static str,
-    /// The value of each cell, and the value that it should have instead.
-    cells: Vec<(i64, Option<i64>)>,
-    last_cell: Option<CellId>,
+impl Said {
+    pub fn new(plot: &Plot) -> Said {
+        let names = plot.run.names();
+        let primaries = names.of_kind(NodeKind::Service).take(1).collect();
+        Said { states: vec![None; names.nodes.len()], primaries }
+    }
 }
 
-impl<'r> Plot<'r> {
-    /// The statuses of the nodes under one name, in time order.
-    pub fn statuses(&self, nodes: &[ProcId]) -> Vec<Status> {
-        let (run, node) = (self.run, nodes[0]);
-        let kind = run.names().node(node).kind;
-        if self.crowd && kind == NodeKind::Client {
-            return if self.woken.is_empty() {
-                self.request_counts()
-            } else {
-                self.wake_up_counts()
+impl Plot<'_> {
+    /// Brings the statuses of all nodes that store no cells up to the account.
+    pub(super) fn update_statuses(&mut self, account: &Account, said: &mut Said) {
+        let (names, moment) = (self.run.names(), account.moment());
+        let event = EventId(moment.event.unwrap_or(0));
+        let last = self.run.record.events.get(event.0 as usize);
+        let takeover = last.filter(|last| matches!(last.note(), Some(Testimony::Lead(_))));
+        said.primaries.extend(takeover.map(|event| event.node));
+        for (node, own) in (0..).map(ProcId).zip(&names.nodes) {
+            let state = match own.kind {
+                _ if names.homes.contains(&node) => continue,
+                NodeKind::Client if self.crowd => continue,
+                // The first server speaks for its group.
+                NodeKind::Service if names.group.is_some() && said.primaries[0] != node => continue,
+                NodeKind::Service => self.server_state(account, node, &said.primaries),
+                _ if account.node(node).is_down() => State::Down,
+                NodeKind::Client => client_state(account, node),
+                NodeKind::Gateway | NodeKind::Resource => State::Blank,
             };
+            if said.states[usize::from(node.0)].replace(state) != Some(state) {
+                let role = match state {
+                    State::Thinks(Belief::True) => Role::Hold,
+                    State::Thinks(Belief::Stale) => Role::Stale,
+                    _ => Role::Muted,
+                };
+                let wordings = self.state_words(node, state);
+                self.statuses[usize::from(node.0)].push(Status {
+                    from: moment.at,
+                    event,
+                    role,
+                    wordings,
+                });
+            }
         }
-        let cells = run.compiled.setup.cells.iter().map(|value| (*value, None)).collect();
-        let mut state = State { cells, ..State::default() };
-        let status = |(from, event, change)| {
-            state.apply(change);
-            let (role, wordings) = match kind {
-                _ if state.down == nodes.len() => (Role::Muted, vec!["down".into()]),
-                NodeKind::Resource => self.stored(node, &state),
-                NodeKind::Service if run.names().homes.contains(&node) => self.stored(node, &state),
-                NodeKind::Service => (Role::Muted, self.holders(&state)),
-                NodeKind::Client | NodeKind::Gateway => state.thought(run.names().wording.lock),
-            };
-            Status { from, event, role, wordings }
+    }
+
+    fn server_state(&self, account: &Account, node: ProcId, primaries: &[ProcId]) -> State {
+        let names = self.run.names();
+        let mut servers = names.of_kind(NodeKind::Service);
+        if servers.all(|own| account.node(own).is_down() || own != node && names.group.is_none()) {
+            return State::Down;
+        }
+        if names.group.is_none() && primaries.last() != Some(&node) {
+            return if primaries.contains(&node) { State::Replaced } else { State::Replica };
+        }
+        let mut served =
+            account.held().filter(|hold| !self.is_client(self.run.record.event(hold.grant.0).node));
+        State::Grants(served.clone().count(), served.next().map(|hold| (hold.client, hold.lock)))
+    }
+
+    fn state_words(&self, node: ProcId, state: State) -> Vec<String> {
+        let (run, names) = (self.run, self.run.names());
+        // A variant may leave a client out by giving it an empty program.
+        let spec = run.compiled.scenario.clients.get(&names.node(node).id);
+        let wordings: &[&str] = match state {
+            State::Blank => &[],
+            State::Down => &["down"],
+            State::Paused => &["paused"],
+            State::GaveUp => &["gave up"],
+            State::Replica => &["replica"],
+            State::Replaced => &["old primary", "replaced"],
+            State::Thinks(Belief::True | Belief::Stale) => {
+                &[&format!("“I have the {}”", names.wording.lock), "“I have it”", "“mine”"]
+            }
+            State::Thinks(Belief::Waits | Belief::GrantUnderWay | Belief::AsksAgain) => &["waits"],
+            State::Thinks(Belief::Done) if spec.is_some_and(|own| own.program.is_empty()) => {
+                &["idle"]
+            }
+            State::Thinks(Belief::Done) => &["done"],
+            State::Thinks(_) if run.judgement.metrics.attempts == 0 => &[],
+            State::Thinks(_) => &[&format!("no {}", names.wording.lock)],
+            State::Grants(0, _) if run.is_unserved(LockId(0)) => &[],
+            State::Grants(0, _) => &["free"],
+            State::Grants(1, Some((holder, lock))) => {
+                let lock = if names.locks.len() > 1 { names.lock(lock) } else { "it" };
+                &[&format!("{} has {lock}", self.name(holder)), &self.name(holder), "held"]
+            }
+            State::Grants(count, _) => &[&format!("{count} grants")],
         };
-        self.changes(nodes, kind).into_iter().map(status).collect()
+        wordings.iter().map(|words| words.to_string()).collect()
+    }
+
+    /// Adds the statuses of the nodes that store cells.
+    pub(super) fn stored_values(&mut self) {
+        let (run, homes) = (self.run, &self.run.names().homes);
+        for node in (0..self.statuses.len() as u16).map(ProcId).filter(|own| homes.contains(own)) {
+            let mut cells = Vec::from_iter(run.compiled.setup.cells.iter().map(|is| (*is, None)));
+            let (mut last, mut is_down) = (None, false);
+            let (role, wordings) = self.stored(node, &cells, last);
+            let mut all = vec![Status { from: Micros::ZERO, event: EventId(0), role, wordings }];
+            for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+                let expected = self.ledger.expected.get(&id);
+                match (event.node == node, &event.what, event.note()) {
+                    (true, What::Crash(_), _) => is_down = true,
+                    (true, What::Restart, _) => is_down = false,
+                    (true, _, Some(Testimony::Accept(op, write, ..))) => {
+                        (cells[usize::from(op.cell.0)], last) =
+                            ((write.value, None), Some(op.cell));
+                    }
+                    _ if expected.is_none() => continue,
+                    _ => {}
+                }
+                if let Some((cell, right)) = expected {
+                    cells[usize::from(cell.0)].1 = Some(*right);
+                }
+                let (role, wordings) = match is_down {
+                    true => (Role::Muted, self.state_words(node, State::Down)),
+                    false => self.stored(node, &cells, last),
+                };
+                all.push(Status { from: event.at, event: id, role, wordings });
+            }
+            self.statuses[usize::from(node.0)] = all;
+        }
+    }
+
+    /// The first client's status speaks for a crowd.
+    pub(super) fn crowd_counts(&mut self) {
+        self.statuses[0] =
+            if self.woken.is_empty() { self.request_counts() } else { self.wake_up_counts() };
     }
 
     fn wake_up_counts(&self) -> Vec<Status> {
@@ -98,90 +186,15 @@ impl<'r> Plot<'r> {
         statuses
     }
 
-    fn changes(&self, nodes: &[ProcId], kind: NodeKind) -> Vec<(Micros, EventId, Change<'r>)> {
-        let run = self.run;
-        let client = kind == NodeKind::Client;
-        let grants = run.names().of_kind(NodeKind::Service).next() == Some(nodes[0]);
-        let free = if run.is_unserved(LockId(0)) { "" } else { "free" };
-        let first = if grants {
-            free
-        } else if client && run.judgement.metrics.attempts > 0 {
-            NO_LOCK
-        } else {
-            ""
-        };
-        let mut changes = vec![(Micros::ZERO, EventId(0), Change::Idle(first))];
-        let mut deciding = grants;
-        // A variant may leave a client out by giving it an empty program.
-        let spec = run.compiled.scenario.clients.get(&run.names().node(nodes[0]).id);
-        let last = if spec.is_some_and(|spec| spec.program.is_empty()) { "idle" } else { "done" };
-        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
-            let own = nodes.contains(&event.node);
-            let change = match (&event.what, event.note()) {
-                (_, Some(Testimony::Lead(_))) if own != deciding => {
-                    deciding = own;
-                    Change::Idle(if own { free } else { REPLACED })
-                }
-                _ if !own => continue,
-                (What::Crash(_), _) => Change::Down(true),
-                (What::Restart, _) => Change::Down(false),
-                (What::Halt(..), _) => Change::Paused(true),
-                (What::Resume, _) => Change::Paused(false),
-                (What::End(0), _) => Change::Idle(last),
-                (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => Change::Idle("waits"),
-                (_, Some(Testimony::Answer(_, Ask::Acquire, _))) => Change::Idle(first),
-                (_, Some(Testimony::Begin(_))) => Change::Idle(first),
-                (_, Some(Testimony::Accept(op, write, ..))) => Change::Stores(op.cell, write.value),
-                _ => continue,
-            };
-            changes.push((event.at, id, change));
-            if client && matches!(event.what, What::Restart) {
-                changes.push((event.at, id, Change::Idle(first)));
-            }
-        }
-        for (id, &(cell, value)) in &self.ledger.expected {
-            if run.names().homes.get(usize::from(cell.0)) == nodes.first() {
-                changes.push((run.record.event(*id).at, *id, Change::ShouldStore(cell, value)));
-            }
-        }
-        for interval in &run.judgement.intervals {
-            let served = kind == NodeKind::Service
-                && !self.is_client(run.record.event(interval.grant.0).node);
-            if nodes.contains(&interval.client) || served && interval.kind == IntervalKind::Truth {
-                changes.push((interval.from, interval.began, Change::Begins(interval)));
-                let ended = interval.ended.unwrap_or(interval.began);
-                let ended = self.failed_check_before(ended).unwrap_or(ended);
-                changes.extend((!interval.open).then_some((
-                    interval.to,
-                    ended,
-                    Change::Ends(interval),
-                )));
-            }
-        }
-        sort_by_key(&mut changes, |change| (change.0, change.1));
-        changes
-    }
-
-    fn holders(&self, state: &State) -> Vec<String> {
-        match state.open[..] {
-            // A replica does not decide who holds the lock.
-            _ if state.idle.is_empty() => vec!["replica".into()],
-            _ if state.idle == REPLACED => vec!["old primary".into(), REPLACED.into()],
-            [] => vec![state.idle.into()],
-            [truth] => {
-                let names = self.run.names();
-                let lock = if names.locks.len() > 1 { names.lock(truth.lock) } else { "it" };
-                let holder = short(self.run, truth.client);
-                vec![format!("{holder} has {lock}"), holder, "held".into()]
-            }
-            _ => vec![format!("{} grants", state.open.len())],
-        }
-    }
-
-    fn stored(&self, node: ProcId, state: &State) -> (Role, Vec<String>) {
+    fn stored(
+        &self,
+        node: ProcId,
+        cells: &[(i64, Option<i64>)],
+        last: Option<CellId>,
+    ) -> (Role, Vec<String>) {
         let homes = (0..).map(CellId).zip(&self.run.names().homes);
         let own: Vec<CellId> = homes.filter(|home| *home.1 == node).map(|home| home.0).collect();
-        let content = |cell: CellId| state.cells[usize::from(cell.0)];
+        let content = |cell: CellId| cells[usize::from(cell.0)];
         let named = |cell: &CellId| value(self.run, "", *cell, content(*cell).0);
         if let Some((cell, right)) = own.iter().find_map(|cell| Some((cell, content(*cell).1?))) {
             let is = content(*cell).0;
@@ -194,43 +207,18 @@ impl<'r> Plot<'r> {
             return (Role::Danger, wordings.to_vec());
         }
         let all = own.iter().map(named).collect::<Vec<_>>().join(", ");
-        let last = state.last_cell.as_ref().or(own.first()).map(named).unwrap_or_default();
+        let last = last.as_ref().or(own.first()).map(named).unwrap_or_default();
         let bare: Vec<String> = own.iter().map(|cell| content(*cell).0.to_string()).collect();
         (Role::Muted, vec![all, last, bare.join(", ")])
     }
 }
 
-impl<'r> State<'r> {
-    fn apply(&mut self, change: Change<'r>) {
-        match change {
-            Change::Begins(interval) => self.open.push(interval),
-            Change::Ends(interval) => self.open.retain(|open| *open != interval),
-            Change::Down(true) => (self.down, self.is_paused) = (self.down + 1, false),
-            Change::Paused(is_paused) => self.is_paused = is_paused,
-            Change::Down(false) => self.down = self.down.saturating_sub(1),
-            Change::Idle(words) => self.idle = words,
-            Change::Stores(cell, value) => {
-                self.cells[usize::from(cell.0)] = (value, None);
-                self.last_cell = Some(cell);
-            }
-            Change::ShouldStore(cell, value) => self.cells[usize::from(cell.0)].1 = Some(value),
-        }
-    }
-
-    fn thought(&self, noun: &str) -> (Role, Vec<String>) {
-        let grants = |kind| self.open.iter().filter(move |i| i.kind == kind).map(|i| i.grant);
-        if grants(IntervalKind::Belief).next().is_none() {
-            let wordings = match self.idle {
-                _ if self.is_paused => vec!["paused".into()],
-                NO_LOCK => vec![format!("no {noun}"), "none".into()],
-                idle => vec![idle.into()],
-            };
-            return (Role::Muted, wordings);
-        }
-        let right =
-            grants(IntervalKind::Belief).all(|b| grants(IntervalKind::Truth).any(|t| t == b));
-        let in_full = format!("“I have the {noun}”");
-        let wordings = [in_full.as_str(), "“I have it”", "“mine”", "mine"].map(String::from);
-        (if right { Role::Hold } else { Role::Stale }, wordings.to_vec())
+fn client_state(account: &Account, client: ProcId) -> State {
+    let node = account.node(client);
+    match account.belief(client) {
+        belief @ (Belief::True | Belief::Stale) => State::Thinks(belief),
+        Belief::Done if node.write == WriteFate::Unanswered => State::GaveUp,
+        _ if node.is_halted() => State::Paused,
+        belief => State::Thinks(belief),
     }
 }

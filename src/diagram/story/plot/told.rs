@@ -1,88 +1,66 @@
 //! A few words for any event that the story speaks of and that has no mark otherwise.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{Event, EventId, MsgId, Outcome, What};
 use lockscope_narrate as narrate;
 
 use super::draft::Plot;
-use super::model::{Arrow, Subject};
-use crate::scene::names::short;
+use super::model::Bearing;
 
 impl Plot<'_> {
     pub(super) fn told_events(&mut self) {
+        let record = &self.run.record;
         for id in self.told.clone().iter().copied() {
-            let event = self.run.record.event(id);
-            if matches!(event.what, What::End(0)) {
-                self.draw(self.confirmation(id), Arrow::ROUTINE);
-                continue;
-            }
-            if self.has_note(id) {
-                continue;
-            }
-            match (event.note(), self.trigger(id)) {
-                // The sign at the resource already says how the write went.
-                (Some(Testimony::Told(..)), Some(answer)) => {
-                    self.draw(Some(answer), Arrow::ROUTINE);
-                    self.say(id, Subject::Moment, &[]);
+            let event = record.event(id);
+            let heard = self.trigger(id).filter(|_| self.is_client(event.node));
+            self.want(event.message().or(heard).or(self.request(id)));
+            // An arrow already says what it is, and what its client learns.
+            let arrow = match (&event.what, event.note()) {
+                _ if self.has_note(id) => continue,
+                (What::End(0), _) => continue,
+                (What::Send(message, _) | What::Deliver(message), _) => Some(*message),
+                (_, Some(Testimony::Learn(_) | Testimony::Told(..) | Testimony::Answer(..))) => {
+                    heard
                 }
-                _ => self.mention(id),
+                _ => None,
+            };
+            match arrow {
+                Some(message) => self.shared.push((id, record.message(message).sent)),
+                None => self.mention(id),
             }
         }
-    }
-
-    /// The database's reply that lets a program end. Only that reply tells the client of its commit.
-    fn confirmation(&self, end: EventId) -> Option<MsgId> {
-        let (record, ended) = (&self.run.record, self.run.record.event(end));
-        let mut instant =
-            record.events[..end.0 as usize].iter().rev().take_while(|e| e.at == ended.at);
-        let arrival =
-            instant.find(|e| e.node == ended.node && matches!(e.what, What::Deliver(_)))?;
-        arrival
-            .message()
-            .filter(|reply| Some(record.message(*reply).from) == self.run.names().database)
     }
 
     pub(super) fn has_note(&self, id: EventId) -> bool {
-        self.notes.iter().any(|note| note.event == id)
-            || self.arrow_words.values().any(|words| words.event == Some(id))
-            || self.shared.iter().any(|s| s.0 == id)
+        self.notes.iter().any(|note| note.event == id) || self.shared.iter().any(|s| s.0 == id)
     }
 
-    /// Shows an event with its message or the request that it answers.
+    /// Gives an event a note, under the request that it answers if there is one.
     pub(super) fn mention(&mut self, id: EventId) {
         let run = self.run;
         let event = run.record.event(id);
-        let client = event::client(&run.record, event);
-        let mut node = event.node;
-        match (&event.what, client) {
-            (What::Lose(message) | What::Hold(message) | What::Copy(message, _), _) => {
-                self.single_out(*message);
-                node = run.record.message(*message).from;
-            }
-            (What::Note(_), Some(client)) if run.names().group.is_none() => {
-                self.draw(self.request(id, client), Arrow::ROUTINE);
-            }
-            // The arrow says what it is.
-            (What::Send(message, _), _) if self.is_client(node) => {
-                return self.draw(Some(*message), Arrow::ROUTINE);
-            }
-            _ => self.draw(event.message(), Arrow::ROUTINE),
-        }
-        // The service's lane often has an expiry in the same instant.
-        if let Some(Testimony::Grant { client, .. }) = event.note() {
-            node = *client;
-        }
-        let client = client.map(|client| short(run, client)).unwrap_or_default();
+        let client = event::client(&run.record, event).map(|client| self.name(client));
         let words = match event.note() {
-            Some(Testimony::Own(_)) => event
-                .message()
-                .map(|message| format!("sends {}", run.record.message(message).body.name)),
-            Some(note) => statement(run, note, &client),
+            Some(note) => statement(run, note, &client.unwrap_or_default()),
             None => self.happening(event),
         };
         let words = words.unwrap_or_else(|| event::kind(event).replace('-', " "));
-        self.say(id, Subject::Moment, &[&words]).node = node;
+        let (is_client, who) = (self.is_client(event.node), self.name(event.node));
+        let words = match event.note().and_then(deed) {
+            _ if !is_client || event.message().is_some() => words,
+            None if !matches!(event.what, What::Work(_) | What::Sleep(_)) => {
+                format!("{who}: {words}")
+            }
+            _ => format!("{who} {words}"),
+        };
+        let request = self.request(id);
+        let note = self.say(id, &words);
+        note.message = request;
+        if is_client && event.message().is_none() {
+            note.bearing = Bearing::Concludes;
+        }
     }
 
     /// A message by its purpose, or else by its name in the protocol.
@@ -103,9 +81,7 @@ impl Plot<'_> {
     fn happening(&self, event: &Event<Testimony>) -> Option<String> {
         let message = event.message().map_or("", |message| self.message_name(message));
         Some(match event.what {
-            What::Send(..) => format!("sends {message}"),
             What::Copy(..) => format!("{message} sent twice"),
-            What::Deliver(_) => format!("{message} arrives"),
             What::Lose(_) => format!("{message} lost"),
             What::Hold(_) => format!("{message} stuck"),
             What::Work(span) => format!("works for {}", narrate::span(span)),
@@ -128,6 +104,17 @@ impl Plot<'_> {
 /// The words for a statement about `client`.
 fn statement(run: &Run, note: &Testimony, client: &str) -> Option<String> {
     Some(match note {
+        Testimony::Grant { .. } if let Mechanism::Queue(entry) = run.mechanism() => {
+            format!("{client}’s {entry} is first")
+        }
+        Testimony::Grant { .. } if run.mechanism() == Mechanism::Quorum => {
+            format!("most nodes have {client}’s key")
+        }
+        Testimony::Extend(..) => format!("renews {client}’s lock"),
+        Testimony::Line(_, seats) => format!("{} in the queue", seats.len()),
+        Testimony::Watched { .. } => format!("sets {client}’s watch"),
+        Testimony::Keep { of: Some(_), .. } => format!("stores {client}’s key"),
+        Testimony::Keep { .. } => "the key is gone".into(),
         Testimony::Grant { .. } => format!("{client} gets\u{a0}it"),
         Testimony::Mint(_, token) => {
             format!("{client} gets {}", narrate::figure(run.names(), *token))
@@ -148,20 +135,14 @@ fn statement(run: &Run, note: &Testimony, client: &str) -> Option<String> {
 /// The words for what a client does.
 fn deed(note: &Testimony) -> Option<&'static str> {
     Some(match note {
-        Testimony::Ask { ask, .. } => match ask {
-            Ask::Acquire | Ask::Enter => "asks for the\u{a0}lock",
-            Ask::Renew => "renews",
-            Ask::Release => "releases",
-            Ask::Token => "asks for a\u{a0}token",
-            Ask::Holder => "asks who has\u{a0}it",
-            Ask::List => "reads the queue",
-            Ask::Watch | Ask::WatchAll => "sets a watch",
-            Ask::Find => "looks for its number",
-        },
         Testimony::Check(_, true) => "checks: still\u{a0}mine",
         Testimony::Check(_, false) => "checks: expired",
-        Testimony::Answer(.., Outcome::Closed) => "connection closed",
-        Testimony::Answer(.., outcome) if outcome.unknown() => "gets no reply",
+        Testimony::Answer(.., Outcome::Closed) | Testimony::Told(_, Outcome::Closed) => {
+            "loses its connection"
+        }
+        Testimony::Answer(.., outcome) | Testimony::Told(_, outcome) if outcome.unknown() => {
+            "gets no reply"
+        }
         Testimony::Answer(.., Outcome::Refused) => "is refused",
         Testimony::Answer(..) | Testimony::Told(..) => "gets the reply",
         Testimony::Believe(..) => "gets the\u{a0}lock",
@@ -170,7 +151,7 @@ fn deed(note: &Testimony) -> Option<&'static str> {
         Testimony::Doubt(..) => "gives up the\u{a0}lock",
         Testimony::Begin(_) | Testimony::Job { .. } => "starts work",
         Testimony::Close(..) => "stops work",
-        Testimony::Session(_) => "new session",
+        Testimony::Session(_) => "has a new session",
         Testimony::Read(_) => "reads",
         _ => return None,
     })

@@ -3,6 +3,7 @@
 //! The diagram has three layers. A clip rectangle uncovers the growing marks of the first. Signs
 //! appear one by one in the second. Only the animation loop writes to the moving layer.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use lockscope_core::run::EditNumber;
@@ -61,13 +62,14 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let (state, to) = (&props.state, &props.to);
     let (picture, news, is_full) = (&state.show.picture, state.news(), state.shows_full_picture());
     let ruler = use_measured_stage(&props.nodes, to);
-    let (stretch, onscroll) = use_news_in_sight(state, &props.nodes, news);
+    let (is_unfolding, touched) = (use_memo((), |()| Cell::new(false)), use_state_eq(|| None));
+    let (stretch, onscroll) = use_news_in_sight(state, &props.nodes, news, is_unfolding.take());
     let page = StateProps { state: state.clone(), to: to.clone() };
     let open = use_state_eq(|| None::<Number>);
     let on_lane = use_callback(to.clone(), open_fault_menu);
     // Use the time of the last header change, so that the props stay equal between changes.
     let at = state.head.event.map(|_| picture.last_header_change(state.head.at));
-    let fields = duration_fields(state, to);
+    let fields = duration_fields(state, to, &touched);
     // The box would come before its fields in the tab order.
     let tabindex = if fields.is_empty() { "0" } else { "-1" };
     let style = format!("--scale:{};--width:{}", props.nodes.viewport.scale.get(), picture.width);
@@ -104,6 +106,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     }
                 </div>
                 <div class="durations">{ for fields }</div>
+                <div class="folds">{ fold_buttons(props, stretch, &is_unfolding) }</div>
                 if let Some(chunk) = tools(state).filter(|_| is_full) {
                     { (chunk.drag_handles)(&page, &props.animation, &open) }
                 }
@@ -171,7 +174,7 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
                     height="0"
                 />
             </clipPath>
-            <Layer run={&run} picture={&picture} grows=true at={next} {stretch} lit={&lit} />
+            <Layer run={&run} picture={&picture} grows=true {at} {next} pending={state.pending_events()} {stretch} lit={&lit} />
             <Layer {run} picture={&picture} {at} pending={state.pending_events()} {stretch} {lit} />
             <g class="question-mark">{ nodes(&state.question_mark()) }</g>
             <g class="ring">{ nodes(&state.ring()) }</g>
@@ -197,14 +200,58 @@ fn news_area(area: Area) -> Html {
     }
 }
 
-/// The number fields that cover the durations in the story's picture.
-fn duration_fields(state: &State, to: &Dispatcher) -> Vec<Html> {
-    let fields = state.duration_fields().into_iter().map(|slot| {
+/// A button over each fold in sight, which opens it.
+fn fold_buttons(props: &DiagramProps, stretch: (i32, i32), is_unfolding: &Rc<Cell<bool>>) -> Html {
+    let (state, picture) = (&props.state, &props.state.show.picture);
+    let folds = picture.folds().filter(|fold| {
+        Some(fold.event.0) <= state.head.event && (stretch.0..stretch.1).contains(&fold.bounds.top)
+    });
+    let buttons = folds.map(|fold| {
+        let (to, event, is_unfolding) = (props.to.clone(), fold.event.0, is_unfolding.clone());
+        let scroll = props.nodes.scroll.clone();
+        let onclick = move |_| {
+            is_unfolding.set(true);
+            // The button goes with its fold.
+            let _ = scroll.cast::<HtmlElement>().map(|scroll| scroll.focus());
+            to.dispatch(Action::Select(SelectAction::Event(event)));
+        };
+        let area = Area { top: fold.bounds.top - 5, bottom: fold.bounds.bottom + 5, ..fold.bounds };
+        html! {
+            <button
+                type="button"
+                key={event}
+                style={placed(area, picture.header_height)}
+                aria-label={strings::OPEN_FOLD}
+                {onclick}
+            />
+        }
+    });
+    buttons.collect()
+}
+
+/// The number fields that cover the durations in the story's picture. A duration shows once it is
+/// over. The field that the learner has `touched` stays, even if its end moves into the future.
+fn duration_fields(
+    state: &State,
+    to: &Dispatcher,
+    touched: &UseStateHandle<Option<usize>>,
+) -> Vec<Html> {
+    let slots = state.duration_fields().into_iter().filter(|slot| {
+        let near = state.show.picture.marks_between(slot.area.top, slot.area.bottom);
+        let mut own =
+            near.filter(|mark| mark.event == slot.event && mark.bounds.left == slot.area.left);
+        **touched == Some(slot.edit) || own.all(|mark| mark.from <= state.head.at)
+    });
+    let fields = slots.map(|slot| {
+        let touched = touched.setter();
+        let touch = Callback::from(move |()| touched.set(Some(slot.edit)));
         let field = Field::Edit(Number { edit: slot.edit, span: EditNumber::Length });
         html! {
             <div
                 key={slot.edit}
                 class="duration"
+                onfocusin={touch.reform(|_| ())}
+                onpointerdown={touch.reform(|_| ())}
                 style={placed(slot.area, state.show.picture.header_height)}
             >
                 { number_field(state, to, field, format!("duration-{}", slot.edit)) }
@@ -241,19 +288,20 @@ fn use_measured_stage(nodes: &Nodes, to: &Dispatcher) -> NodeRef {
 }
 
 /// Scrolls to the news after every move, resize and new picture. Returns the vertical range to
-/// draw, and the scroll handler.
+/// draw, and the scroll handler. The picture `stays` where it is when a fold opens.
 #[hook]
 fn use_news_in_sight(
     state: &State,
     nodes: &Nodes,
     news: Option<Area>,
+    stays: bool,
 ) -> ((i32, i32), Callback<Event>) {
     let (picture, height) = (Shared(state.show.picture.clone()), state.stage.height);
     let (jumps, playing) = (state.playback.jumps, state.playback.playing);
     let inputs = Some((picture, news, height, jumps, playing));
     let followed = use_mut_ref(|| None);
-    let wanted =
-        (*followed.borrow() != inputs).then(|| nodes.viewport.offset_for_news(state, news));
+    let wanted = (*followed.borrow() != inputs && !stays)
+        .then(|| nodes.viewport.offset_for_news(state, news));
     let parts = nodes.clone();
     use_effect(move || {
         let is_new = followed.replace(inputs).is_none();

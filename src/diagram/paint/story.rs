@@ -1,0 +1,57 @@
+//! The calmer look that some shapes have in the story's picture.
+
+use super::arrows::message_arrow;
+use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, pen, through, upright};
+use super::shapes::paths;
+use crate::palette::Role;
+use crate::picture::{Area, Point, Shape, Style};
+
+/// The primitives that draw a shape in a picture of this style.
+pub fn styled(style: Style, shape: &Shape, role: Role) -> Vec<Primitive> {
+    let solid = |ink, tenths| Pen { ink, tenths, dash: Dash::Solid };
+    match *shape {
+        _ if style == Style::Full => paths(shape, role),
+        Shape::Lifeline { x, top, bottom, .. } => {
+            vec![upright(x, top, bottom, solid(Ink::Hairline, 20))]
+        }
+        // One tint would be too faint behind a bar.
+        Shape::Band { area } => vec![filled(&area, None, Fill::Tint(role), 5); 2],
+        Shape::Box { area } => vec![filled(&area, None, Fill::Tint(role), 5)],
+        Shape::Truth { area } => vec![filled(&area, None, Fill::Solid(role), 2)],
+        Shape::Cut { x, top, bottom } => vec![upright(x, top, bottom, pen(role, 13, Dash::Dashed))],
+        Shape::Fold { y, .. } => {
+            let area = Area { top: y - 11, bottom: y + 11, ..shape.bounds() };
+            vec![filled(&area, Some(pen(role, 10, Dash::Solid)), Fill::Ground, 11)]
+        }
+        Shape::Message { ref track, fate, soft, .. } => {
+            let mut drawn = message_arrow(track, fate, false, role);
+            // Dashes would tell of a loss that is still to come.
+            if let Some(Primitive::Path { pen: Some(line), .. }) = drawn.first_mut() {
+                line.dash = if soft { Dash::Dotted } else { Dash::Solid };
+            }
+            drawn
+        }
+        Shape::Yes { at } => {
+            let tick = through(at, &[(-36, 2), (-10, 28), (36, -26)], false);
+            vec![
+                disc(at, solid(Ink::Ground, 13), Fill::Solid(role)),
+                stroke(tick, solid(Ink::Ground, 18)),
+            ]
+        }
+        Shape::No { at } => {
+            let cross = [-28, 28].map(|y| through(at, &[(-28, y), (28, -y)], false)).concat();
+            let grey = |tenths| pen(Role::Muted, tenths, Dash::Solid);
+            vec![disc(at, grey(10), Fill::Ground), stroke(cross, grey(16))]
+        }
+        Shape::Held { at } => vec![disc(at, pen(role, 13, Dash::Dotted), Fill::Ground)],
+        _ => paths(shape, role),
+    }
+}
+
+fn disc(at: Point, rim: Pen, fill: Fill) -> Primitive {
+    Primitive::Circle { at, tenths: 85, pen: Some(rim), fill }
+}
+
+fn stroke(data: String, pen: Pen) -> Primitive {
+    Primitive::Path { data, pen: Some(pen), fill: Fill::None }
+}
