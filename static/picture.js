@@ -9,7 +9,7 @@ const LEFT_OUT = ".aloud, .node-buttons, .wire:not(.is-cut) .scissors, .wire-end
   + ".head-button, .picture-tabs, .picture-titles button, .play-caption > b, .play-next, .stage-ruler, .news-area, .durations, .folds, .reach";
 /** What a copy of an SVG element needs from the page's style sheet. */
 const PAINT = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "paint-order",
-  "font-family", "font-size", "font-weight", "visibility"];
+  "font-family", "font-size", "font-weight", "text-rendering", "visibility"];
 const MARGIN = 12;
 /** A PNG has at least this width, so that it stays sharp on a slide. */
 const PNG_WIDTH = 1920;

@@ -146,6 +146,18 @@ test("two presses lose the very arrow that the learner points at", page(async ({
   await words(tab).getByText("One message from B to the storage was lost").first().waitFor(PLAYING);
 }));
 
+test("a press on a fold shows its calls, and leaves the time alone", page(async ({ open }) => {
+  const edit = encodeURIComponent("at 500ms pause client-a for 12s");
+  const tab = await openToday(open, `#/lesson/redlock?run=base&edits=${edit}&time=9s&view=diagram`);
+  const calls = () => tab.locator(".picture text", { hasText: "NX PX" }).count();
+  await tab.locator(".picture text", { hasText: "repeated calls" }).last().waitFor();
+  await accessible(tab);
+  const [before, moment] = [await calls(), await tab.locator(".stage").getAttribute("data-event")];
+  await button(tab, "Show the repeated calls").last().click();
+  assert.ok(await calls() > before);
+  assert.equal(await tab.locator(".stage").getAttribute("data-event"), moment);
+}));
+
 test("a tap holds a reply back, and does nothing to the server beside it", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/without-a-lock", PHONE);
   const reply = cluster(tab).getByRole("button", { name: /^Hold back the message/ });

@@ -31,8 +31,9 @@ test("a number in the words is typed, keeps the focus under new words, and leads
   const before = await hash(tab);
   await tab.locator("#live-pause").click();
   await enter(tab, "20");
-  assert.equal(await tab.locator("#duration-0").inputValue(), "20");
+  assert.equal(await tab.locator("#duration-0").count(), 0, "the picture does not foretell the waking");
   await enter(tab, "5");
+  assert.equal(await tab.locator("#duration-0").inputValue(), "5");
   assert.equal(await result(tab), "Safe: balance is 130");
   await focusIs(tab, "live-pause");
   await enter(tab, "12");

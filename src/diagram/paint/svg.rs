@@ -72,7 +72,7 @@ fn title(run: &Run) -> String {
 /// Colours as classes. The file cannot use the page's variables: many viewers do not know them.
 fn style() -> String {
     let mut out = String::from(
-        "text{font-family:Inter,Arial,sans-serif}\n\
+        "text{text-rendering:geometricPrecision;font-family:Inter,Arial,sans-serif}\n\
          .mono{font-family:\"JetBrains Mono\",ui-monospace,SFMono-Regular,Menlo,Consolas,monospace}\n\
          .strong{font-weight:600}\n.f-none{fill:none}\npath,line{stroke-linejoin:round}\n",
     );

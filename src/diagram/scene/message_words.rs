@@ -16,7 +16,9 @@ const MOST_LETTERS: usize = 22;
 /// A message under its name in the protocol, with what it carries, and the token to show.
 pub(crate) fn label(run: &Run, id: MsgId) -> (Label, Option<Token>) {
     if let Some(label) = run.label(id) {
-        return (label, None);
+        // A statement has the spacing of its program.
+        let code = Vec::from_iter(label.code.split_whitespace()).join(" ");
+        return (Label { code, ..label }, None);
     }
     let (record, message) = (&run.record, run.record.message(id));
     let sending = record.event(record.sending(id));

@@ -12,7 +12,7 @@ use crate::text_width::line_height;
 const HALF_BAR: i32 = 5;
 /// The distance from a lifeline to the labels beside it. Bars, signs and late messages lie between.
 pub(super) const MARGIN: i32 = 20;
-/// In a narrower gutter, a label of more than two lines takes the picture's whole width instead.
+/// In a narrower gutter, a long label takes the picture's whole width instead of many lines.
 const NARROW: i32 = 170;
 
 /// The room for labels on one side of the clients.
@@ -47,6 +47,8 @@ pub(super) struct Canvas<'p> {
     pub gutters: [Gutter; 2],
     /// The height of the lowest arrow or sign.
     pub line: i32,
+    /// The time and the height of the last sign.
+    pub last_sign: Option<(Micros, i32)>,
     /// The first and the last height at which something happens to a node at a time.
     pub heights: Table<(Micros, ProcId), [i32; 2]>,
     /// Where the messages have left that are still under way.
@@ -73,6 +75,7 @@ impl<'p> Canvas<'p> {
             visible: height - floor,
             picture: Picture { shared: plot.shared.clone(), ..frame },
             shows_tokens,
+            last_sign: None,
             heights: Table::new(),
             tails: Table::new(),
             newest: Vec::new(),
@@ -116,12 +119,14 @@ impl<'p> Canvas<'p> {
         let (size, gutter) = (self.picture.style.text(), self.gutters[side]);
         let room = gutter.right - gutter.left;
         let inside = (room > NARROW / 3).then(|| Label::set(pieces, room - 2 * padding.x, size));
-        let inside = inside.filter(|own| room >= NARROW || own.lines <= 2 && !own.is_cramped);
+        let is_code = pieces.iter().any(|piece| piece.font == Font::Code && !piece.text.is_empty());
+        let most = if is_code || room < NARROW / 2 { 1 } else { 2 };
+        let inside = inside.filter(|own| room >= NARROW || own.lines <= most && !own.is_cramped);
         let (is_across, whole) = (inside.is_none(), self.picture.width);
         // The signs on the outermost lanes stay in sight.
-        let edge = 2 * MARGIN;
-        let label =
-            inside.unwrap_or_else(|| Label::set(pieces, whole - 2 * (edge + padding.x), size));
+        let (start, edge) = (self.gutters[LEFT].left.min(whole / 3), 2 * MARGIN);
+        let label = inside
+            .unwrap_or_else(|| Label::set(pieces, whole - start - edge - 2 * padding.x, size));
         let (wide, high) =
             (label.width + 2 * padding.x, label.lines * line_height(size) + 2 * padding.y);
         let (left, top) = match is_across {

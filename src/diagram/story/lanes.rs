@@ -53,6 +53,7 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
     let pitch = client_pitch(plot, inner, count, size).min(spare / count).max(26);
     let free = inner - pitch * count;
     let each = (free / outer.max(1)).min((free - group) / (outer - 1).max(1)).min(NAME_BOX);
+    let each = each.min((inner / 4).max(84));
     // Only the name beside a gutter can reach over it.
     let narrow = each.min(inner / 8).max(each.min(60));
     let style = Style::Story { text: size };
@@ -73,12 +74,7 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
         (true, _) => 0,
         (_, true) => 100,
         // Commands are longer than reads and writes.
-        _ if (0..plot.run.record.messages.len() as u32)
-            .take(32)
-            .any(|id| plot.run.label(MsgId(id)).is_some()) =>
-        {
-            64
-        }
+        _ if has_commands(plot.run) => 64,
         _ => 50,
     };
     let first = (from + gutters * share / 100).min(right - pitch * count).max(left);
@@ -92,6 +88,10 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
         right += wide;
     }
     picture
+}
+
+fn has_commands(run: &Run) -> bool {
+    (0..run.record.messages.len() as u32).any(|id| run.label(MsgId(id)).is_some())
 }
 
 /// The width of a client's column: narrow, but wide enough for its name if that can be.

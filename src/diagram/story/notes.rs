@@ -8,11 +8,13 @@ use super::plot::model::{Bearing, Length, Note};
 use crate::layout::signs::icon_shape;
 use crate::palette::Role;
 use crate::picture::{Area, DurationSlot, Point, Shape};
+use crate::scene::signs::SignKind;
+use crate::text_width::fit;
 
 /// The room between words and the edge of their plate.
 pub(super) const PADDING: Point = Point { x: 7, y: 2 };
 /// The size of the field for a duration, and the room for the word before it.
-const FIELD: (i32, i32) = (62, 24);
+const FIELD: (i32, i32) = (56, 24);
 const PREPOSITION: i32 = 26;
 
 impl Canvas<'_> {
@@ -27,7 +29,11 @@ impl Canvas<'_> {
                 // A conclusion stays under the replies that it rests on.
                 let stays = note.bearing == Bearing::Concludes && note.strong;
                 let [left, right] = [LEFT, RIGHT].map(|side| self.place_note(note, side, least));
-                let cost = |own: &Placed| (own.is_across, own.label.lines, own.area.top);
+                let cost = |own: &Placed| {
+                    let end = own.area.right + PREPOSITION + FIELD.0;
+                    let wraps = note.length.is_some() && end > self.gutters[own.side].right;
+                    (own.is_across, own.label.lines, wraps, own.area.top)
+                };
                 if stays || cost(&left) <= cost(&right) { left } else { right }
             }
             None => self.place_note(note, self.side(note.node, note.node), least),
@@ -36,6 +42,9 @@ impl Canvas<'_> {
         if !explains {
             self.touch(note.node, note.at, y);
             self.newest.push((note.at, note.event, None));
+        } else if let Some((at, y)) = self.last_sign.filter(|sign| sign.0 == note.at) {
+            // The bar changes beside the sign of its cause.
+            self.touch(note.node, at, y);
         }
         if let Some(length) = note.length {
             self.length(note, length, &placed);
@@ -72,6 +81,10 @@ impl Canvas<'_> {
         let mut y = area.top + if note.strong { 10 } else { 8 };
         if has_sign {
             if placed.is_across && (area.left - 12..area.right + 12).contains(&x) {
+                if note.sign == SignKind::Bare {
+                    self.line = self.line.max(y);
+                    return y;
+                }
                 y = area.bottom + 10;
                 self.close_gutters(y + 8);
             }
@@ -87,6 +100,7 @@ impl Canvas<'_> {
         let shape = icon_shape(note.sign, at).unwrap_or(Shape::Dot { at, radius: 3 });
         let reach = shape.icon().map_or(0, |icon| icon.1);
         self.put(note.event, note.role, note.at, shape);
+        self.last_sign = Some((note.at, y));
         reach
     }
 
@@ -112,7 +126,7 @@ impl Canvas<'_> {
             event: note.event,
             area: field,
         });
-        let figure = crate::text_width::fit(&narrate::span(lasts), FIELD.0, size, true);
+        let figure = fit(&narrate::span(lasts), FIELD.0, size, true);
         for (left, text, font) in
             [(left + 4, length.preposition, Font::Plain), (field.left, &figure, Font::Strong)]
         {

@@ -61,13 +61,7 @@ impl Canvas<'_> {
         let mut signs = Vec::from_iter(signs.map(|mark| mark.bounds));
         // When and where the last bar of each column ends.
         let mut columns: Table<ProcId, [(Micros, i32); 3]> = Table::new();
-        for bar in self
-            .plot
-            .bars
-            .iter()
-            .filter(|bar| self.picture.lane(bar.node).is_some())
-            .collect::<Vec<_>>()
-        {
+        for bar in &self.plot.bars {
             let ends = columns.entry(bar.node).or_default();
             let column = ends.iter().position(|end| end.0 <= bar.from).unwrap_or(0);
             let [top, bottom] = self.extent(bar, ends[column]);
@@ -77,9 +71,8 @@ impl Canvas<'_> {
             let x = self.x(bar.node) + [0, -reach, reach][column];
             let area = Area { left: x - reach, top, right: x + reach, bottom };
             let (role, shape) = match bar.standing {
-                // The attempts in a fold have no rows, and a grant's way to its client has little room.
+                // The attempts in a fold have no rows.
                 Standing::Keeps(_) if bottom - top < 6 => continue,
-                Standing::Unused if bar.to.since(bar.from) <= self.plot.slow => continue,
                 Standing::Holds | Standing::Keeps(_) => (Role::Hold, Shape::Truth { area }),
                 Standing::Stale => (Role::Stale, Shape::Belief { area }),
                 Standing::Unused => (Role::Hold, Shape::Valid { area }),

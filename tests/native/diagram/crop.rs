@@ -62,10 +62,10 @@ fn a_still_picture_says_what_was_so_at_its_moment_and_nothing_later() {
 #[test]
 fn a_crop_shows_a_label_whole_or_not_at_all() {
     let (run, _) = race();
-    let size = StoryLayout { width: 480, height: 630, tokens: true, told: Vec::new() };
+    let size = StoryLayout { width: 390, height: 630, tokens: true, told: Vec::new() };
     let picture = layout_story(&run, &size);
     let shown = |top| said(&still(&run, &picture, &Still { top: Some(top), ..Still::default() }));
-    let thinks = |words: &[String]| words.iter().position(|w| w == "still thinks it");
+    let thinks = |words: &[String]| words.iter().position(|w| w.starts_with("A still thinks it"));
     let tops = picture.header_height..picture.height;
     let last = tops.rev().find(|top| thinks(&shown(*top)).is_some()).expect("the label is drawn");
     let (with, without) = (shown(last), shown(last + 1));

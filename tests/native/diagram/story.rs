@@ -9,11 +9,14 @@ use lockscope::run::{EditForm, Run};
 use lockscope::sim::{EventId, Micros, ProcId, What};
 
 use super::rows::assert_true;
+use crate::playground::learner::{FILE, parsed};
 use crate::support::{
     Case, cases, lessons, nth_event, postgres, random_case, released, replay_hint, seeds,
 };
 
 const SIZES: [(i32, i32); 3] = [(896, 630), (390, 420), (320, 300)];
+/// The picture in a window of 1280 by 720 pixels.
+const BESIDE_THE_CLUSTER: (i32, i32) = (600, 380);
 const PAUSE: &str = "pause client-a before write#1 for 12s";
 
 fn story(run: &Run, (width, height): (i32, i32), told: &[EventId]) -> Picture {
@@ -37,6 +40,15 @@ fn text(mark: &Mark) -> Option<&str> {
 fn words_at(picture: &Picture, event: EventId) -> String {
     let own = picture.marks.iter().filter(|mark| mark.event == picture.shows(event));
     own.filter_map(text).collect::<Vec<_>>().join(" ")
+}
+
+/// Checks that the finished picture has these words, from the top down.
+fn assert_in_order(picture: &Picture, wanted: &[&str]) {
+    let lasting = picture.marks.iter().filter(|mark| mark.until.is_none());
+    let all = Vec::from_iter(lasting.filter_map(text)).join(" ").replace('\u{a0}', " ");
+    wanted.iter().fold(all.as_str(), |rest, words| {
+        rest.split_once(words).unwrap_or_else(|| panic!("no “{words}” in: {rest}")).1
+    });
 }
 
 fn is_inside(picture: &Picture, area: Area) -> bool {
@@ -129,12 +141,12 @@ fn the_numbers_show_the_loss() {
     let harm = nth_event(&run, "accept", "resource", 2);
     assert_eq!(
         words_at(&picture, nth_event(&run, "write", "client-a", 1)),
-        "writes 100 + 10, token 41"
+        "write 100 + 10, token 41"
     );
-    assert_eq!(words_at(&picture, harm), "110 B’s 20 is gone");
+    assert_eq!(words_at(&picture, harm), "B’s 20 is gone");
     let statuses = |at| picture.lanes.iter().map(|lane| lane.status(at)).collect::<Vec<_>>();
     let both = Micros::from_millis(11_000);
-    assert_eq!(statuses(both), ["B has it", "“I have the lock”", "“I have the lock”", "100"]);
+    assert_eq!(statuses(both), ["B has it", "“I have it”", "“I have it”", "100"]);
     let role = |node| Some(picture.lane(ProcId(node))?.status_line(both)?.role);
     assert_eq!([role(0), role(1)], [Some(Role::Stale), Some(Role::Hold)]);
     assert_eq!(statuses(run.record.event(harm).at)[3], "110, not 130");
@@ -144,11 +156,13 @@ fn the_numbers_show_the_loss() {
 fn the_accident_fits_and_the_rejection_takes_the_place_of_the_star() {
     let harmed = deposits().edits(PAUSE).run();
     let fenced = deposits().set("resource.check", "token").edits(PAUSE).run();
-    for size in [SIZES[0], SIZES[1]] {
+    for size in [SIZES[0], SIZES[1], BESIDE_THE_CLUSTER] {
         let [before, after] = [&harmed, &fenced].map(|run| story(run, size, &[]));
-        // On a phone the first arrow may have scrolled away.
-        let spare = if size == SIZES[0] { 0 } else { 40 };
-        assert!(before.height <= size.1 + spare, "{} at {size:?}", before.height);
+        // On a phone the labels wrap, so the rows before the pause may have scrolled away.
+        let pause = before.durations[0].area.top - before.header_height;
+        let spare = if size == SIZES[1] { pause } else { 0 };
+        let star = before.news(&harmed, nth_event(&harmed, "accept", "resource", 2));
+        assert!(star.bottom + 16 <= size.1 + spare, "{star:?} at {size:?}");
         let replaced = |mark: &Mark| match mark.shape {
             Shape::Corruption { at } => {
                 after.marks.iter().any(|m| m.shape == Shape::Rejected { at })
@@ -234,12 +248,10 @@ fn a_transaction_shows_its_write_as_uncommitted_and_then_its_end() {
 #[test]
 fn a_transaction_is_named_and_its_last_reply_is_drawn() {
     let run = postgres::deposits("begin; work 1s; commit").run();
-    let end = nth_event(&run, "end", "client-a", 1);
-    let [plain, told] = [&[][..], &[end]].map(|told| story(&run, SIZES[0], told));
-    assert_eq!(words_at(&plain, nth_event(&run, "begin", "client-a", 1)), "transaction");
+    let picture = story(&run, SIZES[0], &[]);
+    assert_in_order(&picture, &["begin gives done", "commit"]);
     let reply = run.record.messages.iter().rfind(|m| m.to == ProcId(0)).expect("a reply");
-    let is_drawn = |picture: &Picture| picture.marks.iter().any(|mark| mark.event == reply.sent);
-    assert_eq!([&plain, &told].map(is_drawn), [false, true]);
+    assert!(picture.marks.iter().any(|mark| mark.event == reply.sent));
 
     let run = postgres::deposits("begin; acquire; work 1s; commit").run();
     let free = nth_event(&run, "free", "postgres", 1);
@@ -275,7 +287,11 @@ fn a_request_leaves_above_what_its_client_learns_in_the_same_instant() {
             let run = Run::of(lesson.compile(&variant.name, &[]).expect("the variant compiles"));
             let picture = story(&run, SIZES[0], &[]);
             let event = |mark: &Mark| run.record.event(mark.event);
-            for note in picture.marks.iter().filter(|m| text(m) == Some("deadline passed")) {
+            for note in picture
+                .marks
+                .iter()
+                .filter(|m| text(m).is_some_and(|own| own.ends_with("deadline passed")))
+            {
                 let is_earlier_request = |mark: &&Mark| {
                     matches!(mark.shape, Shape::Message { .. })
                         && mark.event < note.event
@@ -294,4 +310,91 @@ fn a_request_leaves_above_what_its_client_learns_in_the_same_instant() {
         }
     }
     assert!(pairs > 0);
+}
+
+fn tab(variant: &str, edits: &[&str]) -> Run {
+    let edits = Vec::from_iter(edits.iter().map(|edit| edit.to_string()));
+    Run::of(parsed(FILE).compile(variant, &edits).expect("the tab compiles"))
+}
+
+#[test]
+fn the_recipe_can_be_read_from_the_rows() {
+    let rows = [
+        "C: create ephemeral sequential gives lock-2",
+        "C: getChildren gives lock-",
+        "C: exists lock-1 with a watch gives yes",
+        "B’s session expires at",
+        "to C: NodeDeleted lock-1",
+        "C: getChildren gives lock-",
+        "C: exists lock-0 with a watch gives yes",
+        "A: delete lock-0",
+        "C: getChildren gives lock-2",
+        "C sees no znode ahead: it has the lock",
+    ];
+    assert_in_order(&story(&tab("zookeeper", &["at 3s kill client-b"]), SIZES[0], &[]), &rows);
+}
+
+#[test]
+fn redlock_can_be_read_from_the_rows() {
+    let run =
+        tab("redlock", &["delay client-a>redis-d#1 by 80ms", "delay client-a>redis-e#1 by 80ms"]);
+    let rows = [
+        "A: SET lock 5736 NX PX 10000 gives 3 × OK",
+        "B: SET lock 6185 NX PX 10000 gives 2 × OK, 3 × nil",
+        "A’s SET reaches Redis 4, 5 gives 2 × nil",
+        "B has no quorum: 2 of 5",
+        "B: EVAL delete if 6185",
+        "A has a quorum: 3 of 5 valid for 9.718 s = 10 s − 180 ms spent − 102 ms drift",
+    ];
+    assert_in_order(&story(&run, SIZES[0], &[]), &rows);
+}
+
+#[test]
+fn a_fold_counts_the_calls_so_far_and_opens() {
+    let run = tab("redlock", &["at 1s pause client-a for 14s"]);
+    let picture = story(&run, SIZES[0], &[]);
+    let fold = picture.folds().next().expect("B tries again");
+    let count = |at| {
+        let own =
+            picture.marks.iter().filter(|m| m.event == fold.event && m.has_appeared(at, &(0..0)));
+        Vec::from_iter(own.filter_map(text))
+    };
+    assert_eq!(count(fold.from), ["+ 1 repeated call of B"]);
+    assert_eq!(count(run.end), ["+ 10 repeated calls of B"]);
+    let requests = picture.folded(fold.event);
+    let opened = story(&run, SIZES[0], &requests);
+    assert_readable(&run, &opened, "opened");
+    assert_eq!((requests.len(), opened.folds().count()), (50, picture.folds().count() - 1));
+}
+
+#[test]
+fn a_later_fault_leaves_the_earlier_rows_alone() {
+    let pause = "at 1s pause client-a for 12s";
+    for (variant, server) in
+        [("base", "lock-service"), ("zookeeper", "client-b"), ("redlock", "redis-b")]
+    {
+        let faults = [pause, &format!("at 3s kill {server}"), &format!("at 4s restart {server}")];
+        let [before, after] = [&faults[..1], &faults].map(|edits| {
+            let marks = story(&tab(variant, edits), BESIDE_THE_CLUSTER, &[]).marks.into_iter();
+            let past = marks.filter(|m| {
+                m.from < Micros::from_secs(3) && !matches!(m.shape, Shape::Plaque { .. })
+            });
+            Vec::from_iter(past.map(|m| (m.bounds.left, m.bounds.top, text(&m).map(String::from))))
+        });
+        assert_eq!(before, after, "{variant}");
+    }
+}
+
+#[test]
+fn a_pause_gets_its_length_at_the_waking() {
+    let run = deposits().edits(PAUSE).run();
+    let picture = story(&run, SIZES[0], &[]);
+    let length = picture.marks.iter().find(|mark| text(mark) == Some("12 s")).expect("its length");
+    assert_eq!(length.from, run.record.event(nth_event(&run, "resume", "client-a", 1)).at);
+}
+
+#[test]
+fn a_client_whose_write_is_lost_has_given_up() {
+    let run = deposits().edits("drop client-a>resource#2").run();
+    assert_eq!(story(&run, SIZES[0], &[]).lanes[1].status(run.end), "gave up");
 }

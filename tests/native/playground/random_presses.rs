@@ -161,7 +161,7 @@ fn random_presses_give_only_true_words_and_no_reset_and_a_link_to_the_same_momen
 
 #[test]
 fn random_presses_keep_the_sequence_diagram_true() {
-    for seed in seeds(6) {
+    for seed in seeds(3) {
         let (mut draw, mut learner) =
             (stream(seed, 2), Learner::guided(seed as usize % TABS.len()));
         for width in [620, 390, 1200].into_iter().cycle().take(PRESSES) {

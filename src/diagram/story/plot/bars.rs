@@ -2,7 +2,7 @@
 
 use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Mode, Testimony};
-use lockscope_core::sim::EventId;
+use lockscope_core::sim::{EventId, Micros};
 use lockscope_narrate::account::{Account, Hold, Tenure};
 
 use super::draft::Plot;
@@ -104,6 +104,9 @@ impl Plot<'_> {
             }
             self.bars.extend(revived);
         }
-        self.bars.retain(|bar| bar.from < bar.to);
+        // The usual travel time of a grant or a release needs no bar.
+        let least =
+            |bar: &Bar| if bar.standing == Standing::Unused { self.slow } else { Micros::ZERO };
+        self.bars.retain(|bar| bar.to.since(bar.from) > least(bar));
     }
 }

@@ -75,6 +75,8 @@ impl Plot<'_> {
             if lock.is_none() {
                 let words = label(run, id).0;
                 outline.extend([words.code, words.gloss]);
+            } else if call.messages.len() == 1 {
+                outline.extend(label(run, id).0.gloss.chars().filter(|c| c.is_alphabetic()));
             }
         }
         outline.extend(call.effects.iter().map(|note| self.notes[*note].words.as_str()));

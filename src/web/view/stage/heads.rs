@@ -97,12 +97,14 @@ pub fn client_buttons(
                 isolated(&format!("{verb} {}", state.show.run.names().node(lane.node).label));
             let stands_out =
                 !matches!(act, Act::Pause(_)) || invited == Some(lane.node) && !is_beside;
+            // About half the width of the name, beside which the symbol stands.
+            let badge = 4 + 4 * lane.label.chars().count();
             Some(html! {
                 <button
                     type="button"
                     key={lane.node.0}
                     class={classes!("head-button", stands_out.then_some("stands-out"))}
-                    style={placed(lane.header, 0)}
+                    style={format!("{};--badge:{badge}", placed(lane.header, 0))}
                     data-node={lane.node.0.to_string()}
                     tabindex={is_beside.then_some("-1")}
                     title={name.clone()}
