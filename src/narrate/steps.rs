@@ -23,9 +23,13 @@ impl Algorithm {
         let compiled = &run.compiled;
         let has = |verb| run.names().verbs.iter().flatten().any(|task| task.contains(&verb));
         let system = Registry::standard().find(&compiled.scenario.system);
-        let system = system.filter(|_| has("acquire") && !has("enter") && !compiled.scenario.typed);
+        let system =
+            system.filter(|_| (has("acquire") || has("enter")) && !compiled.scenario.typed);
         let mut steps = system.map_or_else(Vec::new, |system| system.steps(&compiled.settings));
         steps.retain(|step| match step.activity {
+            Activity::List => has("acquire") || has("list"),
+            Activity::Watch => has("acquire") || has("watch"),
+            Activity::ListAgain => has("acquire") || has("watch") && !skips_second_list(run),
             Activity::Read => has("read"),
             Activity::Work => has("work"),
             Activity::Write => has("write") || has("insert"),
@@ -88,4 +92,16 @@ impl Algorithm {
         };
         Some((format!("{who} {did}."), why))
     }
+}
+
+/// Whether a program goes on to the data straight from its watch.
+fn skips_second_list(run: &Run) -> bool {
+    let mut account = Account::at(run, Moment::default());
+    let mut accesses = (0..).zip(&run.record.events).filter(|(_, event)| {
+        matches!(event.note(), Some(Testimony::Read(_) | Testimony::Write(..)))
+    });
+    accesses.any(|(id, event)| {
+        account.advance(Moment::of_event(run, id - 1));
+        account.node(event.node).activity == Some(Activity::Watch)
+    })
 }

@@ -21,7 +21,7 @@ pub struct Words {
 /// The words of this moment.
 pub fn words(play: &Play) -> Words {
     let state = &play.state;
-    let mut caption = state.show.cluster().caption(state.head.moment());
+    let mut caption = state.caption();
     if !state.notices.notes.is_empty() {
         let (title, text) = (strings::LINK_TITLE.into(), state.notices.notes.join(" "));
         return Words { caption: Caption { tone: Tone::Calm, title, text }, prompt: String::new() };
@@ -89,7 +89,7 @@ fn prompt(play: &Play, tone: Tone) -> String {
             format!("Pause {} before it writes.", name(client))
         }
         _ if let Some(words) = granted_timeout(play) => words,
-        _ if !state.playback.playing => "Press “Play” to go on.".into(),
+        _ if !state.playback.playing && !state.stage.stepped => "Press “Play” to go on.".into(),
         _ => String::new(),
     }
 }

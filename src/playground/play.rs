@@ -175,20 +175,17 @@ impl Play {
         next
     }
 
-    /// A step by events would need the log's sentences, which this page does not load. It steps to
-    /// the next instant with an event instead.
+    /// A step to a decision would need the log's sentences, which this page does not load. It steps to
+    /// the next instant with a decision instead.
     fn without_log(&self, action: Action) -> Action {
         let State { show, head, .. } = &*self.state;
-        let times = |size| {
-            let events = if size == StepSize::Decision { &show.decisions } else { &show.stops };
-            events.iter().map(|event| show.time(*event))
-        };
+        let mut times = show.decisions.iter().map(|event| show.time(*event));
         Action::Playback(PlaybackAction::Seek(match action {
-            Action::Playback(PlaybackAction::Step(size, true)) => {
-                times(size).find(|at| *at > head.at).unwrap_or(show.run.end)
+            Action::Playback(PlaybackAction::Step(StepSize::Decision, true)) => {
+                times.find(|at| *at > head.at).unwrap_or(show.run.end)
             }
-            Action::Playback(PlaybackAction::Step(size, false)) => {
-                times(size).rfind(|at| *at < head.at).unwrap_or_default()
+            Action::Playback(PlaybackAction::Step(StepSize::Decision, false)) => {
+                times.rfind(|at| *at < head.at).unwrap_or_default()
             }
             Action::Playback(PlaybackAction::Start) => Micros::ZERO,
             Action::Playback(PlaybackAction::End) => show.run.end,

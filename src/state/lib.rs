@@ -9,6 +9,7 @@ pub mod adversary;
 pub mod announcer;
 pub mod answer;
 pub mod branches;
+mod call_steps;
 mod cards;
 mod comparison;
 mod debate;

@@ -28,6 +28,9 @@ impl State {
                 self.say(Announcement::Moving);
             }
             PlaybackAction::GoTo(event) => self.go_to(event),
+            PlaybackAction::Step(StepSize::Event, forward) if self.steps_by_call() => {
+                self.step_by_call(forward)
+            }
             PlaybackAction::Step(size, forward) => self.step(size, forward),
             PlaybackAction::Start => self.jump_and_say(Playhead::default()),
             PlaybackAction::End => self.jump_and_say(self.show.end()),

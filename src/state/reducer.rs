@@ -9,6 +9,7 @@ use super::action::{
     DebateAction, DragAction, EditAction, PageAction, PlaybackAction, SelectAction, WorkAction,
 };
 use super::branches::SaveEffect;
+use super::playhead::StepSize;
 use super::workbench_logic::WORKBENCH_LOGIC;
 use super::{Action, State};
 
@@ -70,6 +71,7 @@ impl State {
         // These need the log's sentences, or the verdict's explanation.
         match action {
             Action::Playback(Play) if self.takes_presses() => {}
+            Action::Playback(Step(StepSize::Event, _)) if self.steps_by_call() => {}
             Action::Playback(Step(..) | GoTo(_) | Start | End | Play) => return None,
             Action::Page(PageAction::Explain) => return None,
             _ => {}

@@ -71,6 +71,7 @@ pub struct ShownRun {
     hash: OnceCell<u64>,
     cluster: Rc<OnceCell<Rc<Cluster>>>,
     wait: OnceCell<Option<(u32, Wait)>>,
+    rows: OnceCell<Vec<(EventId, EventId)>>,
     moments: Moments,
     explained: OnceCell<Rc<narrate::Headline>>,
     live_verdict: RefCell<LiveVerdict>,
@@ -137,6 +138,7 @@ impl ShownRun {
             hash: OnceCell::new(),
             cluster: Rc::default(),
             wait: OnceCell::new(),
+            rows: OnceCell::new(),
             moments: Moments::default(),
             explained: OnceCell::new(),
             live_verdict: RefCell::default(),
@@ -157,6 +159,11 @@ impl ShownRun {
     /// The event at which time waits for the learner's last fault to end.
     pub(crate) fn wait(&self) -> Option<(u32, Wait)> {
         *self.wait.get_or_init(|| player::wait(&self.run))
+    }
+
+    /// For each row of the story's diagram, the event that it is about and the one that completes it.
+    pub(crate) fn rows(&self) -> &[(EventId, EventId)] {
+        self.rows.get_or_init(|| diagram::story_steps(&self.run))
     }
 
     /// The index of the last event.

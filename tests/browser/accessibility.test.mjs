@@ -258,9 +258,9 @@ for (const [width, height] of [[390, 844], [320, 640], [844, 390], [640, 400]]) 
   test(`a touch screen of ${width}×${height} needs no sideways scrolling, and has targets for fingers`, page(async ({ open }) => {
     const tab = await openToday(open, at("lost"), { ...PHONE, viewport: { width, height } });
     const before = await step(tab);
-    await button(tab, "One event back").tap();
-    assert.equal(await step(tab), before - 1);
-    await button(tab, "One event forward").tap();
+    await button(tab, "Step back").tap();
+    assert.ok(await step(tab) < before);
+    await button(tab, "Step forward").tap();
     await inEachView(tab, async (view) => {
       await shot(tab, `phone-${width}x${height}-${view}`);
       const overflow = await tab.locator("html, .slide, .tool-scroll").evaluateAll((all) => all.map((box) => box.scrollWidth - box.clientWidth));

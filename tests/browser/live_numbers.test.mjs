@@ -107,9 +107,10 @@ test("a finger finds 11 s on the time line, and the page says who holds the lock
   await tab.touchscreen.tap(ten + (ten - zero) / 10 + 2, y - 8);
   assert.equal(await tab.locator(".timeline-head").innerText(), "11.00 s");
   assert.equal(await result(tab), "A thinks it holds the lock, but B has it.");
+  await button(tab, "Step back").tap();
   const before = await step(tab);
-  await button(tab, "One event back").tap();
-  assert.equal(await step(tab), before - 1);
+  await button(tab, "Step back").tap();
+  assert.ok(await step(tab) < before);
   await tab.getByRole("slider").press("ArrowRight");
   assert.equal(await step(tab), before);
 }));

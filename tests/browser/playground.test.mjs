@@ -221,3 +221,19 @@ test("without scripts the picture stays, and has no buttons", page(async ({ open
   assert.match(await playground(tab).innerText(), /\$100.*needs JavaScript/s);
   assert.equal(await playground(tab).getByRole("button").count(), 0);
 }));
+
+test("Step and Back go call by call, and the badges follow", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW, "#/play?edition=2&run=zookeeper&part=free&time=15s");
+  const inUse = (name) => playground(tab).locator(".algorithm .is-in-use", { has: tab.getByRole("img", { name, exact: true }) }).innerText();
+  assert.match(await inUse("B"), /watch the predecessor/);
+  const caption = playground(tab).locator(".play-caption");
+  for (let presses = 0; !(await caption.innerText()).includes("B listed the queue again"); presses += 1) {
+    assert.ok(presses < 6, await caption.innerText());
+    await button(tab, "Step forward").click();
+  }
+  assert.match(await inUse("B"), /List again|Lowest holds/);
+  await button(tab, "Step back").click();
+  await says(tab, /A notification is not the lock|A sent its release/);
+  const fonts = await tab.evaluate(async () => [...await document.fonts.ready].filter((font) => font.status === "loaded").map((font) => font.family));
+  assert.deepEqual(new Set(fonts), new Set(["Inter", "JetBrains Mono"]));
+}));

@@ -80,7 +80,7 @@ test("Stop holds the story, Back and the list of parts lead through it, and it c
   await button(tab, "Stop").click();
   await reaches(tab, "break");
   const before = await step(tab);
-  await button(tab, "One event back").click();
+  await button(tab, "Step back").click();
   assert.ok(await step(tab) < before);
   await button(tab, "Back").click();
   assert.equal(await hash(tab), healthy);

@@ -174,6 +174,7 @@ mod playground {
     pub mod learner;
     mod links;
     mod random_presses;
+    mod steps;
     mod surfaces;
 }
 mod released;

@@ -29,7 +29,9 @@ pub fn steps(run: &Run, algorithm: &Algorithm, clients: &[Client], shows_tokens:
         ];
         tag("li", when(!here.is_empty(), "is-in-use"), parts)
     });
-    let list = tag("ol", "", items).with("aria-label", "Steps of the algorithm");
+    let is_idle = clients.iter().all(|client| client.algorithm_step.is_none());
+    let list =
+        tag("ol", when(is_idle, "is-idle"), items).with("aria-label", "Steps of the algorithm");
     tag("div", "algorithm", [list])
 }
 

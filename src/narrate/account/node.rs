@@ -211,8 +211,7 @@ impl NodeState {
 fn activity_after(before: Option<Activity>, event: &Event<Testimony>) -> Option<Activity> {
     use Activity::{Hold, List, ListAgain, Read, Release, Retry, Watch, Work, Write};
     // Work without a lock is no step of the lock's algorithm.
-    let in_section =
-        |next| if matches!(before, Some(Hold | Read | Work | Write)) { Some(next) } else { before };
+    let in_section = |next| matches!(before, Some(Hold | Read | Work | Write)).then_some(next);
     match event.note() {
         Some(Testimony::Ask { ask, .. }) => match (ask, before) {
             (Ask::Acquire | Ask::Enter, _) => Some(Activity::Ask),

@@ -10,3 +10,5 @@ pub const PRESS_AGAIN: &str = "Check the connection, and press its tab again.";
 pub const TTL: &str = "TTL";
 pub const TIMEOUT: &str = "Session timeout";
 pub const ENDS_AT_A_TICK: &str = "The server ends a session at its first tick after the timeout.";
+pub const STEP: &str = "Step";
+pub const BACK: &str = "Back";

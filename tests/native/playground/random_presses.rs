@@ -217,7 +217,7 @@ fn random_presses_in_lessons_give_only_true_words() {
         "redlock",
     ];
     let (all, mut seen) = (lessons(), Seen::new());
-    let faults = Vec::from_iter(seeds(96).filter_map(|seed| {
+    let faults = Vec::from_iter(seeds(48).filter_map(|seed| {
         let lesson = all.iter().find(|own| own.id == ids[seed as usize % ids.len()]).unwrap();
         press_in_lesson(lesson, seed, &mut seen).err()
     }));

@@ -40,7 +40,7 @@ fn a_fix_needs_no_workbench_and_a_tool_does() {
         Action::Page(PageAction::Workbench(true)),
         Action::Page(PageAction::Dialog(Some(DialogKind::Share))),
         Action::Search(SearchAction::ShortestPause),
-        Action::Playback(PlaybackAction::Step(StepSize::Event, true)),
+        Action::Playback(PlaybackAction::Step(StepSize::Decision, true)),
     ] {
         assert!(state.after_without_workbench(action.clone()).is_none(), "{action:?}");
     }

@@ -96,7 +96,7 @@ fn play_label(state: &State) -> String {
 /// What has just happened, and how things stand.
 fn remark(state: &State) -> Html {
     let cluster = state.show.cluster();
-    let Caption { tone, title, text } = cluster.caption(state.head.moment());
+    let Caption { tone, title, text } = state.caption();
     let in_hues = |words: &str| Html::from_iter(cluster.with_hues(words).iter().map(node));
     html! {
         if let Some(notice) = state.notices.notice {

@@ -58,26 +58,32 @@ fn speed(StateProps { state, to }: &StateProps, nodes: &Nodes) -> Html {
 /// The time line with its steps, the speed and *Undo*. The workbench has the last two itself.
 pub fn timeline(props: &StateProps, nodes: &Nodes, has_undo: bool) -> Html {
     let state = &props.state;
+    let [back, forward] = match state.steps_by_call() {
+        true => [strings::STEP_BACK, strings::STEP_FORWARD],
+        false => [strings::ONE_EVENT_BACK, strings::ONE_EVENT_FORWARD],
+    };
     let button = |name: &'static str, path: &'static str, forward: bool| {
         let limit = if forward { state.show.last() } else { None };
         let step = Action::Playback(PlaybackAction::Step(StepSize::Event, forward));
         html! {
             <button
                 type="button"
+                class="step-button"
                 aria-label={name}
                 title={name}
                 onclick={on_click(&props.to, step)}
                 aria-disabled={(state.head.event == limit).then_some("true")}
             >
                 { icon(path) }
+                <span>{ if forward { strings::playground::STEP } else { strings::playground::BACK } }</span>
             </button>
         }
     };
     html! {
         <div class="timeline">
-            { button(strings::ONE_EVENT_BACK, EVENT_BACK, false) }
+            { button(back, EVENT_BACK, false) }
             <Slider page={props} nodes={nodes.clone()} />
-            { button(strings::ONE_EVENT_FORWARD, EVENT_FORWARD, true) }
+            { button(forward, EVENT_FORWARD, true) }
             if !state.workbench {
                 { speed(props, nodes) }
             }

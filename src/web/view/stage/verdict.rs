@@ -29,8 +29,7 @@ fn content(props: &StateProps, event: u32) -> Html {
     if state.selection.perspective.is_some() {
         return sentence(state.perspective_summary());
     }
-    // The story's picture leaves some events out. Their sentences show that a step was made.
-    let step = state.stage.stepped.then(|| state.event_told(event)).flatten();
+    let step = state.step_in_words();
     let is_asking = state.open_question().is_some_and(|(asked, _)| asked <= event);
     // The cluster shows the present, so a near miss that is over waits for the end of the run.
     let is_over = |verdict: &Headline| {

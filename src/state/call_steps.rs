@@ -1,0 +1,59 @@
+//! *Step* and *Back* on the stage: they move by one row of the sequence diagram, and say what its
+//! call was for. The workbench steps by events instead.
+
+use lockscope_cluster::Caption;
+
+use super::State;
+use super::announcer::Announcement;
+
+impl State {
+    /// Whether a step is one row of the diagram.
+    #[doc(hidden)]
+    pub fn steps_by_call(&self) -> bool {
+        !self.workbench && self.selection.perspective.is_none()
+    }
+
+    pub(crate) fn step_by_call(&mut self, forward: bool) {
+        let mut ends = self.show.rows().iter().map(|(_, end)| Some(end.0));
+        let head = match forward {
+            true => ends
+                .find(|end| *end > self.head.event)
+                .map_or(self.show.end(), |end| self.show.head(end)),
+            false => self.show.head(ends.rfind(|end| *end < self.head.event).flatten()),
+        };
+        self.jump(head);
+        self.say(Announcement::Step { words: self.row_in_words(), decision: true });
+    }
+
+    /// The words under the pictures: what a step's call was for, or else how things stand.
+    #[doc(hidden)]
+    pub fn caption(&self) -> Caption {
+        match self.stage.stepped && self.steps_by_call() {
+            true => self.row_caption(),
+            false => self.show.cluster().caption(self.head.moment()),
+        }
+    }
+
+    /// What the learner's last step has shown, until something else moves the playhead.
+    #[doc(hidden)]
+    pub fn step_in_words(&self) -> Option<String> {
+        let event = self.head.event.filter(|_| self.stage.stepped)?;
+        if self.steps_by_call() { Some(self.row_in_words()) } else { self.event_told(event) }
+    }
+
+    /// Harm or a rejection says more than the purpose of its call.
+    fn row_caption(&self) -> Caption {
+        let cluster = self.show.cluster();
+        let row = self.show.rows().iter().rfind(|(_, end)| Some(end.0) == self.head.event);
+        let row = row.filter(|(call, end)| {
+            !cluster.outcomes().iter().any(|own| (call.0..=end.0).contains(own))
+        });
+        row.and_then(|(call, _)| cluster.explain(*call))
+            .unwrap_or_else(|| cluster.caption(self.head.moment()))
+    }
+
+    fn row_in_words(&self) -> String {
+        let Caption { title, text, .. } = self.row_caption();
+        format!("{title} {text}").trim_end().into()
+    }
+}

@@ -1,0 +1,110 @@
+//! *Step* and *Back* go call by call, and the badges follow the run.
+
+use std::rc::Rc;
+
+use lockscope::run::Run;
+use lockscope::sim::Micros;
+use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_state::action::PlaybackAction;
+use lockscope_state::playhead::StepSize;
+
+use super::learner::{LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
+use crate::cluster::support::text;
+use crate::support::{Case, counters};
+
+fn from_the_start(tab: usize) -> Learner {
+    let mut learner = Learner::free(tab);
+    learner.playback(PlaybackAction::Start);
+    learner
+}
+
+#[test]
+fn stepping_says_what_each_call_of_a_waiter_is_for() {
+    for (tab, calls) in [
+        (
+            LEASE,
+            &["asked for the lock", "asked for the value", "sent its write", "sent its release"][..],
+        ),
+        (
+            ZOOKEEPER,
+            &[
+                "asked for the lock. The znode",
+                "listed the queue.",
+                "asked for a watch",
+                "was notified",
+                "listed the queue again",
+            ],
+        ),
+        (
+            REDLOCK,
+            &[
+                "asked for the lock. A node says OK",
+                "cleaned up",
+                "sent its write",
+                "sent its release",
+            ],
+        ),
+    ] {
+        let mut learner = from_the_start(tab);
+        let said = Vec::from_iter((0..45).map(|_| {
+            learner.playback(PlaybackAction::Step(StepSize::Event, true));
+            learner.words()
+        }));
+        let mut rest = said.iter();
+        for call in calls {
+            assert!(rest.any(|words| words.starts_with(&format!("B {call}"))), "{call}: {said:#?}");
+        }
+    }
+}
+
+#[test]
+fn back_undoes_a_step() {
+    for mut learner in TABS.map(from_the_start) {
+        for _ in 0..20 {
+            let before = learner.play.state.head;
+            learner.playback(PlaybackAction::Step(StepSize::Event, true));
+            let mut back = learner.clone();
+            back.playback(PlaybackAction::Step(StepSize::Event, false));
+            assert!(learner.play.state.head.event > before.event && !learner.is_playing());
+            assert_eq!(back.play.state.head, before);
+        }
+    }
+}
+
+fn strip(case: &Case) -> String {
+    let run: Rc<Run> = Rc::new(case.run());
+    let moment = Moment::at(&run, Micros::from_millis(2500));
+    Cluster::of(run).steps(moment, &Options::default()).as_ref().map(text).unwrap_or_default()
+}
+
+#[test]
+fn each_client_stands_on_its_step_and_no_step_shows_that_the_run_does_not_follow() {
+    let on = |system| counters(system, "acquire; read x; work 5s; write x = x + 1; release", "1s");
+    for (case, wanted) in [
+        (on("lease"), "work . In this step: A 4 write"),
+        (
+            on("zookeeper"),
+            "Lowest holds . In this step: A 4 Else exists watch the predecessor . In this step: B 5 Gone?",
+        ),
+        (
+            on("zookeeper").set("lock.watch", "parent"),
+            "Else watch the whole list . In this step: B",
+        ),
+        (
+            on("redlock").set("acquire.retry", "5s"),
+            "holds . In this step: A 4 Else unlock all wait, retry . In this step: B",
+        ),
+        (on("redlock").set("redlock.failed", "leave"), "4 Else retry"),
+        (
+            counters(
+                "zookeeper",
+                "enter; list; if not ok; watch; await; end; read x; work 5s; release",
+                "1s",
+            ),
+            "In this step: B 5 delete",
+        ),
+    ] {
+        assert!(strip(&case).contains(wanted), "{}", strip(&case));
+    }
+    assert_eq!(strip(&on("postgres")), "");
+}
