@@ -107,6 +107,11 @@ function selfContained(source) {
   const [copy, style] = [/** @type {Element} */ (source.cloneNode()), getComputedStyle(source)];
   for (const name of copy.getAttributeNames().filter((own) => /^(class|style|role|aria-.*|data-.*)$/.test(own))) copy.removeAttribute(name);
   for (const name of PAINT) copy.setAttribute(name, plainColour(style.getPropertyValue(name)));
+  if (source instanceof SVGTextElement) {
+    // A slide program ignores the fonts in the file.
+    copy.setAttribute("textLength", source.getComputedTextLength().toFixed(2));
+    copy.setAttribute("lengthAdjust", "spacingAndGlyphs");
+  }
   for (const child of source.childNodes) {
     if (!(child instanceof Element)) copy.append(child.cloneNode());
     else if (!child.matches(LEFT_OUT)) copy.append(selfContained(child));

@@ -1,7 +1,6 @@
 //! Estimates text width from a fixed table, so that layouts are the same on every platform.
 //!
-//! The tables describe the site's own fonts, and `xtask/subset_fonts.py` prints them. An exported
-//! picture falls back on Arial, which is about as wide or narrower.
+//! The tables describe the site's own fonts, and `xtask/subset_fonts.py` prints them.
 
 /// The height of a line of text of 12 px.
 pub(super) const LINE: i32 = line_height(SIZE);

@@ -12,6 +12,7 @@ use super::story::styled;
 use crate::hue::{HUES, mark_hue};
 use crate::palette::{DARK, LIGHT, Palette, Role};
 use crate::picture::{Area, Picture, Scale};
+use crate::text_width::width;
 
 /// Opens the style rules that apply on a dark system.
 const IF_DARK: &str = "@media (prefers-color-scheme:dark){\n";
@@ -123,6 +124,9 @@ fn write(out: &mut String, element: &Element) {
     for (name, value) in &element.attributes {
         let _ = write!(out, " {name}=\"{}\"", escape(value));
     }
+    if let Some(length) = text_length(element) {
+        let _ = write!(out, " textLength=\"{length}\" lengthAdjust=\"spacingAndGlyphs\"");
+    }
     if element.children.is_empty() && element.text.is_empty() {
         out.push_str("/>\n");
         return;
@@ -133,6 +137,17 @@ fn write(out: &mut String, element: &Element) {
         write(out, child);
     }
     let _ = writeln!(out, "</{}>", element.tag);
+}
+
+/// A file opens where the site's fonts are missing, so each label keeps the width that it was laid
+/// out with. The width of other scripts is only a generous guess, which would stretch them.
+fn text_length(element: &Element) -> Option<i32> {
+    let attribute = |name| Some(&element.attributes.iter().find(|own| own.0 == name)?.1);
+    let (size, class) = (attribute("font-size")?.parse().ok()?, attribute("class")?);
+    let has = |name| class.split(' ').any(|own| own == name);
+    let is_measured = element.text.chars().all(|c| c.is_ascii() || !c.is_alphabetic());
+    (element.tag == "text" && is_measured)
+        .then(|| width(element.text.trim(), size, has("strong"), has("mono")))
 }
 
 /// Escapes text for use between tags or in a quoted attribute.
