@@ -30,6 +30,8 @@ impl Narrator<'_> {
                     event::is_overwrite(&self.run.record, EventId(id.0.saturating_sub(1)));
                 let unasked = if *asked || overwrites { "" } else { " without being asked" };
                 let token = token.map_or_else(String::new, |t| format!(" ({})", self.token(t)));
+                // The validity time is the client's own sum, and comes with its count.
+                let term = term.filter(|_| self.run.mechanism() != Mechanism::Quorum);
                 let term = term.map_or_else(String::new, |term| match term {
                     Micros::ZERO => " with no time left to use it".into(),
                     term => format!(" for {}", span(term)),

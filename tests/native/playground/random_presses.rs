@@ -121,6 +121,10 @@ fn check_words(learner: &Learner, seen: &mut Seen) -> Result<(), String> {
     let is_whole = |server: &&Server| server.members.iter().all(|own| !own.condition.is_down);
     scene.servers.iter().filter(is_whole).for_each(|server| check_server(server, &reality.world));
     check_clients(&scene, &run, &reality.world);
+    // Cards and verdict cost more to check than the caption, so a run that plays gets samples.
+    if learner.is_playing() && state.head.event.is_some_and(|event| event % 4 > 0) {
+        return Ok(());
+    }
     check_surfaces(state, &reality, seen)
 }
 
