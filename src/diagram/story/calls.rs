@@ -47,7 +47,11 @@ impl Canvas<'_> {
         }
         if !call.replies.is_empty() {
             self.replies(call, &placed);
-            self.stress(call, &placed, self.last_sending(&call.replies));
+        }
+        // A lesson may stop between an effect and its reply.
+        let effect = call.effects.first().map(|note| plot.notes[*note].event);
+        if let Some(event) = effect.or(call.replies.last().map(|id| record.message(*id).sent)) {
+            self.stress(call, &placed, event);
         }
         self.silences(call);
         if crosses {
@@ -120,7 +124,11 @@ impl Canvas<'_> {
     fn stress(&mut self, call: &Call, label: &Placed, event: EventId) {
         let ends = call.messages.iter().map(|id| self.plot.run.record.message(*id));
         let ends = ends.flat_map(|own| [own.from, own.to]).map(|node| self.x(node));
-        let start = Area { bottom: self.line + 5, top: label.area.top - 1, ..label.area };
+        let start = Area {
+            bottom: (self.line + 5).max(self.gutters[label.side].floor),
+            top: label.area.top - 1,
+            ..label.area
+        };
         let mut area =
             ends.fold(start, |area, x| area.union(&Area { left: x - 14, right: x + 14, ..start }));
         if label.side == RIGHT || label.is_across {

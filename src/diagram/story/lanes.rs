@@ -101,7 +101,7 @@ fn client_pitch(plot: &Plot, room: i32, count: i32, size: i32) -> i32 {
     }
     let names = plot.run.names().of_kind(NodeKind::Client).map(|own| plot.name(own));
     let longest = names.map(|name| width(&name, size, true, false)).max().unwrap_or(0);
-    (room * 23 / 100 / count).min(120).max((longest + 20).min(room * 2 / 5 / count))
+    ((room * 23 / 100).max(96) / count).min(120).max((longest + 20).min(room * 2 / 5 / count))
 }
 
 fn columns(plot: &Plot, room: i32) -> Vec<Column> {

@@ -21,7 +21,7 @@ use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, sort, sort_by_key};
 pub use steps::story_steps;
 
-use super::picture::Picture;
+use super::picture::{Picture, Shape};
 
 /// The options of the story's picture.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -50,7 +50,11 @@ pub fn layout_story(run: &Run, options: &StoryLayout) -> Picture {
     canvas.cuts();
     canvas.crowd_dots();
     let mut picture = canvas.picture;
-    sort_by_key(&mut picture.marks, |mark| (mark.shape.behaviour().layer, !mark.grows()));
+    sort_by_key(&mut picture.marks, |mark| match mark.shape {
+        // A label's own line also interrupts a crowd's dots.
+        Shape::Dots { .. } => (4, true),
+        _ => (mark.shape.behaviour().layer, !mark.grows()),
+    });
     sort_by_key(&mut picture.durations, |slot| slot.edit);
     picture
 }

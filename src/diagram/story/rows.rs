@@ -36,6 +36,7 @@ impl Canvas<'_> {
                 Content::Silent => {
                     self.line += self.crowd_step(gap);
                     self.touch(ProcId(0), row.at, self.line);
+                    self.newest.push((row.at, row.event, None));
                 }
                 Content::Call(call) => {
                     self.wait(row, gap, false);

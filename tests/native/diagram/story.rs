@@ -39,7 +39,7 @@ fn text(mark: &Mark) -> Option<&str> {
 
 fn words_at(picture: &Picture, event: EventId) -> String {
     let own = picture.marks.iter().filter(|mark| mark.event == picture.shows(event));
-    own.filter_map(text).collect::<Vec<_>>().join(" ")
+    own.filter_map(text).collect::<Vec<_>>().join(" ").replace('\u{a0}', " ")
 }
 
 /// Checks that the finished picture has these words, from the top down.

@@ -31,7 +31,10 @@ impl Plot<'_> {
             for event in &record.events[seen..row.event.0 as usize] {
                 let client = match (&event.what, event.note()) {
                     (What::Restart | What::Resume, _)
-                    | (_, Some(Testimony::Believe(..) | Testimony::Doubt(..))) => Some(event.node),
+                    | (
+                        _,
+                        Some(Testimony::Believe(..) | Testimony::Doubt(..) | Testimony::Session(_)),
+                    ) => Some(event.node),
                     (_, Some(note @ (Testimony::Wake(..) | Testimony::Accept(..)))) => {
                         note.client()
                     }

@@ -75,7 +75,7 @@ impl Note {
     /// Ends the first line with the note's time.
     pub fn date(&mut self) -> &mut Note {
         let time = narrate::moment(Micros((self.at.0 + 5_000) / 10_000 * 10_000));
-        let time = time.replace(".00 ", " ");
+        let time = time.replace("0 ", " ").replace(".0 ", " ");
         let end = self.words.find('\n').unwrap_or(self.words.len());
         self.words.insert_str(end, &format!(" at\u{a0}{time}"));
         (self.names_time, self.strong) = (true, true);
