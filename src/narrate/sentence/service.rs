@@ -56,18 +56,7 @@ impl Narrator<'_> {
                 format!("{me} issues {} to {}.", self.token(*token), self.holder_name(*grant))
             }
             Testimony::Extend(grant, term, _, by) => self.renews(me, *grant, *term, *by),
-            Testimony::Expires(grant, at) => {
-                let whose = self.holder(*grant).map_or_else(|| "a".into(), |p| self.whose(p));
-                match at {
-                    Some(at) if self.run.mechanism() == Mechanism::Quorum => {
-                        format!("{whose} key will now be on a quorum until {}.", moment(*at))
-                    }
-                    Some(at) => {
-                        format!("{me} will now expire {whose} lease at {}.", moment(*at))
-                    }
-                    None => format!("{whose} lease cannot expire while {me}'s clock is stopped."),
-                }
-            }
+            Testimony::Expires(grant, at) => self.new_expiry(me, *grant, *at),
             Testimony::Queue(lock, client, why) => {
                 let (who, lock_name) = (self.name(*client), self.lock(*lock));
                 let because = self.because(id, *lock, *client, *why);
@@ -107,6 +96,20 @@ impl Narrator<'_> {
                 format!("{me} is the {} node with {whose} key. That is a quorum", ordinal(quorum))
             }
         })
+    }
+
+    /// Describes how a change of a server's clock moves an expiry.
+    fn new_expiry(&self, me: &str, grant: Grant, at: Option<Micros>) -> String {
+        let whose = self.holder(grant).map_or_else(|| "a".into(), |p| self.whose(p));
+        match at {
+            Some(at) if self.run.mechanism() == Mechanism::Quorum => {
+                format!("{whose} key will now be on a quorum until {}.", moment(at))
+            }
+            Some(at) => {
+                format!("{me} will now expire {whose} lease at {}.", moment(at))
+            }
+            None => format!("{whose} lease cannot expire while {me}'s clock is stopped."),
+        }
     }
 
     /// Describes a renewal. Names the requester if that is not the holder.

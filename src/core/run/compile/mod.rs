@@ -57,6 +57,18 @@ pub fn node_ids(scenario: &Scenario, registry: &Registry) -> Vec<String> {
 }
 
 impl Builder<'_> {
+    fn time_limit(&mut self) -> Micros {
+        let until = self.span(&["until"], &self.scenario.until).unwrap_or(LONGEST);
+        if until > LONGEST || until == Micros::ZERO {
+            self.wrong(
+                &["until"],
+                0,
+                format!("found `{}`, expected a time from 1us to 24h", self.scenario.until),
+            );
+        }
+        until
+    }
+
     fn build(&mut self, edits: &[String], registry: &Registry) -> Option<Compiled> {
         let Some(system) = registry.find(&self.scenario.system) else {
             let known = list(registry.iter().map(|s| s.name()));
@@ -73,14 +85,7 @@ impl Builder<'_> {
                 self.wrong(&["settings", key], 0, message);
             }
         }
-        let until = self.span(&["until"], &self.scenario.until).unwrap_or(LONGEST);
-        if until > LONGEST || until == Micros::ZERO {
-            self.wrong(
-                &["until"],
-                0,
-                format!("found `{}`, expected a time from 1us to 24h", self.scenario.until),
-            );
-        }
+        let until = self.time_limit();
         let (mut names, mut vocabulary) = self.names(system, &settings);
         let initial = self.cells(&mut names, &mut vocabulary);
         let programs = self.programs(&mut names, &mut vocabulary, system);
