@@ -1,5 +1,6 @@
 //! The plot while it is collected. The file of each topic adds its own methods.
 
+use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, What};
 use lockscope_narrate::account::Severity;
@@ -103,6 +104,21 @@ impl Plot<'_> {
             event = before;
         }
         None
+    }
+
+    /// One client's request can let another's statement go on. What that does is no effect of the
+    /// request, so it gets a row of its own, with its client's name.
+    pub(super) fn part_effects(&mut self) {
+        let run = self.run;
+        for note in self.notes.iter_mut().filter(|note| !note.words.is_empty()) {
+            let said = run.record.event(note.event).note();
+            let (Some(Testimony::Own(own)), Some(request)) = (said, note.message) else { continue };
+            if let Some(client) = own.client.filter(|own| *own != run.record.message(request).from)
+            {
+                note.words = format!("for {}: {}", narrate::short_name(run, client), note.words);
+                note.message = None;
+            }
+        }
     }
 
     /// The trigger of a server's event, unless another server has sent it.

@@ -57,6 +57,7 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId]) -> Plot<'r> {
     }
     plot.faults();
     plot.told_events();
+    plot.part_effects();
     sort_by_key(&mut plot.notes, |note| (note.at, note.event, note.bearing == Bearing::Explains));
     sort_by_key(&mut plot.bars, |bar| bar.from);
     (plot.rows, plot.detours) = rows::rows(&plot);
