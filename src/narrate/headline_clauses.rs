@@ -11,7 +11,8 @@ use super::format::{and, count, span};
 use super::narrator::Narrator;
 
 /// Why a stale write can pass a check that then rejects the true holder.
-pub const VERSION_RULE: &str = "A version check rejects an outdated read, whoever holds the lock.";
+pub const VERSION_RULE: &str =
+    "The version check rejects an outdated read, whoever holds the lock.";
 
 /// An unused lock that delays no client is worth a sentence only if it lasts longer than this.
 const BRIEF: Micros = Micros::from_millis(100);

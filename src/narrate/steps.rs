@@ -72,13 +72,12 @@ impl Algorithm {
             }
             (Testimony::Wake(..), _) => (
                 "was notified".into(),
-                "A notification is not the lock. It only says that something has changed.",
+                "The notification is not the lock. It only says that something has changed.",
             ),
             (Testimony::Count(..), _) => ("counted the answers".into(), purpose(Activity::Hold)),
-            (Testimony::Ask { ask: Ask::Renew, .. }, _) => (
-                format!("asked to renew the {lock}"),
-                "A renewal that succeeds starts the TTL again.",
-            ),
+            (Testimony::Ask { ask: Ask::Renew, .. }, _) => {
+                (format!("asked to renew the {lock}"), "If that succeeds, the TTL starts again.")
+            }
             (Testimony::Ask { ask: Ask::Token | Ask::Holder | Ask::Find, .. }, _) => return None,
             (Testimony::Ask { .. }, Some(Activity::Ask)) => (format!("asked for the {lock}"), own),
             (Testimony::Ask { .. }, Some(Activity::List)) => ("listed the queue".into(), own),

@@ -233,7 +233,7 @@ test("Step and Back go call by call, and the badges follow", page(async ({ open 
   }
   assert.match(await inUse("B"), /List again|Lowest holds/);
   await button(tab, "Step back").click();
-  await says(tab, /A notification is not the lock|A sent its release/);
+  await says(tab, /The notification is not the lock|A sent its release/);
   const fonts = await tab.evaluate(async () => [...await document.fonts.ready].filter((font) => font.status === "loaded").map((font) => font.family));
   assert.deepEqual(new Set(fonts), new Set(["Inter", "JetBrains Mono"]));
 }));

@@ -125,7 +125,7 @@ fn a_version_check_that_rejects_the_holder_is_explained() {
     let restarts =
         ["a", "b", "c"].map(|n| format!("at 1s power-off redis-{n}; at 1s restart redis-{n}"));
     let screen = Screen::tab("redlock", &(restarts.join(";") + "; set resource.check version"));
-    let rule = "A version check rejects an outdated read, whoever holds the lock.";
+    let rule = "The version check rejects an outdated read, whoever holds the lock.";
     let rejection = screen.0.cluster().outcomes()[0];
     has(&screen.0.cluster().caption(Moment::of_event(&screen.0.run, rejection)).text, rule);
     has(&headline(&screen.0.run).rest, rule);

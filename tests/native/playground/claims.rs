@@ -268,7 +268,7 @@ const ON_DATA: &[Claim] = &[
             .filter(|fact| matches!(fact, Fact::Cell { .. }))
             .all(|fact| after.contains(fact))
     }),
-    ("A version check rejects an outdated read, whoever holds the lock", |r, _| {
+    ("The version check rejects an outdated read, whoever holds the lock", |r, _| {
         r.run.setting_at("resource.check", r.now) == "version"
     }),
     ("The same work was done twice", |r, _| r.writes().count() > 1),

@@ -38,7 +38,7 @@ fn stepping_says_what_each_call_of_a_waiter_is_for() {
         (
             REDLOCK,
             &[
-                "asked for the lock. A node says OK",
+                "asked for the lock. Each node says OK",
                 "cleaned up",
                 "sent its write",
                 "sent its release",

@@ -17,7 +17,7 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
         _ => [
             "Else unlock all",
             "wait, retry",
-            "A failed attempt deletes its own keys on every node, so that they block nobody.",
+            "After a failed attempt it deletes its own keys everywhere, so that they block nobody.",
         ],
     };
     vec![
@@ -27,7 +27,7 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
             [
                 "`SET NX PX`",
                 "on every node",
-                "A node says OK only if it has no such key. The client counts the answers.",
+                "Each node says OK only if it has no such key. The client counts the answers.",
             ],
         ),
         Step::new(Activity::Hold, hold),
