@@ -7,10 +7,11 @@ use super::State;
 use super::announcer::Announcement;
 
 impl State {
-    /// Whether a step is one row of the diagram.
+    /// Whether a step is one row of the diagram. An exercise may need a message that is still
+    /// under way, so it steps by events too.
     #[doc(hidden)]
     pub fn steps_by_call(&self) -> bool {
-        !self.workbench && self.selection.perspective.is_none()
+        !self.workbench && self.tasks.level.is_none() && self.selection.perspective.is_none()
     }
 
     pub(crate) fn step_by_call(&mut self, forward: bool) {

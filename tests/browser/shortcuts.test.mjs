@@ -9,7 +9,7 @@ import { changeSettings, editsOf, openTools, showTools, tool, showEveryMessage }
 test("a lesson listens to keys as soon as it is open", page(async ({ open }) => {
   const tab = await openLesson(open, RACE);
   await tab.keyboard.press("ArrowRight");
-  assert.equal(await step(tab), 1);
+  assert.match(await tab.locator("#verdict").innerText(), /^A asked for the lock/);
 }));
 
 test("letters open, choose and lead where the help says", page(async ({ open }) => {

@@ -126,7 +126,8 @@ export const MAIN_TESTS = {
     }
     const step = Number(await browser.evaluate(() => document.querySelector(".stage").dataset.step));
     await browser.press("ArrowLeft");
-    await browser.see(`.stage[data-step="${step - 1}"]`);
+    await browser.see(`.stage:not([data-step="${step}"])`);
+    assert.ok(Number(await browser.evaluate(() => document.querySelector(".stage").dataset.step)) < step);
     await browser.press("f");
     await showsRun(browser, FIRST, "--variant", "fixed");
   },
