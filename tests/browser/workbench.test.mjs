@@ -76,7 +76,7 @@ test("the suggested fault is added with Enter and drawn at once", page(async ({ 
   await tab.keyboard.press("Enter");
   assert.deepEqual(await editsOf(tab), [PAUSE]);
   assert.ok(await step(tab) > 0);
-  await stage(tab).getByText(/paused/).first().waitFor();
+  await stage(tab).getByText(/A pauses/).first().waitFor();
   assert.ok(await inSight(workbench(tab).getByText("Added: Client A is paused for 12 s before its write.")));
   assert.equal(await focused(tab), "Add a fault");
 }));
