@@ -126,7 +126,7 @@ test("the news stays in sight after a resize and after every step", page(async (
   const tab = await part(open, "lost&view=diagram");
   await tab.setViewportSize({ width: 640, height: 360 });
   await tab.waitForFunction(() => document.querySelector("#stage").scrollTop > 0);
-  for (let left = await step(tab); left > 0; left -= 1) {
+  for (let left = await step(tab); left > 0; left = await step(tab)) {
     assert.ok(await newsInSight(tab), `step ${left}`);
     await tab.getByRole("slider").press("ArrowLeft");
   }

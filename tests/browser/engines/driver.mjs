@@ -53,6 +53,8 @@ import { refusingProxy } from "./proxy.mjs";
  */
 
 const WINDOW = [1280, 800];
+/** Firefox logs this (NS_BINDING_ABORTED) when a page redirects while its fonts load. */
+const CANCELLED_FONT = /downloadable font: download failed .* status=2152398850 /;
 
 // ---- Functions that run in the page --------------------------------------------------------------------------------
 
@@ -157,7 +159,7 @@ export async function startDriver(engine) {
     async takeErrors() {
       // An engine delivers the earlier errors before the answer to this call.
       await driver.until(() => true);
-      return errors.splice(0);
+      return errors.splice(0).filter((error) => !CANCELLED_FONT.test(error));
     },
     foreignRequests: proxy.refused,
     async restart() {

@@ -5,7 +5,7 @@ use std::ops::Range;
 use lockscope_cluster::Act;
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{Micros, ProcId};
-use lockscope_diagram::{LaneStatus, Picture, heads};
+use lockscope_diagram::{Area, Lane, LaneStatus, Picture, heads};
 use lockscope_narrate::isolated;
 use lockscope_state::{State, strings};
 use yew::prelude::*;
@@ -46,7 +46,7 @@ pub fn Heads(props: &HeadsProps) -> Html {
             <button
                 type="button"
                 {class}
-                style={placed(lane.header, 0)}
+                style={placed(target(&picture, lane), 0)}
                 {onclick}
                 aria-haspopup="dialog"
                 aria-label={label}
@@ -64,6 +64,21 @@ pub fn Heads(props: &HeadsProps) -> Html {
             { buttons.collect::<Html>() }
         </>
     }
+}
+
+/// The area of a head's button. A group's servers stand closer than WCAG's 24 px for a target, so
+/// their buttons spread out from the middle.
+fn target(picture: &Picture, lane: &Lane) -> Area {
+    const SIZE: i32 = 24;
+    let is_server = |lane: &&Lane| lane.grouped && lane.kind == NodeKind::Service;
+    if !is_server(&lane) || lane.header.right - lane.header.left >= SIZE {
+        return lane.header;
+    }
+    let servers = picture.lanes.iter().filter(is_server);
+    let balance: i32 = servers.map(|other| (lane.x - other.x).signum()).sum();
+    let lacking = SIZE - (lane.header.right - lane.header.left);
+    let left = lane.x - SIZE / 2 + balance * lacking / 2;
+    Area { left, right: left + SIZE, top: lane.header.bottom - SIZE, ..lane.header }
 }
 
 /// A picture's header alone, without the statuses that these events set.
