@@ -15,7 +15,7 @@ function flaws() {
   const cutOff = (region, parts) => [...document.querySelectorAll(`${region} :is(${parts})`)]
     .filter((part) => box(part).bottom > box(part.closest(region)).bottom + 1);
   const answers = [...document.querySelectorAll("button.answer")].filter((one) => box(one).height < 44 || box(one).top < innerHeight / 2);
-  return [...cutOff("#words", "p, pre, .answer"), ...cutOff(".cluster-scroll", "[data-node]"), ...answers].map((one) => one.textContent);
+  return [...cutOff("#words", "p, pre, .answer, .plain"), ...cutOff(".cluster-scroll", "[data-node]"), ...answers].map((one) => one.textContent);
 }
 
 for (const id of CORE) {
@@ -26,6 +26,38 @@ for (const id of CORE) {
     });
   }));
 }
+
+for (const id of CORE) {
+  test(`${id}: the exercise shows whole, also its hints and each step of its solution`, page(async ({ open }) => {
+    const tab = await openToday(open, `#/lesson/${id}?part=story.end`, SMALL);
+    await button(tab, "Exercise").tap();
+    await button(tab, "Hints").waitFor();
+    assert.deepEqual(await tab.evaluate(flaws), []);
+    await button(tab, "Hints").tap();
+    assert.ok(await tab.locator("#task-steps").evaluate((sheet) => sheet.scrollHeight <= sheet.clientHeight));
+    await button(tab, "Show a solution").tap();
+    await tab.locator("#task-steps").waitFor({ state: "hidden" });
+    for (const key of ["End", "Home", ...Array(24).fill("ArrowRight")]) {
+      await tab.keyboard.press(key);
+      assert.deepEqual(await tab.evaluate(flaws), [], key);
+    }
+  }));
+}
+
+test("a finger that lands just after time has stopped presses nothing", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/lease-expiration", PHONE);
+  await pressWhilePlaying(tab);
+  const isHit = await main(tab).evaluate(async (button) => {
+    const frame = () => new Promise(requestAnimationFrame);
+    const { x, y, width, height } = button.getBoundingClientRect();
+    const isUnderFinger = () => document.elementFromPoint(x + width / 2, y + height / 2) === button;
+    while (button.ariaDisabled) await frame();
+    const atOnce = isUnderFinger();
+    await Promise.all(button.getAnimations().map((guard) => guard.finished));
+    return { atOnce, later: isUnderFinger() };
+  });
+  assert.deepEqual(isHit, { atOnce: false, later: true });
+}));
 
 test("a tap on the playing main button does nothing, and a late tap on Skip finds no button", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/lease-expiration", PHONE);

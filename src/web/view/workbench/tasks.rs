@@ -15,10 +15,11 @@ use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::dialogs::frame::opener;
 use crate::view::homework::exercise::{ExerciseStatus, is_linked_run};
 use crate::view::homework::in_task::{assignment_link, author, is_homework};
-use crate::view::widgets::icon;
+use crate::view::widgets::{close_popover, icon};
 
 const TICK: &str = "M4 10.5l4 4 8-9";
 const RING: &str = "M10 4a6 6 0 100 12 6 6 0 000-12z";
+const STEPS_ID: &str = "task-steps";
 
 /// A status icon with equivalent text.
 fn sign(done: bool, word: &str) -> Html {
@@ -56,11 +57,16 @@ pub fn task(props: &StateProps) -> Html {
                 { goal(state, task) }
             }
             if !state.workbench {
-                { means(props) }
+                { means(props, task) }
             }
-            { steps(state, task) }
-            { guidance(props, task) }
+            // Only a phone treats this as a popover. The key closes it, so that the solution is seen.
+            <div key={state.shows_solution().to_string()} id={STEPS_ID} popover="auto">
+                { steps(state, task) }
+                { guidance(props, task) }
+                { close_popover(STEPS_ID.into()) }
+            </div>
             if is_homework() {
+                { way_to_assignment(state) }
                 <ExerciseStatus ..props.clone() />
             }
         </section>
@@ -98,7 +104,7 @@ fn progress(state: &State) -> String {
 }
 
 /// What the cluster has no button for.
-fn means(props: &StateProps) -> Html {
+fn means(props: &StateProps, task: &LessonTask) -> Html {
     let StateProps { state, to } = props;
     let button = |words: &'static str, action| {
         html! { <button type="button" class="plain" onclick={on_click(to, action)}>{ words }</button> }
@@ -120,6 +126,11 @@ fn means(props: &StateProps) -> Html {
                 if state.exact_variant().is_none() && can_undo && !state.shows_solution() {
                     { button(strings::UNDO, Action::Edit(EditAction::Undo)) }
                 }
+                if !is_homework() || !task.steps.is_empty() || task.hint.is_some() {
+                    <button type="button" class="plain hints" popovertarget={STEPS_ID}>
+                        { strings::HINTS }
+                    </button>
+                }
             </p>
         </div>
     }
@@ -135,6 +146,9 @@ pub fn task_in_brief(props: &StateProps) -> Html {
                 <summary>{ strings::STEPS_AND_HINTS }</summary>
                 { steps(&props.state, task) }
                 { guidance(props, task) }
+                if is_homework() {
+                    { way_to_assignment(&props.state) }
+                }
             </details>
         </div>
     }
@@ -161,7 +175,7 @@ fn steps(state: &State, task: &LessonTask) -> Html {
     let steps = task.steps.iter().enumerate().map(|(i, step)| {
         let status = state.status(i);
         html! {
-            <li class={(status == StepStatus::Given).then_some("is-given")}>
+            <li>
                 { sign(status != StepStatus::Open, status.label()) }
                 <span>{ isolated(&step.text) }</span>
                 { hint(step.hint.as_ref().filter(|_| status == StepStatus::Open)) }
@@ -175,18 +189,19 @@ fn steps(state: &State, task: &LessonTask) -> Html {
     }
 }
 
-/// The hint, the solution and the way back.
+/// Once a task is solved, its main button leads there.
+fn way_to_assignment(state: &State) -> Html {
+    html! {
+        if !state.has_solved() {
+            <p class="pair">{ assignment_link(None) }</p>
+        }
+    }
+}
+
+/// The hint and, outside homework, the solution and the way back.
 fn guidance(props: &StateProps, task: &LessonTask) -> Html {
     if is_homework() {
-        return html! {
-            <>
-                { hint(task.hint.as_ref()) }
-                // The main button of a solved task leads back.
-                if !props.state.has_solved() {
-                    <p class="pair">{ assignment_link(None) }</p>
-                }
-            </>
-        };
+        return hint(task.hint.as_ref());
     }
     let state = &props.state;
     // Both buttons disappear when pressed, so each passes the focus on.
