@@ -24,7 +24,8 @@ pub fn ring(run: &Run, picture: &Picture, event: EventId) -> Vec<Primitive> {
 ///
 /// If the node that is asked about has a write to make, a dashed line leads towards the resource
 /// and stops short of it. Otherwise the mark stands under that node's lane: the lane of the
-/// deciding event could give the answer away.
+/// deciding event could give the answer away. Only a client that has finished passes the mark on
+/// to that lane, since the question cannot be about it.
 pub fn question_mark(
     run: &Run,
     picture: &Picture,
@@ -32,7 +33,9 @@ pub fn question_mark(
     shown: EventId,
 ) -> Vec<Primitive> {
     let Some(event) = run.record.events.get(asked.0 as usize) else { return Vec::new() };
-    let Some(lane) = picture.lane(event.node) else { return Vec::new() };
+    let has_finished = matches!(event.what, What::End(0));
+    let decider = run.record.events.get(shown.0 as usize).filter(|_| has_finished);
+    let Some(lane) = picture.lane(decider.unwrap_or(event).node) else { return Vec::new() };
     let from = Point { x: lane.x, y: picture.y_of(event.at) };
     let target = next_write_to(run, asked, shown).and_then(|node| picture.lane(node));
     let gap = target.map(|lane| lane.x - from.x).filter(|gap| *gap > 4 * RADIUS);

@@ -213,6 +213,16 @@ fn the_question_mark_is_the_same_for_either_outcome() {
 }
 
 #[test]
+fn the_question_mark_never_stands_under_a_client_that_has_finished() {
+    let run = deposits().edits(PAUSE).run();
+    let told = [nth_event(&run, "end", "client-b", 1), nth_event(&run, "resume", "client-a", 1)];
+    let picture = story(&run, SIZES[0], &told);
+    let lane = picture.lane(run.record.events[told[1].0 as usize].node).expect("A has a lane");
+    let mark = question_mark(&run, &picture, told[0], told[1]);
+    assert!(matches!(mark[0], Primitive::Circle { at, .. } if at.x == lane.x));
+}
+
+#[test]
 fn a_crowd_has_one_dot_for_each_wake_up() {
     let run = Run::of(released("13-herd").compile("fifty", &[]).expect("the variant compiles"));
     let picture = story(&run, SIZES[1], &[]);
