@@ -1,6 +1,6 @@
 //! Tells the locals that are plain numbers from those that can hold a time or a column's value.
 
-use lockscope_core::sim::{Language, Statement};
+use lockscope_core::sim::{Language, Micros, Statement};
 
 use crate::tokens::{is_name, tokens};
 
@@ -10,6 +10,8 @@ pub(super) struct Locals {
     declared: Vec<String>,
     /// Those that get their value from a server or from the clock.
     open: Vec<String>,
+    /// Those that a `let` sets to a duration, such as `10s`. They hold milliseconds.
+    durations: Vec<String>,
     /// A `*` returns columns that the program need not name.
     takes_all_columns: bool,
 }
@@ -33,6 +35,10 @@ impl Locals {
             }
         }
         locals.declared = lets.iter().map(|own| own.0.into()).collect();
+        let durations = lets
+            .iter()
+            .filter(|own| matches!(own.1[2..], [_, value] if Micros::parse(value).is_some()));
+        locals.durations = durations.map(|own| own.0.into()).collect();
         while let Some(index) =
             lets.iter().position(|own| own.1.iter().skip(2).any(|name| locals.is_open(name)))
         {
@@ -58,6 +64,10 @@ impl Locals {
         is_name(name)
             && (self.open.iter().any(|own| own.eq_ignore_ascii_case(name))
                 || self.takes_all_columns && !self.is_declared(name))
+    }
+
+    pub fn is_duration(&self, name: &str) -> bool {
+        self.durations.iter().any(|own| own == name)
     }
 
     pub fn is_declared(&self, name: &str) -> bool {

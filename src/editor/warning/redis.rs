@@ -16,6 +16,9 @@ pub(super) fn warning(statement: &Statement<'_>, locals: &Locals, program: &str)
         return joined_argument(&code).or_else(|| fixed_time(&tokens(&code), locals));
     }
     let tokens = tokens(code);
+    if let Some(warning) = duration_as_seconds(&tokens, locals) {
+        return Some(warning);
+    }
     match &*tokens.first()?.to_ascii_uppercase() {
         "GETSET" if !mentions(program, "locked") => Some(GETSET.into()),
         "SET" => {
@@ -24,6 +27,22 @@ pub(super) fn warning(statement: &Statement<'_>, locals: &Locals, program: &str)
         }
         _ => None,
     }
+}
+
+/// After `let ttl = 10s`, `EX ttl` means 10,000 seconds.
+fn duration_as_seconds(tokens: &[&str], locals: &Locals) -> Option<String> {
+    let pairs = [("EX", "PX"), ("SETEX", "PSETEX"), ("EXPIRE", "PEXPIRE")];
+    let (at, (word, meant)) = tokens.iter().enumerate().find_map(|(at, token)| {
+        pairs.into_iter().find(|pair| pair.0.eq_ignore_ascii_case(token)).map(|pair| (at, pair))
+    })?;
+    // A command names its key first.
+    let (local, rest) = tokens.get(at + if word == "EX" { 1 } else { 2 }..)?.split_first()?;
+    (locals.is_duration(local) && rest.first() != Some(&"/")).then(|| {
+        format!(
+            "`{local}` holds milliseconds and `{word}` takes seconds, so the key lives 1,000 times \
+             too long; write `{meant}`"
+        )
+    })
 }
 
 /// For an option that takes a time, the one that takes a TTL.

@@ -56,6 +56,9 @@ fn what_a_real_server_takes_otherwise_gets_a_note_at_its_line() {
         ("DELETE FROM t WHERE now() - ends > interval '30 s'", 0, "clock starts at 0"),
         ("DELETE FROM\u{a0}t", 0, "no-break space"),
         ("let ttl = 30\nSET lock 7 NX EXAT ttl", 1, "write `EX`"),
+        ("let ttl = 10s\nSET lock 7 NX EX ttl", 1, "write `PX`"),
+        ("let ttl = 500ms\nsetex lock ttl 7", 1, "write `PSETEX`"),
+        ("let ttl = 10s\nEXPIRE lock ttl", 1, "write `PEXPIRE`"),
         ("SET lock now() PXAT 30", 0, "write `PX`"),
         ("SET lock 7 EXAT now() + 30", 0, "takes seconds"),
         ("EVAL \"return redis.call('set', KEYS[1], 1, 'pxat', ARGV[1])\" 1 lock 30", 0, "`PXAT`"),
@@ -80,6 +83,7 @@ fn what_a_real_server_takes_alike_gets_no_note() {
         "UPDATE t SET ends = now() + :ttl * interval '1 ms' WHERE ends < now() + '5s'::interval",
         "SELECT ends AS old FROM t\nlet seen = old\nUPDATE t SET ends = now() WHERE ends = :seen",
         "UPDATE t SET ends = now() + ttl, n = n-1",
+        "let ttl = 10s\nSET lock 7 PX ttl\nSET lock ttl EX ttl / 1000\nlet s = 10\nEXPIRE lock s",
         "let ends = now() + 5000\nSET lock 7 PXAT ends",
         "EVAL \"return 1 -1\" 1 lock -1 me - 1 (-1)",
     ] {
