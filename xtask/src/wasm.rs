@@ -23,8 +23,6 @@ const PAGE: &str = "lockscope-page";
 const READER: &str = "lockscope-reader";
 const SWEEPER: &str = "lockscope-sweeper";
 
-/// The packages that are compiled for the browser.
-const PACKAGES: [&str; 3] = ["lockscope-web", READER, SWEEPER];
 /// Makes the story, the playground, the workbench and each system a chunk.
 pub const CHUNKS: &str = "--features=lockscope-web/chunks";
 
@@ -45,15 +43,6 @@ const FAST: [&str; 3] = [
     "-Cllvm-args=-max-store-memcpy=24",
     "-Cllvm-args=-max-store-memmove=24",
 ];
-
-/// Every cargo call for a release names all three packages. They then agree on features, and share macros.
-fn selection() -> Vec<&'static str> {
-    PACKAGES
-        .into_iter()
-        .flat_map(|name| ["--package", name])
-        .chain(["--target", WASM_TARGET])
-        .collect()
-}
 
 /// Returns the compiled files by their paths in a site, and `program.json`, which says which is which.
 pub fn compile(profile: Profile) -> Result<Files, String> {
@@ -119,25 +108,20 @@ fn for_development(mut cargo: Command) -> Result<[Files; 3], String> {
 
 /// The files of page, reader and sweeper.
 fn for_release(profile: Profile) -> Result<[Files; 3], String> {
-    let (build, (binder, tool)) = concurrently(
-        || optimised(&[PAGE, READER], &SMALL, &[CHUNKS]),
-        || (Binder::new(profile), cargo_build::release_tool()),
-    );
-    let (build, binder, tool) = (build?, binder?, tool?);
-    let (page, reader) = (build.program(PAGE)?, build.program(READER)?);
-    let workers = || {
-        // Only sweeps and searches download this. A profile of its own would compile every macro again.
-        let fast = [
-            "--config=profile.page.opt-level=3",
-            "--config=profile.page.package.lockscope-core.opt-level=3",
-            "--config=profile.page.package.lockscope-adversary.opt-level=3",
-        ];
-        let sweeper = optimised(&[SWEEPER], &FAST, &fast)?.program(SWEEPER)?;
-        Ok::<_, String>((binder.bind(&reader)?, binder.bind(&sweeper)?))
+    // Linking the page takes one core for minutes. The tools and the sweeper use the others.
+    let others = || {
+        let (binder, tool) = (Binder::new(profile)?, cargo_build::release_tool()?);
+        let options = ["--profile=sweeper", "-p", SWEEPER];
+        let sweeper = binder.bind(&optimised(&options, &FAST)?.program(SWEEPER)?)?;
+        Ok::<_, String>((binder, tool, sweeper))
     };
-    let (page, workers) = concurrently(|| in_chunks(profile, &page, &binder, &tool), workers);
-    let (page, (reader, sweeper)) = (page?, workers?);
-    Ok([page, reader, sweeper])
+    let options = ["--profile=page", CHUNKS, "-p", "lockscope-web", "-p", READER, "--bins"];
+    let (build, others) = concurrently(|| optimised(&options, &SMALL), others);
+    let (build, (binder, tool, sweeper)) = (build?, others?);
+    let (page, reader) = (build.program(PAGE)?, build.program(READER)?);
+    let (page, reader) =
+        concurrently(|| in_chunks(profile, &page, &binder, &tool), || binder.bind(&reader));
+    Ok([page?, reader?, sweeper])
 }
 
 /// The main module with its bindings, and the chunks.
@@ -189,15 +173,13 @@ fn add_folder(name: &str, made: Files, files: &mut Files) -> String {
     folder
 }
 
-/// Compiles binaries with the profile `page`, these flags for the compiler, and these options for cargo.
-fn optimised(names: &[&str], flags: &[&str], options: &[&str]) -> Result<Build, String> {
+/// Compiles with these options for cargo, and these flags for the compiler.
+fn optimised(options: &[&str], flags: &[&str]) -> Result<Build, String> {
     let flags = flags.iter().map(|flag| (*flag).to_owned()).chain(hide_local_paths());
     let quoted = |flag: String| format!("\"{}\"", flag.replace('\\', r"\\").replace('"', "\\\""));
     let flags = Vec::from_iter(flags.map(quoted)).join(",");
     let rustflags = format!("--config=target.{WASM_TARGET}.rustflags=[{flags}]");
-    let mut command = cargo();
-    command.args(["build", "--profile=page", &rustflags]).args(selection()).args(options);
-    Build::of(command.args(names.iter().flat_map(|name| ["--bin", name])))
+    Build::of(cargo().args(["build", "--target", WASM_TARGET, &rustflags]).args(options))
 }
 
 /// The flags that remove local paths from panic messages.
