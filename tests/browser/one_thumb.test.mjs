@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PHONE, button } from "./lesson_page.mjs";
 import { page } from "./lib.mjs";
-import { eachSlide, main, openToday, pressWhilePlaying, reaches, slide } from "./story.mjs";
+import { eachSlide, main, nextSlide, openToday, pressWhilePlaying, reaches, slide } from "./story.mjs";
 
 const CORE = ["lease-expiration", "fencing-tokens", "one-redis", "zookeeper-recipe", "redlock", "ask-the-resource"];
 const SMALL = { ...PHONE, viewport: { width: 360, height: 640 }, reducedMotion: "reduce" };
@@ -43,6 +43,16 @@ for (const id of CORE) {
     }
   }));
 }
+
+test("a misplaced pause shows its whole feedback, on a short phone and a tall one", page(async ({ open }) => {
+  for (const viewport of [SMALL.viewport, PHONE.viewport]) {
+    const tab = await openToday(open, "#/lesson/lease-expiration", { ...SMALL, viewport });
+    while (!(await tab.locator(".pause-places").count())) await nextSlide(tab);
+    await tab.locator(".pause-places").getByRole("button", { name: "read" }).tap();
+    await tab.locator("#words .feedback").waitFor();
+    assert.deepEqual(await tab.evaluate(flaws), []);
+  }
+}));
 
 test("a finger that lands just after time has stopped presses nothing", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/lease-expiration", PHONE);

@@ -106,10 +106,11 @@ fn progress(state: &State) -> String {
 /// What the cluster has no button for.
 fn means(props: &StateProps, task: &LessonTask) -> Html {
     let StateProps { state, to } = props;
-    let button = |words: &'static str, action| {
-        html! { <button type="button" class="plain" onclick={on_click(to, action)}>{ words }</button> }
-    };
-    let can_undo = !state.editing.past.is_empty();
+    let is_solution = state.shows_solution();
+    let can_undo =
+        !state.editing.past.is_empty() && (is_solution || state.exact_variant().is_none());
+    let undo = Action::Edit(EditAction::Undo);
+    // Each button keeps its place, so that a second tap on Undo cannot start the task again.
     html! {
         <div class="means">
             { switches(props) }
@@ -118,14 +119,17 @@ fn means(props: &StateProps, task: &LessonTask) -> Html {
             }
             <p class="acts">
                 { opener(to, DialogKind::Fault(None), strings::CHANGE_THE_RUN) }
-                if state.shows_solution() && can_undo {
-                    { button(strings::BACK_TO_OWN_RUN, Action::Edit(EditAction::Undo)) }
-                } else {
-                    { button(strings::START_TASK_AGAIN, Action::Task(TaskAction::Restart)) }
-                }
-                if state.exact_variant().is_none() && can_undo && !state.shows_solution() {
-                    { button(strings::UNDO, Action::Edit(EditAction::Undo)) }
-                }
+                <button type="button" class="plain" onclick={on_click(to, Action::Task(TaskAction::Restart))}>
+                    { strings::START_TASK_AGAIN }
+                </button>
+                <button
+                    type="button"
+                    class="plain"
+                    aria-disabled={(!can_undo).then_some("true")}
+                    onclick={can_undo.then(|| on_click(to, undo))}
+                >
+                    { if is_solution { strings::BACK_TO_OWN_RUN } else { strings::UNDO } }
+                </button>
                 if !is_homework() || !task.steps.is_empty() || task.hint.is_some() {
                     <button type="button" class="plain hints" popovertarget={STEPS_ID}>
                         { strings::HINTS }
