@@ -102,7 +102,9 @@ test("a remote control ends a vote from its field, and the hands are sent nowher
 const PROJECTOR = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" };
 
 test("a remote control goes through the class path in full screen, and stops at its last summary", page(async ({ open }) => {
-  const tab = await openToday(open, "#/path/class", PROJECTOR);
+  const tab = await openToday(open, "#/teachers", PROJECTOR);
+  await tab.getByRole("link", { name: /^Ten minutes in class/ }).click();
+  await tab.getByRole("heading", { name: "Ten minutes in class" }).waitFor();
   await shot(tab, "class-path");
   await tab.locator(".card-link:visible").first().click();
   for (const id of ["lease-expiration", "fencing-tokens"]) {
@@ -114,6 +116,7 @@ test("a remote control goes through the class path in full screen, and stops at 
     await eachSlide(tab, (part) => shot(tab, `class-${id}-${part}`));
     await tab.keyboard.press("PageDown");
     await tab.locator("#model-answer p").waitFor();
+    assert.ok(await tab.locator("#words").evaluate((words) => words.scrollHeight <= words.clientHeight));
     await tab.keyboard.press("PageDown");
   }
   assert.equal(await slide(tab), "story.end");

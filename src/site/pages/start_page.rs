@@ -52,7 +52,7 @@ pub fn start_page_with(
     let hero = hero(course, &lessons, playground);
     let mut views = vec![lessons_view(hero, course, &paths, &lessons, tools, problems)];
     views.extend(paths.iter().map(|path| path_view(path, &lessons, tools)));
-    views.extend([cases_view(course, &cases), teachers_view(&lessons, &cases, problems)]);
+    views.extend([cases_view(course, &cases), teachers_view(&paths, &lessons, &cases, problems)]);
     views.iter().map(html).collect()
 }
 
@@ -93,8 +93,7 @@ fn lessons_view(
                 tool_words(tool)[2].into(),
             );
         }
-        let link = tag("a", "", []).with("href", format!("#/path/{}", path.id));
-        card(link, &path.title, &path.hook, length(&path.required(lessons)))
+        path_card(path, lessons)
     });
     let (with_lessons, with_tools): (Vec<_>, Vec<_>) =
         course.groups.iter().partition(|group| !group.among(lessons).is_empty());
@@ -110,6 +109,11 @@ fn lessons_view(
         .holding(section(rest_title, "cards", rest.into_iter().map(lesson_card)))
         .holding(problem_section(problems))
         .holding(with_tools.into_iter().filter_map(section_of))
+}
+
+fn path_card(path: &LearningPath, lessons: &[&Lesson]) -> Element {
+    let link = tag("a", "", []).with("href", format!("#/path/{}", path.id));
+    card(link, &path.title, &path.hook, length(&path.required(lessons)))
 }
 
 /// The group's lessons and tools: as cards, or as a list if the group is compact.
@@ -204,7 +208,13 @@ fn case_card(course: &Course, case: &Lesson) -> Option<Element> {
     Some(tag("li", "", [link]).with("data-system", software.system.unwrap_or_default()))
 }
 
-fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson], problems: &[Problem]) -> Element {
+fn teachers_view(
+    paths: &[&LearningPath],
+    lessons: &[&Lesson],
+    cases: &[&Lesson],
+    problems: &[Problem],
+) -> Element {
+    let in_class = paths.iter().filter(|path| path.present).map(|path| path_card(path, lessons));
     let mut all = lessons.iter().chain(cases);
     let has_tasks = !problems.is_empty() || all.clone().any(|lesson| !lesson.tasks.is_empty());
     let has_homework = has_tasks && all.all(|lesson| lesson.id != homework::PAGE);
@@ -222,6 +232,7 @@ fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson], problems: &[Problem]) -
     });
     let cases = cases.iter().map(|case| row(case).holding([labelled(text_link(case), READ, case)]));
     view("/teachers", "For teachers", TEACHERS_LEAD)
+        .holding(section("On the projector", "cards", in_class))
         .holding(homework_section().filter(|_| has_homework))
         .holding(section("Lessons", "material", lessons))
         .holding(section("Reported cases", "material", cases))

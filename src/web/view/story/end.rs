@@ -38,6 +38,8 @@ pub fn story_end(props: &StateProps) -> Html {
     let in_class = state.presenter.present;
     let kicker = if in_class { strings::SUMMARY } else { strings::IN_AN_INTERVIEW };
     let say = html! { <p class="feedback">{ isolated(&lesson.say) }</p> };
+    // A clicker cannot scroll. Of two folds with one name, the browser keeps only one open.
+    let fold = in_class.then_some("summary");
     let summary = Summary::of(lesson);
     let mut practice = task_buttons(props).into_iter().chain([break_button(props)]);
     let remember = html! {
@@ -55,7 +57,7 @@ pub fn story_end(props: &StateProps) -> Html {
                 <h1>
                     <q>{ isolated(ask) }</q>
                 </h1>
-                { model_answer(say) }
+                { model_answer(say, fold) }
             } else {
                 <h1>{ strings::SUMMARY }</h1>
                 { say }
@@ -72,7 +74,7 @@ pub fn story_end(props: &StateProps) -> Html {
                 { problem_link(props) }
             </div>
             if !summary.lines.is_empty() {
-                <details open=true>
+                <details open=true name={fold}>
                     <summary>{ isolated(summary.heading.unwrap_or(strings::REMEMBER)) }</summary>
                     { remember }
                 </details>
@@ -95,9 +97,9 @@ pub fn story_end(props: &StateProps) -> Html {
     }
 }
 
-fn model_answer(say: Html) -> Html {
+fn model_answer(say: Html, name: Option<&'static str>) -> Html {
     html! {
-        <details id={MODEL_ANSWER_ID}>
+        <details id={MODEL_ANSWER_ID} {name}>
             <summary>{ strings::SHOW_ANSWER }</summary>
             { say }
         </details>
