@@ -18,11 +18,24 @@ function flaws() {
   return [...cutOff("#words", "p, pre, .answer, .plain"), ...cutOff(".cluster-scroll", "[data-node]"), ...answers].map((one) => one.textContent);
 }
 
+/** Gives each answer to the question on screen, and looks at the cluster beside its feedback. */
+async function eachAnswer(tab, question) {
+  for (let place = 0; place < await tab.locator("button.answer").count(); place += 1) {
+    await tab.locator("button.answer").nth(place).tap();
+    await reaches(tab, question.replace("question", "answer"));
+    await button(tab, "Cluster").tap();
+    assert.deepEqual(await tab.evaluate(flaws), [], `${question}, answer ${place + 1}`);
+    await button(tab, "Back").tap();
+    await reaches(tab, question);
+  }
+}
+
 for (const id of CORE) {
-  test(`${id}: each part and question shows whole`, page(async ({ open }) => {
+  test(`${id}: each part, question and answer shows whole`, page(async ({ open }) => {
     const tab = await openToday(open, `#/lesson/${id}`, SMALL);
     await eachSlide(tab, async (part) => {
       if (part !== "story.end") assert.deepEqual(await tab.evaluate(flaws), [], part);
+      if (part.startsWith("question")) await eachAnswer(tab, part);
     });
   }));
 }

@@ -68,6 +68,9 @@ fn setting(key: &str, value: &str) -> String {
         Some(Check::TOKEN) => "the token check must be on".into(),
         Some(Check::None) => "the resource must check nothing".into(),
         _ if key.ends_with(".ttl") => format!("the TTL must be {value}"),
+        _ if (key, &*value) == ("lock.release", "“compare”") => {
+            "releases must compare the value".into()
+        }
         _ => format!("the setting “{key}” must be {value}"),
     };
     rule + " for the whole run"
