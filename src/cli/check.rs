@@ -19,6 +19,7 @@ use super::program_notes::program_notes;
 #[command(after_help = "\
 Prints each error as file:line:column, including anything that a published lesson still needs.
 In a folder, it also reads course.toml, and plays the scenarios of playground.toml.
+A playground.toml can also be checked alone.
 For a problem, it attacks the starter and each solution. Each of them counts as one assertion.
 `run` and `search` need only a scenario. The last line is
 N lessons, N assertions passed, N failed")]
@@ -44,6 +45,12 @@ pub fn problems(path: &str) -> Vec<String> {
     totals.errors
 }
 
+/// The result of playing a file's scenarios, if the file is a playground.
+fn playground(file: &Path) -> Option<Result<(), String>> {
+    let folder = file.parent().filter(|_| file.ends_with("playground.toml"))?;
+    Some(read_playground(&Folder::Disk(folder.into())).transpose()?.map(drop))
+}
+
 #[derive(Default)]
 struct CheckTotals {
     lessons: usize,
@@ -62,6 +69,9 @@ impl CheckTotals {
     fn path(&mut self, path: &str) {
         if is_problem(path) {
             return self.problem(path, None);
+        }
+        if let Some(played) = playground(Path::new(path)) {
+            return self.playground(path, played);
         }
         if path == "-" || !Path::new(path).is_dir() {
             return self.add(CheckTotals::of_file(path));
@@ -106,6 +116,19 @@ impl CheckTotals {
             self.say(&format!(
                 "{first}{more}: skipped because lesson files end in .md (no failure)"
             ));
+        }
+    }
+
+    fn playground(&mut self, file: &str, played: Result<(), String>) {
+        match played {
+            Ok(()) => {
+                self.passed += 1;
+                self.say(&format!("{file}: every scenario passed"));
+            }
+            Err(errors) => {
+                self.failed += 1;
+                self.refuse(errors.lines().map(String::from).collect());
+            }
         }
     }
 

@@ -205,6 +205,20 @@ fn check_says_why_a_run_ended_before_its_events() {
 }
 
 #[test]
+fn a_playground_can_be_checked_alone() {
+    let playground = include_str!("../../../lessons/playground.toml");
+    for (text, code, words) in [
+        (playground.to_owned(), 0, "every scenario passed"),
+        (playground.replace("10s", "1h"), 2, "in the variant `base`, nobody"),
+    ] {
+        let path = file("only-playground", "playground.toml", &text);
+        let said = lockscope(&["check", path.to_str().unwrap()], b"");
+        let printed = format!("{}{}", said.out, said.err);
+        assert!(said.code == Some(code) && printed.contains(words), "{printed}");
+    }
+}
+
+#[test]
 fn a_playground_that_cannot_lose_money_fails_the_check_of_its_folder() {
     let playground = include_str!("../../../lessons/playground.toml");
     let lesson = file("with-playground", "01-small.md", SMALL);
