@@ -123,7 +123,7 @@ impl CheckTotals {
         match played {
             Ok(()) => {
                 self.passed += 1;
-                self.say(&format!("{file}: every scenario passed"));
+                self.say(&format!("{file}: every scenario passed, with its assertions"));
             }
             Err(errors) => {
                 self.failed += 1;

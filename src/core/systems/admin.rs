@@ -1,5 +1,5 @@
-//! Admin commands, which an administrator or a monitor sends to a server. They are the only way for
-//! an edit to reach a lock service.
+//! Admin commands, which an administrator or a monitor sends to a server. Unlike the
+//! message of a single fault, they mean the same in every system.
 //!
 //! The simulator delivers a command without interpreting it. The system rejects unsupported
 //! commands before the run ([`super::System::cannot`]). On delivery, the server says whether the
