@@ -611,10 +611,16 @@ const IN_THE_STORY = [
 
   ["a task is opened, its solution shown, and the story resumed", "lease-expiration?edition=1&part=story.end", async (device) => {
     const { tab } = device;
+    const pressAmongHints = async (name) => {
+      await tab.locator(".task").waitFor();
+      // Only a phone has this button.
+      if (await button(tab, "Hints").isVisible()) await device.press(button(tab, "Hints"));
+      await device.press(button(words(tab), name));
+    };
     await device.press(button(words(tab), "Exercise"));
-    await device.press(button(words(tab), "Show a solution"));
+    await pressAmongHints("Show a solution");
     await tab.locator(".goal-banner").getByText(/does not count as your own/).waitFor();
-    await device.press(button(words(tab), "Back to the story"));
+    await pressAmongHints("Back to the story");
     await device.press(words(tab).locator(".deeper > summary"));
     await device.press(button(words(tab), "Challenge"));
     await tab.getByRole("heading", { name: "Challenge" }).waitFor();
