@@ -35,10 +35,12 @@ impl Locals {
             }
         }
         locals.declared = lets.iter().map(|own| own.0.into()).collect();
-        let durations = lets
+        let (durations, others): (Vec<_>, Vec<_>) = lets
             .iter()
-            .filter(|own| matches!(own.1[2..], [_, value] if Micros::parse(value).is_some()));
-        locals.durations = durations.map(|own| own.0.into()).collect();
+            .partition(|own| matches!(own.1[2..], [_, value] if Micros::parse(value).is_some()));
+        // Another `let` may convert it, as in `let ttl = ttl / 1000`.
+        let kept = durations.iter().filter(|own| others.iter().all(|other| other.0 != own.0));
+        locals.durations = kept.map(|own| own.0.into()).collect();
         while let Some(index) =
             lets.iter().position(|own| own.1.iter().skip(2).any(|name| locals.is_open(name)))
         {

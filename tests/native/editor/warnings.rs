@@ -84,6 +84,7 @@ fn what_a_real_server_takes_alike_gets_no_note() {
         "SELECT ends AS old FROM t\nlet seen = old\nUPDATE t SET ends = now() WHERE ends = :seen",
         "UPDATE t SET ends = now() + ttl, n = n-1",
         "let ttl = 10s\nSET lock 7 PX ttl\nSET lock ttl EX ttl / 1000\nlet s = 10\nEXPIRE lock s",
+        "let ttl = 10s\nlet ttl = ttl / 1000\nSET lock 7 EX ttl",
         "let ends = now() + 5000\nSET lock 7 PXAT ends",
         "EVAL \"return 1 -1\" 1 lock -1 me - 1 (-1)",
     ] {
