@@ -134,10 +134,12 @@ impl Situation<'_> {
         let down = self.nodes(|node, own| own.is_down() && !votes(node) && !is_told(node));
         let paused = self.nodes(|node, own| own.is_halted() && !is_told(node));
         let reconnecting = self.nodes(|_, own| own.is_reconnecting && !own.is_halted());
+        let silent = self.nodes(|node, _| self.account.silent_until(node).is_some());
         let [trouble, comfort] = self.quorum().unwrap_or_default();
         vec![
             trouble,
             self.state(&down, ["is down", "are down"]),
+            self.state(&silent, ["answers nobody yet", "answer nobody yet"]),
             self.state(&paused, ["is paused", "are paused"]),
             self.state(&reconnecting, ["is reconnecting", "are reconnecting"]),
             comfort,

@@ -26,7 +26,16 @@ impl Painter<'_> {
         server.keys.iter().any(|key| key.holder == Some(client) && !key.has_run_out(self.now))
     }
 
+    /// A restart delay ends without an event, so the scene may outlast it.
+    pub fn is_silent(&self, server: &Server) -> bool {
+        server.silence.is_some_and(|delay| Some(self.now) < delay.until)
+    }
+
     fn key(&self, key: &Key, server: &Server) -> Element {
+        if self.is_silent(server) {
+            let [left, _] = self.countdown(server.silence, "");
+            return tag("div", "key", [tag("div", "key-line", [words("owner", "silent "), left])]);
+        }
         if self.is_voter(server) && key.has_run_out(self.now) {
             let expired = key.holder.map(|holder| (holder, self.now.plus(Micros(1))));
             return self.key(&Key { expired, ..Key::vacant(key.lock, "") }, server);

@@ -108,6 +108,7 @@ impl Painter<'_> {
         [
             "server-box ",
             outcome,
+            when(self.is_silent(server), "is-silent "),
             when(is_wide, "is-wide "),
             when(has_one_value, "has-one-value "),
             when(self.is_voter(server), "is-voter "),

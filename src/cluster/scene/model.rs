@@ -86,6 +86,8 @@ pub struct Server {
     pub condition: Condition,
     /// No server of this place runs, so nobody knows what it keeps.
     pub is_out_of_reach: bool,
+    /// The restart delay, during which it answers nobody.
+    pub silence: Option<Timer>,
     /// The servers of a group.
     pub members: Vec<Member>,
     /// The part that it plays beside other servers: `primary`.

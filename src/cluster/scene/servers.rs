@@ -8,7 +8,7 @@ use lockscope_core::systems::{Fact, Piece};
 use lockscope_diagram::CONFLICT;
 use lockscope_narrate::removed;
 
-use super::model::{Member, News, Server};
+use super::model::{Member, News, Server, Timer};
 use super::reading::{ROLLBACK, Reading};
 
 impl Reading<'_> {
@@ -27,9 +27,11 @@ impl Reading<'_> {
             }
         } else {
             server.condition = self.condition(place);
+            let delay = self.account.restart_delay(place).zip(self.account.silent_until(place));
+            server.silence = delay.map(|(span, until)| Timer { until: Some(until), span });
             // A replica learns its role only as it starts.
             let has_role = !server.condition.is_down && self.moment.at > Micros::ZERO;
-            server.role = self.role(place).filter(|_| has_role);
+            server.role = self.role(place).filter(|_| has_role && delay.is_none());
         }
         let is_service = self.run.names().node(place).kind == NodeKind::Service;
         if is_service || !self.tiers.is_crowd {

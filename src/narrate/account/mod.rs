@@ -8,6 +8,7 @@
 //! | Does a node run? What became of a client's request, and of its write? | `node.rs` |
 //! | Who holds a lock, and who only thinks so? | `holds.rs` |
 //! | Which servers can a client reach? Have they a leader? | `reach.rs` |
+//! | Which server answers nobody yet? | `restart_delay.rs` |
 //! | How bad is an outcome? | `severity.rs` |
 
 mod holds;
@@ -15,6 +16,7 @@ mod moment;
 mod node;
 mod reach;
 mod replay;
+mod restart_delay;
 mod severity;
 
 pub use holds::{Belief, Hold, Tenure, is_regained};

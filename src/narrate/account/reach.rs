@@ -83,7 +83,8 @@ impl Account<'_> {
     }
 
     fn runs(&self, server: ProcId) -> bool {
-        !self.node(server).is_down() && !self.node(server).is_halted()
+        let state = self.node(server);
+        !state.is_down() && !state.is_halted() && self.silent_until(server).is_none()
     }
 
     /// With consensus, a client needs only one server, which passes its request to the leader.

@@ -8,6 +8,7 @@ use lockscope_core::sim::{Event, EventId, Halt, Micros, ProcId, Set, Table, What
 
 use super::moment::Moment;
 use super::node::{NodeState, WriteFate};
+use super::restart_delay::DelayEnd;
 
 /// How things stand at one moment of a run.
 pub struct Account<'r> {
@@ -22,16 +23,25 @@ pub struct Account<'r> {
     pub(super) cuts: Set<(ProcId, ProcId)>,
     /// How many servers have become the leader.
     pub(super) elections: u32,
+    pub(super) delay_ends: Table<ProcId, DelayEnd>,
     nodes: Vec<NodeState>,
 }
 
 impl<'r> Account<'r> {
     /// The account of a moment. It reads all earlier events, so use [`Account::advance`] in a loop.
     pub fn at(run: &'r Run, moment: Moment) -> Account<'r> {
-        let (start, truths, beliefs, known, tokens, cuts, elections) = Default::default();
-        let nodes = vec![NodeState::default(); run.names().nodes.len()];
-        let mut account =
-            Account { run, moment: start, truths, beliefs, known, tokens, cuts, elections, nodes };
+        let mut account = Account {
+            run,
+            moment: Moment::default(),
+            truths: Vec::new(),
+            beliefs: Vec::new(),
+            known: Set::new(),
+            tokens: Table::new(),
+            cuts: Set::new(),
+            elections: 0,
+            delay_ends: Table::new(),
+            nodes: vec![NodeState::default(); run.names().nodes.len()],
+        };
         account.advance(moment);
         account
     }
@@ -78,6 +88,12 @@ impl<'r> Account<'r> {
         match (&event.what, event.note()) {
             (What::Cut(other), _) => _ = self.cuts.insert((node, *other)),
             (What::Heal(other), _) => _ = self.cuts.remove(&(node, *other)),
+            (
+                What::Restart | What::ClockRate(_) | What::Halt(..) | What::Resume | What::Wake,
+                _,
+            ) => {
+                self.time_restart_delay(id, event);
+            }
             (What::Deliver(id), _) => {
                 if let Some(Testimony::Write(op, write)) = record.event(record.sending(*id)).note()
                 {

@@ -1,0 +1,44 @@
+//! A server that has restarted, and answers nobody until its restart delay is over.
+
+use lockscope_core::judge::Testimony;
+use lockscope_core::sim::{Event, EventId, Local, Micros, ProcId, What};
+
+use super::replay::Account;
+
+/// The end of a restart delay. No event marks it, so it is read from the server's clock.
+#[derive(Clone, Copy)]
+pub(super) struct DelayEnd {
+    by_its_clock: Local,
+    /// `None` while that clock is stopped.
+    at: Option<Micros>,
+}
+
+impl Account<'_> {
+    /// When a server will answer again, if it is in its restart delay.
+    pub fn silent_until(&self, server: ProcId) -> Option<Micros> {
+        let end = self.delay_ends.get(&server)?.at?;
+        (self.moment.at < end && !self.node(server).is_down()).then_some(end)
+    }
+
+    /// How long a server stays silent after each restart.
+    pub fn restart_delay(&self, server: ProcId) -> Option<Micros> {
+        self.run.names().member(server)?;
+        let delay = Micros::parse(&self.run.compiled.settings.text("redis.restart_delay"))?;
+        (delay > Micros::ZERO).then_some(delay)
+    }
+
+    /// Takes a restart, or an event after which the node's clock may run at another rate.
+    pub(super) fn time_restart_delay(&mut self, id: EventId, event: &Event<Testimony>) {
+        let Some(delay) = self.restart_delay(event.node) else { return };
+        let clock = self.run.world_at(id).clocks(event.node).mono;
+        let by_its_clock = if matches!(event.what, What::Restart) {
+            clock.read(event.at).plus(delay)
+        } else if let Some(end) = self.delay_ends.get(&event.node) {
+            end.by_its_clock
+        } else {
+            return;
+        };
+        let at = clock.when(event.at, by_its_clock);
+        self.delay_ends.insert(event.node, DelayEnd { by_its_clock, at });
+    }
+}
