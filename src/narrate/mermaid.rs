@@ -256,6 +256,9 @@ impl<'r> MermaidWriter<'r> {
             | Testimony::Session(SessionState::Unsure | SessionState::Over) => {
                 self.plain(id, &[node]);
             }
+            Testimony::Doubt(..) if crate::account::is_suspension(self.narrator.run, id) => {
+                self.note(&[node], "Treats the lock as suspended");
+            }
             Testimony::Doubt(
                 _,
                 BeliefEnd::Refused

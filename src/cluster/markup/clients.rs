@@ -91,6 +91,8 @@ impl Painter<'_> {
             Belief::Waits if client.is_woken => "woken".into(),
             Belief::Waits => "waits".into(),
             Belief::GaveUp => format!("gave the {noun} up"),
+            Belief::Suspended => format!("{noun} suspended"),
+            Belief::Reconnected => "session survived".into(),
             Belief::Lost => format!("“I lost the {noun}”"),
             Belief::None if client.has_released => format!("released the {noun}"),
             Belief::None if needs_lock(self.run, client.node) => format!("no {noun}"),
@@ -197,6 +199,7 @@ impl Painter<'_> {
                 let loss = format!("{how} {} ago", seconds(self.now.since(at)));
                 return tag("p", "detail is-loss", [words("", &loss)]);
             }
+            _ if client.goes_on_regardless => "its program goes on".into(),
             (_, Some(value), _) => format!("has read {value}"),
             _ if let Some(step) = step.filter(|step| !step.detail_on_card.is_empty()) => {
                 step.detail_on_card.into()

@@ -56,7 +56,10 @@ fn badge(run: &Run, client: &Client) -> Element {
     let class = [
         "step-badge ",
         hue_class(run, client.node),
-        when(matches!(client.belief, Belief::Stale | Belief::Lost), " is-mistaken"),
+        when(
+            matches!(client.belief, Belief::Stale | Belief::Suspended | Belief::Lost),
+            " is-mistaken",
+        ),
     ];
     let letters: String = match client.name.chars().count() {
         ..=LETTERS => client.name.clone(),

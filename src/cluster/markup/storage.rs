@@ -22,11 +22,9 @@ impl Painter<'_> {
         let matters = self.run.cut_off.is_empty()
             || self.options.controls == Controls::Usual
             || server.writes.iter().any(|write| write.role != Role::Hold || write.is_erased)
-            || self
-                .scene
-                .clients
-                .iter()
-                .any(|own| matches!(own.belief, Belief::Stale | Belief::Lost));
+            || self.scene.clients.iter().any(|client| {
+                matches!(client.belief, Belief::Stale | Belief::Suspended | Belief::Lost)
+            });
         if !server.values.is_empty() && !server.writes.is_empty() && matters {
             parts.push(tag("ol", "writes", server.writes.iter().map(|write| self.write(write))));
         }

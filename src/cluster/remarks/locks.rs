@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Finding, Grant, Testimony};
 use lockscope_core::sim::{ProcId, What};
-use lockscope_narrate::account::{Progress, is_regained};
+use lockscope_narrate::account::{Belief, Progress, is_regained, is_suspension};
 use lockscope_narrate::{self as narrate, Loss, LossKind, Tone};
 
 use super::teller::Teller;
@@ -105,9 +105,32 @@ impl Teller<'_> {
         self.client(node).ignores_loss = writes == Some(true);
         let (who, noun) = (self.name(node), self.noun());
         let text = match writes {
-            Some(true) => "Its program did not listen to that.",
+            Some(true) => "Its program did not check that, and went on.",
             _ => "",
         };
-        self.say(Tone::Near, format!("{who}’s library reported the {noun} as lost."), text.into());
+        let is_suspended = is_suspension(self.run, self.id);
+        self.client(node).is_suspended = is_suspended;
+        let state = if is_suspended { "suspended" } else { "lost" };
+        self.say(
+            Tone::Near,
+            format!("{who}’s library reported the {noun} as {state}."),
+            text.into(),
+        );
+    }
+
+    /// Tells how a suspension has ended.
+    pub fn session_changes(&mut self, node: ProcId) {
+        if !std::mem::take(&mut self.client(node).is_suspended) {
+            return;
+        }
+        match self.account.belief(node) {
+            Belief::Lost => self.doubts(node),
+            Belief::Reconnected => {
+                let title =
+                    format!("{} reconnected, and its session had survived.", self.name(node));
+                self.say(Tone::Calm, title, String::new());
+            }
+            _ => {}
+        }
     }
 }

@@ -33,6 +33,7 @@ pub(crate) fn tell(run: &Run, tiers: &Tiers, ledger: &Ledger) -> Vec<Remark> {
             (_, Some(Testimony::Believe(_, grant, _))) => teller.believes(node, *grant),
             (_, Some(Testimony::Stand(ServerRole::Leads(_)))) => teller.leads(node),
             (_, Some(Testimony::Doubt(_, why))) if why.is_loss() => teller.doubts(node),
+            (_, Some(Testimony::Session(_))) => teller.session_changes(node),
             (_, Some(Testimony::Free(grant, why))) if !why.is_routine() => teller.frees(*grant),
             (_, Some(Testimony::Watched { watcher, of: Some(of), .. })) => {
                 teller.watches(*watcher, *of)

@@ -38,6 +38,8 @@ pub(super) struct Told {
     pub was_paused: bool,
     /// Its library has reported the loss of the lock, and its program goes on.
     pub ignores_loss: bool,
+    /// A remark has called its lock suspended, and none has told how that ended.
+    pub is_suspended: bool,
     /// The owner of the entry that it has watched last while it waits.
     pub watched: Option<ProcId>,
     /// Its last operation was rejected.

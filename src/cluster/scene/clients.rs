@@ -1,5 +1,6 @@
 //! A client's card: what it thinks, its token, and the votes that it has counted.
 
+use lockscope_core::internal::Activity;
 use lockscope_core::judge::{Ask, CellId, Grant, Testimony, TruthEnd};
 use lockscope_core::run::event;
 use lockscope_core::sim::{EventId, Micros, ProcId, What, World};
@@ -89,9 +90,18 @@ impl Reading<'_> {
             validity: deadline.and_then(|_| self.validity(node)),
             loss: held.filter(|_| belief == Belief::Stale).and_then(|hold| self.loss(hold.grant)),
             has_released: belief == Belief::None && !self.tiers.is_crowd && self.has_released(node),
+            goes_on_regardless: matches!(belief, Belief::Suspended | Belief::Lost)
+                && self.is_at_work(node),
             value_read: self.value_read(node),
             is_woken,
         }
+    }
+
+    fn is_at_work(&self, node: ProcId) -> bool {
+        let state = self.account.node(node);
+        matches!(state.activity, Some(Activity::Read | Activity::Work | Activity::Write))
+            && state.write != WriteFate::Rejected
+            && !state.is_halted()
     }
 
     /// Replaces a current step such as `release` with the command that it has sent: `DEL`.

@@ -203,6 +203,8 @@ impl LaneStatuses<'_> {
                 "gave up".into()
             }
             (Belief::Done, _) => "done".into(),
+            (Belief::Suspended, _) => "disconnected".into(),
+            (Belief::Reconnected, _) => "reconnected".into(),
             (Belief::Lost | Belief::GaveUp | Belief::None | Belief::Idle, _) => {
                 format!("no {}", self.run.names().wording.lock)
             }

@@ -55,6 +55,10 @@ pub enum Belief {
     GrantUnderWay,
     /// It waits for a lock, or for a locked row.
     Waits,
+    /// It has lost its connection, and cannot tell whether it still holds its lock.
+    Suspended,
+    /// Its lock was suspended, and it has reconnected within its session.
+    Reconnected,
     /// It has learned that its lock is gone.
     Lost,
     /// It has stopped using its lock by its own decision.
@@ -123,6 +127,8 @@ impl Account<'_> {
             _ if self.held().any(is(Tenure::GrantUnderWay)) => Belief::GrantUnderWay,
             _ if state.request != Request::None || state.waits_for_row => Belief::Waits,
             (_, Some(BeliefEnd::Deadline | BeliefEnd::GivenUp)) => Belief::GaveUp,
+            (_, Some(_)) if state.is_suspended && state.is_reconnecting => Belief::Suspended,
+            (_, Some(_)) if state.is_suspended => Belief::Reconnected,
             (_, Some(why)) if why.is_loss() => Belief::Lost,
             _ => Belief::None,
         }

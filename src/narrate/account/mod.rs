@@ -7,6 +7,7 @@
 //! |---|---|
 //! | Does a node run? What became of a client's request, and of its write? | `node.rs` |
 //! | Who holds a lock, and who only thinks so? | `holds.rs` |
+//! | Is a lock only suspended? Which queue entries are old? | `sessions.rs` |
 //! | Which servers can a client reach? Have they a leader? | `reach.rs` |
 //! | Which server answers nobody yet? | `restart_delay.rs` |
 //! | How bad is an outcome? | `severity.rs` |
@@ -17,6 +18,7 @@ mod node;
 mod reach;
 mod replay;
 mod restart_delay;
+mod sessions;
 mod severity;
 
 pub use holds::{Belief, Hold, Tenure, is_regained};
@@ -24,5 +26,6 @@ pub use moment::Moment;
 pub use node::{Attempt, NodeState, Process, Progress, WriteFate};
 pub use reach::{Leadership, Quorum};
 pub use replay::Account;
+pub use sessions::is_suspension;
 pub(crate) use severity::only_repeats;
 pub use severity::{Severity, Tone};

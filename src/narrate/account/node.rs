@@ -94,6 +94,8 @@ pub struct NodeState {
     pub(super) waits_for_row: bool,
     /// Why a client stopped using a lock, unless it has asked again since.
     pub(super) let_go: Option<BeliefEnd>,
+    /// That reason was only a lost connection, and the client has heard of no end of its session.
+    pub(super) is_suspended: bool,
     /// The section and the number of the latest write.
     pub(super) written: Option<(Section, u32)>,
     halted_since: Option<Micros>,
@@ -163,6 +165,7 @@ impl NodeState {
                 self.request = if goes_on { Request::BetweenCalls } else { Request::None };
             }
             Testimony::Ask { ask: Ask::Release, .. } | Testimony::Answer(.., Outcome::Lost) => {
+                self.let_go.take_if(|_| self.is_suspended);
                 self.move_on();
             }
             Testimony::Count(_, Ask::Acquire, ballot, _, None) => {
@@ -173,9 +176,13 @@ impl NodeState {
             }
             Testimony::Doubt(_, why) => {
                 self.let_go = Some(why);
+                self.is_suspended = why == BeliefEnd::Notice && self.is_reconnecting;
                 self.move_on();
             }
-            Testimony::Session(state) => self.is_reconnecting = state == SessionState::Unsure,
+            Testimony::Session(state) => {
+                self.is_reconnecting = state == SessionState::Unsure;
+                self.is_suspended &= matches!(state, SessionState::Unsure | SessionState::Resumed);
+            }
             Testimony::Stand(role) => self.role = Some(role),
             _ => {}
         }

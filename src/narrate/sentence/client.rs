@@ -6,7 +6,7 @@ use lockscope_core::judge::{
 };
 use lockscope_core::sim::{Event, EventId, Outcome, ProcId, What};
 
-use crate::account::is_regained;
+use crate::account::{is_regained, is_suspension};
 use crate::format::ordinal;
 use crate::narrator::Narrator;
 
@@ -90,6 +90,9 @@ impl Narrator<'_> {
                 format!("{me} wrongly concludes that it has lost {lock}.")
             }
             BeliefEnd::Refused => format!("{me} learns that it no longer holds {lock}."),
+            BeliefEnd::Notice if is_suspension(self.run, id) => {
+                format!("{me} is notified that {lock} is suspended: it may or may not be lost.")
+            }
             BeliefEnd::Notice => format!("{me} is notified that it has lost {lock}."),
             BeliefEnd::Disconnected => {
                 format!("{me} stops using {lock} because it has closed its connection.")

@@ -91,6 +91,9 @@ pub(super) fn of_testimony(
         Testimony::Grant { asked: false, .. } => {
             make(SignKind::Notice, Role::Stale, &["set again,", "unrequested"])
         }
+        Testimony::Doubt(..) if narrate::account::is_suspension(run, id) => {
+            make(SignKind::Bare, Role::Ink, &["lock", "suspended"])
+        }
         Testimony::Doubt(_, why) => make(SignKind::Bare, Role::Ink, no_longer(*why)?),
         _ => of_votes(run, id, event, note).or_else(|| of_consensus(run, id, event, note)),
     }
