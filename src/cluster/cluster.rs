@@ -143,8 +143,10 @@ impl Cluster {
     fn settled(&self, moment: Moment) -> u32 {
         let (past, ahead) = self.run.record.events.split_at(moment.count());
         let Some(last) = past.last() else { return 0 };
-        // The world before a restart would show the node as off.
-        if matches!(last.what, What::Restart) {
+        // The world before a restart would show the node as off. That before a client's step would
+        // keep its card on a line that the editor's mark has left.
+        let is_client = self.tiers.row(last.node) == Some(self.tiers.clients);
+        if is_client || matches!(last.what, What::Restart) {
             return past.len() as u32;
         }
         let step = (last.node, last.at);

@@ -54,7 +54,13 @@ pub fn only_holder(account: &Account, hold: Hold) -> String {
             format!("{fact}, but {who} does not know yet.")
         }
         Tenure::Unclaimed => format!("{lock} is in {who}’s name."),
-        Tenure::Unused => format!("{lock} is still in {who}’s name."),
+        Tenure::LeftBehind if let Mechanism::Queue(entry) = run.mechanism() => {
+            format!("{who}’s old {entry} is still the lowest.")
+        }
+        Tenure::Unused | Tenure::LeftBehind => format!("{lock} is still in {who}’s name."),
+        Tenure::Holding if account.began_early(hold.client) => {
+            format!("{who} has {lock} now, but began before its turn.")
+        }
         Tenure::Holding => format!("{who} has {lock}."),
         Tenure::Stale | Tenure::AsksAgain => format!("{who} has lost {lock}."),
     }

@@ -141,8 +141,7 @@ impl Painter<'_> {
     /// The client whose key or entry the server at a wire's upper end keeps.
     fn keeper(&self, (upper, lower): Wire) -> Option<ProcId> {
         let server = self.scene.servers.iter().find(|server| server.node == upper)?;
-        let mut entries = server.queues.iter().flat_map(|(_, entries)| entries);
-        let has_entry = entries.any(|entry| entry.client == lower && entry.gone.is_none());
+        let has_entry = server.queues.iter().any(|(_, queue)| self.has_entry_above(queue, lower));
         (has_entry || self.has_key(server, lower)).then_some(lower)
     }
 

@@ -5,12 +5,16 @@ use lockscope_diagram::{Element, tag};
 use super::html::{button, when, words};
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
-use crate::scene::{DOWN, Member};
+use crate::scene::{DOWN, Member, Server};
 
 impl Painter<'_> {
-    pub fn members(&self, members: &[Member]) -> Element {
+    pub fn members(&self, server: &Server) -> Element {
+        let members = &server.members;
         if !self.unfolds(members) {
-            return words("node-aside", &format!("{0} of {0} servers up", members.len()));
+            let up = format!("{0} of {0} servers up", members.len());
+            let Some(lowest) = self.lowest(server) else { return words("node-aside", &up) };
+            let up = words("servers-up", &format!(" · {up}"));
+            return tag("span", "node-aside", [words("", &lowest), up]);
         }
         tag("div", "members", members.iter().map(|member| self.member(member)))
     }

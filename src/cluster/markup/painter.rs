@@ -78,6 +78,11 @@ impl Painter<'_> {
         self.tiers.name(self.run, node)
     }
 
+    /// A client's name, if it is short enough for a badge.
+    pub fn letter(&self, client: ProcId) -> Option<String> {
+        Some(self.name(client)).filter(|name| name.len() <= 2)
+    }
+
     /// The class that gives an element a client's hue, with a space after it.
     pub fn hue(&self, node: impl Into<Option<ProcId>>) -> String {
         node.into().map_or_else(String::new, |node| format!("{} ", hue_class(self.run, node)))

@@ -1,5 +1,6 @@
-//! A lock's queue: each entry stands above its client, and an arc leads to the one that it watches.
+//! A lock's queue: its entries stand in their order, and an arc leads to the one that each watches.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::LockId;
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Element, tag};
@@ -15,7 +16,25 @@ const HEAD: &str = "M3 5h14l-7 14z";
 /// A line from the bottom of that square to its top.
 const UPRIGHT: &str = "M10 20V4";
 
+/// The places of a queue, from left to right.
+struct Places<'e> {
+    entries: Vec<Option<&'e Entry>>,
+    /// Each entry stands above its client.
+    are_above_clients: bool,
+}
+
 impl Painter<'_> {
+    /// `A’s znode is lowest`. The server knows only that, and not whether A has heard of it.
+    pub fn lowest(&self, server: &Server) -> Option<String> {
+        let ([(_, entries)], Mechanism::Queue(noun)) = (&server.queues[..], self.run.mechanism())
+        else {
+            return None;
+        };
+        let present = entries.iter().filter(|entry| entry.gone.is_none());
+        let lowest = present.min_by_key(|entry| entry.number)?;
+        Some(format!("{}’s {noun} is lowest", self.name(lowest.client)))
+    }
+
     /// The path of a server's only queue.
     pub fn path(&self, server: &Server) -> Element {
         let [(lock, _)] = server.queues[..] else { return nothing() };
@@ -26,37 +45,62 @@ impl Painter<'_> {
         self.tiers.system?.queue_path(self.run.names().lock(lock))
     }
 
-    pub fn queue(&self, lock: LockId, entries: &[Entry], empty: &str) -> Element {
-        let is_back = |client| entries.iter().any(|own| own.client == client && own.gone.is_none());
-        let shown = Vec::from_iter(entries.iter().filter(|entry| {
+    /// Each entry stands above its client, unless that would break the order of the queue. Watches
+    /// would then point both ways, and look like a circle.
+    fn places<'e>(&self, queue: &'e [Entry]) -> Places<'e> {
+        let is_back =
+            |client| queue.iter().any(|entry| entry.client == client && entry.gone.is_none());
+        let shown = queue.iter().filter(|entry| {
             entry.gone.is_none() || self.current(&entry.gone).is_some() && !is_back(entry.client)
-        }));
+        });
+        let are_above_clients = !self.tiers.is_crowd
+            && shown.clone().is_sorted_by(|one, next| one.client < next.client);
         let clients = &self.scene.clients;
-        let places = match self.tiers.is_crowd {
-            _ if shown.is_empty() => vec![tag("li", "no-entries", [words("", empty)])],
-            true => Vec::from_iter(shown.iter().map(|entry| {
-                tag("li", &self.entry_class(entry), [aloud(&self.name(entry.client))])
-            })),
-            false => Vec::from_iter(clients.iter().map(|client| {
-                let own = shown.iter().filter(|entry| entry.client == client.node);
-                tag("li", "queue-place", own.map(|entry| self.entry(entry, entries)))
-            })),
+        let mut entries = if are_above_clients {
+            let entry_of =
+                |client: &Client| shown.clone().find(|entry| entry.client == client.node);
+            Vec::from_iter(clients.iter().map(entry_of))
+        } else {
+            Vec::from_iter(shown.map(Some))
         };
-        let style = format!("--places:{}", clients.len().max(places.len()));
-        let list = tag("ul", "queue", places).with("aria-label", "Queue").with("style", style);
-        // A client with two entries watches for the newer one.
-        let newest =
-            clients.iter().filter_map(|own| shown.iter().rfind(|entry| entry.client == own.node));
-        let arcs =
-            newest.filter(|_| !self.tiers.is_crowd).filter_map(|entry| self.arc(entry, entries));
+        entries.resize(entries.len().max(clients.len()), None);
+        Places { entries, are_above_clients }
+    }
+
+    /// Whether a client's wire leads to its entry.
+    pub fn has_entry_above(&self, queue: &[Entry], client: ProcId) -> bool {
+        queue.iter().any(|entry| entry.client == client && entry.gone.is_none() && !entry.is_old)
+            && self.places(queue).are_above_clients
+    }
+
+    pub fn queue(&self, lock: LockId, queue: &[Entry], empty: &str) -> Element {
+        let places = self.places(queue);
+        let (shown, count) = (places.entries.iter().flatten(), places.entries.len());
+        let items =
+            if shown.clone().next().is_none() {
+                vec![tag("li", "no-entries", [words("", empty)])]
+            } else if self.tiers.is_crowd {
+                Vec::from_iter(shown.map(|entry| {
+                    tag("li", &self.entry_class(entry), [aloud(&self.name(entry.client))])
+                }))
+            } else {
+                Vec::from_iter(places.entries.iter().map(|place| {
+                    tag("li", "queue-place", place.map(|entry| self.entry(entry, queue)))
+                }))
+            };
+        let class = ["queue", when(!places.are_above_clients, " names-owners")].concat();
+        let list = tag("ul", &class, items).with("aria-label", "Queue");
+        let list = list.with("style", format!("--places:{count}"));
+        let watchers = self.scene.clients.iter().filter(|_| !self.tiers.is_crowd);
+        let arcs = watchers.filter_map(|client| self.arc(client.node, &places, queue));
         let arcs = tag("div", "watches", arcs).with("aria-hidden", "true");
         tag("div", "lock-queue", [self.lock_name(lock), arcs, list])
     }
 
     fn entry_class(&self, entry: &Entry) -> String {
         let hue = self.hue(entry.client);
-        ["entry ", &hue, when(entry.holds, "is-held "), when(entry.gone.is_some(), "is-gone ")]
-            .concat()
+        let state = if entry.is_old { "is-old " } else { when(entry.holds, "is-held ") };
+        ["entry ", &hue, state, when(entry.gone.is_some(), "is-gone ")].concat()
     }
 
     fn entry(&self, entry: &Entry, queue: &[Entry]) -> Element {
@@ -68,15 +112,22 @@ impl Painter<'_> {
             token => self.token(token, true),
         };
         let role = match self.watch_words(entry, queue) {
-            _ if entry.holds => format!(" {who} holds the {}. ", wording.lock),
+            _ if entry.holds && !entry.is_old => format!(" {who} holds the {}. ", wording.lock),
             Some(watch) => format!(" {who} {watch}. "),
             None => format!(" of {who}. "),
         };
         let name = words("entry-name", &entry.label).with("title", &entry.name);
-        let owner = if who.len() > 2 { String::new() } else { format!("{who}’s ") };
+        let owner =
+            self.letter(entry.client).map_or_else(String::new, |letter| format!("{letter}’s "));
         let what = format!("{owner}{} ", wording.untimed_grant);
         let [left, bar] = match self.current(&entry.gone) {
             Some(why) => [words("countdown", why), nothing()],
+            None if entry.is_old => {
+                let [mut left, bar] =
+                    self.countdown(entry.timer, &format!("{} ", wording.untimed_grant));
+                left.children.insert(0, words("", "old "));
+                [left, bar]
+            }
             None if self.is_kept_alive(entry) => {
                 let [_, bar] = self.countdown(entry.timer, &what);
                 let name = words("countdown-name", &format!("{what}is "));
@@ -84,20 +135,23 @@ impl Painter<'_> {
             }
             None => self.countdown(entry.timer, &what),
         };
+        let foot = tag("div", "entry-foot", [bar]).with("data-owner", who);
         tag(
             "div",
             &self.entry_class(entry),
-            [tag("div", "key-line", [name, rank, aloud(&role)]), left, bar],
+            [tag("div", "key-line", [name, rank, aloud(&role)]), left, foot],
         )
     }
 
-    /// A countdown matters once the pings may have stopped. A server may end a session only at its
-    /// next tick, and a larger figure than the timeout would puzzle.
+    /// A countdown matters once the pings may have stopped.
     fn is_kept_alive(&self, entry: &Entry) -> bool {
         let Some(Timer { until: Some(until), span }) = entry.timer else { return false };
-        let is_well = self.scene.clients.iter().any(|Client { node, condition, .. }| {
-            *node == entry.client && !condition.is_down && self.faults(*node, condition).is_empty()
-        });
+        let Some(column) = self.column(entry.client) else { return false };
+        let condition = &self.scene.clients[column].condition;
+        if condition.is_down || condition.halt.is_some() {
+            return false;
+        }
+        let is_well = self.faults(entry.client, condition).is_empty();
         until.since(self.now) > if is_well { Micros(span.0 / 2) } else { span }
     }
 
@@ -112,21 +166,33 @@ impl Painter<'_> {
         }
     }
 
-    /// The middle of a client's column.
-    fn column(&self, client: ProcId) -> Option<i64> {
-        let clients = &self.scene.clients;
-        Some(middle(clients.iter().position(|own| own.node == client)?, clients.len()))
+    fn column(&self, node: ProcId) -> Option<usize> {
+        self.scene.clients.iter().position(|client| client.node == node)
     }
 
     /// A watch that has fired stays as a faint arc, so that it can swing to the next entry.
-    fn arc(&self, entry: &Entry, queue: &[Entry]) -> Option<Element> {
-        let (own, of) = (self.column(entry.client)?, entry.watches.or(entry.watched)?);
+    fn arc(&self, watcher: ProcId, places: &Places, queue: &[Entry]) -> Option<Element> {
+        let count = places.entries.len();
+        let last_of = |client, before: usize| {
+            let is_owned =
+                |place: &Option<&Entry>| place.is_some_and(|entry| entry.client == client);
+            places.entries[..before].iter().rposition(is_owned)
+        };
+        // A client with two entries watches for the newer one.
+        let place = last_of(watcher, count)?;
+        let entry = places.entries[place]?;
+        let of = entry.watches.or(entry.watched)?;
         // An arc leaves beside the place at which another one arrives.
-        let aside = middle(0, self.scene.clients.len()) / 7;
-        let (from, to, path) = match self.column(of) {
-            Some(other) if other > own => (own + aside, other - aside, ARC),
-            Some(other) => (own - aside, other + aside, ARC),
-            None => (own - aside, own + aside, UPRIGHT),
+        let (here, aside) = (middle(place, count), middle(0, count) / 7);
+        let (from, to, path) = if let Some(column) = self.column(of) {
+            let vacated = (places.are_above_clients && column < place).then_some(column);
+            // Only a wrong program watches an entry behind its own.
+            let behind = last_of(of, count).filter(|_| entry.watches.is_some());
+            let there = middle(last_of(of, place).or(vacated).or(behind)?, count);
+            let aside = if there > here { aside } else { -aside };
+            (here + aside, there - aside, ARC)
+        } else {
+            (here - aside, here + aside, UPRIGHT)
         };
         let line = Element::new("path").with("d", path).with("vector-effect", "non-scaling-stroke");
         let line =
@@ -140,10 +206,11 @@ impl Painter<'_> {
         let [start, left, width] =
             [from, from.min(to), (from - to).abs()].map(|x| percent(x as u64));
         // The labels of arcs that overlap have room for one word.
-        let arcs = Vec::from_iter(
-            queue.iter().filter_map(|own| Some(own.client.0.abs_diff(own.watches?.0))),
-        );
-        let has_room = arcs.len() == 1 || arcs.iter().all(|span| *span == 1);
+        let mut spans = places.entries.iter().enumerate().filter_map(|(index, other)| {
+            Some(last_of((*other)?.watches?, index).map(|watched| index - watched))
+        });
+        let has_room = spans.clone().count() == 1 || spans.all(|span| span == Some(1));
+        let has_room = has_room && count == self.scene.clients.len();
         let name = match self.watch_words(entry, queue).filter(|_| has_room) {
             Some(watch) => {
                 vec![words("watcher", &format!("{} ", self.name(entry.client))), words("", &watch)]

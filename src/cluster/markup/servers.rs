@@ -66,7 +66,7 @@ impl Painter<'_> {
             head.extend([self.path(server), self.aside(server), self.server_buttons(server)]);
         } else {
             let has_news = self.news(server).is_some() && !self.unfolds(&server.members);
-            let last = if has_news { self.aside(server) } else { self.members(&server.members) };
+            let last = if has_news { self.aside(server) } else { self.members(server) };
             head.extend([self.path(server), last]);
         }
         body.extend(self.data(server));
@@ -137,7 +137,7 @@ impl Painter<'_> {
             (.., [one]) => ("node-aside", format!("{} waits", self.name(**one))),
             (.., [_, _, ..]) => ("node-aside", format!("{} clients wait", waiting.len())),
 
-            _ => ("node-aside", server.role.clone().unwrap_or_default()),
+            _ => ("node-aside", self.lowest(server).or(server.role.clone()).unwrap_or_default()),
         };
         words(class, &text)
     }

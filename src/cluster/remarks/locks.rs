@@ -1,7 +1,8 @@
 //! Remarks on getting and losing a lock.
 
 use lockscope_core::judge::{Finding, Grant, Testimony};
-use lockscope_core::sim::{ProcId, What};
+use lockscope_core::sim::{EventId, ProcId, What};
+use lockscope_core::systems::Fact;
 use lockscope_narrate::account::{Belief, Progress, is_regained, is_suspension};
 use lockscope_narrate::{self as narrate, Loss, LossKind, Tone};
 
@@ -56,7 +57,8 @@ impl Teller<'_> {
             LossKind::NeverHeld => format!("{who} wrongly assumed that it had the {noun}."),
             _ if self.is_independent() => format!("{who}’s keys fell below a quorum."),
             LossKind::Expired if wording.held_by_session || self.tiers.has_queue => {
-                format!("{who}’s {} expired.", wording.untimed_grant)
+                let when = self.at_next_tick(node).unwrap_or_default();
+                format!("{who}’s {} expired{when}.", wording.untimed_grant)
             }
             LossKind::Expired => format!("{who}’s {noun} expired."),
             LossKind::Removed(by) => {
@@ -74,6 +76,25 @@ impl Teller<'_> {
             _ if kind == LossKind::SessionEnded && !client.is_down() => {}
             _ => self.say(Tone::Calm, title, String::new()),
         }
+    }
+
+    /// A session of 4 s that ends after 5.1 s looks like a mistake, unless its server's tick is named.
+    fn at_next_tick(&self, node: ProcId) -> Option<String> {
+        for id in (0..self.id.0).rev().map(EventId) {
+            let event = self.run.record.event(id);
+            if let Some(&Testimony::Lapse { client, silent, span, .. }) = event.note()
+                && client == node
+            {
+                // A server that was paused is later than any rounding explains.
+                let is_rounded = self.run.world_at(id).facts(event.node).iter().any(|fact| {
+                    matches!(*fact, Fact::Session { rounded, .. } if silent <= span.plus(rounded))
+                });
+                return (silent > span && is_rounded).then(|| {
+                    format!(" at the next tick after its {} timeout", narrate::span(span))
+                });
+            }
+        }
+        None
     }
 
     /// A waiter whose predecessor has gone is not always the next holder.

@@ -172,7 +172,7 @@ impl<'r> Reading<'r> {
         Some((event::client(record, holder)?, last.at.plus(LINGER)))
     }
 
-    /// The timer of a client's newest session.
+    /// The timer of a client's last session among these facts.
     fn session(&self, client: ProcId, facts: &[Fact]) -> Option<Timer> {
         facts.iter().rev().find_map(|fact| match *fact {
             Fact::Session { client: of, until, span, .. } if of == client => {
@@ -184,20 +184,23 @@ impl<'r> Reading<'r> {
 
     fn queue(&self, lock: LockId, facts: &[Fact]) -> Vec<Entry> {
         let mut entries = Vec::new();
-        for fact in facts {
+        for (index, fact) in facts.iter().enumerate() {
             let Fact::Seat { lock: of, client, number, ref name, holds } = *fact else { continue };
             if of == lock {
                 let hold = self.held(lock, client).filter(|_| holds);
+                let is_old = self.account.is_old_entry(lock, number);
+                let next_fact = facts.get(index + 1..index + 2).unwrap_or_default();
                 entries.push(Entry {
                     client,
                     number,
                     name: name.clone(),
                     label: self.entry_label(name, number),
-                    watched: (!holds).then(|| self.last_watched(client)).flatten(),
+                    watched: (!holds && !is_old).then(|| self.last_watched(client)).flatten(),
                     holds: hold.is_some(),
                     token: hold.and_then(|hold| hold.token),
-                    timer: self.session(client, facts),
-                    watches: self.watched_by(client),
+                    is_old,
+                    timer: self.session(client, next_fact),
+                    watches: self.watched_by(client).filter(|_| !is_old),
                     gone: None,
                 });
             }
@@ -300,7 +303,7 @@ impl<'r> Reading<'r> {
         });
         let name = name.unwrap_or_else(|| format!("#{number}").into());
         let (label, gone) = (self.entry_label(&name, number), Some(why));
-        let (holds, token, timer, watches, watched) = Default::default();
-        Entry { client, number, name, label, holds, token, timer, watches, watched, gone }
+        let (holds, is_old, token, timer, watches, watched) = Default::default();
+        Entry { client, number, name, label, holds, is_old, token, timer, watches, watched, gone }
     }
 }

@@ -173,6 +173,8 @@ pub struct Entry {
     pub label: String,
     /// The entry holds the lock.
     pub holds: bool,
+    /// Its client has restarted or begun another session since, so nobody keeps it alive.
+    pub is_old: bool,
     /// The token that came with the lock.
     pub token: Option<Token>,
     /// The session or lease that keeps the entry alive.

@@ -101,8 +101,8 @@ pub struct TableRow {
     pub locked_by: Option<ProcId>,
 }
 
-/// The `which` of a [`Fact::Session`] that is only the lease of a queue entry. Numbered sessions
-/// begin at 1, and only they have a row in the inspector.
+/// The `which` of a [`Fact::Session`] that keeps a queue entry alive, and follows that entry's
+/// [`Fact::Seat`]. Numbered sessions begin at 1, and only they have a row in the inspector.
 pub const UNNUMBERED: u16 = 0;
 
 /// The key of the rows that show the state that survives a server's crash.

@@ -3,6 +3,7 @@
 use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{BeliefEnd, Grant, Interval, IntervalKind, LockId, Token};
 use lockscope_core::run::Run;
+use lockscope_core::run::why::is_presumed;
 use lockscope_core::sim::{EventId, ProcId, What};
 
 use super::node::{Process, Request};
@@ -21,6 +22,8 @@ pub enum Tenure {
     Holding,
     /// The client holds the lock, but has sent its release, given up or crashed.
     Unused,
+    /// The lock is held by a queue entry that its client has left behind, as in a restart.
+    LeftBehind,
     /// The client only thinks that it holds the lock.
     Stale,
     /// The client has lost the lock without noticing, but asks for it again anyway.
@@ -76,7 +79,10 @@ impl Account<'_> {
     pub fn held(&self) -> impl DoubleEndedIterator<Item = Hold> + Clone {
         self.truths.iter().map(|truth| {
             let tenure = match self.node(truth.client).request {
-                _ if self.beliefs.iter().any(|own| own.grant == truth.grant) => Tenure::Holding,
+                _ if self.beliefs.iter().any(|belief| self.bears_out(truth, belief)) => {
+                    Tenure::Holding
+                }
+                _ if self.is_first_entry_old(truth.lock, truth.client) => Tenure::LeftBehind,
                 _ if self.known.contains(&truth.grant) => Tenure::Unused,
                 Request::None => Tenure::Unclaimed,
                 _ if self.is_reply_under_way(truth) => Tenure::GrantUnderWay,
@@ -89,10 +95,12 @@ impl Account<'_> {
     /// The grants that clients act under, oldest first.
     pub fn believed(&self) -> impl DoubleEndedIterator<Item = Hold> + Clone {
         self.beliefs.iter().map(|belief| {
-            let tenure = match self.is_held(belief.grant) {
-                true => Tenure::Holding,
-                false if self.is_asking(belief.client) => Tenure::AsksAgain,
-                false => Tenure::Stale,
+            let tenure = if self.truths.iter().any(|truth| self.bears_out(truth, belief)) {
+                Tenure::Holding
+            } else if self.is_asking(belief.client) {
+                Tenure::AsksAgain
+            } else {
+                Tenure::Stale
             };
             self.hold(belief, tenure)
         })
@@ -132,6 +140,22 @@ impl Account<'_> {
             (_, Some(why)) if why.is_loss() => Belief::Lost,
             _ => Belief::None,
         }
+    }
+
+    /// Whether a client that holds a lock has acted as the holder since before its turn.
+    pub fn began_early(&self, client: ProcId) -> bool {
+        let mut holds = self.believed().filter(|hold| hold.client == client);
+        holds.any(|hold| hold.tenure == Tenure::Holding && !self.is_held(hold.grant))
+    }
+
+    /// Whether a grant makes a belief true. A waiter that has only assumed its lock is right once
+    /// its entry is the lowest, although the judge counts that as another grant.
+    fn bears_out(&self, truth: &Interval, belief: &Interval) -> bool {
+        truth.grant == belief.grant
+            || (truth.lock, truth.client) == (belief.lock, belief.client)
+                && matches!(self.run.mechanism(), Mechanism::Queue(_))
+                && is_presumed(self.run, belief.grant.0)
+                && !self.is_first_entry_old(truth.lock, truth.client)
     }
 
     fn hold(&self, interval: &Interval, tenure: Tenure) -> Hold {

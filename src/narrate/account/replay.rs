@@ -1,7 +1,7 @@
 //! Builds the account from the events so far. The file of each subject adds its own questions.
 
 use lockscope_core::judge::{
-    Grant, Interval, Operation, ServerRole, Testimony, Token, WaitFor, Write,
+    Grant, Interval, LockId, Operation, ServerRole, Testimony, Token, WaitFor, Write,
 };
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{Event, EventId, Halt, Micros, ProcId, Set, Table, What};
@@ -9,6 +9,7 @@ use lockscope_core::sim::{Event, EventId, Halt, Micros, ProcId, Set, Table, What
 use super::moment::Moment;
 use super::node::{NodeState, WriteFate};
 use super::restart_delay::DelayEnd;
+use super::sessions::Queue;
 
 /// How things stand at one moment of a run.
 pub struct Account<'r> {
@@ -24,6 +25,7 @@ pub struct Account<'r> {
     /// How many servers have become the leader.
     pub(super) elections: u32,
     pub(super) delay_ends: Table<ProcId, DelayEnd>,
+    pub(super) queues: Table<LockId, Queue<'r>>,
     nodes: Vec<NodeState>,
 }
 
@@ -40,6 +42,7 @@ impl<'r> Account<'r> {
             cuts: Set::new(),
             elections: 0,
             delay_ends: Table::new(),
+            queues: Table::new(),
             nodes: vec![NodeState::default(); run.names().nodes.len()],
         };
         account.advance(moment);
@@ -82,7 +85,8 @@ impl<'r> Account<'r> {
         self.run.names().of_kind(NodeKind::Client)
     }
 
-    fn hear(&mut self, id: EventId, event: &Event<Testimony>) {
+    fn hear(&mut self, id: EventId, event: &'r Event<Testimony>) {
+        self.follow_queues(event);
         let (record, node) = (&self.run.record, event.node);
         self.nodes[usize::from(node.0)].hear(event, self.run.names().single_try(node).is_some());
         match (&event.what, event.note()) {

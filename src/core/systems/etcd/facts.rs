@@ -35,31 +35,18 @@ impl Server {
                 self.memory.store.live.get(watcher.watch.keys.key()).and_then(|kv| self.owner(kv));
             facts.extend(of.map(|of| Fact::Watch { watcher: watcher.by, of }));
         }
-        self.show_leases(&mut facts, now, clocks);
         facts
     }
 
-    /// Shows each lease that has a key in a queue, once. Only the leader knows when they expire.
-    fn show_leases(&self, facts: &mut Vec<Fact>, now: Micros, clocks: &Clocks) {
-        let Some(lessor) = &self.memory.lessor else { return };
-        let (store, locks, mut shown) = (&self.memory.store, &self.config.locks, Vec::new());
-        let session = |kv: &KeyValue| {
-            Some(Fact::Session {
-                client: self.owner(kv)?,
-                which: UNNUMBERED,
-                until: clocks.mono.when(now, lessor.expiry(kv.lease)?),
-                span: seconds(*store.leases.get(&kv.lease)?),
-                rounded: Micros::ZERO,
-            })
-        };
-        for lock in (0..locks.len() as u16).map(LockId) {
-            for kv in &queue(locks, lock, store.live.values()) {
-                if !shown.contains(&kv.lease) {
-                    shown.push(kv.lease);
-                    facts.extend(session(kv));
-                }
-            }
-        }
+    /// The lease of a key in a queue. Only the leader knows when it expires.
+    fn lease_of_entry(&self, kv: &KeyValue, now: Micros, clocks: &Clocks) -> Option<Fact> {
+        Some(Fact::Session {
+            client: self.owner(kv)?,
+            which: UNNUMBERED,
+            until: clocks.mono.when(now, self.memory.lessor.as_ref()?.expiry(kv.lease)?),
+            span: seconds(*self.memory.store.leases.get(&kv.lease)?),
+            rounded: Micros::ZERO,
+        })
     }
 
     fn owner(&self, kv: &KeyValue) -> Option<ProcId> {
@@ -73,15 +60,12 @@ impl Server {
         else {
             return facts.push(Fact::free(lock));
         };
-        for kv in queue.iter().filter(|kv| kv.key.contains('/')) {
-            let (number, name, holds) = (kv.create_revision, kv.key.clone(), kv == oldest);
-            facts.extend(self.owner(kv).map(|client| Fact::Seat {
-                lock,
-                client,
-                number,
-                name,
-                holds,
-            }));
+        for kv in &queue {
+            if let Some(client) = self.owner(kv).filter(|_| kv.key.contains('/')) {
+                let (number, name, holds) = (kv.create_revision, kv.key.clone(), kv == oldest);
+                facts.push(Fact::Seat { lock, client, number, name, holds });
+            }
+            facts.extend(self.lease_of_entry(kv, now, clocks));
         }
         facts.push(Fact::holder(lock, client, Some(Token(oldest.create_revision))));
         let expiry = self.memory.lessor.as_ref().and_then(|lessor| lessor.expiry(oldest.lease));

@@ -8,7 +8,7 @@ use super::txn::{ZnodeOwner, zxid};
 use crate::judge::{LockId, Token};
 use crate::sim::{ClockKind, Clocks, Micros, ProcId};
 use crate::systems::consensus::MemberRole;
-use crate::systems::{Fact, ON_DISK, Piece};
+use crate::systems::{Fact, ON_DISK, Piece, UNNUMBERED};
 
 impl Server {
     /// The client whose session owns a znode.
@@ -72,6 +72,20 @@ impl Server {
         facts
     }
 
+    /// A client that has restarted has two sessions, so each entry needs its own.
+    fn session_of_entry(&self, owner: ZnodeOwner, now: Micros, clocks: &Clocks) -> Option<Fact> {
+        let ZnodeOwner::Session(session) = owner else { return None };
+        let (_, end, span, _) =
+            self.lead.as_ref()?.sessions.iter().find(|(id, ..)| *id == session)?;
+        Some(Fact::Session {
+            client: self.client(owner)?,
+            which: UNNUMBERED,
+            until: clocks.get(ClockKind::Mono).when(now, end),
+            span,
+            rounded: self.start.timing.tick,
+        })
+    }
+
     fn show_queue(
         &self,
         facts: &mut Vec<Fact>,
@@ -89,6 +103,7 @@ impl Server {
             let number = number_of(path.name()).map_or(0, i64::from);
             if let Some(client) = self.client(node.owner) {
                 facts.push(Fact::Seat { lock, client, number, name, holds });
+                facts.extend(self.session_of_entry(node.owner, now, clocks));
             }
         }
         for (_, node) in queue.iter().take(holding) {
