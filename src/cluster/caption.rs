@@ -6,7 +6,7 @@
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Halt, Micros, ProcId, What};
-use lockscope_narrate::account::{Account, Belief, Leadership, NodeState, Tenure};
+use lockscope_narrate::account::{Account, Belief, Hold, Leadership, NodeState, Tenure};
 use lockscope_narrate::{Tone, name_in_sentence, only_holder};
 
 use crate::partition::Sides;
@@ -131,7 +131,12 @@ impl Situation<'_> {
             })
         };
         let votes = |node| self.run.names().member(node).is_some();
-        let down = self.nodes(|node, own| own.is_down() && !votes(node) && !is_told(node));
+        // The holder's sentence says that it is down, unless a mistaken belief takes its place.
+        let holder = self.only_hold().filter(|_| self.account.stale().next().is_none());
+        let is_holder = |node| holder.is_some_and(|hold| hold.client == node);
+        let down = self.nodes(|node, state| {
+            state.is_down() && !votes(node) && !is_told(node) && !is_holder(node)
+        });
         let paused = self.nodes(|node, own| own.is_halted() && !is_told(node));
         let reconnecting = self.nodes(|_, own| own.is_reconnecting && !own.is_halted());
         let silent = self.nodes(|node, _| self.account.silent_until(node).is_some());
@@ -182,6 +187,12 @@ impl Situation<'_> {
         let comfort = (trouble.is_empty() && quorum.up < quorum.servers)
             .then(|| format!("{up}, which is still a quorum."));
         Some([trouble, comfort.unwrap_or_default()])
+    }
+
+    /// The only grant of the only lock.
+    fn only_hold(&self) -> Option<Hold> {
+        let mut held = self.account.held();
+        held.next().filter(|_| held.next().is_none() && self.run.names().locks.len() == 1)
     }
 
     fn holders(&self) -> Vec<String> {

@@ -141,7 +141,9 @@ impl Act {
         match self {
             Act::Wake(node) => {
                 let id = node_id(run, node)?;
-                end(run, &mut changed, at, &|_, edit| edit.is_stop() && edit.target.node() == id);
+                end(run, &mut changed, at, &|index, edit| {
+                    edit.is_stop() && edit.target.node() == id && !has_crashed_in(run, index, at)
+                });
             }
             Act::Deliver(held) => end(run, &mut changed, at, &|_, edit| is_delay_of(edit, held)),
             Act::Lose(lost) => {
@@ -284,21 +286,28 @@ pub fn can_be_open(edit: &Edit) -> bool {
     ["pause", "delay"].contains(&edit.fault.word)
 }
 
-/// The indices of the open edits. A crash ends its node's pause.
-pub fn open_edits(run: &Run) -> impl Iterator<Item = usize> {
-    let (edits, open) = (&run.compiled.edits, Some(run.compiled.plan.until));
-    let has_crashed = move |index: usize| {
-        let Some(began) = run.edit_events[index].filter(|_| edits[index].is_stop()) else {
-            return false;
-        };
-        let later = run.edit_events.iter().flatten().filter(|own| **own > began);
-        let mut later = later.map(|own| run.record.event(*own));
-        later.any(|own| {
-            own.node == run.record.event(began).node && matches!(own.what, What::Crash(_))
-        })
+/// Whether an edit is a pause, and its node has crashed between its start and this time. A crash
+/// ends a pause.
+fn has_crashed_in(run: &Run, edit: usize, until: Micros) -> bool {
+    let Some(began) = run.edit_events[edit].filter(|_| run.compiled.edits[edit].is_stop()) else {
+        return false;
     };
-    (0..edits.len())
-        .filter(move |i| edits[*i].lasts == open && can_be_open(&edits[*i]) && !has_crashed(*i))
+    let paused = run.record.event(began).node;
+    let later = run.edit_events.iter().flatten().filter(|id| **id > began);
+    let mut later = later.map(|id| run.record.event(*id));
+    later.any(|fault| {
+        fault.node == paused && fault.at <= until && matches!(fault.what, What::Crash(_))
+    })
+}
+
+/// The indices of the open edits.
+pub fn open_edits(run: &Run) -> impl Iterator<Item = usize> {
+    let (edits, until) = (&run.compiled.edits, run.compiled.plan.until);
+    (0..edits.len()).filter(move |&index| {
+        edits[index].lasts == Some(until)
+            && can_be_open(&edits[index])
+            && !has_crashed_in(run, index, until)
+    })
 }
 
 /// The clients that wait for the learner to wake them, now or later in the run.

@@ -56,6 +56,7 @@ impl Algorithm {
     }
 
     /// What a client has done in an event, and what for. `None` if the event is no call.
+    /// A step shows a call with its reply, so the purpose must hold after that reply too.
     pub fn explain(&self, run: &Run, id: EventId) -> Option<(String, &'static str)> {
         let event = run.record.event(id);
         let (note, lock) = (event.note()?, run.names().wording.lock);
@@ -69,16 +70,17 @@ impl Algorithm {
                 "It will decide by that value, however old it gets.",
             ),
             (Testimony::Write(..), _) => {
-                ("sent its write".into(), "Only a check at the storage can stop it now.")
+                ("sent its write".into(), "The storage alone decides whether a write counts.")
             }
             (Testimony::Wake(..), _) => (
                 "was notified".into(),
                 "The notification is not the lock. It only says that something has changed.",
             ),
             (Testimony::Count(..), _) => ("counted the answers".into(), purpose(Activity::Hold)),
-            (Testimony::Ask { ask: Ask::Renew, .. }, _) => {
-                (format!("asked to renew the {lock}"), "If that succeeds, the TTL starts again.")
-            }
+            (Testimony::Ask { ask: Ask::Renew, .. }, _) => (
+                format!("asked to renew the {lock}"),
+                "Each successful renewal starts the TTL again.",
+            ),
             (Testimony::Ask { ask: Ask::Token | Ask::Holder | Ask::Find, .. }, _) => return None,
             (Testimony::Ask { .. }, Some(Activity::Ask)) => (format!("asked for the {lock}"), own),
             (Testimony::Ask { .. }, Some(Activity::List)) => ("listed the queue".into(), own),

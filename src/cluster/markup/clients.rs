@@ -218,20 +218,24 @@ impl Painter<'_> {
         tag("p", "detail", [words("", &detail)])
     }
 
-    /// The time that a client gives itself, and the sum behind it, which counts along.
+    /// The time that a client gives itself, and the sum that it began with, as in the diagram.
     fn validity(&self, until: Micros, terms: Option<[Micros; 3]>) -> Element {
         let span = terms.map_or(Micros::ZERO, |[ttl, ..]| ttl);
         // Other countdowns round up. That would promise time that the client does not have.
         let left = Micros(until.since(self.now).0 / TENTH * TENTH);
         let timer = Timer { until: Some(self.now.plus(left)), span };
-        let [time, bar] = self.countdown(Some(timer), "valid for ");
-        let time = if until > self.now { time } else { words("countdown", "no time left") };
-        let sum = terms.filter(|_| until > self.now).map(|[ttl, _, drift]| {
-            let rounded = Micros((drift.0 + TENTH / 2) / TENTH * TENTH);
-            let spent = seconds(ttl.since(rounded).since(left));
-            let drift = if rounded == Micros::ZERO { span_words(drift) } else { seconds(rounded) };
-            let sum = format!("= TTL {} − {spent} spent − {drift} drift", span_words(ttl));
-            words("validity-sum", &sum)
+        let [_, bar] = self.countdown(Some(timer), "");
+        if until <= self.now {
+            return tag("p", "detail validity", [words("countdown", "no time left"), bar]);
+        }
+        let time = tag(
+            "span",
+            "countdown",
+            [words("countdown-name", "valid for "), words("", &seconds(left))],
+        );
+        let sum = terms.map(|terms| {
+            let [ttl, spent, drift] = terms.map(span_words);
+            words("validity-sum", &format!(" of {ttl} − {spent} spent − {drift} drift"))
         });
         tag("p", "detail validity", [time, bar]).holding(sum)
     }
