@@ -10,6 +10,9 @@ use super::format::amount;
 pub enum Harm {
     /// A write has erased this sum. It is one client's, or that of several.
     SumErased(i64, Option<ProcId>),
+    /// A write has erased one sum, and brought back another that an earlier write had erased.
+    #[allow(missing_docs, reason = "said above")]
+    SumSwapped { gone: i64, owner: Option<ProcId>, back: i64 },
     /// A write has erased this client's write, whose worth is unknown.
     WriteErased(ProcId),
     /// A piece of work has added this sum of money again.
@@ -31,6 +34,10 @@ impl Harm {
                 format!("{}’s {} is gone", name(owner), amount(run, sum))
             }
             Harm::SumErased(sum, None) => format!("{} is gone", amount(run, sum)),
+            Harm::SumSwapped { gone, owner, back } => {
+                let gone = Harm::SumErased(gone, owner).words(run, name);
+                format!("{gone}, and {} is back", amount(run, back))
+            }
             Harm::WriteErased(owner) => format!("{}’s write is gone", name(owner)),
             Harm::CountedTwice(sum) => format!("{} counted twice", amount(run, sum)),
             Harm::Repeated => "done twice".into(),

@@ -80,7 +80,7 @@ impl Ledger {
                 let Testimony::Accept(old, ..) = note(lost)? else { return None };
                 let erased = note(event).and_then(|accepted| self.erased(accepted));
                 let whole = Harm::WriteErased(old.section.client);
-                Some(erased.map_or(whole, |(sum, owner)| Harm::SumErased(sum, owner)))
+                Some(erased.unwrap_or(whole))
             }
             Finding::Duplicate { event, .. } => Some(
                 self.doubled.get(&event).map_or(Harm::Repeated, |sum| Harm::CountedTwice(*sum)),
@@ -102,23 +102,28 @@ impl Ledger {
 
     /// The sum that an accepted write has erased, and whose it was if it was one client's. That is
     /// each update which the version before it has, and the version that its client read lacks.
-    fn erased(&self, accepted: &Testimony) -> Option<(i64, Option<ProcId>)> {
+    /// An update that only the version read has comes back.
+    fn erased(&self, accepted: &Testimony) -> Option<Harm> {
         let Testimony::Accept(op, _, version, _) = accepted else { return None };
         let update =
             |version| self.updates.get(&(op.cell, version)).filter(|u| u.builds_on < version);
         let (mut had, mut kept) = (version.checked_sub(1)?, update(*version)?.builds_on);
-        let mut lost = Vec::new();
+        let (mut lost, mut back) = (Vec::new(), 0_i64);
         while had != kept {
             if had > kept {
                 lost.push(update(had)?);
                 had = update(had)?.builds_on;
             } else {
+                back = back.checked_add(update(kept)?.worth)?;
                 kept = update(kept)?.builds_on;
             }
         }
         let sum = lost.iter().try_fold(0, |sum: i64, own| sum.checked_add(own.worth))?;
         let victim = Some(lost.first()?.client).filter(|one| lost.iter().all(|u| u.client == *one));
-        (sum != 0).then_some((sum, victim))
+        (sum != 0).then_some(match back {
+            0 => Harm::SumErased(sum, victim),
+            _ => Harm::SumSwapped { gone: sum, owner: victim, back },
+        })
     }
 
     /// `100 + 20`, or the bare value if the write does not build on a read.

@@ -5,7 +5,7 @@ use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros};
 
 use super::account::Tone;
-use super::format::{count, one_line, span, tally, times};
+use super::format::{amount, count, one_line, span, tally, times};
 use super::harm::Harm;
 use super::ledger::Ledger;
 use super::narrator::Narrator;
@@ -73,13 +73,31 @@ impl Narrator<'_> {
         match (lost.next(), lost.count()) {
             (Some(finding), 0) => ("Lost update", self.what_is_gone(finding)),
             (Some(_), more) => {
-                ("Lost updates", Some(format!("{} writes are gone", count(more + 1))))
+                let writes = || format!("{} writes are gone", count(more + 1));
+                ("Lost updates", Some(self.total_gone().unwrap_or_else(writes)))
             }
             (None, _) if self.findings_so_far().any(|f| matches!(f, Finding::Torn { .. })) => {
                 (word, self.repeats())
             }
             (None, _) => (word, self.only_value()),
         }
+    }
+
+    /// The sum that the only cell lacks after several lost updates. Their count can mislead: one
+    /// may erase two writes, or bring an erased one back.
+    fn total_gone(&self) -> Option<String> {
+        let (ledger, mut total) = (Ledger::of_sums(self.run), 0_i64);
+        for lost in self.findings_so_far().filter(|f| matches!(f, Finding::LostUpdate { .. })) {
+            total = match ledger.harm(self.run, lost)? {
+                Harm::SumErased(sum, _) => total.checked_add(sum)?,
+                Harm::SumSwapped { gone, back, .. } => {
+                    total.checked_add(gone)?.checked_sub(back)?
+                }
+                _ => return None,
+            };
+        }
+        (total != 0 && self.run.names().cells.len() == 1)
+            .then(|| format!("{} is gone", amount(self.run, total)))
     }
 
     /// `job ran twice`, if any work was repeated.

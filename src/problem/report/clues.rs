@@ -195,7 +195,7 @@ impl Scene<'_> {
         let findings = run.judgement.findings.iter().filter(|finding| finding.event() == write);
         let harm = findings
             .filter_map(|finding| ledger.harm(run, finding))
-            .find(|harm| matches!(harm, Harm::SumErased(..)))?;
+            .find(|harm| matches!(harm, Harm::SumErased(..) | Harm::SumSwapped { .. }))?;
         Some(format!(" {}.", capital(&harm.words(run, &|client| self.name(client)))))
     }
 
