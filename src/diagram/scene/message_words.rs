@@ -44,6 +44,8 @@ pub fn message_words(run: &Run, id: MsgId) -> (String, Option<Token>) {
     let words = match code.split(' ').next() {
         Some("") | None if gloss.len() > MOST_LETTERS && run.label(id).is_some() => name,
         Some("") | None => &gloss,
+        // The second word of `EVAL renew` is no argument.
+        Some("EVAL") if !gloss.is_empty() => &code,
         Some(_) if code.starts_with(name) => name,
         Some(word) => word,
     };

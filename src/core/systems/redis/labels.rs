@@ -1,8 +1,11 @@
 //! Redis's commands and replies, as the pictures name them.
 
+use std::rc::Rc;
+
+use super::instruction::{Action, NamedRequest};
 use super::protocol::{Command, Packet, Reply};
 use super::scripts::Script;
-use crate::judge::Testimony;
+use crate::judge::{Ask, Testimony};
 use crate::systems::Body;
 use crate::systems::label::Label;
 
@@ -23,6 +26,21 @@ pub(super) fn label(body: &Body, note: Option<&Testimony>, locks: &[String]) -> 
         Some(Packet::Answer(Reply::Bulk(text))) => Label::new("", &text.to_string()),
         Some(Packet::Answer(reply)) => Label::new("", reply.name()),
         Some(Packet::Ask(_)) => Label::new(body.in_full(locks).as_deref().unwrap_or(body.name), ""),
+        _ if let Some(script) = typed_script(body) => script,
         _ => Label::new(&body.in_full(locks)?, ""),
     })
+}
+
+/// A program's own script has no name, so its label says what it asks of the lock: `EVAL renew`.
+fn typed_script(body: &Body) -> Option<Label> {
+    let NamedRequest { instruction, values, ask, .. } = &**body.get::<Rc<NamedRequest>>()?;
+    let Action::Script(..) = instruction.action else { return None };
+    let code = match (*ask)? {
+        Ask::Acquire => "EVAL acquire",
+        Ask::Renew => "EVAL renew",
+        Ask::Release => "EVAL release",
+        _ => return None,
+    };
+    let arguments = Vec::from_iter(instruction.keys.iter().chain(values).map(ToString::to_string));
+    Some(Label::new(code, &arguments.join(" ")))
 }
