@@ -169,9 +169,9 @@ pub(crate) fn token_name(run: &Run) -> &'static str {
     if run.has_ordered_tokens() { run.names().wording.token } else { "value" }
 }
 
-/// The word for what a write carries. With `fence`, that need not be the lock's value.
+/// The word for what a write carries. With `fence`, that need not be what came with the lock.
 pub(crate) fn sent_token_name(run: &Run) -> &'static str {
-    if run.names().fences && !run.has_ordered_tokens() { "token" } else { token_name(run) }
+    if run.names().fences { "token" } else { token_name(run) }
 }
 
 /// The servers that agree on one log. A single server is no group.

@@ -1,13 +1,24 @@
 //! Formats tokens, times, numbers and lists for display.
 
-use lockscope_core::judge::Token;
+use lockscope_core::judge::{Operation, Token};
 use lockscope_core::run::{Names, Run};
 use lockscope_core::sim::{Halt, Micros};
 use lockscope_core::systems::{Body, NumberFormat};
 
 /// Formats a token for display.
 pub fn figure(names: &Names, token: Token) -> String {
+    // With `fence`, a program can send a small number of its own, which `0:1` would show as a zxid.
+    if names.fences && i32::try_from(token.0).is_ok() {
+        return token.0.to_string();
+    }
     written(names.wording.token_format, token.0)
+}
+
+/// The token on a message, with its name: `czxid 1:6`, `token 1`. `op` is the message's operation.
+/// A number that a program sends with `fence` need not be the one that came with its lock.
+pub fn named_token(run: &Run, op: Option<&Operation>, token: Token) -> String {
+    let name = if op.is_some_and(|op| op.fenced) { "token" } else { run.names().wording.token };
+    format!("{name} {}", figure(run.names(), token))
 }
 
 /// Formats the number of a replicated change for display.

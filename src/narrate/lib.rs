@@ -55,7 +55,7 @@ pub use edit::{edit_sentence, edit_text};
 pub use exhaustive::{bounds, without_pause};
 pub use findings::{findings, lost_counter};
 pub use format::{
-    amount, carried, change, figure, isolated, moment, ordinal, span, stopped, tally,
+    amount, carried, change, figure, isolated, moment, named_token, ordinal, span, stopped, tally,
 };
 pub use harm::Harm;
 pub use headline::{headline, headline_at};

@@ -29,6 +29,8 @@ impl Painter<'_> {
             parts.push(tag("ol", "writes", server.writes.iter().map(|write| self.write(write))));
         }
         let meaning = self.tiers.system.and_then(|system| system.token_meaning());
+        // A program with `fence` chooses its own tokens.
+        let meaning = meaning.filter(|_| !self.run.names().fences);
         if let Some(meaning) =
             meaning.filter(|_| server.writes.iter().any(|own| own.token.is_some()))
         {
@@ -136,7 +138,10 @@ impl Painter<'_> {
             "li",
             &class,
             [
-                self.token(write.token, is_alone && self.run.has_ordered_tokens()),
+                self.token(
+                    write.token,
+                    is_alone && self.run.has_ordered_tokens() && !self.run.names().fences,
+                ),
                 self.rider(write.version.as_deref()),
                 words("written", &write.text),
                 fate.unwrap_or_else(nothing),

@@ -7,7 +7,6 @@ use lockscope_narrate::account::{Progress, Severity};
 use lockscope_narrate::{self as narrate, Tone, VERSION_RULE};
 
 use super::teller::Teller;
-use crate::tiers::sent_token_name;
 
 impl Teller<'_> {
     /// The node that the event happens at.
@@ -95,13 +94,13 @@ impl Teller<'_> {
     pub fn rejects(&mut self, op: &Operation, is_write: bool, why: Rejection) {
         let (names, node) = (self.run.names(), op.section.client);
         let (who, storage) = (self.name(node), self.storage());
-        let token = if op.fenced { sent_token_name(self.run) } else { names.wording.token };
         self.client(node).was_rejected = true;
         let what = if is_write { "write" } else { "read" };
         let text = match (why, op.token) {
-            (Rejection::Lower(seen), Some(own)) => {
-                let [seen, own] = [seen, own].map(|token| narrate::figure(names, token));
-                format!("{who} sent {token} {own}, but {storage} had already seen {seen}.")
+            (Rejection::Lower(seen), Some(sent)) => {
+                let sent = narrate::named_token(self.run, Some(op), sent);
+                let seen = narrate::figure(names, seen);
+                format!("{who} sent {sent}, but {storage} had already seen {seen}.")
             }
             (Rejection::Version | Rejection::Unmet(Unmet::Version), _) => {
                 let is_holder = op.grant.is_some_and(|grant| self.account.is_held(grant));

@@ -7,12 +7,18 @@ use lockscope_core::judge::{
 use lockscope_core::sim::{EventId, Outcome};
 
 use super::client::UNKNOWN;
+use crate::format::named_token;
 use crate::narrator::Narrator;
 
 impl Narrator<'_> {
     pub(super) fn at_resource(&self, id: EventId, me: &str, note: &Testimony) -> String {
         match note {
             Testimony::Read(op) => match self.run.read_token(self.run.record.event(id)) {
+                // Beside a program's own tokens, that of the lock needs its own name.
+                Some(token) if self.run.names().fences => {
+                    let token = named_token(self.run, Some(op), token);
+                    format!("{me} sends a request to read {} with {token}.", self.cell(op))
+                }
                 Some(token) => {
                     let token = self.figure(token);
                     format!("{me} sends a request to read {} with token {token}.", self.cell(op))
