@@ -238,7 +238,11 @@ impl Search {
         }
         reply.openings.into_iter().for_each(|one| self.agenda.add_opening(job.target, one));
         self.samples.extend(reply.samples);
-        sort_by_key(&mut self.samples, |(novelty, attack)| (attack.target, Reverse(*novelty)));
+        sort_by_key(&mut self.samples, |(novelty, attack)| {
+            // A late start says less about a program than the faults that it has to survive.
+            let is_extra = attack.faults.iter().all(|fault| self.brief.extra(fault.kind).is_some());
+            (is_extra, attack.target, Reverse(*novelty))
+        });
         // Samples with the same novelty are mostly the same story.
         self.samples.dedup_by_key(|sample| sample.0);
         self.samples.truncate(MOST_SAMPLES);
