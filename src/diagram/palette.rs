@@ -56,13 +56,14 @@ pub struct Palette {
 
 impl Palette {
     /// The hue of each client, in place of the colours of [`Role::Hold`] and [`Role::Stale`].
-    /// None is near the red of damage or the green of a rejection.
+    /// None is near the red of damage or the green of a rejection. They also differ in lightness,
+    /// because blue, purple and teal are one hue to a red-green blind reader.
     #[doc(hidden)]
     pub const fn clients(&self) -> [u32; 5] {
         if self.ground == DARK.ground {
-            [0x72A6FF, 0xEFA437, 0xD9BEFF, 0x3FA3B8, 0xF0F07A]
+            [0x72A6FF, 0xEFA437, 0xF5C8F5, 0x62A0A6, 0xF0F07A]
         } else {
-            [0x0F4FC4, 0xA04A00, 0x7A3490, 0x004A63, 0x55400A]
+            [0x0F4FC4, 0xA04A00, 0x66125F, 0x1F6C84, 0x453500]
         }
     }
 
@@ -116,18 +117,58 @@ pub const PRINT: Palette = {
 mod tests {
     use super::*;
 
-    /// The relative luminance of WCAG 2.2.
-    fn luminance(colour: u32) -> f64 {
-        let channel = |shift: u32| {
+    type Matrix = [[f64; 3]; 3];
+
+    /// Protanopia and deuteranopia on linear RGB, after Machado, Oliveira and Fernandes (2009).
+    const RED_GREEN_BLIND: [Matrix; 2] = [
+        [[0.1523, 1.0526, -0.2049], [0.1145, 0.7863, 0.0992], [-0.0039, -0.0481, 1.0520]],
+        [[0.3673, 0.8606, -0.2280], [0.2801, 0.6725, 0.0474], [-0.0118, 0.0429, 0.9689]],
+    ];
+    /// The two steps from linear RGB to Oklab, in which equal distances look about equal.
+    const TO_CONES: Matrix =
+        [[0.4122, 0.5363, 0.0514], [0.2119, 0.6807, 0.1074], [0.0883, 0.2817, 0.6300]];
+    const TO_OKLAB: Matrix =
+        [[0.2105, 0.7936, -0.0041], [1.9780, -2.4286, 0.4506], [0.0259, 0.7828, -0.8087]];
+
+    fn linear(colour: u32) -> [f64; 3] {
+        [16, 8, 0].map(|shift| {
             let c = f64::from(colour >> shift & 0xFF) / 255.0;
             if c <= 0.04045 { c / 12.92 } else { ((c + 0.055) / 1.055).powf(2.4) }
-        };
-        0.2126 * channel(16) + 0.7152 * channel(8) + 0.0722 * channel(0)
+        })
+    }
+
+    /// The relative luminance of WCAG 2.2.
+    fn luminance(colour: u32) -> f64 {
+        let [red, green, blue] = linear(colour);
+        0.2126 * red + 0.7152 * green + 0.0722 * blue
+    }
+
+    fn times(matrix: Matrix, [x, y, z]: [f64; 3]) -> [f64; 3] {
+        matrix.map(|row| row[0] * x + row[1] * y + row[2] * z)
+    }
+
+    fn distance(sight: Matrix, colours: [u32; 2]) -> f64 {
+        let [one, other] = colours.map(|colour| {
+            let seen = times(sight, linear(colour)).map(|channel| channel.clamp(0.0, 1.0));
+            times(TO_OKLAB, times(TO_CONES, seen).map(f64::cbrt))
+        });
+        one.iter().zip(other).map(|(a, b)| (a - b).powi(2)).sum::<f64>().sqrt()
     }
 
     fn contrast(a: u32, b: u32) -> f64 {
         let (a, b) = (luminance(a), luminance(b));
         (a.max(b) + 0.05) / (a.min(b) + 0.05)
+    }
+
+    #[test]
+    fn a_red_green_blind_reader_can_tell_the_clients_apart() {
+        for hues in [LIGHT.clients(), DARK.clients()] {
+            let pairs = (0..hues.len()).flat_map(|i| (0..i).map(move |j| [hues[i], hues[j]]));
+            for pair in pairs {
+                let found = RED_GREEN_BLIND.map(|sight| distance(sight, pair));
+                assert!(found.iter().all(|apart| *apart >= 0.12), "{pair:06X?}: {found:.3?}");
+            }
+        }
     }
 
     #[test]

@@ -145,7 +145,7 @@ impl Painter<'_> {
         (has_entry || self.has_key(server, lower)).then_some(lower)
     }
 
-    fn is_in_fan(&self, wire: Wire) -> bool {
+    pub fn is_in_fan(&self, wire: Wire) -> bool {
         let row = self.tiers.row(wire.0).unwrap_or(0);
         self.tiers.rows[row].len() > 1 && self.tiers.rows[row + 1].len() > 1
     }

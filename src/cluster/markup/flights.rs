@@ -57,22 +57,16 @@ impl Painter<'_> {
         let shown = Vec::from_iter(all.iter().filter_map(|flight| self.shown(flight, all)));
         let (mut elements, mut has_deed) = (Vec::new(), false);
         for own in &shown {
-            let Flight { id, wire, label, .. } = own.flight;
+            let Flight { id, wire, .. } = own.flight;
             let is_under_deed = taken.is_some_and(|[x, y]| {
                 (own.place[0] - x).abs() < WHOLE / 3 && (own.place[1] - y).abs() <= WHOLE / 2
             });
             let has_label =
                 own.has_label && !is_under_deed && !shown.iter().any(|other| other.covers(own));
-            let mut element = match has_label {
-                true => self.pill(own.flight, own.is_held),
-                false => {
-                    let class = [
-                        "flight packet ",
-                        &self.hue_of(own.flight),
-                        when(label.is_empty(), "is-routine"),
-                    ];
-                    tag("i", &class.concat(), [])
-                }
+            let mut element = if has_label {
+                self.pill(own.flight, own.is_held)
+            } else {
+                self.packet(own.flight)
             };
             let offer = self.options.offer.as_ref().filter(|_| has_label && !has_deed);
             if let Some(offer) = offer.filter(|offer| offer.on == Thing::Wire(wire.0, wire.1)) {
@@ -91,6 +85,18 @@ impl Painter<'_> {
             elements.push(element.with("data-key", format!("{} {has_label}", id.0)));
         }
         (elements, has_deed)
+    }
+
+    /// A message without a label. A heartbeat on a wire that crosses no other needs no letter.
+    fn packet(&self, flight: &Flight) -> Element {
+        let is_routine = flight.label.is_empty();
+        let class = ["flight packet ", &self.hue_of(flight), when(is_routine, "is-routine")];
+        let dot = tag("i", &class.concat(), []).with("aria-hidden", "true");
+        let needs_letter = !self.tiers.is_crowd && (!is_routine || self.is_in_fan(flight.wire));
+        match self.letter(flight.wire.0.min(flight.wire.1)) {
+            Some(letter) if needs_letter => dot.with("data-letter", letter),
+            _ => dot,
+        }
     }
 
     /// A message wears the hue of the client at either end.
