@@ -12,7 +12,7 @@ use super::settings::{Preset, Setting, Settings};
 use super::steps::Step;
 use super::wording::{Wording, is_unordered};
 use crate::judge::{EventSpec, Hearing};
-use crate::sim::{Actor, Cut, ProcId, one_per_line};
+use crate::sim::{Actor, Cut, Micros, ProcId, one_per_line};
 
 /// A named lock service: its servers and its client library.
 pub trait System: Sync {
@@ -72,6 +72,11 @@ pub trait System: Sync {
     /// What the token is, if it has a name of its own that says nothing to a learner.
     #[doc(hidden)]
     fn token_meaning(&self) -> Option<&'static str> {
+        None
+    }
+    /// How long a server answers nobody after a restart, if at all.
+    #[doc(hidden)]
+    fn restart_delay(&self, _settings: &Settings) -> Option<Micros> {
         None
     }
     /// Named bundles of settings.

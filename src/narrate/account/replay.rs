@@ -1,15 +1,13 @@
 //! Builds the account from the events so far. The file of each subject adds its own questions.
 
 use lockscope_core::judge::{
-    Grant, Interval, LockId, Operation, ServerRole, Testimony, Token, WaitFor, Write,
+    Grant, Interval, LockId, Operation, Seat, ServerRole, Testimony, Token, WaitFor, Write,
 };
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{Event, EventId, Halt, Micros, ProcId, Set, Table, What};
+use lockscope_core::sim::{Event, EventId, Halt, Local, Micros, ProcId, Set, Table, What};
 
 use super::moment::Moment;
 use super::node::{NodeState, WriteFate};
-use super::restart_delay::DelayEnd;
-use super::sessions::Queue;
 
 /// How things stand at one moment of a run.
 pub struct Account<'r> {
@@ -27,6 +25,22 @@ pub struct Account<'r> {
     pub(super) delay_ends: Table<ProcId, DelayEnd>,
     pub(super) queues: Table<LockId, Queue<'r>>,
     nodes: Vec<NodeState>,
+}
+
+/// The end of a restart delay. No event marks it, so it is read from the server's clock.
+#[derive(Clone, Copy)]
+pub(super) struct DelayEnd {
+    pub by_its_clock: Local,
+    /// `None` while that clock is stopped.
+    pub at: Option<Micros>,
+}
+
+/// A lock's queue.
+#[derive(Default)]
+pub(super) struct Queue<'r> {
+    pub seats: &'r [Seat],
+    /// The numbers of the entries from before their client's restart, or from a session that it has left.
+    pub old: Vec<i64>,
 }
 
 impl<'r> Account<'r> {

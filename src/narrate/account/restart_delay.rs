@@ -1,17 +1,10 @@
 //! A server that has restarted, and answers nobody until its restart delay is over.
 
 use lockscope_core::judge::Testimony;
-use lockscope_core::sim::{Event, EventId, Local, Micros, ProcId, What};
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, What};
+use lockscope_core::systems::Registry;
 
-use super::replay::Account;
-
-/// The end of a restart delay. No event marks it, so it is read from the server's clock.
-#[derive(Clone, Copy)]
-pub(super) struct DelayEnd {
-    by_its_clock: Local,
-    /// `None` while that clock is stopped.
-    at: Option<Micros>,
-}
+use super::replay::{Account, DelayEnd};
 
 impl Account<'_> {
     /// When a server will answer again, if it is in its restart delay.
@@ -23,8 +16,8 @@ impl Account<'_> {
     /// How long a server stays silent after each restart.
     pub fn restart_delay(&self, server: ProcId) -> Option<Micros> {
         self.run.names().member(server)?;
-        let delay = Micros::parse(&self.run.compiled.settings.text("redis.restart_delay"))?;
-        (delay > Micros::ZERO).then_some(delay)
+        let compiled = &self.run.compiled;
+        Registry::standard().find(&compiled.scenario.system)?.restart_delay(&compiled.settings)
     }
 
     /// Takes a restart, or an event after which the node's clock may run at another rate.

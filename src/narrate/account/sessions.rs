@@ -1,18 +1,10 @@
 //! What a client's lost connection or ended session means for its locks.
 
-use lockscope_core::judge::{BeliefEnd, LockId, Seat, SessionState, Testimony};
+use lockscope_core::judge::{BeliefEnd, LockId, SessionState, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, EventId, ProcId, What};
 
 use super::replay::Account;
-
-/// A lock's queue.
-#[derive(Default)]
-pub(super) struct Queue<'r> {
-    seats: &'r [Seat],
-    /// The numbers of the entries from before their client's restart, or from a session that it has left.
-    old: Vec<i64>,
-}
 
 impl<'r> Account<'r> {
     /// Whether a client has left this entry behind, in a restart or with an earlier session.

@@ -172,6 +172,10 @@ impl System for Redlock {
         PROFILES
     }
 
+    fn restart_delay(&self, settings: &Settings) -> Option<Micros> {
+        settings.optional_duration("redis.restart_delay")
+    }
+
     fn steps(&self, settings: &Settings) -> Vec<Step> {
         super::redlock_steps::steps(settings)
     }
