@@ -200,7 +200,7 @@ impl Situation<'_> {
         let waiting = self.nodes(|node, own| {
             self.account.belief(node) == Belief::Waits
                 && !own.is_halted()
-                && held.iter().all(|hold| hold.client != node)
+                && held.iter().all(|hold| hold.client != node || hold.tenure == Tenure::LeftBehind)
         });
         let holder = match held[..] {
             _ if self.run.names().locks.len() != 1 || self.run.judgement.metrics.attempts == 0 => {

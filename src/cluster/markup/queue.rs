@@ -125,7 +125,7 @@ impl Painter<'_> {
             None if entry.is_old => {
                 let [mut left, bar] =
                     self.countdown(entry.timer, &format!("{} ", wording.untimed_grant));
-                left.children.insert(0, words("", "old "));
+                left.children.insert(0, words("", "old: "));
                 [left, bar]
             }
             None if self.is_kept_alive(entry) => {
@@ -187,7 +187,8 @@ impl Painter<'_> {
         let (from, to, path) = if let Some(column) = self.column(of) {
             let vacated = (places.are_above_clients && column < place).then_some(column);
             // Only a wrong program watches an entry behind its own.
-            let behind = last_of(of, count).filter(|_| entry.watches.is_some());
+            let looks_back = entry.watches.is_some() && self.watch_words(entry, queue).is_none();
+            let behind = last_of(of, count).filter(|other| looks_back && *other > place);
             let there = middle(last_of(of, place).or(vacated).or(behind)?, count);
             let aside = if there > here { aside } else { -aside };
             (here + aside, there - aside, ARC)
