@@ -128,6 +128,7 @@ mod cluster {
     mod hand;
     mod program_text;
     pub mod scenes;
+    mod sessions;
     pub mod support;
 }
 mod lesson {

@@ -1,17 +1,19 @@
 //! Moments at which card, caption, lane head, verdict and log could easily tell different stories.
 
+use std::rc::Rc;
+
 use lockscope::diagram::layout;
 use lockscope::lesson::{Assertion, Lesson};
 use lockscope::narrate::{Tone, headline, holders, log};
-use lockscope::sim::{EventId, Micros, ProcId};
+use lockscope::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope::ui::state::own_edits;
 use lockscope::ui::state::shown_run::ShownRun;
-use lockscope_cluster::{Moment, Options};
+use lockscope_cluster::{Act, Cluster, Moment, Options};
 use lockscope_narrate::{Ending, verdict_line};
 
-use super::support::text;
+use super::support::{attribute, caption_at, cards_at, has, lacks, moment_at, tab, with_class};
 use crate::playground::learner::{SECOND_EDITION, parsed};
-use crate::support::{counters, lessons, lines};
+use crate::support::{Case, Draws, counters, lessons, lines, nth_event, seeds};
 
 struct Screen(ShownRun);
 
@@ -35,23 +37,17 @@ impl Screen {
     }
 
     fn cards(&self, time: &str) -> String {
-        text(&self.0.cluster().picture(self.at(time), &Options::default()))
+        cards_at(&self.0.cluster(), time)
     }
 
     fn caption(&self, time: &str) -> String {
-        let caption = self.0.cluster().caption(self.at(time));
-        format!("{} {}", caption.title, caption.text)
+        caption_at(&self.0.cluster(), time)
     }
 
     fn line(&self) -> (Tone, String) {
         let run = &self.0.run;
         verdict_line(run, (Ending::of(run), &self.0.headline), EventId(self.0.finished), true)
     }
-}
-
-#[track_caller]
-fn has(text: &str, part: &str) {
-    assert!(text.contains(part), "no “{part}” in: {text}");
 }
 
 #[test]
@@ -178,4 +174,116 @@ fn a_programs_own_token_is_not_the_locks_value() {
     has(&log(&run), "sends a write (x = 1) with token 1");
     assert!(!log(&run).contains("lock value 1"));
     assert_eq!(headline(&run).word, "Stale write rejected.");
+}
+
+#[test]
+fn a_sequence_number_as_a_fence_is_no_czxid() {
+    let program = "create lock ephemeral sequential as mine; locked; read x; \
+        write x = x + 1 fence mine; delete lock/mine";
+    let run = counters("zookeeper", program, "2s").set("resource.reads", "token").run();
+    has(&log(&run), "sends a write (x = 2) with token 1.");
+    has(&log(&run), "to read “x” with czxid 1:");
+    let cluster = Cluster::of(Rc::new(run));
+    has(&cards_at(&cluster, "9s"), "fence: token 1 or higher");
+    lacks(&cards_at(&cluster, "1.9s"), "czxid");
+}
+
+#[test]
+fn a_node_in_its_restart_delay_answers_nobody_and_makes_no_quorum() {
+    let restart = "set redis.restart_delay 11s; at 1s power-off redis-c; at 2s restart redis-c";
+    let cluster = tab("redlock", restart);
+    has(&cards_at(&cluster, "4s"), "Redis 3 silent 9.0 s left");
+    has(&caption_at(&cluster, "4s"), "Redis 3 answers nobody yet.");
+    lacks(&cards_at(&cluster, "13s"), "silent");
+    lacks(&caption_at(&cluster, "13s"), "answers nobody");
+    let two_down = format!("{restart}; at 3s power-off redis-d; at 3s power-off redis-e");
+    has(&caption_at(&tab("redlock", &two_down), "4s"), "No client can reach a quorum.");
+}
+
+#[test]
+fn a_holder_is_called_down_once() {
+    let cluster = tab("base", "at 500ms kill client-a; at 1s pause client-b for 5s");
+    assert_eq!(caption_at(&cluster, "2s").matches("A is down").count(), 1);
+}
+
+#[test]
+fn waking_a_client_leaves_a_pause_alone_that_a_crash_has_ended() {
+    let edits = "at 1s pause client-a for 120s; at 4s kill client-a; at 5s restart client-a; \
+        at 9s pause client-a for 120s";
+    let (cluster, before) = (tab("base", edits), lines(edits));
+    let woken = Act::Wake(ProcId(0)).apply(cluster.run(), &before, moment_at(&cluster, "20s"));
+    let (after, _) = woken.unwrap();
+    assert_eq!(after[..3], before[..3]);
+    assert_ne!(after[3], before[3]);
+}
+
+#[test]
+fn the_purpose_of_a_write_still_holds_once_it_is_accepted() {
+    let cluster = tab("base", "");
+    lacks(&cluster.explain(nth_event(cluster.run(), "write", "client-a", 1)).unwrap().text, "now");
+}
+
+#[test]
+fn a_card_keeps_the_sum_that_its_client_has_computed() {
+    let cluster = tab("redlock", "");
+    for time in ["1s", "4s"] {
+        has(&cards_at(&cluster, time), " s of 10 s − 150 ms spent − 102 ms drift");
+    }
+}
+
+#[test]
+fn a_travelling_dot_has_its_clients_letter() {
+    let cluster = tab("redlock", "");
+    let picture = cluster.picture(moment_at(&cluster, "40ms"), &Options::default());
+    let dots = with_class(&picture, "packet");
+    let mut letters = Vec::from_iter(dots.iter().map(|dot| attribute(dot, "data-letter")));
+    letters.dedup();
+    assert_eq!(letters, [Some("A"), Some("B")]);
+}
+
+#[test]
+fn a_typed_script_is_labelled_with_what_it_does() {
+    let program = r#"SET lock 7 NX PX 5000 on all; locked;
+        EVAL "return redis.call('pexpire', KEYS[1], 5000)" 1 lock on all;
+        EVAL "return redis.call('del', KEYS[1])" 1 lock on all"#;
+    let run = Case::new(&[("x", 0)]).system("redlock").client("client-a", "0s", program).run();
+    let messages = (0..run.record.messages.len() as u32).map(MsgId);
+    let mut labels = Vec::from_iter(messages.filter_map(|id| Some(run.label(id)?.code)));
+    labels.retain(|label| label.starts_with("EVAL"));
+    labels.dedup();
+    assert_eq!(labels, ["EVAL renew", "EVAL release"]);
+}
+
+/// The sum before these words, as the 40 of `$40 is gone`.
+fn sum_before(sentence: &str, words: &str) -> Option<i64> {
+    sentence.split_once(words)?.0.rsplit(['$', ' ']).next()?.parse().ok()
+}
+
+#[test]
+fn the_sums_that_are_called_gone_add_up_to_what_is_missing() {
+    for seed in seeds(60) {
+        let (mut draws, mut case) = (Draws::new(seed), Case::new(&[("x", 0)]));
+        for (client, deposit) in [("a", 10), ("b", 20), ("c", 40), ("d", 80)] {
+            let program = format!("read x; work 8s; write x = x + {deposit}");
+            let start = format!("{}ms", draws.up_to(20_000));
+            case = case.client(&format!("client-{client}"), &start, &program);
+        }
+        let cluster = Cluster::of(Rc::new(case.run()));
+        let total = |words| -> i64 {
+            cluster.remarks().iter().filter_map(|remark| sum_before(&remark.title, words)).sum()
+        };
+        let scene = cluster.scene(moment_at(&cluster, "40s"));
+        let missing = 150 - scene.servers.last().unwrap().values[0].value;
+        assert_eq!(total(" is gone") - total(" is back"), missing, "{:#?}", cluster.remarks());
+
+        let run = cluster.run();
+        let last = EventId(run.record.events.len() as u32 - 1);
+        let (_, line) = verdict_line(run, (Ending::of(run), &headline(run)), last, true);
+        // Each deposit has a bit of its own.
+        match (missing / 10).count_ones() {
+            0 => lacks(&line, "gone"),
+            _ if let Some(sum) = sum_before(&line, " is gone") => assert_eq!(sum, missing),
+            writes => has(&line, ["one", "two", "three"][writes as usize - 1]),
+        }
+    }
 }

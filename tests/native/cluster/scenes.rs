@@ -170,7 +170,7 @@ fn its_words_tell_who_holds_who_watches_and_why_majorities_meet() {
                 "Any two quorums overlap",
                 "refused B",
                 "3 of 5 ✓ ✓ ✓ valid for 9.0 s",
-                "= TTL 10 s − 0.9 s spent − 0.1 s drift",
+                "of 10 s − 300 ms spent − 102 ms drift",
                 "No quorum . 2 of 5 × ✓ ✓",
             ],
         ),
@@ -204,7 +204,7 @@ fn it_shows_the_cause_beside_an_outcome() {
         ("outbox", "keyed", "reject mail", "rejected: exists already"),
         ("what-a-fence-does-not-do", "fixed", "reject client-a", "token 42 B: read"),
         ("redlock-debate", "held", "release client-a", "Too late"),
-        ("redlock-under-fire", "delayed", "accept client-a", "Redis 3 no key offline"),
+        ("redlock-under-fire", "delayed", "accept client-a", "Redis 3 silent 7.3 s left"),
         ("zookeeper-in-production", "cut-off", "accept client-a", "talks to server 1"),
         ("get-then-delete", "base", "remove client-b", "A deleted B’s lock The lock is free"),
     ] {

@@ -1,7 +1,14 @@
 //! Reads a cluster's markup as a learner does.
 
+use std::rc::Rc;
+
 use lockscope::diagram::Element;
-use lockscope_cluster::Act;
+use lockscope::run::Run;
+use lockscope::sim::Micros;
+use lockscope_cluster::{Act, Cluster, Moment, Options};
+
+use crate::playground::learner::{FILE, parsed};
+use crate::support::lines;
 
 /// An element and all below it.
 pub fn descendants(element: &Element) -> Vec<&Element> {
@@ -26,4 +33,39 @@ pub fn buttons(picture: &Element) -> Vec<(String, Act)> {
 pub fn text(picture: &Element) -> String {
     let words = descendants(picture).into_iter().flat_map(|e| e.text.split_whitespace());
     words.collect::<Vec<_>>().join(" ")
+}
+
+pub fn with_class<'e>(element: &'e Element, class: &str) -> Vec<&'e Element> {
+    let has_class = |classes: &str| classes.split(' ').any(|name| name == class);
+    let mut all = descendants(element);
+    all.retain(|part| attribute(part, "class").is_some_and(has_class));
+    all
+}
+
+/// A tab of the start page, with further edits.
+pub fn tab(variant: &str, edits: &str) -> Cluster {
+    Cluster::of(Rc::new(Run::of(parsed(FILE).compile(variant, &lines(edits)).expect("it runs"))))
+}
+
+pub fn moment_at(cluster: &Cluster, time: &str) -> Moment {
+    Moment::at(cluster.run(), Micros::parse(time).expect(time))
+}
+
+pub fn cards_at(cluster: &Cluster, time: &str) -> String {
+    text(&cluster.picture(moment_at(cluster, time), &Options::default()))
+}
+
+pub fn caption_at(cluster: &Cluster, time: &str) -> String {
+    let caption = cluster.caption(moment_at(cluster, time));
+    format!("{} {}", caption.title, caption.text)
+}
+
+#[track_caller]
+pub fn has(text: &str, part: &str) {
+    assert!(text.contains(part), "no “{part}” in: {text}");
+}
+
+#[track_caller]
+pub fn lacks(text: &str, part: &str) {
+    assert!(!text.contains(part), "“{part}” in: {text}");
 }

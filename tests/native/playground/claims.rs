@@ -89,8 +89,25 @@ const ON_LOCKS: &[Claim] = &[
     }),
     ("{}’s library reported the {} as lost", |r, w| {
         r.past.iter().any(|event| event.node == r.node(w[0]) && is_loss(event))
+            && !r.has_only_been_disconnected(r.node(w[0]))
     }),
-    ("Its program did not listen to that", |r, _| {
+    ("{}’s library reported the {} as suspended", |r, w| {
+        r.has_reported(r.node(w[0]), SessionState::Unsure)
+    }),
+    ("{} reconnected, and its session had survived", |r, w| {
+        r.has_reported(r.node(w[0]), SessionState::Resumed)
+    }),
+    ("{}’s session expired at the next tick after its {} timeout", |r, w| {
+        r.past.iter().filter_map(Event::note).any(|note| {
+            matches!(*note, Testimony::Lapse { client, silent, span, .. }
+                if client == r.node(w[0]) && silent > span && lockscope_narrate::span(span) == w[1])
+        })
+    }),
+    ("{}’s old {} is still the lowest", |r, w| {
+        let client = r.node(w[0]);
+        r.holders() == [client] && !r.knows(client) && r.has_left_a_session(client)
+    }),
+    ("Its program did not check that, and went on", |r, _| {
         let (at, node) = r.latest(is_loss);
         let own = r.run.record.events[at..].iter().filter(|event| event.node == node);
         let mut attempt = own.take_while(|e| !matches!(e.note(), Some(Testimony::Ask { .. })));
@@ -214,6 +231,10 @@ const ON_DATA: &[Claim] = &[
         seen.any(|own| own.is_harm())
     }),
     ("${} is gone", |r, w| r.has_lost(w[0], None)),
+    ("{}’s ${} is gone, and ${} is back", |r, w| {
+        r.has_lost(w[1], Some(w[0])) && r.has_lost_twice()
+    }),
+    ("${} is gone, and ${} is back", |r, w| r.has_lost(w[0], None) && r.has_lost_twice()),
     ("{}’s write is gone", |r, w| {
         r.has_blind_write() && r.writes().any(|(op, _)| op.section.client == r.node(w[0]))
     }),
@@ -378,7 +399,8 @@ impl<'r> Reality<'r> {
 
     fn waits(&self, node: ProcId) -> bool {
         let runs = !self.is_paused(node) && !self.world.is_down(node);
-        runs && !self.holders().contains(&node) && self.is_acquiring(node)
+        let lacks_lock = !self.holders().contains(&node) || self.has_left_a_session(node);
+        runs && lacks_lock && self.is_acquiring(node)
     }
 
     fn holders(&self) -> Vec<ProcId> {
@@ -460,10 +482,37 @@ impl<'r> Reality<'r> {
             })
     }
 
+    /// What a client's library has reported of its sessions, oldest first.
+    fn reports(&self, client: ProcId) -> impl Iterator<Item = SessionState> {
+        self.past.iter().filter_map(move |event| match event.note()? {
+            Testimony::Session(state) if event.node == client => Some(*state),
+            _ => None,
+        })
+    }
+
+    pub fn session(&self, client: ProcId) -> Option<SessionState> {
+        self.reports(client).last()
+    }
+
+    fn has_left_a_session(&self, client: ProcId) -> bool {
+        let has_restarted = self.past.iter().any(|event| event.node == client && is_restart(event));
+        self.run.names().deployment.is_consensus()
+            && (has_restarted || self.has_reported(client, SessionState::Over))
+    }
+
+    fn has_reported(&self, client: ProcId, state: SessionState) -> bool {
+        self.reports(client).any(|reported| reported == state)
+    }
+
+    /// Whether a client has lost a connection, but neither its library nor the storage has told it more.
+    pub fn has_only_been_disconnected(&self, client: ProcId) -> bool {
+        self.has_reported(client, SessionState::Unsure)
+            && !self.has_reported(client, SessionState::Over)
+            && self.rejection_of(&short_name(self.run, client)).is_none()
+    }
+
     fn is_disconnected(&self, client: ProcId) -> bool {
-        let last = self.last_of(client, |e| matches!(e.note(), Some(Testimony::Session(_))));
-        self.past[last].note() == Some(&Testimony::Session(SessionState::Unsure))
-            && !self.world.is_down(client)
+        self.session(client) == Some(SessionState::Unsure) && !self.world.is_down(client)
     }
 
     fn servers_up(&self) -> usize {
@@ -578,6 +627,10 @@ impl<'r> Reality<'r> {
         let lost = self.losses().into_iter().rfind(|lost| !lost.is_empty()).unwrap_or_default();
         sum.parse() == Ok(lost.iter().map(|deposit| deposit.2).sum::<i64>())
             && victim.is_none_or(|name| lost.iter().all(|deposit| deposit.1 == self.node(name)))
+    }
+
+    fn has_lost_twice(&self) -> bool {
+        self.losses().iter().filter(|lost| !lost.is_empty()).count() > 1
     }
 
     /// Whether a write has replaced one that its client had not read.

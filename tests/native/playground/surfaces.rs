@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use lockscope::diagram::Element;
-use lockscope::judge::{Testimony, TruthEnd};
+use lockscope::judge::{SessionState, Testimony, TruthEnd};
 use lockscope::narrate::{self, Tone};
 use lockscope::run::NodeKind;
 use lockscope::run::event::grantee;
@@ -15,7 +15,7 @@ use lockscope::ui::state::State;
 use lockscope_cluster::Options;
 
 use super::claims::{Reality, believes};
-use crate::cluster::support::{attribute, descendants, text};
+use crate::cluster::support::{attribute, text, with_class};
 
 /// How often each kind of sentence was held against the world.
 pub type Seen = BTreeMap<&'static str, usize>;
@@ -34,6 +34,12 @@ const CAUSES: [Evidence; 7] = [
 ];
 
 pub fn check_sentences(reality: &Reality, words: &str, seen: &mut Seen) -> Result<(), String> {
+    if let Some((before, _)) = words.split_once(" is down, but")
+        && let Some(holder) = before.rsplit(". ").next()
+        && before.contains(&format!("{holder} is down."))
+    {
+        return Err(format!("said twice: {words}"));
+    }
     for sentence in words.replace("? ", "?. ").split(". ").map(|own| own.trim_end_matches('.')) {
         match reality.judge(sentence) {
             _ if sentence.is_empty() => {}
@@ -57,12 +63,6 @@ pub fn check_surfaces(state: &State, reality: &Reality, seen: &mut Seen) -> Resu
     let Some(event) = state.head.event else { return Ok(()) };
     check_sentences(reality, &narrate::holders(reality.run, EventId(event), reality.now), seen)?;
     check_verdict(state, reality)
-}
-
-fn with_class<'e>(element: &'e Element, class: &str) -> Vec<&'e Element> {
-    let mut all = descendants(element);
-    all.retain(|own| attribute(own, "class").is_some_and(|own| own.split(' ').any(|c| c == class)));
-    all
 }
 
 fn is_card_true(card: &Element, node: ProcId, reality: &Reality) -> bool {
@@ -100,6 +100,9 @@ fn is_card_true(card: &Element, node: ProcId, reality: &Reality) -> bool {
         "waits" | "woken" | "too late" | "no quorum" | "checks the time" | "needs 3 votes" => {
             reality.is_acquiring(node)
         }
+        "lock suspended" => reality.session(node) == Some(SessionState::Unsure),
+        "session survived" => reality.session(node) == Some(SessionState::Resumed),
+        "“i lost the lock”" if reality.has_only_been_disconnected(node) => false,
         "no lock" | "“i lost the lock”" | "gave the lock up" => {
             // An etcd client gets its lease before it asks for the lock.
             let may_prepare = reality.run.compiled.scenario.system == "etcd";

@@ -310,3 +310,14 @@ fn the_replay_marks_the_balance_that_misses_the_goal() {
     });
     assert_eq!(Vec::from_iter(red), ["accounts.balance is 140, not\u{a0}130"]);
 }
+
+#[test]
+fn a_problem_about_crashes_shows_crashes_that_a_solution_withstood() {
+    let recipe = "create lock ephemeral sequential as mine; loop; getChildren lock; \
+        pick highest below mine as ahead; if refused break; exists lock/ahead watch; \
+        if ok; await; end; end; locked; WORK; delete lock/mine";
+    let Verdict::Passed(pass) = verdict(13, recipe) else { panic!("the recipe is right") };
+    for sample in pass.samples {
+        assert!(sample.attack.contains("crashes"), "{}", sample.attack);
+    }
+}
