@@ -9,6 +9,7 @@ use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{Event, EventId, Micros, MsgId, ProcId, What};
 use lockscope_narrate as narrate;
+use lockscope_narrate::account::is_suspension;
 
 use super::findings::FindingIndex;
 use super::sign::{Sign, SignKind};
@@ -91,10 +92,7 @@ pub(super) fn of_testimony(
         Testimony::Grant { asked: false, .. } => {
             make(SignKind::Notice, Role::Stale, &["set again,", "unrequested"])
         }
-        Testimony::Doubt(..) if narrate::account::is_suspension(run, id) => {
-            make(SignKind::Bare, Role::Ink, &["lock", "suspended"])
-        }
-        Testimony::Doubt(_, why) => make(SignKind::Bare, Role::Ink, no_longer(*why)?),
+        Testimony::Doubt(_, why) => make(SignKind::Bare, Role::Ink, no_longer(run, id, *why)?),
         _ => of_votes(run, id, event, note).or_else(|| of_consensus(run, id, event, note)),
     }
 }
@@ -164,10 +162,11 @@ fn asked(run: &Run, event: &Event<Testimony>) -> Option<MsgId> {
 }
 
 /// The reason why a belief ended, unless another mark shows it.
-fn no_longer(why: BeliefEnd) -> Option<&'static [&'static str]> {
+fn no_longer(run: &Run, id: EventId, why: BeliefEnd) -> Option<&'static [&'static str]> {
     match why {
         BeliefEnd::Deadline => Some(&["deadline", "passed"]),
         BeliefEnd::GivenUp => Some(&["abandons", "the lock"]),
+        BeliefEnd::Notice if is_suspension(run, id) => Some(&["lock", "suspended"]),
         BeliefEnd::Notice => Some(&["lock lost"]),
         _ => None,
     }
