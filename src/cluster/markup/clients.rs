@@ -91,7 +91,8 @@ impl Painter<'_> {
             Belief::Waits if client.is_woken => "woken".into(),
             Belief::Waits => "waits".into(),
             Belief::GaveUp => format!("gave the {noun} up"),
-            Belief::Suspended => format!("{noun} suspended"),
+            // A phone's card has to break this word.
+            Belief::Suspended => format!("{noun} sus\u{ad}pended"),
             Belief::Reconnected => "session survived".into(),
             Belief::Lost => format!("“I lost the {noun}”"),
             Belief::None if client.has_released => format!("released the {noun}"),

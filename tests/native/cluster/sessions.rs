@@ -18,7 +18,7 @@ const NO_SECOND_LIST: &str = "create lock ephemeral sequential as mine; getChild
 fn a_disconnect_suspends_the_lock_and_does_not_lose_it() {
     let cluster = tab("zookeeper", "at 2s kill zk-c");
     let suspended = when(cluster.run(), "doubt", "client-a", 1).to_string();
-    has(&cards_at(&cluster, &suspended), "Lock suspended");
+    has(&cards_at(&cluster, &suspended), "Lock sus\u{ad}pended");
     has(&cards_at(&cluster, "8s"), "Session survived");
     has(&log(cluster.run()), "Client A is notified that the lock is suspended");
     lacks(&log(cluster.run()), "has lost the lock");

@@ -100,7 +100,7 @@ fn is_card_true(card: &Element, node: ProcId, reality: &Reality) -> bool {
         "waits" | "woken" | "too late" | "no quorum" | "checks the time" | "needs 3 votes" => {
             reality.is_acquiring(node)
         }
-        "lock suspended" => reality.session(node) == Some(SessionState::Unsure),
+        "lock sus\u{ad}pended" => reality.session(node) == Some(SessionState::Unsure),
         "session survived" => reality.session(node) == Some(SessionState::Resumed),
         "“i lost the lock”" if reality.has_only_been_disconnected(node) => false,
         "no lock" | "“i lost the lock”" | "gave the lock up" => {
