@@ -12,10 +12,16 @@ pub mod systems;
 /// Types for Lockscope's other packages. The released library does not export them, so they may grow.
 pub mod internal {
     pub use crate::sim::budget::{Overflow, Stored};
+    pub use crate::systems::commits::{Commit, Commits};
     pub use crate::systems::label::Label;
     pub use crate::systems::mechanism::{Mechanism, TokenOrder};
     pub use crate::systems::resource::check::{Check, Tokens};
     pub use crate::systems::steps::{Activity, Step};
+
+    /// When each request to a consensus group took effect.
+    pub fn commits(run: &crate::run::Run) -> &Commits {
+        &run.commits
+    }
 
     /// What has ended a run, if it stores or scans too much.
     pub fn overflow(run: &crate::run::Run) -> Option<Overflow> {

@@ -54,4 +54,7 @@ pub use picture::{
 };
 pub use scene::inbox::{SEND_EMAIL, is_inbox};
 pub use scene::message_words::{CONFLICT, message_words, server_command};
-pub use story::{StoryLayout, layout_story, layout_story_during, story_steps};
+pub use story::{
+    Fold, FoldedRows, RowText, StoryLayout, StoryRows, StoryStop, StoryView, layout_story,
+    layout_story_view, story_steps,
+};

@@ -76,8 +76,16 @@ impl Play {
         let text = fix::edit(&state.show.run);
         let edit = SourceText { text, ..SourceText::default() };
         Rc::make_mut(&mut state.lesson).defences = vec![Defence { title: fix::TITLE.into(), edit }];
-        let state = in_its_scenario(state, file);
-        Some(Play { state, is_free, file: file.clone(), is_replay: false })
+        let play = Play { state: Rc::new(state), is_free, file: file.clone(), is_replay: false };
+        Some(play.with_evidence_in_view())
+    }
+
+    /// Tells the stage what the words of a scenario's stop speak of.
+    fn with_evidence_in_view(mut self) -> Play {
+        if let Some(evidence) = self.reached_stop().map(|stop| stop.evidence.clone()) {
+            Rc::make_mut(&mut self.state).stop_with_evidence(&evidence);
+        }
+        self
     }
 
     /// Whether the switch is on.
@@ -99,7 +107,7 @@ impl Play {
 
     /// The name of the scenario that this play has begun with.
     pub fn scenario_name(&self) -> &str {
-        scenario_name(&self.state)
+        tab::without_joins(&self.state.lesson.variants[self.state.variant].name)
     }
 
     pub(crate) fn scenario(&self) -> Option<&Scenario> {
@@ -270,11 +278,12 @@ impl Play {
         });
         let is_replay = self.is_replay && state.playback.playing;
         Play {
-            state: in_its_scenario(state, &self.file),
+            state: Rc::new(state),
             is_free: self.is_free || has_rejected,
             is_replay,
             file: self.file.clone(),
         }
+        .with_evidence_in_view()
     }
 
     /// The play after a press on one of its own controls. `now` is the time on screen.
@@ -367,15 +376,4 @@ impl Play {
         let playing = self.playing(PlaybackAction::Seek(before)).playing(PlaybackAction::Play);
         playing.playing(PlaybackAction::Arrived(stop.event))
     }
-}
-
-fn scenario_name(state: &State) -> &str {
-    tab::without_joins(&state.lesson.variants[state.variant].name)
-}
-
-/// Tells the stage where its scenario opens. *Undo* may have led to another one.
-fn in_its_scenario(mut state: State, file: &Playground) -> Rc<State> {
-    let scenario = file.scenario(scenario_name(&state));
-    state.open_story_at(Micros(scenario.map_or(0, |own| own.from)));
-    Rc::new(state)
 }

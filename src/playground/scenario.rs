@@ -42,6 +42,9 @@ pub(crate) struct Stop {
     /// The hash of its run. The words hold for no other, so any press of the learner's own ends them.
     pub run: u64,
     pub event: u32,
+    /// The events that its assertions name. Their rows stay in view.
+    #[serde(default)]
+    pub evidence: Vec<u32>,
     /// Each of these replaces its part of the usual caption, unless it is empty.
     pub title: String,
     pub text: String,

@@ -179,15 +179,17 @@ impl Playing {
         let is_exact =
             is_outcome || matches!(run.record.event(id).note(), Some(Testimony::Count(..)));
         self.moment = if is_exact { Moment::of_event(run, id.0) } else { Moment::at(run, at) };
+        let mut evidence = vec![id.0];
         for claim in &stop.expect {
-            let parsed = Assertion::parse(claim, run.names()).map_err(|why| why.to_string());
-            parsed
-                .and_then(|own| own.test(run))
-                .map_err(|why| format!("`{claim}` fails: {why}"))?;
+            let failure = |why: String| format!("`{claim}` fails: {why}");
+            let assertion =
+                Assertion::parse(claim, run.names()).map_err(|why| failure(why.to_string()))?;
+            assertion.test(run).map_err(failure)?;
+            evidence.extend(assertion.events(run).iter().map(|event| event.0));
         }
         let [title, text, ask] = [&stop.title, &stop.text, &stop.ask].map(String::clone);
         let (event, press) = (self.moment.event.unwrap_or(id.0), String::new());
-        Ok((id, Stop { run: run.hash(), event, title, text, ask, press }))
+        Ok((id, Stop { run: run.hash(), event, evidence, title, text, ask, press }))
     }
 
     /// Does a press, and returns its packed form.

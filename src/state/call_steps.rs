@@ -23,7 +23,18 @@ impl State {
             false => self.show.head(ends.rfind(|end| *end < self.head.event).flatten()),
         };
         self.jump(head);
-        self.say(Announcement::Step { words: self.row_in_words(), decision: true });
+        self.lay_out();
+        let words = self.stepped_rows() + &self.row_in_words();
+        self.say(Announcement::Step { words, decision: true });
+    }
+
+    /// The rows that the last step has completed, as sentences for somebody who cannot see them.
+    #[doc(hidden)]
+    pub fn stepped_rows(&self) -> String {
+        let (texts, pending) = (self.show.story_rows.texts.iter(), self.pending_events());
+        let completed = texts.filter(|text| Some(text.completed.0) == self.head.event);
+        let words = completed.filter_map(|text| text.words(self.head.at, &pending));
+        words.flat_map(|words| [words, ". "]).collect()
     }
 
     /// The words under the pictures: what a step's call was for, or else how things stand.

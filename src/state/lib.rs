@@ -53,6 +53,7 @@ pub mod shown_run;
 mod slide_fit;
 mod slide_text;
 mod stage;
+mod stops;
 mod story;
 mod story_fit;
 pub mod strings;

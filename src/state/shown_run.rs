@@ -10,7 +10,9 @@ use lockscope_core::run::event::{self, Weight};
 use lockscope_core::run::{self, NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, What, World, sort, sort_by_key};
 use lockscope_core::systems::{Locks, Registry};
-use lockscope_diagram::{self as diagram, Frozen, Layout, Picture, StoryLayout};
+use lockscope_diagram::{
+    self as diagram, Frozen, Layout, Picture, StoryLayout, StoryRows, StoryView,
+};
 use lockscope_lesson::{Lesson, Predict, anchor};
 use lockscope_narrate as narrate;
 use lockscope_player::{self as player, Wait};
@@ -66,14 +68,12 @@ pub struct ShownRun {
     pub finished: u32,
     /// The end of the time line: just after the last event that matters.
     pub timeline_end: Micros,
-    /// The requests of the folds that the learner has opened.
-    pub(crate) unfolded: Vec<EventId>,
-    /// The time at which the page has opened the story. The diagram sums up the calls before it.
-    pub(crate) opening: Micros,
-    /// The time from which the diagram has all its calls.
-    pub(crate) summed: Micros,
-    /// The time up to which the diagram has its rows.
-    pub(crate) horizon: Micros,
+    /// The rows of the story's diagram. The dense diagram has none.
+    pub(crate) story_rows: Rc<StoryRows>,
+    /// What the story's diagram was laid out for, besides `layout`.
+    pub(crate) view: StoryView,
+    /// The last stop at which time has waited.
+    pub(crate) last_stop: Option<diagram::StoryStop>,
     hash: OnceCell<u64>,
     cluster: Rc<OnceCell<Rc<Cluster>>>,
     wait: OnceCell<Option<(u32, Wait)>>,
@@ -140,10 +140,9 @@ impl ShownRun {
             finished,
             timeline_end,
             run,
-            unfolded: Vec::new(),
-            opening: Micros::ZERO,
-            summed: Micros::ZERO,
-            horizon: Micros::ZERO,
+            story_rows: Rc::default(),
+            view: StoryView::default(),
+            last_stop: None,
             hash: OnceCell::new(),
             cluster: Rc::default(),
             wait: OnceCell::new(),
@@ -351,7 +350,7 @@ fn nearest(lesson: &Lesson, variant: usize, edits: &[String]) -> usize {
 }
 
 /// The number of leading events that two runs share. Story text applies to both up to there.
-fn same_until(one: &Run, other: &Run) -> u32 {
+pub(crate) fn same_until(one: &Run, other: &Run) -> u32 {
     // Compare event contents too: a grant with another token needs different text.
     let pairs = one.record.events.iter().zip(&other.record.events);
     pairs.take_while(|(a, b)| a == b).count() as u32

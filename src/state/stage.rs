@@ -4,11 +4,13 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lockscope_core::sim::{EventId, Micros};
-use lockscope_diagram::{self as diagram, Area, DurationSlot, Primitive, Shape, StoryLayout};
+use lockscope_diagram::{
+    self as diagram, Area, DurationSlot, Primitive, Shape, StoryLayout, StoryRows, StoryView,
+};
 
-use super::State;
 use super::model::Stage;
-use super::shown_run::PictureLayout;
+use super::shown_run::{PictureLayout, ShownRun};
+use super::{State, strings};
 
 /// Harm counts as news until the playhead is this many pixels below it.
 const RECENT: i32 = 64;
@@ -18,6 +20,8 @@ pub const AHEAD: i32 = 16;
 const RING: i32 = 5;
 /// The height of a request's arrow and its reply's, under their label.
 const ARROWS: i32 = 16;
+/// The hint at earlier rows covers this much under the header.
+const HINT: i32 = 14;
 /// The most durations that are fields at once. More would crowd the picture and the tab order.
 const MOST_FIELDS: usize = 2;
 
@@ -45,15 +49,7 @@ impl State {
         let seen = self.stage.furthest_event.max(before.head.event).filter(|_| same_run);
         self.stage.furthest_event = seen.max(self.head.event);
         self.update_view(before);
-        self.open_story_at(before.show.opening);
-    }
-
-    /// Lets the diagram sum up how the clients have joined their queue before this time.
-    #[doc(hidden)]
-    pub fn open_story_at(&mut self, opening: Micros) {
-        if self.show.opening != opening {
-            Rc::make_mut(&mut self.show).opening = opening;
-        }
+        self.follow_stops(before);
         self.lay_out();
     }
 
@@ -70,27 +66,39 @@ impl State {
         let wanted = if self.shows_full_picture() {
             PictureLayout::Full { width }
         } else {
-            let (tokens, mut told) = (self.shows_tokens(), self.told_events());
-            told.extend(&self.show.unfolded);
+            let (tokens, told) = (self.shows_tokens(), self.told_events());
             PictureLayout::Story(StoryLayout { width, height, tokens, told })
         };
         let (least, horizon) = self.horizons();
-        // A learner who goes back gets the calls one by one.
-        let summed = Some(self.show.opening).filter(|at| *at <= self.head.at).unwrap_or_default();
-        let is_same = self.show.layout.as_ref() == Some(&wanted) && self.show.summed == summed;
-        if is_same && least <= self.show.horizon {
+        let ShownRun { run, layout, view, last_stop, .. } = &*self.show;
+        if layout.as_ref() == Some(&wanted) && view.stop == *last_stop && least <= view.horizon {
             return;
         }
-        let picture = match (&wanted, self.logic) {
-            (PictureLayout::Story(options), _) => {
-                diagram::layout_story_during(&self.show.run, options, summed..=horizon)
+        let view = StoryView { horizon, stop: last_stop.clone(), opened: view.opened.clone() };
+        let (picture, rows) = match (&wanted, self.logic) {
+            (PictureLayout::Story(options), _) => diagram::layout_story_view(run, options, &view),
+            (PictureLayout::Full { width }, Some(logic)) => {
+                ((logic.picture)(run, *width), StoryRows::default())
             }
-            (PictureLayout::Full { width }, Some(logic)) => (logic.picture)(&self.show.run, *width),
             (PictureLayout::Full { .. }, None) => return,
         };
         let show = Rc::make_mut(&mut self.show);
-        (show.picture, show.layout) = (Rc::new(picture), Some(wanted));
-        (show.summed, show.horizon) = (summed, horizon);
+        (show.picture, show.story_rows) = (Rc::new(picture), Rc::new(rows));
+        (show.layout, show.view) = (Some(wanted), view);
+    }
+
+    /// The rows of the story's diagram.
+    #[doc(hidden)]
+    pub fn story_rows(&self) -> &Rc<StoryRows> {
+        &self.show.story_rows
+    }
+
+    /// The height below which the diagram stays covered, because the rows there are still to come
+    /// at the playhead's time.
+    #[doc(hidden)]
+    pub fn covered_from(&self) -> Option<i32> {
+        let event = self.head.event.filter(|_| !self.pending_events().is_empty())?;
+        self.show.story_rows.limit(self.head.at, EventId(event))
     }
 
     /// The time up to which the diagram needs its rows now, and that for a new layout. Most of an
@@ -109,11 +117,14 @@ impl State {
 
     /// Opens the fold that an event stands for. Returns whether there is one.
     pub(super) fn unfold(&mut self, event: u32) -> bool {
-        let requests = self.show.picture.folded(EventId(event));
-        if !requests.is_empty() {
-            Rc::make_mut(&mut self.show).unfolded.extend(&requests);
-        }
-        !requests.is_empty()
+        let mut folds = self.show.story_rows.folds.iter();
+        let Some(rows) = folds.find(|fold| fold.event().0 == event).map(|fold| fold.rows) else {
+            return false;
+        };
+        let show = Rc::make_mut(&mut self.show);
+        show.view.opened.push(rows);
+        show.layout = None;
+        true
     }
 
     /// The end of the time line. In a run whose clients go on for ever, it doubles whenever the
@@ -171,10 +182,14 @@ impl State {
     /// The least scroll offset at which a stage of this height shows the news and the playhead.
     pub fn least_offset(&self, news: Area, height: i32) -> i32 {
         let (picture, pending) = (&self.show.picture, self.pending_events());
-        let ahead = picture.y_of(self.head.at) + AHEAD;
+        // The story's playhead already stands below its row, and at rest no further row is coming.
+        let is_at_rest = !self.shows_full_picture() && !self.playback.playing;
+        let playhead = self.covered_from().unwrap_or_else(|| picture.y_of(self.head.at));
+        let ahead = playhead + if is_at_rest { 0 } else { AHEAD };
         // A note of several lines reaches further down than its moment.
-        let notes = picture.marks_between(ahead, ahead + 1).filter(|mark| {
-            matches!(mark.shape, Shape::Box { .. }) && mark.has_appeared(self.head.at, &pending)
+        let notes = picture.marks_between(playhead, playhead + AHEAD + 1).filter(|mark| {
+            matches!(mark.shape, Shape::Box { .. } | Shape::Words(_))
+                && picture.has_appeared(&self.show.run, mark, self.head.at, &pending)
         });
         notes.map(|note| note.bounds.bottom + RING).fold(news.bottom.max(ahead), i32::max) - height
     }
@@ -182,15 +197,35 @@ impl State {
     /// The first offset from `least` on at which the header cuts no words, and parts no arrow from its label.
     pub fn resting_offset(&self, least: i32) -> i32 {
         let picture = &self.show.picture;
-        let edge = picture.edge_between_words(least + picture.header_height);
+        let covered = self.covered_by_header(least);
+        let edge = picture.edge_between_words(least + covered);
         let near = Vec::from_iter(picture.marks_between(edge + 1, edge + ARROWS));
         let words = near.iter().filter(|mark| matches!(mark.shape, Shape::Words(_)));
         let label = words.map(|mark| mark.bounds.top).fold(edge + ARROWS, i32::min);
         let arrows = near.iter().filter(|mark| matches!(mark.shape, Shape::Message { .. }));
         let ends = arrows.map(|mark| mark.bounds.bottom).filter(|end| *end <= edge + ARROWS);
         let hides_labels = least > 0 && !self.shows_full_picture();
-        ends.filter(|_| hides_labels).fold(edge, i32::max).min(label.max(edge))
-            - picture.header_height
+        ends.filter(|_| hides_labels).fold(edge, i32::max).min(label.max(edge)) - covered
+    }
+
+    /// How much of the stage the header and its hint cover at a scroll offset.
+    #[doc(hidden)]
+    pub fn covered_by_header(&self, offset: i32) -> i32 {
+        let has_hint = offset > 0 && !self.shows_full_picture();
+        self.show.picture.header_height + if has_hint { HINT } else { 0 }
+    }
+
+    /// The hints at rows above the stage and below it, at a scroll offset.
+    #[doc(hidden)]
+    pub fn hints_at_hidden_rows(&self, offset: i32) -> [Option<String>; 2] {
+        let (rows, edge) = (&self.show.story_rows, offset + self.covered_by_header(offset));
+        let count = rows.count_above(edge - HINT / 2);
+        let playhead = self.covered_from().unwrap_or_else(|| self.show.picture.y_of(self.head.at));
+        let has_newer = playhead - AHEAD > offset + self.stage.height && !self.shows_full_picture();
+        [
+            (count > 0).then(|| strings::rows_above(count, rows.delayed_at(edge))),
+            has_newer.then(|| strings::ROWS_BELOW.into()),
+        ]
     }
 
     /// How far down the stage scrolls. A story at rest ends with what has happened, because the rest is blank.
@@ -201,9 +236,9 @@ impl State {
             let offset =
                 news.map_or(0, |news| self.resting_offset(self.least_offset(news, height)));
             let (foot, pending) = (offset.max(0) + height, self.pending_events());
-            let lower = picture
-                .marks_between(foot, bottom)
-                .filter(|mark| !mark.grows() && mark.has_appeared(self.head.at, &pending));
+            let lower = picture.marks_between(foot, bottom).filter(|mark| {
+                !mark.grows() && picture.has_appeared(&self.show.run, mark, self.head.at, &pending)
+            });
             bottom = lower.map(|mark| mark.bounds.bottom).fold(foot, i32::max).min(bottom);
         }
         bottom.max(news.map_or(0, |news| news.bottom))
@@ -221,7 +256,20 @@ impl State {
         let harms = run.judgement.findings.iter().filter(|f| f.is_harm()).map(|f| f.event());
         let since = picture.time_of(picture.y_of(self.head.at) - RECENT);
         let recent = harms.filter(|harm| *harm <= event && self.show.time(harm.0) >= since);
-        let areas = recent.chain([event]).map(|event| picture.news(run, event));
+        // An event without a mark stands at the playhead, which has all the room that it needs.
+        let has_mark = |event| {
+            picture.marks.iter().any(|mark| {
+                mark.event == picture.shows(event) && !mark.grows() && mark.from <= self.head.at
+            })
+        };
+        let playhead = self.covered_from().unwrap_or_else(|| picture.y_of(self.head.at));
+        let areas = recent.chain([event]).map(|event| {
+            let area = picture.news(run, event);
+            if self.shows_full_picture() || has_mark(event) {
+                return area;
+            }
+            Area { top: area.top.min(playhead - AHEAD), bottom: playhead - RING, ..area }
+        });
         let height = self.stage.height - picture.header_height - 2 * RING;
         let news = question.into_iter().chain(areas).reduce(|news, more| {
             let both = news.union(&more);

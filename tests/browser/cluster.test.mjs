@@ -154,7 +154,7 @@ test("a press on a fold shows its calls, and leaves the time alone", page(async 
   await tab.locator(".picture text", { hasText: "repeated calls" }).last().waitFor();
   await accessible(tab);
   const [before, moment] = [await calls(), await tab.locator(".stage").getAttribute("data-event")];
-  await button(tab, "Show the repeated calls").last().click();
+  await tab.getByRole("button", { name: /^\+ \d+ repeated call/ }).last().click();
   assert.ok(await calls() > before);
   assert.equal(await tab.locator(".stage").getAttribute("data-event"), moment);
 }));

@@ -122,6 +122,7 @@ mod diagram {
     mod layout;
     pub mod rows;
     mod story;
+    mod truth;
 }
 mod cluster {
     mod agreement;

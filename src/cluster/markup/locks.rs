@@ -23,7 +23,9 @@ impl Painter<'_> {
     }
 
     pub fn has_key(&self, server: &Server, client: ProcId) -> bool {
-        server.keys.iter().any(|key| key.holder == Some(client) && !key.has_run_out(self.now))
+        // A quorum can outlast the key on one of its nodes.
+        let lasts = |key: &Key| key.holds && !self.is_voter(server) || !key.has_run_out(self.now);
+        server.keys.iter().any(|key| key.holder == Some(client) && lasts(key))
     }
 
     /// A restart delay ends without an event, so the scene may outlast it.

@@ -156,7 +156,7 @@ impl Key {
     /// Whether it has expired by now. A Redis node reports that only at its next sweep.
     pub fn has_run_out(&self, now: Micros) -> bool {
         let until = self.timer.and_then(|timer| timer.until);
-        self.holder.is_some() && !self.holds && until.is_some_and(|until| until <= now)
+        self.holder.is_some() && until.is_some_and(|until| until <= now)
     }
 }
 

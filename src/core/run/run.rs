@@ -15,6 +15,7 @@ use crate::sim::{
     Discard, Event, EventId, Limit, Micros, MsgId, ProcId, Record, Table, What, World,
 };
 use crate::systems::Locks;
+use crate::systems::commits::Commits;
 use crate::systems::label::Label;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::resource::check::Check;
@@ -53,6 +54,7 @@ pub struct Run {
     /// step. The cache avoids rescanning tens of thousands of events.
     pub firsts: Vec<Firsts>,
     pub(crate) overflow: Option<Overflow>,
+    pub(crate) commits: Commits,
     keyframes: Vec<World<Locks>>,
     interval_index: IntervalIndex,
     tokens: Table<Grant, Token>,
@@ -148,6 +150,7 @@ impl Run {
             stuck,
             firsts,
             overflow: world.overflow(),
+            commits: std::mem::take(world.observers().get()),
             keyframes,
             maybe_locks,
         }

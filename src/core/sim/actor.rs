@@ -184,6 +184,11 @@ impl<D: Domain> Cx<'_, D> {
         id
     }
 
+    /// The id that the next event will get.
+    pub(crate) fn next_event(&self) -> EventId {
+        EventId(self.kernel.next_event)
+    }
+
     /// The message that is being handled.
     pub fn handling(&self) -> Option<MsgId> {
         self.handling

@@ -154,6 +154,11 @@ impl<D: Domain> World<D> {
         self.kernel.budget.overflow.map(|(_, overflow)| overflow)
     }
 
+    /// What the observers have seen so far.
+    pub(crate) fn observers(&mut self) -> &mut D::Observers {
+        &mut self.kernel.observers
+    }
+
     /// The first event that each edit has caused. `None` for an edit that has not applied.
     pub fn used_edits(&self) -> &[Option<EventId>] {
         &self.kernel.used

@@ -23,6 +23,7 @@
 
 mod admin;
 mod client;
+pub(crate) mod commits;
 pub mod consensus;
 mod deployment;
 mod domain;

@@ -13,7 +13,7 @@ pub struct Observers(Vec<Box<dyn Observer>>);
 
 impl Observers {
     /// The observer of this type. The first call creates it.
-    pub(super) fn get<T: Any + Clone + Default>(&mut self) -> &mut T {
+    pub(crate) fn get<T: Any + Clone + Default>(&mut self) -> &mut T {
         let known = self.0.iter().position(|observer| <dyn Any>::is::<T>(observer.as_ref()));
         let index = known.unwrap_or_else(|| {
             self.0.push(Box::new(T::default()));

@@ -113,7 +113,7 @@ pub fn uncovered(
     pending: &Range<u32>,
 ) -> Element {
     let y = at.map_or(picture.header_height, |at| picture.y_of(at));
-    let seen = |m: &&Mark| at.is_some_and(|at| m.has_appeared(at, pending));
+    let seen = |m: &&Mark| at.is_some_and(|at| picture.has_appeared(run, m, at, pending));
     let (growing, whole): (Vec<&Mark>, Vec<&Mark>) =
         picture.marks.iter().filter(seen).partition(|m| m.grows());
     let high = whole.iter().map(|m| m.bounds.bottom).fold(y, i32::max) + MARGIN;
@@ -141,7 +141,7 @@ fn travelling(
     let part = |mark: &Mark| {
         let Shape::Message { id, sent, arrives, soft, .. } = mark.shape else { return None };
         // With a head, it would seem to have reached whichever lane it is passing.
-        let (track, fate) = (mark.shape.travelled(at?, picture.y_of(at?))?.to_vec(), Fate::Open);
+        let (track, fate) = (mark.shape.travelled(at?)?.to_vec(), Fate::Open);
         let part = Shape::Message { id, track, sent, arrives, fate, soft };
         let arrow = styled(picture.style, &part, mark.role);
         Some(in_hue(mark_hue(run, picture, mark), &arrow))

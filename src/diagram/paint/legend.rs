@@ -51,8 +51,9 @@ const LEGEND: &[LegendEntry] = &[
     LegendEntry {
         help: Some((
             "Arrows, in the story",
-            "A solid arrow is a call, and a dashed arrow is its reply. A late message runs down to \
-             the row on which it arrives. Press a count of repeated calls to see them.",
+            "A solid arrow is a call, and a dashed arrow is its reply. A call stands where it took \
+             effect. Half an arrow with a ring is a message that has only left so far. Press a \
+             count of rows to see them.",
         )),
         samples: &[],
     },

@@ -19,15 +19,9 @@ pub fn styled(style: Style, shape: &Shape, role: Role) -> Vec<Primitive> {
         Shape::Box { area } => vec![filled(&area, None, Fill::Tint(role), 5)],
         Shape::Truth { area } => vec![filled(&area, None, Fill::Solid(role), 2)],
         Shape::Cut { x, top, bottom } => vec![upright(x, top, bottom, pen(role, 13, Dash::Dashed))],
-        // A client's summary has a plate, on which a triangle says that it opens.
-        Shape::Fold { y, .. } if role == Role::Hold => {
-            let at = Point { x: shape.bounds().left + 8, y };
-            let data = through(at, &[(0, -35), (60, 0), (0, 35)], true);
-            vec![Primitive::Path { data, pen: None, fill: Fill::Solid(role) }]
-        }
         Shape::Fold { y, .. } => {
-            let area = Area { top: y - 11, bottom: y + 11, ..shape.bounds() };
-            vec![filled(&area, Some(pen(role, 10, Dash::Solid)), Fill::Ground, 11)]
+            let area = Area { top: y - 9, bottom: y + 9, ..shape.bounds() };
+            vec![filled(&area, Some(pen(role, 10, Dash::Solid)), Fill::Ground, 9)]
         }
         Shape::Message { ref track, fate, soft, .. } => {
             let mut drawn = message_arrow(track, fate, false, role);

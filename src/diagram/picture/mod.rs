@@ -4,6 +4,8 @@ mod geometry;
 mod lane;
 mod shape;
 
+use std::ops::Range;
+
 pub use geometry::{Area, Point};
 pub use lane::{GroupHeader, Lane, LaneStatus};
 use lockscope_core::run::Run;
@@ -112,15 +114,17 @@ impl Mark {
 
     /// Whether the mark shows at a moment at which the `pending` events have yet to happen.
     #[doc(hidden)]
-    pub fn has_appeared(&self, at: Micros, pending: &std::ops::Range<u32>) -> bool {
+    pub fn has_appeared(&self, at: Micros, pending: &Range<u32>) -> bool {
         let is_pending = self.from == at && pending.contains(&self.event.0);
         self.from <= at && !is_pending && !self.is_replaced(at)
     }
 
-    /// Whether a later mark has taken this one's place: a fold's count, or the newest row's tint.
+    /// Whether a later mark has taken this one's place: a fold's count or key, or the newest row's tint.
     pub(crate) fn is_replaced(&self, at: Micros) -> bool {
-        matches!(self.shape, Shape::Words(_) | Shape::Fog { .. } | Shape::Backing { .. })
-            && self.until.is_some_and(|until| until <= at)
+        matches!(
+            self.shape,
+            Shape::Words(_) | Shape::Fog { .. } | Shape::Backing { .. } | Shape::Plaque { .. }
+        ) && self.until.is_some_and(|until| until <= at)
     }
 }
 
@@ -182,14 +186,20 @@ impl Picture {
     /// The centre and radius of an event's sign, or else the event's place on its lane.
     pub(super) fn spot(&self, run: &Run, event: EventId) -> (Point, i32) {
         let shown = self.shows(event);
-        let own = self.marks.iter().filter(|mark| mark.event == shown);
-        let icon = own.clone().filter_map(|mark| mark.shape.icon()).max_by_key(|icon| icon.1);
-        // In the story's picture, a reply may end above the playhead.
-        let end = own.filter(|_| self.style != Style::Full).find_map(|mark| match &mark.shape {
-            Shape::Message { track, .. } if shown == event => track.first(),
-            Shape::Message { track, .. } => track.last(),
-            _ => None,
-        });
+        let now = run.record.events.get(event.0 as usize).map_or(run.end, |event| event.at);
+        let marks = self.marks.iter().filter(|mark| mark.event == shown);
+        // In the story's picture, a message may have a later row, and a key a later expiry.
+        let signs = marks.clone().filter(|mark| self.style == Style::Full || mark.from <= now);
+        let icon = signs.filter_map(|mark| mark.shape.icon()).max_by_key(|icon| icon.1);
+        // There, a reply may also end above the playhead.
+        let ends =
+            marks.filter(|_| self.style != Style::Full).filter_map(|mark| match &mark.shape {
+                Shape::Message { sent, .. } if *sent > now => None,
+                Shape::Message { track, .. } if shown == event => track.first(),
+                Shape::Message { track, .. } => track.last(),
+                _ => None,
+            });
+        let end = ends.max_by_key(|end| end.y);
         icon.or(end.map(|end| (*end, 8))).unwrap_or_else(|| {
             let event = run.record.events.get(event.0 as usize);
             let x = event.and_then(|e| self.lane(e.node)).map_or(self.width / 2, |lane| lane.x);
@@ -202,7 +212,9 @@ impl Picture {
     pub fn news(&self, run: &Run, event: EventId) -> Area {
         let (at, radius) = self.spot(run, event);
         let (shown, near) = (self.shows(event), self.marks_between(at.y - NEAR, at.y + NEAR));
-        near.filter(|mark| mark.event == shown && matches!(mark.shape, Shape::Words(_)))
+        let now = run.record.events.get(event.0 as usize).map_or(run.end, |event| event.at);
+        near.filter(|mark| self.style == Style::Full || mark.from <= now)
+            .filter(|mark| mark.event == shown && matches!(mark.shape, Shape::Words(_)))
             .fold(Area::around(at, radius), |area, mark| area.union(&mark.bounds))
     }
 
@@ -233,18 +245,17 @@ impl Picture {
         found.ok().and_then(|i| self.shared.get(i)).map_or(event, |shared| shared.1)
     }
 
-    /// The requests that a fold of the story's picture counts, if this is the event of its mark.
+    /// Like [`Mark::has_appeared`]. But a call's marks carry the event of its sending, so they also
+    /// wait for the effect that they show.
     #[doc(hidden)]
-    pub fn folded(&self, event: EventId) -> Vec<EventId> {
-        let is_fold = self.folds().any(|fold| fold.event == event);
-        self.shared.iter().filter(|own| is_fold && own.1 == event).map(|own| own.0).collect()
-    }
-
-    /// The marks that stand for repeated calls in the story's picture.
-    #[doc(hidden)]
-    pub fn folds(&self) -> impl Iterator<Item = &Mark> {
-        let marks = self.marks.iter().filter(|_| self.style != Style::Full);
-        marks.filter(|mark| matches!(mark.shape, Shape::Fold { .. }))
+    pub fn has_appeared(&self, run: &Run, mark: &Mark, at: Micros, pending: &Range<u32>) -> bool {
+        let waits = || {
+            let first = self.shared.partition_point(|(event, _)| event.0 < pending.start);
+            let mut coming =
+                self.shared[first..].iter().take_while(|(event, _)| event.0 < pending.end);
+            coming.any(|(_, shown)| *shown == mark.event) && run.record.event(mark.event).at < at
+        };
+        mark.has_appeared(at, pending) && !(mark.from == at && self.style != Style::Full && waits())
     }
 
     /// The first height from `y` down at which a horizontal edge cuts no line of words.

@@ -287,20 +287,15 @@ impl Shape {
 
     /// The tail and the head of a level arrow, which only the story's picture has.
     pub(crate) fn level_ends(&self) -> Option<[Point; 2]> {
-        let Shape::Message { track, fate: Fate::Arrives, .. } = self else { return None };
+        let Shape::Message { track, .. } = self else { return None };
         <[Point; 2]>::try_from(&track[..]).ok().filter(|[tail, head]| tail.y == head.y)
     }
 
-    /// The tail and the tip of a level arrow whose message travels at this time, with the
-    /// playhead at the height `y`.
+    /// The tail and the tip of a level arrow whose message travels at this time.
     #[doc(hidden)]
-    pub fn travelled(&self, at: Micros, y: i32) -> Option<[Point; 2]> {
-        /// An arrow beyond the next row would float below the picture, without lifelines or words.
-        const NEXT_ROW: i32 = 64;
+    pub fn travelled(&self, at: Micros) -> Option<[Point; 2]> {
         let Shape::Message { sent, arrives: Some(arrives), .. } = *self else { return None };
-        let is_near = |[tail, _]: &[Point; 2]| tail.y <= y + NEXT_ROW;
-        let [tail, head] =
-            self.level_ends().filter(|_| (sent..arrives).contains(&at)).filter(is_near)?;
+        let [tail, head] = self.level_ends().filter(|_| (sent..arrives).contains(&at))?;
         let length = u64::from(tail.x.abs_diff(head.x));
         // A message that is just leaving already shows its direction.
         let gone = (length * at.since(sent).0 / arrives.since(sent).0).max(length.min(20));

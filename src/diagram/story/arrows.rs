@@ -1,9 +1,14 @@
-//! Draws the messages. One that arrives on a later row runs down the edge of its gutter.
+//! Draws the messages.
+//!
+//! One that arrives on a later row has half an arrow on each of its two rows. Lines between those
+//! rows would cross and merge, so only a message that a fault delays gets one, beside its gutter.
 
 use lockscope_core::judge::Testimony;
-use lockscope_core::sim::{MsgId, ProcId};
+use lockscope_core::sim::{Micros, MsgId, ProcId};
 
-use super::canvas::{Canvas, indent};
+use super::canvas::Canvas;
+use super::plot::model::{Call, Leg, Row};
+use super::result::Delay;
 use crate::palette::Role;
 use crate::picture::{Fate, Mark, Point, Shape};
 
@@ -13,115 +18,115 @@ const BESIDE: i32 = 4;
 const AT_SERVER: i32 = 7;
 
 impl Canvas<'_> {
-    /// Draws messages that leave at a height, as far as their ends are known.
-    pub(super) fn leave(&mut self, messages: &[MsgId], y: i32, replies: &[MsgId]) {
-        let (plot, record) = (self.plot, &self.plot.run.record);
-        let is_level =
-            |id: &&MsgId| record.message(**id).delivered.is_some() && !plot.detours.contains(id);
-        let level = Vec::from_iter(messages.iter().filter(is_level).copied());
-        let drawn = match level.first().is_some_and(|id| self.is_vote(*id)) {
-            // Several dotted lines on one row would look solid.
-            true => level.iter().copied().max_by_key(|id| record.message(*id).from),
-            false => self.drawn_one(&level, replies),
-        };
-        for id in messages {
-            let message = record.message(*id);
-            self.touch(message.from, plot.time(message.sent), y);
-            let is_vote = self.is_vote(*id);
-            if is_vote {
-                self.vote(*id, y);
+    /// Messages to or from several servers are one arrow.
+    pub(super) fn arrow_of_row(&mut self, row: &Row, call: &Call, y: i32) {
+        let (plot, first) = (self.plot, call.messages[0]);
+        if call.leg == Leg::Whole && !plot.is_request(first) {
+            return self.arrow_of_replies(&call.messages, y);
+        }
+        // Without circles for the answers, the arrow runs on to the farthest server.
+        let twins = call.messages.iter().copied();
+        let drawn =
+            if call.replies.is_empty() { twins.min() } else { twins.max() }.unwrap_or(first);
+        let ([tail, head], from) = (self.ends(drawn), row.opens.at);
+        let level = |xs: [i32; 2]| xs.map(|x| Point { x, y }).to_vec();
+        let fate = if call.leg == Leg::Loss { Fate::Lost } else { Fate::Arrives };
+        match (call.leg, self.delayed.remove(&drawn)) {
+            (Leg::Departure, _) => self.leave(first, y, from),
+            (Leg::Whole, _) => self.arrow(drawn, first, level([tail, head]), fate, from),
+            (_, Some(top)) => self.run_down(drawn, top, y, fate),
+            (Leg::Arrival, None) => {
+                self.arrow(drawn, first, level([self.halfway(drawn), head]), fate, from);
             }
-            if let Some((arrival, drawn)) = message.delivered.zip(drawn).filter(|_| is_level(&id)) {
-                self.touch(message.to, plot.time(arrival), y);
-                if *id == drawn {
-                    self.level_arrow(*id, y);
-                } else if !is_vote {
-                    self.junction(*id, drawn, y, replies);
-                }
-            } else if plot.detours.contains(id) || drawn.is_none() || plot.wanted.contains(id) {
-                self.tails.insert(*id, y);
+            (Leg::Loss, None) => {
+                let halfway = self.halfway(drawn);
+                self.arrow(drawn, first, level([halfway, (halfway + head) / 2]), fate, from);
             }
         }
     }
 
-    pub(super) fn level_arrow(&mut self, id: MsgId, y: i32) {
-        self.arrow(id, self.ends(id).map(|x| Point { x, y }).to_vec(), Fate::Arrives);
-    }
-
-    /// Draws messages from the row on which they have left to this height.
-    pub(super) fn arrive(&mut self, messages: &[MsgId], y: i32, replies: &[MsgId]) {
-        let Some(drawn) = self.drawn_one(messages, replies) else { return };
-        for id in messages {
-            let message = self.plot.run.record.message(*id);
-            let Some((from, arrival)) = self.tails.remove(id).zip(message.delivered) else {
-                continue;
-            };
-            self.touch(message.to, self.plot.time(arrival), y);
-            if *id == drawn || self.is_vote(*id) {
-                let ([tail, head], edge) = (self.ends(*id), self.edge(*id));
-                let track = [(tail, from), (edge, from), (edge, y), (head, y)];
-                self.arrow(*id, track.map(|(x, y)| Point { x, y }).to_vec(), Fate::Arrives);
-            } else {
-                self.junction(*id, drawn, y, replies);
-            }
-        }
-    }
-
-    /// A request to several servers is one arrow. It ends at the nearest server if each has the mark
-    /// of its vote, among the row's `replies` or at the count. Otherwise it runs on to the farthest.
-    fn drawn_one(&self, messages: &[MsgId], replies: &[MsgId]) -> Option<MsgId> {
-        let place = |id: &MsgId| self.x(self.plot.run.record.message(*id).to);
-        match messages.iter().all(|id| self.is_answered(*id, replies)) {
-            true => messages.iter().copied().max_by_key(place),
-            false => messages.iter().copied().min_by_key(place),
-        }
-    }
-
-    fn is_answered(&self, id: MsgId, replies: &[MsgId]) -> bool {
-        let has_mark = |reply| replies.contains(&reply) || self.plot.gathered.contains(&reply);
-        self.plot.pairs.reply(id).is_some_and(has_mark)
-    }
-
-    /// Marks a request that shares the arrow of another. Without a vote, it gets a dot on that arrow.
-    fn junction(&mut self, id: MsgId, drawn: MsgId, y: i32, replies: &[MsgId]) {
-        let [own, drawn] = [id, drawn].map(|id| self.plot.run.record.message(id));
-        match own.delivered.filter(|_| !self.is_answered(id, replies)) {
-            Some(arrival) => {
-                let dot = Shape::Dot { at: Point { x: self.x(own.to), y }, radius: 3 };
-                self.put(own.sent, Role::Hold, self.plot.time(arrival), dot);
-            }
-            None => self.picture.shared.push((own.sent, drawn.sent)),
-        }
-    }
-
-    /// Draws the messages that never arrive. That takes the heights of all moments.
-    pub(super) fn strays(&mut self) {
+    /// Several dashed lines on one row would look solid, so the nearest server's stands for all.
+    pub(super) fn arrow_of_replies(&mut self, replies: &[MsgId], y: i32) {
         let plot = self.plot;
-        for (id, y) in std::mem::take(&mut self.tails) {
-            let (message, x) = (plot.run.record.message(id), self.edge(id));
-            let end = message.lost.map_or(plot.run.end, |lost| plot.time(lost));
-            let mut track = vec![Point { x: self.ends(id)[0], y }, Point { x, y }];
-            if end > plot.time(message.sent).plus(plot.slow) {
-                track.push(Point { x, y: (self.picture.y_of(end) - 7).max(y + 1) });
-            }
-            self.arrow(id, track, if message.lost.is_some() { Fate::Lost } else { Fate::Open });
+        let rank = |id: &MsgId| (plot.arrives_at_once(*id), plot.run.record.message(*id).from);
+        let Some(drawn) = replies.iter().copied().max_by_key(rank) else { return };
+        if plot.arrives_at_once(drawn) {
+            let track = self.ends(drawn).map(|x| Point { x, y }).to_vec();
+            self.arrow(drawn, drawn, track, Fate::Arrives, Micros::ZERO);
+        } else {
+            self.leave(drawn, y, Micros::ZERO);
         }
     }
 
-    /// Whether a message is the reply of one of several independent servers to a client.
-    pub(super) fn is_vote(&self, id: MsgId) -> bool {
-        let (plot, message) = (self.plot, self.plot.run.record.message(id));
-        plot.run.names().deployment.is_independent()
-            && plot.is_service(message.from)
-            && plot.is_client(message.to)
+    /// Draws a message that does not arrive on this row.
+    fn leave(&mut self, id: MsgId, y: i32, from: Micros) {
+        let plot = self.plot;
+        let is_lost = plot.lost_at_once.contains(&id);
+        let is_edge_free = self.delayed.keys().all(|other| self.edge(*other) != self.edge(id));
+        if plot.delayed.contains(&id) && is_edge_free && !is_lost && !plot.is_with_a_voter(id) {
+            self.delayed.insert(id, y);
+            return;
+        }
+        let track = [self.ends(id)[0], self.halfway(id)].map(|x| Point { x, y }).to_vec();
+        self.arrow(id, id, track, if is_lost { Fate::Lost } else { Fate::Open }, from);
     }
 
-    pub(super) fn vote(&mut self, id: MsgId, y: i32) {
+    /// Draws a delayed message from the height at which it has left.
+    pub(super) fn run_down(&mut self, id: MsgId, top: i32, bottom: i32, fate: Fate) {
+        let ([tail, head], edge) = (self.ends(id), self.edge(id));
+        let mut corners = vec![(tail, top), (edge, top), (edge, bottom.max(top + 1))];
+        corners.extend((fate == Fate::Arrives).then_some((head, bottom)));
+        let track = corners.into_iter().map(|(x, y)| Point { x, y }).collect();
+        self.arrow(id, id, track, fate, Micros::ZERO);
+        self.delays.push(Delay { heights: top..bottom, name: self.wording.name(id) });
+    }
+
+    /// Draws the delayed messages that have no second row.
+    pub(super) fn strays(&mut self) {
+        for (id, top) in std::mem::take(&mut self.delayed) {
+            let arrival = self.plot.run.record.message(id).delivered;
+            let end = arrival.map_or(self.plot.run.end, |arrival| self.plot.time(arrival));
+            self.run_down(id, top, self.picture.y_of(end) - 7, Fate::Open);
+        }
+    }
+
+    /// Marks each independent server that a row concerns: with its answer, with a dot if it only
+    /// gets the request, and with an empty circle if the request has yet to reach it.
+    pub(super) fn marks_of_servers(&mut self, row: &Row, call: &Call, y: i32) {
+        let (plot, record, first) = (self.plot, &self.plot.run.record, call.messages[0]);
+        if !plot.is_with_a_voter(first) || matches!(call.leg, Leg::Departure | Leg::Loss) {
+            return;
+        }
+        if !plot.is_request(first) {
+            for reply in call.messages.iter().filter(|_| call.leg == Leg::Whole) {
+                self.vote(*reply, y);
+            }
+            return;
+        }
+        let shown = plot.sent(first).event;
+        for (id, when) in call.messages.iter().zip(&call.times) {
+            if let Some(reply) = plot.pairs.reply(*id).filter(|id| call.replies.contains(id)) {
+                self.vote(reply, y);
+            } else {
+                let at = Point { x: self.x(record.message(*id).to), y };
+                self.put(shown, Role::Hold, when.at, Shape::Dot { at, radius: 3 });
+            }
+        }
+        if call.leg == Leg::Whole && row.origin.is_none() {
+            for missing in plot.pairs.broadcast(first).filter(|id| !call.messages.contains(id)) {
+                let at = Point { x: self.x(record.message(missing).to), y: y + 3 };
+                self.put(row.ends.event, Role::Muted, row.ends.at, Shape::Held { at });
+            }
+        }
+    }
+
+    /// The circle stands between the request's arrow at `y` and the reply's.
+    fn vote(&mut self, reply: MsgId, y: i32) {
         let (plot, record) = (self.plot, &self.plot.run.record);
-        let message = record.message(id);
-        let at = Point { x: self.x(message.from), y };
+        let message = record.message(reply);
+        let at = Point { x: self.x(message.from), y: y + 3 };
         // What the server has reported since the message before this one.
-        let before = record.events[..record.sending(id).0 as usize].iter().rev();
+        let before = record.events[..record.sending(reply).0 as usize].iter().rev();
         let shape = before.take_while(|event| event.message().is_none()).find_map(|event| {
             match event.note()? {
                 Testimony::Keep { of: Some(_), .. } => Some(Shape::Yes { at }),
@@ -156,23 +161,31 @@ impl Canvas<'_> {
         let crossed = self
             .gutters
             .iter()
-            .filter(|own| tail.min(head) < own.left && own.right < tail.max(head));
-        let edges = crossed.map(|own| match tail < head {
-            true => own.right + BESIDE,
-            false => own.left - BESIDE - indent(self.plot, self.picture.width) / 3,
-        });
+            .filter(|gutter| tail.min(head) < gutter.left && gutter.right < tail.max(head));
+        let edges = crossed
+            .map(|gutter| if tail < head { gutter.right + BESIDE } else { gutter.left - BESIDE });
         edges.min_by_key(|x| (x - head).abs()).unwrap_or((tail + head) / 2)
     }
 
-    fn arrow(&mut self, id: MsgId, track: Vec<Point>, fate: Fate) {
+    /// The middle of a message's gutter, where half an arrow cannot seem to reach a lane.
+    fn halfway(&self, id: MsgId) -> i32 {
+        let (message, [tail, head]) = (self.plot.run.record.message(id), self.ends(id));
+        let gutter = self.gutters[self.side(message.from, message.to)];
+        let middle = (gutter.left + gutter.right) / 2;
+        if (tail.min(head)..tail.max(head)).contains(&middle) { middle } else { (tail + head) / 2 }
+    }
+
+    /// Draws the message `id`, with the times of its row's `first` one. It appears no earlier than `from`.
+    fn arrow(&mut self, id: MsgId, first: MsgId, track: Vec<Point>, fate: Fate, from: Micros) {
         let (plot, record) = (self.plot, &self.plot.run.record);
-        let message = record.message(id);
+        let message = record.message(first);
         // Servers that share a lane have only the words.
         if self.x(message.from) == self.x(message.to) {
             return;
         }
-        let sent = plot.time(message.sent);
-        let arrives = message.delivered.or(message.lost).map(|end| plot.time(end));
+        let sent = plot.time(message.sent).max(from);
+        let end = message.delivered.or(message.lost).filter(|_| fate != Fate::Open);
+        let arrives = end.map(|end| plot.time(end).max(from));
         let (soft, is_level) = (plot.pairs.request(id).is_some(), track.len() == 2);
         let cause = record.event(message.sent).causes.iter().next().filter(|_| soft);
         let rejection =

@@ -1,21 +1,18 @@
-//! Places the row of a call: its words and arrows, then its effects, then its replies.
+//! Places the row of a call: its words and its arrow, then its effects, then its replies.
 //!
 //! Each part only adds to those before it, so the place of a request does not give its result away.
 
-use lockscope_core::judge::Testimony;
-use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, MsgId};
+use lockscope_core::sim::EventId;
 
 use super::canvas::{Canvas, LEFT, MARGIN, Placed, RIGHT};
-use super::labels::{Font, Label, Piece};
-use super::plot::model::{Call, Row};
-use crate::palette::Role;
-use crate::picture::{Area, Point, Shape};
+use super::labels::{Label, Piece};
+use super::plot::model::{Call, Instant, Leg, Row};
+use super::wording::Outcome;
+use crate::picture::{Area, Point};
 use crate::text_width::line_height;
 
-/// The distance from a request's arrow to its reply's, and to a row of votes.
+/// The distance from a request's arrow to its reply's.
 const REPLY: i32 = 7;
-const VOTES: i32 = 17;
 /// How far a label may begin above the last arrow of the other gutter.
 const OVERLAP: i32 = 7;
 
@@ -29,68 +26,75 @@ impl Canvas<'_> {
         if crosses {
             self.close_gutters(self.bottom());
         }
-        let (words, complete) = match call.is_arrival {
-            true => (self.arrival(&call.messages), self.last_arrival(&call.messages)),
-            false => (self.departure(&call.messages), self.last_sending(&call.messages)),
-        };
-        let placed = self.place(&words, side, self.line - OVERLAP, Point::default());
-        self.write(&placed, (row.event, plot.time(complete)), None);
-        let y = placed.area.bottom + 2;
-        if call.is_arrival {
-            self.arrive(&call.messages, y, &call.replies);
-        } else {
-            self.leave(&call.messages, y, &call.replies);
+        let words = self.wording.label(row, call);
+        let label = self.place(&words, side, self.line - OVERLAP, Point::default());
+        self.write(&label, (first.sent, row.opens.at), None);
+        // Half an arrow ends in a ring or a cross, which needs room.
+        let end = if matches!(call.leg, Leg::Departure | Leg::Loss) { 3 } else { 0 };
+        let y = label.area.bottom + 2 + end;
+        self.add_levels(row, call, y);
+        self.share_marks(row, call);
+        self.arrow_of_row(row, call, y);
+        self.marks_of_servers(row, call, y);
+        self.pass(side, y + end);
+        self.stress(call, &label, Instant { event: first.sent, ..row.opens });
+        for note in plot.notes_of(row) {
+            self.effect(note, side, y);
         }
-        self.pass(side, y);
-        self.stress(call, &placed, row.event);
-        for note in &call.effects {
-            self.effect(&plot.notes[*note], side, y);
+        let outcome = self.wording.outcome(row, call);
+        if let Some(outcome) = &outcome {
+            self.outcome(row, outcome, &label);
         }
         if !call.replies.is_empty() {
-            self.replies(call, &placed);
+            let y = (self.line + REPLY).max(self.gutters[side].floor + 2);
+            self.arrow_of_replies(&call.replies, y);
+            self.pass(side, y);
         }
         // A lesson may stop between an effect and its reply.
-        let effect = call.effects.first().map(|note| plot.notes[*note].event);
-        if let Some(event) = effect.or(call.replies.last().map(|id| record.message(*id).sent)) {
-            self.stress(call, &placed, event);
+        let effect = plot.notes_of(row).next().map(|note| note.instant());
+        if let Some(known) = effect.or(outcome.map(|outcome| outcome.known)) {
+            self.stress(call, &label, Instant { event: first.sent, ..known });
         }
-        self.silences(call);
         if crosses {
             self.close_gutters(self.bottom());
         }
     }
 
-    /// One row with a mark for each server. It appears whole, when the client counts.
-    pub(super) fn votes(&mut self, count: &Row, votes: &[MsgId]) {
-        let (plot, record) = (self.plot, &self.plot.run.record);
-        let words = self.departure(votes);
-        let placed = self.place(&words, LEFT, self.line + OVERLAP, Point::default());
-        self.write(&placed, (count.event, count.at), None);
-        let (y, first) = (placed.area.bottom + 2, self.picture.marks.len());
-        for server in plot.run.names().of_kind(NodeKind::Service) {
-            match votes.iter().find(|id| record.message(**id).from == server) {
-                Some(id) => self.vote(*id, y),
-                None => {
-                    let at = Point { x: self.x(server), y };
-                    self.put(count.event, Role::Muted, count.at, Shape::Held { at });
-                }
+    fn add_levels(&mut self, row: &Row, call: &Call, y: i32) {
+        let record = &self.plot.run.record;
+        let sender = record.message(call.messages[0]).from;
+        if call.leg == Leg::Departure || row.opens < row.when {
+            self.add_level(row.opens, sender, y);
+        }
+        if call.leg != Leg::Departure {
+            for (id, when) in call.messages.iter().zip(&call.times) {
+                let node =
+                    if self.plot.sent(*id) == *when { sender } else { record.message(*id).to };
+                self.add_level(*when, node, y);
             }
         }
-        if let Some(last) = votes.iter().max_by_key(|id| record.message(**id).delivered) {
-            self.level_arrow(*last, y);
-            self.touch(record.message(*last).to, count.at, y);
+    }
+
+    /// The row's marks carry the sending of its first message. They also show that of its twins, and
+    /// the effect, for which they wait if they could not appear before its time.
+    fn share_marks(&mut self, row: &Row, call: &Call) {
+        let plot = self.plot;
+        let shown = plot.sent(call.messages[0]).event;
+        if plot.is_request(call.messages[0]) && call.leg.leaves() {
+            let twins = call.messages[1..].iter().map(|id| (plot.sent(*id).event, shown));
+            self.picture.shared.extend(twins);
         }
-        self.picture.marks[first..].iter_mut().for_each(|mark| mark.from = count.at);
-        self.pass(LEFT, y + 4);
-    }
-
-    fn last_sending(&self, messages: &[MsgId]) -> EventId {
-        self.plot.run.record.message(messages[messages.len() - 1]).sent
-    }
-
-    fn last_arrival(&self, messages: &[MsgId]) -> EventId {
-        let last = self.plot.run.record.message(messages[messages.len() - 1]);
-        last.delivered.unwrap_or(last.sent)
+        let is_sending_of =
+            |event: EventId| call.replies.iter().any(|id| plot.sent(*id).event == event);
+        let effect = row.when.event;
+        if call.leg != Leg::Departure
+            && row.opens.at == row.when.at
+            && effect != shown
+            && !is_sending_of(effect)
+            && !plot.has_note(effect)
+        {
+            self.picture.shared.push((effect, shown));
+        }
     }
 
     /// Keeps what follows below an arrow.
@@ -98,66 +102,38 @@ impl Canvas<'_> {
         (self.line, self.gutters[side].floor) = (y, y + 2);
     }
 
-    fn replies(&mut self, call: &Call, request: &Placed) {
-        let (plot, side, size) = (self.plot, request.side, self.picture.style.text());
-        let sent = self.last_sending(&call.replies);
-        let when = (sent, plot.time(sent));
-        let mut effects = call.effects.iter().map(|note| &plot.notes[*note]);
-        let is_told = effects.clone().any(|note| {
-            let said = plot.run.record.event(note.event).note();
-            matches!(said, Some(Testimony::Accept(..) | Testimony::Reject(..)))
-        });
-        let mut words = vec![Piece::new("gives", Font::Plain, Role::Muted)];
-        words.extend(self.answers(&call.replies));
-        let left = request.area.left + request.label.end + size / 2;
-        let right = if request.is_across {
-            self.picture.width - 2 * MARGIN
-        } else {
-            self.gutters[side].right
-        };
-        let label = Label::set(&words, i32::MAX, size);
-        let is_vote = self.is_vote(call.replies[0]);
-        if left + label.width <= right && !is_vote && effects.all(|note| note.words.is_empty()) {
-            let high = line_height(size);
+    /// Writes a call's outcome after its label, or else under its arrow.
+    fn outcome(&mut self, row: &Row, outcome: &Outcome, call: &Placed) {
+        let (side, size) = (call.side, self.picture.style.text());
+        let when = (outcome.event, outcome.known.at);
+        let gap = size / 3;
+        let left = call.area.left + call.label.end;
+        let right =
+            if call.is_across { self.picture.width - 2 * MARGIN } else { self.gutters[side].right };
+        // A server's lag always has a line of its own.
+        let lines = outcome.words.partition_point(|piece| !piece.text.starts_with('\n'));
+        let (words, lag) = outcome.words.split_at(lines);
+        let label = Label::set(words, i32::MAX, size);
+        let is_first_result = self.plot.notes_of(row).all(|note| note.words.is_empty());
+        if left + gap + label.width <= right && is_first_result {
             // Across the lanes, no bar may show between the two labels.
-            let gap = size / 2;
-            let area =
-                Area::sized(left - gap, request.area.bottom - high, label.width + 2 * gap, high);
-            self.write(&Placed { label, area, side, is_across: request.is_across }, when, None);
-        } else if !is_told {
-            let least = if is_vote { self.line + 8 } else { 0 };
-            let placed = self.place(&words, side, least, Point::default());
+            let high = line_height(size);
+            let area = Area::sized(left, call.area.bottom - high, label.width + 2 * gap, high);
+            self.write(&Placed { label, area, side, is_across: call.is_across }, when, None);
+        } else if !outcome.repeats_a_sign {
+            let placed = self.place(words, side, 0, Point::default());
             self.write(&placed, when, None);
         }
-        let y = (self.line + if is_vote { VOTES } else { REPLY }).max(self.gutters[side].floor + 2);
-        self.leave(&call.replies, y, &[]);
-        self.pass(side, y);
-    }
-
-    /// Marks the servers that a request to all has not reached, once the others have answered.
-    fn silences(&mut self, call: &Call) {
-        let (plot, record) = (self.plot, &self.plot.run.record);
-        if call.replies.is_empty() || call.messages.len() < 2 {
-            return;
-        }
-        let known = self.last_sending(&call.replies);
-        for message in call.messages.iter().map(|id| record.message(*id)) {
-            // One that is only overtaken gets its answer on a row just below.
-            let soon = plot.time(message.sent).plus(plot.slow);
-            let is_near = message.delivered.is_some_and(|id| known < id && plot.time(id) <= soon);
-            if !is_near
-                && call.replies.iter().all(|reply| record.message(*reply).from != message.to)
-            {
-                let at = Point { x: self.x(message.to), y: self.line };
-                self.put(known, Role::Muted, plot.time(known), Shape::Held { at });
-            }
+        for piece in lag {
+            let words = [Piece::new(piece.text.trim_start(), piece.font, piece.role)];
+            self.write(&self.place(&words, side, 0, Point::default()), when, None);
         }
     }
 
-    /// Makes the row, as far as it is drawn, the newest one from an event on.
-    fn stress(&mut self, call: &Call, label: &Placed, event: EventId) {
-        let ends = call.messages.iter().map(|id| self.plot.run.record.message(*id));
-        let ends = ends.flat_map(|own| [own.from, own.to]).map(|node| self.x(node));
+    /// Makes the row, as far as it is drawn, the newest one from an instant on.
+    fn stress(&mut self, call: &Call, label: &Placed, from: Instant) {
+        let messages = call.messages.iter().map(|id| self.plot.run.record.message(*id));
+        let ends = messages.flat_map(|message| [message.from, message.to]).map(|node| self.x(node));
         let start = Area {
             bottom: (self.line + 5).max(self.gutters[label.side].floor),
             top: label.area.top - 1,
@@ -168,6 +144,6 @@ impl Canvas<'_> {
         if label.side == RIGHT || label.is_across {
             area.left = area.left.min(start.left - 4);
         }
-        self.newest.push((self.plot.time(event), event, Some(area)));
+        self.newest.push((from, Some(area)));
     }
 }

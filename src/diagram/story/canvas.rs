@@ -1,9 +1,15 @@
 //! The picture while it is drawn. `rows`, `calls`, `arrows`, `notes` and `spans` add their own methods.
 
-use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Table};
+use std::cmp::Reverse;
+
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Table, sort_by_key};
 
 use super::labels::{Font, Label, Piece};
+use super::levels::Levels;
 use super::plot::Plot;
+use super::plot::model::{Bar, Instant};
+use super::result::{Delay, Fold};
+use super::wording::Wording;
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
 use crate::text_width::line_height;
@@ -37,31 +43,26 @@ pub(super) struct Placed {
     pub is_across: bool,
 }
 
-/// Requests to independent servers often overtake each other, and then run down beside the labels.
-pub(super) fn indent(plot: &Plot, width: i32) -> i32 {
-    if plot.run.names().deployment.is_independent() && width >= 600 { 9 } else { 0 }
-}
-
 /// A story's picture while it is drawn.
 pub(super) struct Canvas<'p> {
     pub plot: &'p Plot<'p>,
     pub picture: Picture,
     /// The height of the visible part, under the header.
     pub visible: i32,
-    pub shows_tokens: bool,
+    pub wording: Wording<'p>,
     pub gutters: [Gutter; 2],
     /// The height of the lowest arrow or sign.
     pub line: i32,
-    /// The time and the height of the last sign.
-    pub last_sign: Option<(Micros, i32)>,
-    /// The first and the last height at which something happens to a node at a time.
-    pub heights: Table<(Micros, ProcId), [i32; 2]>,
-    /// The height of the note in which a client concludes something at a time.
-    pub conclusions: Table<(Micros, ProcId), i32>,
-    /// Where the messages have left that are still under way.
-    pub tails: Table<MsgId, i32>,
-    /// Which row is the newest from an event on. A note stands out by itself.
-    pub newest: Vec<(Micros, EventId, Option<Area>)>,
+    pub levels: Levels,
+    /// The bars whose ends have no level yet. The next to end is the last.
+    pub endings: Vec<&'p Bar>,
+    /// Where the delayed messages have left whose lines still run down.
+    pub delayed: Table<MsgId, i32>,
+    pub delays: Vec<Delay>,
+    pub folds: Vec<Fold>,
+    pub tops: Vec<i32>,
+    /// Which row is the newest from an instant on. A note stands out by itself.
+    pub newest: Vec<(Instant, Option<Area>)>,
 }
 
 impl<'p> Canvas<'p> {
@@ -75,19 +76,22 @@ impl<'p> Canvas<'p> {
             right: lanes.get(index).map_or(frame.width - 4, |lane| lane.x - MARGIN),
             floor,
         };
-        let mut gutters = [before(first), before(after)];
-        gutters[LEFT].left += indent(plot, frame.width);
+        let gutters = [before(first), before(after)];
+        let mut endings = Vec::from_iter(&plot.bars);
+        sort_by_key(&mut endings, |bar| Reverse(bar.to));
         Canvas {
             plot,
             gutters,
             line: floor + 4,
             visible: height - floor,
             picture: Picture { shared: plot.shared.clone(), ..frame },
-            shows_tokens,
-            last_sign: None,
-            heights: Table::new(),
-            conclusions: Table::new(),
-            tails: Table::new(),
+            wording: Wording { plot, shows_tokens, stands_alone: false },
+            levels: Levels::starting_at(floor + 1, plot.crowd),
+            endings,
+            delayed: Table::new(),
+            delays: Vec::new(),
+            folds: Vec::new(),
+            tops: Vec::new(),
             newest: Vec::new(),
         }
     }
@@ -96,10 +100,20 @@ impl<'p> Canvas<'p> {
         self.picture.lane(node).map_or(self.picture.width / 2, |lane| lane.x)
     }
 
-    /// Records the height at which something happens to a node.
-    pub fn touch(&mut self, node: ProcId, at: Micros, y: i32) {
-        let [first, last] = self.heights.entry((at, node)).or_insert([y, y]);
-        (*first, *last) = (y.min(*first), y.max(*last));
+    /// Records the height at which something happens to a node. Bars that have ended since the
+    /// last level end there too.
+    pub fn add_level(&mut self, when: Instant, node: ProcId, y: i32) {
+        while let Some(bar) = self.next_ending_before(when.at) {
+            self.levels.add(bar.to, bar.node, y);
+        }
+        self.levels.add(when, node, y);
+    }
+
+    /// Takes the next bar that ends before a time, and at the time of no level.
+    pub fn next_ending_before(&mut self, at: Micros) -> Option<&'p Bar> {
+        let last = self.levels.last().when.at;
+        std::iter::from_fn(|| self.endings.pop_if(|bar| bar.to.at < at))
+            .find(|bar| bar.to.at > last)
     }
 
     /// The gutter beside a server, or that of a message between two nodes.

@@ -1,96 +1,120 @@
-//! Places the rows that stand for several calls, and open on a press.
+//! Places the lines that stand for several rows, and open on a press.
 
 use lockscope_core::sim::{ProcId, Set};
 use lockscope_narrate as narrate;
 
 use super::canvas::{Canvas, LEFT, Placed};
 use super::labels::{Font, Label, Piece};
+use super::levels::NOBODY;
 use super::notes::PADDING;
-use super::plot::model::{Row, Summary};
+use super::plot::Plot;
+use super::plot::model::{FoldKind, Instant, Row};
+use super::result::{Fold, FoldedRows};
 use crate::palette::Role;
-use crate::picture::{Area, Point, Shape};
+use crate::picture::{Area, Fate, Point, Shape};
 use crate::scene::message_words::message_words;
 
-/// A summary's words begin this far from its edge, after the triangle.
-const INDENT: i32 = 19;
+/// The buttons of two folds need this distance.
+const PITCH: i32 = 24;
+
+/// What a fold says from an instant on.
+pub(super) struct Count {
+    pub from: Instant,
+    /// `+ 3 repeated calls of B: SET, EVAL`, then the same without the calls, then the count alone.
+    pub wordings: [String; 3],
+}
+
+/// The count of repeated calls rises as they happen. A fold at a stop has only rows of the past.
+pub(super) fn counts(plot: &Plot, rows: &[Row]) -> Vec<Count> {
+    let repeats = rows[0].fold == Some(FoldKind::Repeat);
+    let (mut counts, mut nodes, mut kinds) = (Vec::new(), Set::<ProcId>::new(), Vec::new());
+    let later = rows[1..].iter().filter(|row| !repeats || row.origin.is_none());
+    let counted = rows[..1].iter().chain(later);
+    for (count, row) in (1..).zip(counted) {
+        if let Some(call) = row.call() {
+            let id = plot.pairs.call(call.messages[0]);
+            let message = plot.run.record.message(id);
+            nodes.insert(message.from.min(message.to));
+            // A fifth name would fit into no gutter.
+            if kinds.len() < 5 {
+                let kind = message_words(plot.run, id).0;
+                kinds.extend((!kinds.contains(&kind)).then_some(kind));
+            }
+        } else if let Some(note) = plot.notes_of(row).next() {
+            nodes.insert(note.node);
+        }
+        if repeats || count as usize == rows.len() {
+            let noun = if repeats { "repeated call" } else { "row" };
+            let number = format!("+ {}", narrate::tally(count, noun));
+            let names = Vec::from_iter(nodes.iter().map(|node| plot.name(*node))).join(", ");
+            let whose = format!("{number} of {names}");
+            let full = format!("{whose}: {}", kinds.join(", ")).trim_end_matches(": ").into();
+            counts.push(Count { from: row.when, wordings: [full, whose, number] });
+        }
+    }
+    counts
+}
 
 impl Canvas<'_> {
-    /// One line for repeated calls. Its count rises as they happen.
-    pub(super) fn fold(&mut self, rows: &[Row]) {
-        let (plot, size) = (self.plot, self.picture.style.text());
-        let calls = Vec::from_iter(rows.iter().filter(|row| row.origin.is_none()));
-        let Some((first, side)) = calls.first().and_then(|row| Some((row, self.side_of(row)?)))
-        else {
-            return;
+    pub(super) fn fold(&mut self, rows: &[Row], kind: FoldKind) {
+        let (plot, first, last) = (self.plot, rows[0].when, rows[rows.len() - 1].ends);
+        let side = rows.iter().filter_map(|row| self.side_of(row)).min().unwrap_or(LEFT);
+        // The room must not depend on the count.
+        let longest = match kind {
+            FoldKind::Repeat => words("+\u{a0}0000\u{a0}repeated\u{a0}calls"),
+            FoldKind::ForRoom => words("+\u{a0}000\u{a0}rows"),
         };
-        let words = |text: &str| [Piece::new(text, Font::Plain, Role::Ink)];
-        // The room must not depend on the count, and a finger needs some height.
-        let longest = words("+\u{a0}0000\u{a0}repeated\u{a0}calls");
-        let room =
-            self.place(&longest, side, self.bottom().max(self.line) + 4, Point { y: 4, ..PADDING });
-        let right = (room.area.right + 110).min(self.gutters[side].right).max(room.area.right);
-        let (area, mut clients) = (Area { right, ..room.area }, Set::new());
-        let (y, mut kinds) = ((area.top + area.bottom) / 2, Vec::new());
-        self.put(
-            first.event,
-            Role::Muted,
-            first.at,
-            Shape::Fold { across: vec![(area.left, right)], y },
-        );
-        for (index, row) in calls.iter().enumerate() {
-            let sent = row.call().into_iter().flat_map(|call| &call.messages);
-            self.picture
-                .shared
-                .extend(sent.map(|id| (plot.run.record.message(*id).sent, first.event)));
-            clients.insert(plot.run.record.event(row.event).node);
-            let count = format!("+ {}", narrate::tally(index as u32 + 1, "repeated call"));
-            let names = Vec::from_iter(clients.iter().map(|own| plot.name(*own))).join(", ");
-            let set = |text: &str| Label::set(&words(text), i32::MAX, size);
-            let kind = row.call().map(|call| message_words(plot.run, call.messages[0]).0);
-            kinds.extend(kind.filter(|kind| !kinds.contains(kind)));
-            let longer = [
-                format!("{count} of {names}: {}", kinds.join(", ")),
-                format!("{count} of {names}"),
-            ];
-            let mut longer = longer.iter().map(|text| set(text));
-            let label = longer.find(|own| area.left + own.width + 2 * PADDING.x <= right);
-            let label = label.unwrap_or_else(|| set(&count));
-            let area = Area::sized(area.left + PADDING.x, y - 9, label.width, 18);
-            let written = self.picture.marks.len();
-            self.write(
-                &Placed { label, area, side, is_across: room.is_across },
-                (first.event, row.at),
-                None,
-            );
-            let next = calls.get(index + 1).map(|next| next.at);
-            self.picture.marks[written..].iter_mut().for_each(|mark| mark.until = next);
+        let apart = self.folds.last().map_or(0, |fold| fold.area.top + PITCH);
+        let least = apart.max(self.line + 4).max(self.gutters[side].floor + 2);
+        let room = self.place(&longest, side, least, Point { y: 1, ..PADDING });
+        let right = (room.area.left + 290).min(self.gutters[side].right).max(room.area.right);
+        let (area, y) = (Area { right, ..room.area }, (room.area.top + room.area.bottom) / 2);
+        let across = vec![(area.left, right)];
+        self.put(first.event, Role::Muted, first.at, Shape::Fold { across, y });
+        let counts = counts(plot, rows);
+        self.write_counts(&counts, first, &Placed { area, ..room });
+        for id in rows.iter().filter_map(Row::call).flat_map(|call| &call.messages) {
+            self.picture.shared.push((plot.sent(*id).event, first.event));
+            if let Some(top) = self.delayed.remove(id) {
+                self.run_down(*id, top, y, Fate::Open);
+            }
         }
-        self.touch(ProcId(0), first.at, y);
-        self.touch(ProcId(0), rows[rows.len() - 1].at, y + 4);
-        self.newest.push((first.at, first.event, None));
-        self.close_gutters(area.bottom + 1);
-        self.line = y + 4;
+        // A bar that begins and ends within the fold needs no room.
+        let is_inside = |bar: &&_| FoldedRows { kind, first, last }.hide(bar);
+        let reached = self.endings.partition_point(|bar| bar.to > last.just_after());
+        let passed = self.endings.split_off(reached);
+        self.endings.extend(passed.into_iter().filter(|bar| !is_inside(bar)));
+        // A folded note on a bar must not take that bar's change away from the row of its cause.
+        if first > self.levels.last().when {
+            self.add_level(first, NOBODY, y - 4);
+        }
+        self.add_level(last, NOBODY, y);
+        self.newest.push((first, None));
+        self.gutters[side].floor = area.bottom + 1;
+        self.line = (area.bottom - 2).max(self.levels.last().y);
+        let names = counts.into_iter().map(|count| (count.from, count.wordings[0].clone()));
+        let rows = FoldedRows { kind, first, last };
+        self.folds.push(Fold { rows, area, names: names.collect() });
     }
 
-    /// One line for how a client has joined the queue. Its reads and writes can stand beside it.
-    pub(super) fn summary(&mut self, Summary { words, requests, at }: &Summary) {
-        let (event, count) = (requests[0], narrate::tally(requests.len() as u32, "call"));
-        let pieces = [
-            Piece::new(words, Font::Strong, Role::Hold),
-            Piece::new(&format!("({count})").replace(' ', "\u{a0}"), Font::Plain, Role::Hold),
-        ];
-        let padding = Point { x: (INDENT + PADDING.x) / 2, y: 4 };
-        let placed = self.place(&pieces, LEFT, self.gutters[LEFT].floor + 5, padding);
-        let plate = Area { right: placed.area.right.max(self.gutters[LEFT].right), ..placed.area };
-        let (across, y) = (vec![(plate.left, plate.right)], (plate.top + plate.bottom) / 2);
-        let left = plate.left + INDENT;
-        let area = Area { left, right: left + placed.label.width, ..plate };
-        if placed.is_across {
-            self.put(event, Role::Ink, *at, Shape::Backing { area: plate });
+    /// Each count takes the place of the one before it.
+    fn write_counts(&mut self, counts: &[Count], first: Instant, room: &Placed) {
+        let (area, size) = (room.area, self.picture.style.text());
+        for (index, count) in counts.iter().enumerate() {
+            let set = |text: &String| Label::set(&words(text), i32::MAX, size);
+            let fits = |label: &Label| area.left + label.width + 2 * PADDING.x <= area.right;
+            let label = count.wordings.iter().map(set).find(fits);
+            let label = label.unwrap_or_else(|| set(&count.wordings[2]));
+            let left = area.left + PADDING.x;
+            let area = Area { left, right: left + label.width, ..area };
+            let written = self.picture.marks.len();
+            self.write(&Placed { label, area, ..*room }, (first.event, count.from.at), None);
+            let next = counts.get(index + 1).map(|next| next.from.at);
+            self.picture.marks[written..].iter_mut().for_each(|mark| mark.until = next);
         }
-        self.put(event, Role::Hold, *at, Shape::Box { area: plate });
-        self.put(event, Role::Hold, *at, Shape::Fold { across, y });
-        self.write(&Placed { area, ..placed }, (event, *at), None);
-        self.picture.shared.extend(requests.iter().map(|request| (*request, event)));
     }
+}
+
+fn words(text: &str) -> [Piece; 1] {
+    [Piece::new(text, Font::Plain, Role::Ink)]
 }

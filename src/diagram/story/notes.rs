@@ -43,15 +43,12 @@ impl Canvas<'_> {
             None => self.place_note(note, self.side(note.node, note.node), least),
         };
         let y = self.put_note(note, &placed, !explains && message.is_none());
-        if note.bearing == Bearing::Concludes && note.strong {
-            self.conclusions.insert((note.at, note.node), y);
-        }
         if !explains {
-            self.touch(note.node, note.at, y);
-            self.newest.push((note.at, note.event, None));
-        } else if let Some((at, y)) = self.last_sign.filter(|sign| sign.0 == note.at) {
-            // The bar changes beside the sign of its cause.
-            self.touch(note.node, at, y);
+            self.newest.push((note.instant(), None));
+        }
+        // A bar changes beside the sign of its cause, not beside the words that explain it.
+        if !explains || self.levels.last().when.at < note.at {
+            self.add_level(note.instant(), note.node, y);
         }
         if let Some(length) = note.length {
             self.length(note, length, &placed);
@@ -76,7 +73,10 @@ impl Canvas<'_> {
         }
         let placed = self.place_note(note, side, arrow + 4);
         let y = self.put_note(note, &placed, true);
-        self.touch(note.node, note.at, y);
+        // A request that takes an expired lease over ends the old holder's bar at this sign.
+        if note.sign == SignKind::Expired && note.at == self.levels.last().when.at {
+            self.add_level(note.instant(), note.node, y);
+        }
     }
 
     fn place_note(&self, note: &Note, side: usize, least: i32) -> Placed {
@@ -120,7 +120,6 @@ impl Canvas<'_> {
         if !(note.strong && note.bearing == Bearing::Concludes) {
             self.put(note.event, note.role, note.at, shape);
         }
-        self.last_sign = Some((note.at, y));
         reach
     }
 

@@ -1,11 +1,14 @@
-//! Stacks the rows, with folds and long waits between them, and maps time to their heights.
+//! Stacks the rows, with folds and long waits between them.
 
-use lockscope_core::sim::{Micros, ProcId, sort_by_key};
+use lockscope_core::sim::{Micros, sort_by_key};
 use lockscope_narrate as narrate;
 
-use super::canvas::{Canvas, LEFT};
+use super::canvas::Canvas;
+use super::fit::Extent;
 use super::labels::{Font, Piece};
-use super::plot::model::{Content, Row};
+use super::levels::{BELOW, NOBODY};
+use super::plot::evidence::StoryStop;
+use super::plot::model::{Content, Instant, Row};
 use crate::palette::Role;
 use crate::picture::{Knot, Point, Shape};
 
@@ -20,72 +23,89 @@ const USUAL_RUN: (i32, i32) = (16, 290);
 /// The most room that a tall stage adds to each row.
 const MOST_SPARE: i32 = 8;
 /// The room above each call to a group of servers.
-const GROUP_SPARE: i32 = 13;
-/// The playhead stands this far below an arrow, so that it uncovers the arrow's head.
-pub(super) const BELOW: i32 = 6;
+const GROUP_SPARE: i32 = 7;
+/// The room for the end of a bar that no row shows.
+const BAR_END: i32 = 4;
 /// The room under the last row.
 const FOOT: i32 = 12;
 
 impl Canvas<'_> {
-    /// Places all rows, and sets the picture's knots and its height.
-    pub(super) fn rows(&mut self) {
+    /// Places the first rows.
+    pub(super) fn rows(&mut self, extent: Extent, stop: Option<&StoryStop>) {
         let (plot, mut before) = (self.plot, Micros::ZERO);
-        plot.summaries.iter().for_each(|summary| self.summary(summary));
-        let summed = self.gutters[LEFT].floor;
-        if !plot.summaries.is_empty() {
-            // The lifelines reach past the summaries before anything else happens.
-            self.touch(ProcId(0), plot.opening.since(Micros(1)), summed);
-        }
-        for rows in plot.rows.chunk_by(|a, b| a.is_folded && b.is_folded) {
-            let (row, gap) = (&rows[0], rows[0].at.since(before));
-            if row.at >= plot.opening {
-                self.line = self.line.max(summed);
+        let mut stop = stop.map(|stop| plot.instant(stop.event));
+        for rows in plot.rows[..extent.rows].chunk_by(Row::folds_with) {
+            let (row, gap) = (&rows[0], rows[0].opens.at.since(before));
+            // Otherwise the playhead would be on its way to the next row, and need that room.
+            if let Some(stop) = stop.take_if(|stop| *stop < row.opens) {
+                self.end_bars_before(stop.at);
+                self.add_level(stop, NOBODY, self.line);
             }
-            match &row.content {
-                _ if row.is_folded => self.fold(rows),
-                Content::Silent => {
+            self.end_bars_before(row.opens.at);
+            let (is_close, top) = (self.tops.len() < extent.close_rows, self.line);
+            match (&row.content, row.fold) {
+                (_, Some(kind)) => self.fold(rows, kind),
+                (Content::Silent, _) => {
                     self.line += self.crowd_step(gap);
-                    self.touch(ProcId(0), row.at, self.line);
-                    self.newest.push((row.at, row.event, None));
+                    self.add_level(row.when, NOBODY, self.line);
+                    self.newest.push((row.when, None));
                 }
-                Content::Call(call) => {
-                    self.wait(row, gap, false);
+                (Content::Call(call), _) => {
+                    self.wait(row, gap, is_close);
                     self.call(row, call);
                 }
-                Content::Note(note) => {
-                    self.wait(row, gap, plot.notes[*note].names_time);
-                    self.note(&plot.notes[*note]);
-                }
-                Content::Count { note, votes } => {
-                    self.wait(row, gap, false);
-                    self.votes(row, votes);
+                (Content::Note(note), _) => {
+                    self.wait(row, gap, is_close);
                     self.note(&plot.notes[*note]);
                 }
             }
-            before = rows[rows.len() - 1].at;
+            self.levels.reach(self.line);
+            self.tops.extend(rows.iter().map(|_| top));
+            before = rows[rows.len() - 1].ends.at;
         }
-        self.knots();
+    }
+
+    fn end_bars_before(&mut self, at: Micros) {
+        while let Some(bar) = self.next_ending_before(at) {
+            self.line += BAR_END;
+            self.levels.add(bar.to, bar.node, self.line);
+        }
+    }
+
+    /// The height that shows all rows so far, and the playhead under them.
+    pub(super) fn needed_height(&self) -> i32 {
+        self.bottom().max(self.line + BELOW) + BAR_END
+    }
+
+    /// Sets the picture's knots and its height.
+    pub(super) fn end_rows(&mut self) {
+        let at = self.plot.run.end;
+        self.endings.retain(|bar| bar.to != Instant::end_of(at));
+        self.end_bars_before(at.plus(Micros(1)));
+        let y = self.bottom().max(self.levels.last().foot) + BELOW + 1;
+        (self.picture.knots, self.picture.height) = (self.levels.knots(Knot { at, y }), y + FOOT);
         self.stress_the_newest();
     }
 
     /// Shows the time that has passed before a row.
-    fn wait(&mut self, row: &Row, gap: Micros, names_time: bool) {
+    fn wait(&mut self, row: &Row, gap: Micros, is_close: bool) {
         let spare = ((self.visible - USUAL_RUN.1) / USUAL_RUN.0).clamp(0, MOST_SPARE);
         // The calls to a group never fit at once, so they need not stand close.
         let spare = if self.plot.run.names().group.is_some() { GROUP_SPARE } else { spare };
         let room = spare + if gap >= NOTABLE { 3 } else { 0 };
-        if gap > Micros::ZERO || row.call().is_some() {
+        if !is_close && (gap > Micros::ZERO || row.call().is_some()) {
             self.line += room;
             self.gutters.iter_mut().for_each(|gutter| gutter.floor += room);
         }
-        if gap >= IDLE && !names_time {
+        let names_time = self.plot.notes_of(row).any(|note| note.names_time);
+        if gap >= IDLE && !names_time && !is_close {
             let seconds = Micros::from_secs((gap.0 + 500_000) / 1_000_000);
             let words =
                 Piece::new(&format!("{} pass", narrate::span(seconds)), Font::Plain, Role::Muted);
             let widths = self.gutters.map(|gutter| gutter.right - gutter.left);
             let side = self.side_of(row).unwrap_or(usize::from(widths[0] < widths[1]));
             let placed = self.place(&[words], side, self.line + 6, Point::default());
-            self.write(&placed, (row.event, row.at), None);
+            self.write(&placed, (row.opens.event, row.opens.at), None);
             self.close_gutters(placed.area.bottom);
         }
     }
@@ -105,35 +125,14 @@ impl Canvas<'_> {
         (gap.0.min(LONGEST_TURN.0) * 3 * thin as u64 / LONGEST_TURN.0).max(1) as i32
     }
 
-    /// The playhead stands under the lowest row that has begun. It stays above a moment's rows
-    /// until that moment has come, or it would uncover what begins there.
-    fn knots(&mut self) {
-        let mut knots = vec![Knot { at: Micros::ZERO, y: self.picture.header_height + 1 }];
-        let mut add = |at: Micros, y: i32| {
-            if knots.last().is_some_and(|last| last.y < y && last.at <= at) {
-                knots.pop_if(|last| last.at == at);
-                knots.push(Knot { at, y });
-            }
-        };
-        let below = if self.plot.crowd { 0 } else { BELOW };
-        for moment in Vec::from_iter(self.heights.iter()).chunk_by(|a, b| a.0.0 == b.0.0) {
-            let (at, heights) = (moment[0].0.0, moment.iter().flat_map(|own| *own.1));
-            add(at.since(Micros(1)), heights.clone().min().unwrap_or(0) - below - 1);
-            add(at, heights.max().unwrap_or(0) + below);
-        }
-        let end = self.bottom().max(self.line) + BELOW + 1;
-        add(self.plot.run.end, end);
-        (self.picture.knots, self.picture.height) = (knots, end + FOOT);
-    }
-
     /// A tint on each call, for as long as nothing newer has happened.
     fn stress_the_newest(&mut self) {
         let mut all = std::mem::take(&mut self.newest);
-        sort_by_key(&mut all, |own| (own.0, own.1));
-        for (index, (from, event, area)) in all.iter().enumerate() {
-            let until = all.get(index + 1).map_or(self.plot.run.end, |next| next.0);
-            if let Some(area) = area.filter(|_| *from < until) {
-                self.stand(*event, Role::Hold, [*from, until], Shape::Fog { area });
+        sort_by_key(&mut all, |(from, _)| from.at);
+        for (index, (from, area)) in all.iter().enumerate() {
+            let until = all.get(index + 1).map_or(self.plot.run.end, |(next, _)| next.at);
+            if let Some(area) = area.filter(|_| from.at < until) {
+                self.stand(from.event, Role::Hold, [from.at, until], Shape::Fog { area });
             }
         }
     }

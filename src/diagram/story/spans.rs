@@ -3,32 +3,24 @@
 use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
 
 use super::canvas::Canvas;
-use super::plot::model::{Bar, Standing};
-use super::rows::BELOW;
+use super::plot::model::{Bar, FoldKind, Instant, Standing};
 use crate::palette::Role;
 use crate::picture::{Area, Point, Shape};
 
 /// The width of a server's bar, and the height of the letter that names its holder.
 const HOLDER: (i32, i32) = (14, 16);
+/// A long bar repeats that letter at this distance, because its top may be out of sight.
+const HOLDER_EVERY: usize = 110;
 /// How far the band of a pause reaches beyond a bar.
 const BAND: i32 = 8;
 
 impl Canvas<'_> {
-    /// The first and the last height of a moment on a node's lane.
-    fn heights_at(&self, node: ProcId, at: Micros) -> [i32; 2] {
-        let own = self.heights.get(&(at, node)).filter(|_| !self.plot.crowd);
-        own.copied().unwrap_or_else(|| [self.first_height(at); 2])
-    }
-
-    /// The first height of a moment on any lane.
-    fn first_height(&self, at: Micros) -> i32 {
-        let nodes = (0..self.plot.run.names().nodes.len() as u16).map(ProcId);
-        let heights = nodes.filter_map(|node| Some(self.heights.get(&(at, node))?[0]));
-        heights.min().unwrap_or_else(|| self.picture.y_of(at))
-    }
-
-    fn y(&self, node: ProcId, at: Micros) -> i32 {
-        self.heights_at(node, at)[0]
+    /// The height of an instant. What lasts to the end of the run reaches the playhead there.
+    fn y(&self, when: Instant) -> i32 {
+        if when == Instant::end_of(self.plot.run.end) {
+            return self.picture.y_of(when.at);
+        }
+        self.levels.height(when, None)
     }
 
     /// A node that is down has no lifeline.
@@ -43,12 +35,13 @@ impl Canvas<'_> {
                 false => Shape::Lifeline { x, top, bottom, dashed: false },
             };
             for down in plot.spans.downs.iter().filter(|down| single && down.node == node) {
-                self.put(EventId(0), Role::Muted, from, alive(top, self.y(node, down.from)));
-                (top, from) = (down.ended.map_or(end, |_| self.y(node, down.to)), down.to);
+                let [crash, restart] = plot.ends_of(down).map(|when| self.y(when));
+                self.put(EventId(0), Role::Muted, from, alive(top, crash));
+                (top, from) = (down.ended.map_or(end, |_| restart), down.to);
             }
             self.put(EventId(0), Role::Muted, from, alive(top, end));
             for pause in plot.spans.pauses.iter().filter(|pause| single && pause.node == node) {
-                let (top, bottom) = (self.heights_at(node, pause.from)[1], self.y(node, pause.to));
+                let [top, bottom] = plot.ends_of(pause).map(|when| self.y(when));
                 let reach = self.half_bar() + BAND;
                 let area = Area { left: x - reach, top, right: x + reach, bottom };
                 self.stand(pause.event, Role::Muted, [pause.from, pause.to], Shape::Band { area });
@@ -64,66 +57,77 @@ impl Canvas<'_> {
         // When and where the last bar of each column ends.
         let mut columns: Table<ProcId, [(Micros, i32); 3]> = Table::new();
         for bar in &self.plot.bars {
+            if self.is_in_a_fold(bar) {
+                continue;
+            }
             let ends = columns.entry(bar.node).or_default();
-            let column = ends.iter().position(|end| end.0 <= bar.from).unwrap_or(0);
+            let column = ends.iter().position(|end| end.0 <= bar.from.at).unwrap_or(0);
             let [top, bottom] = self.extent(bar, ends[column]);
-            ends[column] = (bar.to, bottom);
+            ends[column] = (bar.to.at, bottom);
             let is_key = matches!(bar.standing, Standing::Keeps(_));
             let reach = if is_key { HOLDER.0 / 2 } else { self.half_bar() };
             let x = self.x(bar.node) + [0, -reach, reach][column];
             let area = Area { left: x - reach, top, right: x + reach, bottom };
             let (role, shape) = match bar.standing {
-                // The attempts in a fold have no rows.
-                Standing::Keeps(_) if bottom - top < 6 => continue,
                 Standing::Holds | Standing::Keeps(_) => (Role::Hold, Shape::Truth { area }),
                 Standing::Stale => (Role::Stale, Shape::Belief { area }),
                 Standing::Unused => (Role::Hold, Shape::Valid { area }),
                 Standing::Unlocked => (Role::Muted, Shape::Section { area }),
             };
-            self.stand(bar.event, role, [bar.from, bar.to], shape);
+            self.stand(bar.event, role, [bar.from.at, bar.to.at], shape);
             if let Standing::Keeps(client) = bar.standing {
                 self.holder(bar, client, area, &mut signs);
             }
         }
     }
 
+    /// Whether a bar begins and ends within a fold. The key of a repeated attempt then shows only
+    /// while it lasts, as its holder's letter beside that fold.
+    fn is_in_a_fold(&mut self, bar: &Bar) -> bool {
+        let Some(fold) = self.folds.iter().find(|fold| fold.rows.hide(bar)) else { return false };
+        if let (Standing::Keeps(client), FoldKind::Repeat) = (bar.standing, fold.rows.kind) {
+            let left = self.x(bar.node) - HOLDER.0 / 2;
+            let letter = self.letter(client, Area::sized(left, fold.area.top, HOLDER.0, HOLDER.1));
+            self.stand(bar.event, Role::Hold, [bar.from.at, bar.to.at], letter);
+        }
+        true
+    }
+
     /// The top and the bottom of a bar that follows this end of another.
-    fn extent(&self, bar: &Bar, before: (Micros, i32)) -> [i32; 2] {
-        let [start, end] = [bar.from, bar.to].map(|at| self.heights_at(bar.node, at));
-        let (top, bottom) = match bar.standing {
-            // The playhead uncovers a row when its request leaves, and the key is still there then.
-            Standing::Keeps(_) if self.plot.run.names().deployment.is_independent() => {
-                (start[0], if end[0] > start[0] { end[0] + BELOW + 1 } else { end[0] })
-            }
-            // One holder follows another at the row of its grant.
-            Standing::Keeps(_) => (start[usize::from(before.0 == bar.from)], end[0]),
-            // A client's bar reaches from its decision to its release. The last reply may be a refusal.
-            _ => (*self.conclusions.get(&(bar.from, bar.node)).unwrap_or(&start[0]), end[1]),
+    fn extent(&self, bar: &Bar, (ended, end_before): (Micros, i32)) -> [i32; 2] {
+        let client = Some(bar.node).filter(|node| self.plot.is_client(*node));
+        let before = self.levels.before(bar.from);
+        let top = match bar.standing {
+            // A client holds the lock from the reply that has granted it.
+            Standing::Holds if before.node != bar.node && !self.plot.crowd => before.foot,
+            _ => self.levels.height(bar.from, client),
         };
-        let top = if before.0 <= bar.from { top.max(before.1) } else { top };
-        let bottom = if bar.to == self.plot.run.end { self.picture.y_of(bar.to) } else { bottom };
-        [top, bottom.max(top)]
+        let top = if ended <= bar.from.at { top.max(end_before) } else { top };
+        let lasts = bar.to == Instant::end_of(self.plot.run.end);
+        let bottom = if lasts { self.y(bar.to) } else { self.levels.height(bar.to, client) };
+        [top.min(bottom), bottom]
+    }
+
+    fn letter(&self, client: ProcId, area: Area) -> Shape {
+        let name = self.plot.name(client);
+        let letter = if name.len() == 2 { name.chars().last() } else { name.chars().next() };
+        Shape::Plaque { area, text: String::from_iter(letter) }
     }
 
     /// Writes the holder's letter on a server's bar, where no sign covers it.
     fn holder(&mut self, bar: &Bar, client: ProcId, on: Area, signs: &mut Vec<Area>) {
-        let name = self.plot.name(client);
-        let letter = if name.len() == 2 { name.chars().last() } else { name.chars().next() };
-        let near = Vec::from_iter(signs.iter().filter(|sign| sign.meets(&on)));
-        let tops = (on.top..on.bottom - HOLDER.1).step_by(4).take(16);
-        let mut places = tops.map(|top| Area::sized(on.left, top, HOLDER.0, HOLDER.1));
-        let is_free = |own: &Area| {
-            !near.iter().any(|sign| sign.top - 6 < own.bottom && own.top < sign.bottom + 3)
+        let near = Vec::from_iter(signs.iter().copied().filter(|sign| sign.meets(&on)));
+        let is_free = |place: &Area| {
+            !near.iter().any(|sign| sign.top - 3 < place.bottom && place.top < sign.bottom + 3)
         };
-        if let Some(area) = places.find(is_free) {
-            let from = self.picture.time_of(area.bottom).max(bar.from);
-            self.put(
-                bar.event,
-                Role::Hold,
-                from,
-                Shape::Plaque { area, text: String::from_iter(letter) },
-            );
-            signs.push(area);
+        for start in (on.top..on.bottom).step_by(HOLDER_EVERY) {
+            let tops = (start..on.bottom - HOLDER.1).step_by(2).take(40);
+            let mut places = tops.map(|top| Area::sized(on.left, top, HOLDER.0, HOLDER.1));
+            if let Some(area) = places.find(is_free) {
+                let from = self.picture.time_of(area.bottom).max(bar.from.at);
+                self.put(bar.event, Role::Hold, from, self.letter(client, area));
+                signs.push(area);
+            }
         }
     }
 
@@ -147,7 +151,8 @@ impl Canvas<'_> {
                 (cut.from, cut.to)
             };
             let x = self.x(near) + if self.x(far) < self.x(near) { -10 } else { 10 };
-            let (top, bottom) = (self.y(near, cut.at), self.y(near, cut.until));
+            let end = cut.healed.map_or(Instant::end_of(cut.until), |id| plot.instant(id));
+            let (top, bottom) = (self.y(plot.instant(cut.event)), self.y(end));
             if drawn.insert((x, top, bottom)) {
                 self.stand(
                     cut.event,

@@ -1,74 +1,171 @@
 //! The words on a row's arrows.
 
-use lockscope_core::judge::Testimony;
+use lockscope_core::internal::{Check, commits};
+use lockscope_core::judge::{Operation, Testimony};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{MsgId, Table};
+use lockscope_core::sim::{EventId, MsgId, ProcId, Table, sort};
 use lockscope_narrate as narrate;
 
-use super::canvas::Canvas;
 use super::labels::{Font, Piece};
+use super::plot::Plot;
+use super::plot::model::{Call, Instant, Leg, Row};
 use crate::palette::Role;
 use crate::scene::inbox::is_email;
 use crate::scene::message_words::{label, message_words};
-use crate::scene::names::listed;
 
-impl Canvas<'_> {
-    /// The words of a row on which these messages leave.
-    pub(super) fn departure(&self, messages: &[MsgId]) -> Vec<Piece> {
-        let (plot, names, first) = (self.plot, self.plot.run.names(), messages[0]);
-        let message = plot.run.record.message(first);
-        let mut pieces = Vec::new();
-        // Between two clients, the arrow's end says enough.
-        let has_service = plot.is_service(message.from) || plot.is_service(message.to);
-        if names.of_kind(NodeKind::Client).count() > 2 || names.group.is_some() && has_service {
-            if plot.is_client(message.to) {
-                pieces.push(plain(&format!("to {}:", plot.name(message.to))));
-            } else if plot.is_client(message.from) {
-                pieces.push(plain(&format!("{}:", plot.name(message.from))));
+/// Stands between a call and its reply.
+pub(super) const GIVES: &str = "→";
+
+/// Words the calls of a plot.
+#[derive(Clone, Copy)]
+pub(super) struct Wording<'p> {
+    pub plot: &'p Plot<'p>,
+    pub shows_tokens: bool,
+    /// The words stand without a picture, so no arrow says whose a call is.
+    pub stands_alone: bool,
+}
+
+/// What a row adds to its label, once that is known.
+pub(super) struct Outcome {
+    pub words: Vec<Piece>,
+    pub known: Instant,
+    /// The sending of the message that it is about.
+    pub event: EventId,
+    /// The sign of an accepted or rejected write says the same.
+    pub repeats_a_sign: bool,
+}
+
+impl Wording<'_> {
+    /// The words with which a row begins.
+    pub fn label(&self, row: &Row, call: &Call) -> Vec<Piece> {
+        let (plot, id) = (self.plot, call.messages[0]);
+        let message = plot.run.record.message(id);
+        let mut words = match call.leg {
+            Leg::Loss => return vec![plain(&format!("{} is lost", self.name(id)))],
+            Leg::Arrival if !plot.is_request(id) => {
+                return vec![plain(&format!("{} arrives", self.name(id)))];
             }
-        }
-        if plot.is_service(message.from) && plot.is_service(message.to) {
-            pieces.push(plain(&format!("to {}:", plot.name(message.to))));
-        }
-        pieces.extend(message.copy_of.map(|_| Piece::new("a copy of", Font::Strong, Role::Ink)));
-        pieces.extend(match plot.pairs.request(first) {
-            Some(_) => self.answers(messages),
-            None => self.content(first, Font::Plain),
-        });
-        pieces
-    }
-
-    /// The words of a row on which these messages arrive.
-    pub(super) fn arrival(&self, messages: &[MsgId]) -> Vec<Piece> {
-        let (plot, record) = (self.plot, &self.plot.run.record);
-        let (first, name) = (record.message(messages[0]), message_words(plot.run, messages[0]).0);
-        let words = if plot.is_client(first.to) {
-            let what = if messages.len() > 1 {
-                "replies reach".into()
-            } else {
-                format!("“{name}” reaches")
-            };
-            format!("{what} {}", plot.name(first.to))
-        } else if plot.run.names().deployment.is_independent() && plot.is_service(first.to) {
-            let servers = Vec::from_iter(messages.iter().map(|id| record.message(*id).to));
-            format!("{}’s {name} reaches {}", plot.name(first.from), listed(plot.run, &servers))
-        } else {
-            format!("{}’s {name} arrives", plot.name(first.from))
+            Leg::Arrival => vec![plain(&format!("{}’s", plot.name(message.from)))],
+            Leg::Whole | Leg::Departure => Vec::from_iter(self.party(id).as_deref().map(plain)),
         };
-        vec![plain(&words)]
+        words.extend(message.copy_of.map(|_| Piece::new("a copy of", Font::Strong, Role::Ink)));
+        if plot.pairs.request(id).is_some() {
+            if !plot.is_with_a_voter(id) {
+                words.extend(self.answers(&call.messages));
+            }
+        } else if call.leg == Leg::Whole && row.origin.is_some() && plot.pairs.is_broadcast(id) {
+            // The first row of the broadcast has the arguments.
+            words.push(Piece::new(&message_words(plot.run, id).0, Font::Code, Role::Hold));
+        } else {
+            words.extend(self.content(id, Font::Plain));
+        }
+        if call.leg == Leg::Arrival {
+            let has_waited = message.delivered.is_some_and(|at| plot.time(at) < row.when.at);
+            words.push(plain(if has_waited { "takes effect" } else { "arrives" }));
+        }
+        words
     }
 
-    /// One reply, or how many servers have given each: `3 × OK, 2 × nil`.
-    pub(super) fn answers(&self, replies: &[MsgId]) -> Vec<Piece> {
-        if let [only] = replies {
-            return self.content(*only, Font::Strong);
+    /// Whose a message is. Between two clients, the arrow's end says enough.
+    fn party(&self, id: MsgId) -> Option<String> {
+        let (plot, names) = (self.plot, self.plot.run.names());
+        let message = plot.run.record.message(id);
+        let (from, to) = (plot.name(message.from), plot.name(message.to));
+        let with_service = [message.from, message.to].map(|end| plot.is_service(end));
+        let is_needed = self.stands_alone
+            || names.of_kind(NodeKind::Client).count() > 2
+            || names.group.is_some() && with_service.contains(&true);
+        if with_service == [true; 2] || plot.is_client(message.to) && is_needed {
+            Some(format!("to {to}:"))
+        } else if plot.is_client(message.from) {
+            is_needed.then(|| format!("{from}:"))
+        } else {
+            self.stands_alone.then(|| format!("{from} to {to}:"))
         }
-        let mut counts: Table<String, usize> = Table::new();
+    }
+
+    /// A message as the subject of a sentence: `A’s write`, or `the reply to A’s write`.
+    pub fn name(&self, id: MsgId) -> String {
+        let (plot, message) = (self.plot, self.plot.run.record.message(id));
+        if let Some(request) = plot.pairs.request(id) {
+            return format!("the reply to {}", self.name(request));
+        }
+        let words = message_words(plot.run, id).0;
+        if plot.is_client(message.to) {
+            return format!("{words} for {}", plot.name(message.to));
+        }
+        format!("{}’s {words}", plot.name(message.from))
+    }
+
+    /// A call's replies, or else where it has got to.
+    pub fn outcome(&self, row: &Row, call: &Call) -> Option<Outcome> {
+        let (plot, record, first) = (self.plot, &self.plot.run.record, call.messages[0]);
+        let muted = |words: &str| Piece::new(words, Font::Plain, Role::Muted);
+        if let Some(last) = call.replies.last() {
+            let words = [vec![muted(GIVES)], self.answers(&call.replies)].concat();
+            let repeats_a_sign = plot.notes_of(row).any(|note| {
+                let said = record.event(note.event).note();
+                matches!(said, Some(Testimony::Accept(..) | Testimony::Reject(..)))
+            });
+            let repeats_a_sign = repeats_a_sign && self.version(*last).is_none();
+            let known = plot.sent(*last);
+            return Some(Outcome { words, known, event: known.event, repeats_a_sign });
+        }
+        let servers = || self.servers(&call.messages);
+        let words = match call.leg {
+            Leg::Departure if record.message(first).lost == Some(row.when.event) => {
+                vec![muted("(lost)")]
+            }
+            Leg::Departure => vec![muted("(sent)")],
+            _ if !plot.is_with_a_voter(first) => return None,
+            _ if plot.is_request(first) && call.messages.len() == plot.server_count() => {
+                return None;
+            }
+            _ if plot.is_request(first) => vec![plain(&format!("at {}", servers()))],
+            Leg::Whole => self.answers(&call.messages),
+            Leg::Arrival | Leg::Loss => vec![plain(&format!("from {}", servers()))],
+        };
+        let event = plot.sent(first).event;
+        Some(Outcome { words, known: row.ends, event, repeats_a_sign: false })
+    }
+
+    /// The independent servers at one end of these messages.
+    fn servers(&self, messages: &[MsgId]) -> String {
+        let server = |id: &MsgId| -> ProcId {
+            let message = self.plot.run.record.message(*id);
+            if self.plot.is_service(message.to) { message.to } else { message.from }
+        };
+        let mut servers = Vec::from_iter(messages.iter().map(server));
+        sort(&mut servers);
+        self.plot.servers(&servers)
+    }
+
+    /// One reply, or those of several servers: `OK at Redis 1, 2, 3; nil at 4, 5`.
+    fn answers(&self, replies: &[MsgId]) -> Vec<Piece> {
+        let (plot, run) = (self.plot, self.plot.run);
+        if !plot.is_with_a_voter(replies[0]) {
+            let mut words = self.content(replies[0], Font::Strong);
+            if let Some(behind) = commits(run).lag(run.record.sending(replies[0])) {
+                let server = plot.name(run.record.message(replies[0]).from);
+                let lag =
+                    format!("\nfrom {server}, {} behind", narrate::tally(behind as u32, "change"));
+                words.push(Piece::new(&lag, Font::Plain, Role::Ink));
+            }
+            return words;
+        }
+        let mut alike: Table<String, Vec<MsgId>> = Table::new();
         for reply in replies {
-            *counts.entry(message_words(self.plot.run, *reply).0).or_default() += 1;
+            alike.entry(message_words(run, *reply).0).or_default().push(*reply);
         }
-        let counts = counts.iter().map(|(words, count)| format!("{count}\u{a0}×\u{a0}{words}"));
-        vec![Piece::new(&Vec::from_iter(counts).join(", "), Font::Strong, Role::Hold)]
+        let (mut words, noun) = (Vec::new(), run.names().group.map_or("", |group| group.each));
+        for (index, (answer, replies)) in alike.iter().enumerate() {
+            let servers = self.servers(replies);
+            let servers = if index > 0 { servers.trim_start_matches(noun) } else { &servers };
+            let separator = if index + 1 < alike.len() { ";" } else { "" };
+            words.push(Piece::new(answer, Font::Strong, Role::Hold));
+            words.push(plain(&format!("at {servers}{separator}")));
+        }
+        words
     }
 
     fn content(&self, id: MsgId, font: Font) -> Vec<Piece> {
@@ -84,26 +181,68 @@ impl Canvas<'_> {
                 format!("{start}{}", self.plot.ledger.sum(op, write).replace(' ', "\u{a0}"));
         }
         // The request has already named the cell.
-        let cause = run.record.event(run.record.sending(id)).causes.iter().next();
-        if let Some(Testimony::Serve(.., value)) = cause.and_then(|id| run.record.event(id).note())
-        {
+        if let Some(Testimony::Serve(.., value)) = self.cause(id) {
             label.gloss = value.to_string();
         }
         // A lock's random value is no token, and means nothing to the storage.
-        let is_value =
-            said.and_then(Testimony::operation).is_some_and(|op| run.carries_lock_value(op));
+        let operation = said.and_then(Testimony::operation);
+        let is_value = operation.is_some_and(|op| run.carries_lock_value(op));
         if let Some(token) = token.filter(|_| self.shows_tokens && !is_value) {
-            let name = if run.has_ordered_tokens() || said.is_none() {
-                names.wording.token
+            let named = if run.has_ordered_tokens() || said.is_none() {
+                narrate::named_token(run, operation, token)
             } else {
-                "token"
+                format!("token {}", narrate::figure(names, token))
             };
-            label.gloss += &format!(", {name}\u{a0}{}", narrate::figure(names, token));
+            label.gloss += &format!(", {}", named.replace(' ', "\u{a0}"));
+        }
+        if let Some(version) = self.version(id) {
+            let version = format!("version\u{a0}{version}");
+            label.gloss = match (said, self.cause(id)) {
+                (Some(_), _) => format!("{} if\u{a0}{version}", label.gloss),
+                (None, Some(Testimony::Accept(..))) => version,
+                (None, _) => format!("{}, {version}", label.gloss),
+            };
         }
         vec![
             Piece::new(&label.code, Font::Code, Role::Hold),
             Piece::new(&label.gloss, font, Role::Hold),
         ]
+    }
+
+    /// What a message's sender has reported just before it.
+    fn cause(&self, id: MsgId) -> Option<&Testimony> {
+        let record = &self.plot.run.record;
+        record.event(record.event(record.sending(id)).causes.iter().next()?).note()
+    }
+
+    /// The version that a write or a reply names, while the storage compares versions.
+    fn version(&self, id: MsgId) -> Option<u32> {
+        let run = self.plot.run;
+        let sending = run.record.sending(id);
+        let compares = || run.check_at(self.plot.time(sending)) == Check::Version;
+        match run.record.event(sending).note().or(self.cause(id))? {
+            Testimony::Write(op, _) if compares() => self.known_version(op, sending),
+            Testimony::Serve(_, version, _) | Testimony::Accept(_, _, version, _) => {
+                compares().then_some(*version)
+            }
+            _ => None,
+        }
+    }
+
+    /// The version that a write's section has read, unless it has written that cell since.
+    fn known_version(&self, write: &Operation, sent: EventId) -> Option<u32> {
+        let is_same_cell = |op: &Operation| (op.section, op.cell) == (write.section, write.cell);
+        for event in self.plot.run.record.events[..sent.0 as usize].iter().rev() {
+            match event.note() {
+                Some(Testimony::Serve(op, version, _)) if is_same_cell(op) => {
+                    return Some(*version);
+                }
+                Some(Testimony::Accept(op, ..)) if is_same_cell(op) => return None,
+                Some(Testimony::Begin(section)) if *section == write.section => return None,
+                _ => {}
+            }
+        }
+        None
     }
 }
 

@@ -1,7 +1,8 @@
 //! Texts for the stage, the time line and the verdict.
 
 pub const NO_DIAGRAM_NAME: &str = "Sequence diagram";
-pub const OPEN_FOLD: &str = "Show the repeated calls";
+pub const ROWS: &str = "Rows of the sequence diagram";
+pub const ROWS_BELOW: &str = "↓ Newer rows";
 pub const AT_START: &str = "The run has not started yet.";
 pub const ONE_EVENT_BACK: &str = "One event back";
 pub const ONE_EVENT_FORWARD: &str = "One event forward";
@@ -57,4 +58,10 @@ pub fn story_picture_name(newest: Option<&str>) -> String {
 
 pub fn enlarge(picture: &str) -> String {
     format!("{ENLARGE} the {}", picture.to_lowercase())
+}
+
+/// `delayed` names the messages whose lines come down from those rows.
+pub fn rows_above<'n>(count: usize, delayed: impl Iterator<Item = &'n str>) -> String {
+    let rows = format!("↑ {}", lockscope_narrate::tally(count as u32, "earlier row"));
+    delayed.fold(rows, |words, name| format!("{words} · {name} is under way"))
 }

@@ -98,7 +98,7 @@ struct MovingMessage {
 impl MovingMessage {
     /// The place of the dot, and the length of a level arrow behind it.
     fn place(&self, at: f64, y: f64) -> Option<(f64, f64, i32)> {
-        if let Some([tail, tip]) = self.shape.travelled(Micros(at as u64), y as i32) {
+        if let Some([tail, tip]) = self.shape.travelled(Micros(at as u64)) {
             return Some((f64::from(tip.x), f64::from(tip.y), tail.x - tip.x));
         }
         let Shape::Message { track, .. } = &self.shape else { return None };
@@ -351,7 +351,8 @@ impl Animation {
         // Without motion, the diagram grows event by event.
         let is_stepwise = inner.state.playback.playing && browser::reduced_motion();
         let at = if is_stepwise { inner.state.head.at.0 as f64 } else { inner.progress.at };
-        let y = y_at(picture, at);
+        let covered = inner.state.covered_from().filter(|_| !inner.state.playback.playing);
+        let y = covered.map_or_else(|| y_at(picture, at), f64::from);
         let from_top = y - f64::from(picture.header_height);
         if let Some(clip) = self.nodes.clip.cast::<Element>() {
             let _ = clip.set_attribute("height", &pixels(from_top.max(0.0)));
@@ -401,11 +402,7 @@ impl Animation {
             .flights
             .iter()
             .filter(|f| f.sent <= at && at < f.arrives && !pending.contains(&f.event));
-        let mut flying =
-            Vec::from_iter(under_way.filter_map(|f| Some((f.place(at, y)?, &f.class))));
-        // A request to five servers is one level arrow.
-        flying.dedup_by(|(one, hue), (other, same)| one.2 != 0 && one.1 == other.1 && hue == same);
-        let mut flying = flying.into_iter();
+        let mut flying = under_way.filter_map(|f| Some((f.place(at, y)?, &f.class)));
         for dot in self.nodes.dots.iter().filter_map(NodeRef::cast::<Element>) {
             let Some(((x, y, behind), class)) = flying.next() else {
                 // The dots in use come first.

@@ -71,7 +71,7 @@ impl Viewport {
         let covered = state.shows_tools() && state.selection.chosen.is_some();
         let height = if covered { stage.height * 2 / 3 } else { stage.height };
         let least = state.least_offset(news, height);
-        let most = news.top - picture.header_height;
+        let most = news.top - state.covered_by_header(least);
         // Playing never scrolls back. In the workbench, marks stay under the pointer if they can.
         let stays =
             state.playback.playing || state.shows_full_picture() && !state.playback.elsewhere;

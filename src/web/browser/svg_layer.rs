@@ -47,7 +47,9 @@ impl LayerProps {
     fn holds(&self, mark: &Mark) -> bool {
         let (top, bottom) = self.stretch;
         let near = mark.bounds.bottom >= top && mark.bounds.top <= bottom;
-        let is_past = || self.at.is_some_and(|at| mark.has_appeared(at, &self.pending));
+        let is_past = || {
+            self.at.is_some_and(|at| self.picture.has_appeared(&self.run, mark, at, &self.pending))
+        };
         // In the story's picture, a bar may begin on a row that the clip has already passed.
         let is_clipped = || {
             self.picture.style == Style::Full

@@ -99,7 +99,12 @@ fn PlayStage(props: &StageProps) -> Html {
             </div>
             <Pictures {page} nodes={(*nodes).clone()} {animation} options={play.options()} opens_with_both=true {toolbar} />
             <div class="play-words">
-                <div aria-live="polite" aria-atomic="true">{ node(&markup::caption(play, &words)) }</div>
+                <div aria-live="polite" aria-atomic="true">
+                    if play.state.stage.stepped {
+                        <span class="aloud">{ isolated(&play.state.stepped_rows()) }</span>
+                    }
+                    { node(&markup::caption(play, &words)) }
+                </div>
                 if let Some((.., title)) = play.next_scenario() {
                     <button type="button" class="play-next" data-press="forward">
                         { strings::playground::NEXT }{ " " }{ isolated(title) }

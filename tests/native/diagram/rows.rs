@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use lockscope::diagram::{Fate, Mark, Picture, Point, Shape, StoryLayout, layout_story};
+use lockscope::diagram::{Fate, Mark, Picture, Shape, StoryLayout, layout_story};
 use lockscope::judge::{Testimony, TruthEnd};
 use lockscope::run::{NodeKind, Run};
-use lockscope::sim::{Micros, MsgId, ProcId};
-use lockscope_diagram::{is_crowd, layout_story_during, story_steps};
+use lockscope::sim::{EventId, Micros, MsgId, ProcId};
+use lockscope_diagram::{StoryStop, StoryView, is_crowd, layout_story_view, story_steps};
 
 /// How far from its lifeline an arrow may end.
 const REACH: i32 = 8;
@@ -17,14 +17,16 @@ pub fn assert_true_at(run: &Run, width: i32, name: &str) {
     let whole = layout_story(run, &layout);
     assert_true(run, &whole, name);
     let (now, horizon) = (Micros(run.end.0 / 8), Micros(run.end.0 / 4));
+    let view = StoryView { horizon, ..StoryView::default() };
     assert_eq!(
-        rows_by(&layout_story_during(run, &layout, Micros::ZERO..=horizon), now),
+        rows_by(&layout_story_view(run, &layout, &view).0, now),
         rows_by(&whole, now),
         "{name}"
     );
-    for opening in [Micros::from_millis(700), Micros::from_secs(2)] {
-        assert_true(run, &layout_story_during(run, &layout, opening..=run.end), name);
-    }
+    let event = EventId(run.record.events.len() as u32 / 4);
+    let stop = Some(StoryStop { event, evidence: Vec::new(), since: None, height: layout.height });
+    let view = StoryView { horizon: run.end, stop, ..view };
+    assert_true(run, &layout_story_view(run, &layout, &view).0, name);
     let steps = story_steps(run);
     assert!(steps.is_sorted_by_key(|step| step.1) && steps.iter().all(|s| s.0 <= s.1), "{name}");
 }
@@ -43,79 +45,43 @@ pub fn assert_true(run: &Run, picture: &Picture, name: &str) {
     labels_stand_free(picture, name);
 }
 
+/// A message that arrives on a later row has half an arrow on each of its rows.
 fn arrows_are_messages(run: &Run, picture: &Picture, name: &str) {
-    let mut arrivals = Vec::new();
+    let place = |id| (run.record.event(id).node, run.record.event(id).at);
     for mark in &picture.marks {
-        let Shape::Message { id, track, fate, .. } = &mark.shape else { continue };
+        let Shape::Message { id, track, fate, soft, .. } = &mark.shape else { continue };
         let (message, head) = (run.record.message(*id), track[track.len() - 1]);
         let x = |node: ProcId| picture.lane(node).expect("each end has a lane").x;
-        assert_eq!((mark.event, track[0].x), (message.sent, x(message.from)), "{name}: {mark:?}");
-        assert_eq!(*fate == Fate::Arrives, message.delivered.is_some(), "{name}: {mark:?}");
-        assert_eq!(*fate == Fate::Lost, message.lost.is_some(), "{name}: {mark:?}");
+        let (from, to) = (x(message.from), x(message.to));
+        assert!(*soft || place(mark.event) == place(message.sent), "{name}: {mark:?}");
         assert!(track.is_sorted_by_key(|point| point.y), "{name}: {mark:?}");
-        if let Some(arrival) = message.delivered {
-            assert!((head.x - x(message.to)).abs() <= REACH, "{name}: {mark:?}");
-            if run.names().node(message.from).kind == NodeKind::Client {
-                arrivals.push((message.to, arrival, head.y));
-            }
-        }
+        assert!((from.min(to)..=from.max(to)).contains(&track[0].x), "{name}: {mark:?}");
+        let is_true = match fate {
+            Fate::Arrives => message.delivered.is_some() && (head.x - to).abs() <= REACH,
+            Fate::Lost => message.lost.is_some(),
+            Fate::Open => track[0].x == from,
+        };
+        assert!(is_true, "{name}: {mark:?}");
     }
-    arrivals.sort();
-    let swapped = arrivals.windows(2).find(|own| own[0].0 == own[1].0 && own[0].2 > own[1].2);
-    assert_eq!(swapped, None, "{name}: a server hears its requests from the top down");
-}
-
-/// Whether a dot stands where a request arrives, on the arrow of that request to another server.
-fn is_junction(run: &Run, picture: &Picture, dot: &Mark, at: Point) -> bool {
-    let record = &run.record;
-    let Some(own) = record.event(dot.event).message().map(|id| record.message(id)) else {
-        return false;
-    };
-    let passes = |mark: &Mark| {
-        let Shape::Message { id, track, .. } = &mark.shape else { return false };
-        let head = track[track.len() - 1];
-        record.message(*id).from == own.from && head.y == at.y && head.x < at.x
-    };
-    own.delivered.is_some_and(|arrival| record.event(arrival).at == dot.from)
-        && picture.lane(own.to).is_some_and(|lane| lane.x == at.x)
-        && picture.marks_between(at.y, at.y).any(passes)
 }
 
 /// A crowd has dots and a total instead.
 fn requests_are_drawn_or_counted(run: &Run, picture: &Picture, name: &str) {
     let (record, names) = (&run.record, run.names());
-    let arrows = picture.marks.iter().filter(|mark| match mark.shape {
-        Shape::Message { .. } => true,
-        Shape::Dot { at, .. } => is_junction(run, picture, mark, at),
-        _ => false,
-    });
-    let counted = picture.folds().flat_map(|fold| picture.folded(fold.event));
-    let shown = BTreeSet::from_iter(arrows.map(|mark| mark.event).chain(counted));
-    let ticks = picture.marks.iter().filter_map(|mark| {
-        let (Shape::Yes { at } | Shape::No { at } | Shape::Dot { at, .. }) = mark.shape else {
-            return None;
-        };
-        let reply = record.message(record.event(mark.event).message()?);
-        (picture.lane(reply.from)?.x == at.x).then_some((reply.to, reply.from, reply.body.request))
-    });
-    let votes = BTreeSet::from_iter(ticks);
+    let is_row = |mark: &&Mark| matches!(mark.shape, Shape::Message { .. } | Shape::Fold { .. });
+    let rows = BTreeSet::from_iter(picture.marks.iter().filter(is_row).map(|mark| mark.event));
+    let counted = picture.shared.iter().filter(|(_, row)| rows.contains(row));
+    let shown = BTreeSet::from_iter(counted.map(|(event, _)| event).chain(&rows).copied());
     let place = |id| (record.event(id).node, record.event(id).at);
+    let places = BTreeSet::from_iter(shown.iter().copied().map(place));
     for (id, message) in (0..).map(MsgId).zip(&record.messages).filter(|_| !is_crowd(run)) {
         let is_request = names.node(message.from).kind == NodeKind::Client
             && !names.deployment.beats().contains(&message.body.name)
             && (message.body.request != 0 || record.event(message.sent).note().is_some());
-        // A request to all nodes has an arrow only to those that it reaches.
-        let has_row = || {
-            names.deployment.is_independent()
-                && message.delivered.is_none()
-                && shown.iter().any(|twin| place(*twin) == place(message.sent))
-        };
-        let has_vote = || {
-            let asked = (message.from, message.to, message.body.request);
-            votes.contains(&asked) && shown.iter().any(|twin| place(*twin) == place(message.sent))
-        };
+        // A request to all nodes is one arrow.
+        let has_twin = names.deployment.is_independent() && places.contains(&place(message.sent));
         assert!(
-            !is_request || shown.contains(&message.sent) || has_row() || has_vote(),
+            !is_request || shown.contains(&message.sent) || has_twin,
             "{name}: {id:?} {message:?}"
         );
     }

@@ -8,6 +8,8 @@ use lockscope::lesson::anchor;
 use lockscope::run::{EditForm, Run};
 use lockscope::sim::{EventId, Micros, ProcId, What};
 
+use lockscope_diagram::{StoryView, layout_story_view};
+
 use super::rows::assert_true;
 use crate::playground::learner::{SECOND_EDITION, parsed};
 use crate::support::{
@@ -96,7 +98,10 @@ fn assert_has_the_news(run: &Run, picture: &Picture, told: &[EventId], name: &st
     for (index, (edit, id)) in run.compiled.edits.iter().zip(&run.edit_events).enumerate() {
         let Some(id) = id.filter(|_| edit.fault.is_fault) else { continue };
         assert!(picture.marks.iter().any(|m| m.event == picture.shows(id)), "{name}: {edit}");
-        if matches!(edit.fault.form, EditForm::Stop(_) | EditForm::MessageBy(_))
+        let (node, later) = (run.record.event(id).node, &run.record.events[id.0 as usize..]);
+        let crashes = later.iter().any(|e| e.node == node && matches!(e.what, What::Crash(_)));
+        if !crashes
+            && matches!(edit.fault.form, EditForm::Stop(_) | EditForm::MessageBy(_))
             && !lockscope_narrate::is_latency(run, edit)
         {
             assert!(picture.durations.iter().any(|slot| slot.edit == index), "{name}: {edit}");
@@ -261,7 +266,7 @@ fn a_transaction_shows_its_write_as_uncommitted_and_then_its_end() {
 fn a_transaction_is_named_and_its_last_reply_is_drawn() {
     let run = postgres::deposits("begin; work 1s; commit").run();
     let picture = story(&run, SIZES[0], &[]);
-    assert_in_order(&picture, &["begin gives done", "commit"]);
+    assert_in_order(&picture, &["begin → done", "commit"]);
     let reply = run.record.messages.iter().rfind(|m| m.to == ProcId(0)).expect("a reply");
     assert!(picture.marks.iter().any(|mark| mark.event == reply.sent));
 
@@ -305,7 +310,7 @@ fn a_request_leaves_above_what_its_client_learns_in_the_same_instant() {
                 .filter(|m| text(m).is_some_and(|own| own.ends_with("deadline passed")))
             {
                 let is_earlier_request = |mark: &&Mark| {
-                    matches!(mark.shape, Shape::Message { .. })
+                    matches!(mark.shape, Shape::Message { sent, .. } if sent == note.from)
                         && mark.event < note.event
                         && (event(mark).node, event(mark).at) == (event(note).node, event(note).at)
                 };
@@ -332,15 +337,15 @@ fn tab(variant: &str, edits: &[&str]) -> Run {
 #[test]
 fn the_recipe_can_be_read_from_the_rows() {
     let rows = [
-        "C: create ephemeral sequential gives lock-2",
-        "C: getChildren gives lock-0, lock-1, lock-2",
-        "C: exists lock-1 with a watch gives yes",
+        "C: create ephemeral sequential → lock-2",
+        "C: getChildren → lock-0, lock-1, lock-2",
+        "C: exists lock-1 with a watch → yes",
         "B’s session expires at",
         "to C: NodeDeleted lock-1",
-        "C: getChildren gives lock-0, lock-2",
-        "C: exists lock-0 with a watch gives yes",
+        "C: getChildren → lock-0, lock-2",
+        "C: exists lock-0 with a watch → yes",
         "A: delete lock-0",
-        "C: getChildren gives lock-2",
+        "C: getChildren → lock-2",
         "C sees no lower znode: it has the lock",
     ];
     assert_in_order(&story(&tab("zookeeper", &["at 3s kill client-b"]), SIZES[0], &[]), &rows);
@@ -350,7 +355,12 @@ fn the_recipe_can_be_read_from_the_rows() {
 fn a_request_that_another_overtakes_at_another_server_of_the_group_arrives_below_it() {
     let lesson = lockscope::lesson::parse(include_str!("../../../lessons/12-zookeeper-recipe.md"));
     let run = Run::of(lesson.unwrap().compile("gone", &[]).unwrap());
-    let rows = ["B: exists lock-0", "A: delete lock-0", "B’s exists arrives", "NoNode"];
+    let rows = [
+        "B: exists lock-0",
+        "A: delete lock-0",
+        "B’s exists lock-0 with a watch arrives",
+        "NoNode",
+    ];
     assert_in_order(&story(&run, SIZES[0], &[]), &rows);
 }
 
@@ -359,12 +369,13 @@ fn redlock_can_be_read_from_the_rows() {
     let run =
         tab("redlock", &["delay client-a>redis-d#1 by 80ms", "delay client-a>redis-e#1 by 80ms"]);
     let rows = [
-        "A: SET lock 5736 NX PX 10000",
-        "B: SET lock 6185 NX PX 10000",
-        "A’s SET reaches Redis 4, 5",
-        "to B: 2 × OK, 3 × nil B has no quorum: 2 of 5",
+        "A: SET lock 5736 NX PX 10000 (sent)",
+        "arrives → OK at Redis 1, 2, 3",
+        "B: SET lock 6185 NX PX 10000 → OK at Redis 4, 5; nil at 1, 2, 3",
+        "A’s SET lock 5736 NX PX 10000 arrives → nil at Redis 4, 5",
+        "B has no quorum: 2 of 5",
+        "A has a quorum, valid for 9.718 s = 10 s − 180 ms spent − 102 ms drift",
         "B: EVAL delete if it is 6185",
-        "to A: 3 × OK, 2 × nil A has a quorum, valid for 9.718 s = 10 s − 180 ms spent − 102 ms drift",
     ];
     assert_in_order(&story(&run, SIZES[0], &[]), &rows);
 }
@@ -372,19 +383,22 @@ fn redlock_can_be_read_from_the_rows() {
 #[test]
 fn a_fold_counts_the_calls_so_far_and_opens() {
     let run = tab("redlock", &["at 1s pause client-a for 14s"]);
-    let picture = story(&run, SIZES[0], &[]);
-    let fold = picture.folds().next().expect("B tries again");
+    let layout = StoryLayout { width: 896, height: 630, tokens: true, told: Vec::new() };
+    let view = StoryView { horizon: run.end, ..StoryView::default() };
+    let (picture, rows) = layout_story_view(&run, &layout, &view);
+    let fold = rows.folds.first().expect("B tries again");
     let count = |at| {
         let own =
-            picture.marks.iter().filter(|m| m.event == fold.event && m.has_appeared(at, &(0..0)));
+            picture.marks.iter().filter(|m| m.event == fold.event() && m.has_appeared(at, &(0..0)));
         Vec::from_iter(own.filter_map(text))
     };
-    assert_eq!(count(fold.from), ["+ 1 repeated call of B: SET"]);
+    assert_eq!(count(run.record.event(fold.event()).at), ["+ 1 repeated call of B: SET"]);
     assert_eq!(count(run.end), ["+ 10 repeated calls of B: SET, EVAL"]);
-    let requests = picture.folded(fold.event);
-    let opened = story(&run, SIZES[0], &requests);
+    let view = StoryView { opened: vec![fold.rows], ..view };
+    let (opened, all) = layout_story_view(&run, &layout, &view);
     assert_readable(&run, &opened, "opened");
-    assert_eq!((requests.len(), opened.folds().count()), (50, picture.folds().count() - 1));
+    assert_eq!(all.folds.len(), rows.folds.len() - 1);
+    assert_eq!(all.texts.len(), rows.texts.len() - 1 + 15, "ten calls and five counts");
 }
 
 #[test]
@@ -441,4 +455,28 @@ fn a_token_that_repeats_has_its_reason_and_the_first_holder_keeps_its_bar() {
     let is_first =
         |m: &&Mark| matches!(m.shape, Shape::Truth { .. }) && m.from < Micros::from_millis(500);
     assert_eq!(picture.marks.iter().filter(is_first).count(), 2, "at the service, and at A");
+}
+
+#[test]
+fn a_pause_that_a_crash_ends_does_not_get_its_planned_length() {
+    let run = tab("base", &["at 1s pause client-a for 12s", "at 4s kill client-a"]);
+    assert!(story(&run, SIZES[0], &[]).marks.iter().all(|mark| text(mark) != Some("12 s")));
+}
+
+#[test]
+fn a_client_that_writes_after_its_release_has_an_empty_bar() {
+    let program = "SET lock 7 NX PX 5000 on all; locked; read x; DEL lock on all; work 2s; \
+                   write x = x + 1; unlocked";
+    let run = Case::new(&[("x", 0)]).system("redlock").client("client-a", "0s", program).run();
+    let picture = story(&run, SIZES[0], &[]);
+    let bar = picture.marks.iter().find(|mark| matches!(mark.shape, Shape::Section { .. }));
+    let write = run.record.event(nth_event(&run, "write", "client-a", 1));
+    assert_eq!(bar.and_then(|bar| bar.until), Some(write.at));
+}
+
+#[test]
+fn a_new_session_begins_below_the_loss_of_the_old_one() {
+    let run = tab("zookeeper", &["at 1s pause client-a for 7s"]);
+    let rows = ["→ expired", "session lost", "for a new session → OK"];
+    assert_in_order(&story(&run, SIZES[0], &[]), &rows);
 }

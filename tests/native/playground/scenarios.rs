@@ -4,10 +4,10 @@ use lockscope::diagram::Shape;
 use lockscope::sim::Micros;
 use lockscope_playground::{Play, Press, words};
 use lockscope_state::Action;
-use lockscope_state::action::{PlaybackAction, SelectAction};
+use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
 
 use super::guided_round::{fence, follow_the_guide};
-use super::learner::{FILE, LEASE, Learner, SECOND_EDITION, TABS, ZOOKEEPER, file, read};
+use super::learner::{FILE, LEASE, Learner, REDLOCK, SECOND_EDITION, TABS, ZOOKEEPER, file, read};
 use super::links::opened;
 use super::random_presses::MOST_LETTERS;
 
@@ -53,10 +53,14 @@ fn each_stop_is_reached_by_buttons_by_clicker_and_by_link_and_the_clicker_takes_
     }
 }
 
-/// The words in the sequence diagram so far.
+/// The words of the sequence diagram that are in view.
 fn diagram(learner: &Learner) -> String {
     let state = &learner.play.state;
-    let shown = state.show.picture.marks.iter().filter(|mark| mark.from <= state.head.at);
+    let offset = state.least_offset(state.news().unwrap(), state.stage.height).max(0);
+    let shown = state.show.picture.marks.iter().filter(|mark| {
+        mark.has_appeared(state.head.at, &state.pending_events())
+            && mark.bounds.top >= offset + state.covered_by_header(offset)
+    });
     let words = shown.filter_map(|mark| match &mark.shape {
         Shape::Words(words) => Some(words.text.replace('\u{a0}', " ")),
         _ => None,
@@ -64,24 +68,41 @@ fn diagram(learner: &Learner) -> String {
     Vec::from_iter(words).join(" ")
 }
 
+/// A scenario at one of its stops, with the diagram of a window of 1280 by 720 pixels.
+fn at_stop(tab: usize, name: &str, stop: usize) -> Learner {
+    let mut learner = Learner::of(Learner::guided(tab).play.in_scenario(name).unwrap());
+    learner.send(Action::Page(PageAction::Resize { width: 624, height: 390 }));
+    learner.watch(8_000.0);
+    (1..stop).for_each(|_| obey(&mut learner));
+    learner
+}
+
 #[test]
-fn the_calls_before_a_scenario_opens_are_summed_up_until_the_learner_asks_for_them() {
-    let opened = |name| Learner::of(Learner::guided(ZOOKEEPER).play.in_scenario(name).unwrap());
-    assert!(diagram(&opened("zookeeper.herd")).contains("watches the list"));
-    let mut learner = opened("zookeeper.waiter-crashes");
-    let summaries = "A has lock-0, the lowest (3 calls) B has lock-1, watches lock-0 (4 calls) \
-                     C has lock-2, watches lock-1 (4 calls)";
-    assert!(diagram(&learner).starts_with(summaries), "{}", diagram(&learner));
-    obey(&mut learner);
-    assert!(diagram(&learner).starts_with(summaries) && !diagram(&learner).contains("create"));
+fn the_rows_that_explain_a_stop_are_in_view() {
+    let stops: [(usize, &str, usize, &[&str]); 7] = [
+        (LEASE, "base", 4, &["granted, token 41", "A pauses", "token 42", "rejected"]),
+        (ZOOKEEPER, "zookeeper", 1, &["A: create", "B: exists lock-0", "C: exists lock-1"]),
+        (ZOOKEEPER, "zookeeper", 4, &["A: create", "expires", "B: write", "rejected"]),
+        (ZOOKEEPER, "zookeeper.herd", 2, &["is deleted", "to B:", "to C:", "to D:", "to E:"]),
+        (ZOOKEEPER, "zookeeper.leader-crashes", 2, &["loses power", "leader"]),
+        (REDLOCK, "redlock", 4, &["100, version 0", "version 1", "if version 0"]),
+        (REDLOCK, "redlock.split-vote", 1, &["A: SET lock", "B: SET lock", "C: SET lock"]),
+    ];
+    for (tab, name, stop, rows) in stops {
+        let seen = diagram(&at_stop(tab, name, stop));
+        assert!(rows.iter().all(|row| seen.contains(row)), "{name}: {rows:?} in {seen}");
+    }
+}
 
-    let mut pressed = learner.clone();
-    let first = learner.play.state.show.picture.folds().next().unwrap().event;
-    pressed.send(Action::Select(SelectAction::Event(first.0)));
-    assert!(diagram(&pressed).starts_with("B has") && diagram(&pressed).contains("A: create"));
-
-    learner.playback(PlaybackAction::Seek(Micros::from_secs(1)));
-    assert_eq!(diagram(&learner).matches("create").count(), 3);
+#[test]
+fn rows_fold_only_for_lack_of_room_and_open_on_a_press_or_on_going_back() {
+    let learner = at_stop(ZOOKEEPER, "zookeeper.waiter-crashes", 3);
+    let folds = &learner.play.state.story_rows().folds;
+    let after = |action| learner.play.after(action).state.story_rows().folds.len();
+    assert_eq!(after(Action::Select(SelectAction::Event(folds[0].event().0))), folds.len() - 1);
+    assert_eq!(after(Action::Playback(PlaybackAction::Play)), folds.len());
+    assert_eq!(after(Action::Page(PageAction::Resize { width: 624, height: 2000 })), 0);
+    assert_eq!(after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(1)))), 0);
 }
 
 #[test]

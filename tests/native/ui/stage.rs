@@ -60,7 +60,12 @@ fn the_news_of_every_decision_fits_a_small_stage() {
             assert!(news.bottom - news.top <= 200 - picture.header_height, "{place}");
             let run = &state.show.run;
             let own = picture.news(run, EventId(event));
-            assert!(news.meets(&own) || run.judgement.verdict.harmed(), "{place}");
+            // An event without a mark stands at the playhead, above the later rows of its instant.
+            let is_at_playhead = state.covered_from() == Some(news.bottom);
+            assert!(
+                news.meets(&own) || is_at_playhead || run.judgement.verdict.harmed(),
+                "{place}"
+            );
         }
     }
 }

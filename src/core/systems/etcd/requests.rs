@@ -14,7 +14,7 @@ use super::store::validate;
 use crate::judge::Testimony;
 use crate::sim::{ClockKind, ConnId, Cx, Local, ProcId};
 use crate::systems::consensus::MemberRole;
-use crate::systems::{Body, Inquiry, Locks};
+use crate::systems::{Body, Inquiry, Locks, commits};
 
 fn is_for_lessor(request: &Request) -> bool {
     matches!(request, Request::KeepAlive(_) | Request::TimeToLive(_))
@@ -45,6 +45,7 @@ impl Server {
             }
             Request::Op(_) | Request::Txn(_) | Request::Leases if is_local => {
                 let response = self.memory.store.execute(&request);
+                self.note_read(cx, &request);
                 return self.respond(cx, origin, response);
             }
             &Request::Grant { id: 0, ttl } => {
@@ -54,6 +55,9 @@ impl Server {
         }
         let deadline = cx.clock(ClockKind::Mono).plus(self.config.request_timeout());
         let ticket = self.ticket();
+        if request.is_logged() && by != cx.me() {
+            commits::submitted(cx, (self.me, ticket));
+        }
         self.memory.pending.push(Pending { ticket, origin, by, request, is_sent: false, deadline });
     }
 
@@ -123,8 +127,17 @@ impl Server {
     pub(super) fn serve_read(&mut self, cx: &mut Cx<'_, Locks>, ticket: u64) {
         if let Some(pending) = self.memory.pending.iter().find(|pending| pending.ticket == ticket) {
             let response = self.memory.store.execute(&pending.request);
+            self.note_read(cx, &pending.request);
             self.finish(cx, ticket, response);
         }
+    }
+
+    /// Tells the observer what the next reply rests on. Even a linearizable read may miss a write
+    /// that was committed while the read was under way.
+    fn note_read(&self, cx: &mut Cx<'_, Locks>, request: &Request) {
+        commits::answers_from(cx, self.memory.applied.into(), &|changed| {
+            request.ops().any(|op| matches!(op, Op::Range(range) if range.keys.contain(changed)))
+        });
     }
 
     /// A revocation is an ordinary request, so a follower forwards it to the new leader.

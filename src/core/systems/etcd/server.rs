@@ -12,7 +12,7 @@ use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, Purpose, up_to,
 };
 use crate::systems::consensus::{MemberRole, RaftEffect, RaftEntry, RaftMessage};
-use crate::systems::{Body, Fact, Inquiry, Locks, lock_to_delete};
+use crate::systems::{Body, Fact, Inquiry, Locks, commits, lock_to_delete};
 
 impl Server {
     fn leads(&self) -> bool {
@@ -94,6 +94,8 @@ impl Server {
     }
 
     fn apply(&mut self, cx: &mut Cx<'_, Locks>, entry: &RaftEntry<Proposal>) {
+        let first = cx.next_event();
+        self.memory.applied = entry.stamp.index;
         let is_news = cx.observer::<LockObserver>().is_first_to_apply(entry.stamp.index);
         let copies = self.member.have(entry.stamp.index);
         if is_news && copies.len() > 1 {
@@ -122,6 +124,8 @@ impl Server {
         }
         if is_news {
             observer::testify(cx, &self.config.locks, entry, &response, &events);
+            let keys = events.iter().map(|event| &*event.kv.key);
+            commits::applied(cx, entry.stamp.index.into(), Some(proposal.ticket), first, keys);
         }
         self.notify_watchers(cx, &events);
         if proposal.ticket.0 == self.me {

@@ -90,6 +90,8 @@ pub(super) struct PeerLink {
 #[derive(Clone)]
 pub(super) struct Memory {
     pub store: Store,
+    /// The index of the last entry that the store has.
+    pub applied: u32,
     /// Only a leader that has applied the first entry of its term times the leases.
     pub lessor: Option<Lessor>,
     /// The expired leases that wait for their revocation, each with the term in which it was found.
@@ -114,6 +116,7 @@ impl Memory {
     pub fn new(config: &Config, now: Local) -> Memory {
         Memory {
             store: Store::new(config.least_ttl_s()),
+            applied: 0,
             lessor: None,
             overdue: Vec::new(),
             overdue_turn: None,

@@ -8,7 +8,7 @@ use super::server::{ClientConnection, Needs, QueuedRequest, Server};
 use super::session_tracker::{granted_timeout, password};
 use crate::sim::{ConnId, Cx, Micros, ProcId, Table};
 use crate::systems::consensus::MemberRole;
-use crate::systems::{Body, Locks};
+use crate::systems::{Body, Locks, commits};
 
 impl Server {
     fn link(&mut self, conn: ConnId) -> Option<&mut ClientConnection> {
@@ -173,6 +173,7 @@ impl Server {
     ) {
         self.tickets += 1;
         let ticket = self.tickets;
+        commits::submitted(cx, (self.me(), ticket));
         let Some(link) = self.link(conn) else { return };
         let needs = Needs::Ticket(ticket);
         link.works.push_back(QueuedRequest { number, request, needs, left: false });
@@ -247,6 +248,7 @@ impl Server {
                 Needs::Refused(code) => self.send(cx, conn, work.number, Reply::Error(code)),
                 Needs::Nothing | Needs::Ticket(_) => {
                     let reply = self.read(cx, conn, &work.request);
+                    self.note_read(cx, &work.request);
                     self.send(cx, conn, work.number, reply);
                 }
             }

@@ -46,6 +46,10 @@ fn call(request: &Request, names_lock: bool) -> Label {
             (request.name(), znode(path.name()), watching(*watch))
         }
         Request::Delete { path, .. } => (request.name(), znode(path.name()), ""),
+        Request::Connect { session: None, .. } => {
+            (request.name(), String::new(), "for a new session")
+        }
+        Request::Connect { .. } => (request.name(), String::new(), "to its session"),
         _ => (request.name(), String::new(), ""),
     };
     Label::new(format!("{name} {object}").trim_end(), gloss)
@@ -53,8 +57,7 @@ fn call(request: &Request, names_lock: bool) -> Label {
 
 fn result(reply: &Reply) -> String {
     match reply {
-        Reply::Connected { .. } => "session".into(),
-        Reply::Done => "OK".into(),
+        Reply::Connected { .. } | Reply::Done => "OK".into(),
         Reply::Stat(_) => "yes".into(),
         Reply::Created(path, _) => znode(path.name()),
         Reply::Children(names, _) if (1..=MOST_LISTED).contains(&names.len()) => {

@@ -8,7 +8,7 @@ use super::tree::Znode;
 use super::watches::WatchTarget;
 use crate::judge::{LockId, Testimony};
 use crate::sim::{ConnId, Cx};
-use crate::systems::{Body, Locks};
+use crate::systems::{Body, Locks, commits};
 
 impl Server {
     /// Looks up a znode for a read. The empty path also names the root, but writes reject it
@@ -64,6 +64,23 @@ impl Server {
             },
             _ => Reply::Done,
         }
+    }
+
+    /// Tells the observer what the next reply rests on, because this server may lag.
+    pub(super) fn note_read(&self, cx: &mut Cx<'_, Locks>, request: &Request) {
+        match request {
+            Request::Exists { path, .. } | Request::GetData { path, .. } => {
+                commits::answers_from(cx, self.last.0, &|changed| changed == path.as_str());
+            }
+            Request::GetChildren { path, .. } => self.note_read_of_children(cx, path),
+            _ => {}
+        }
+    }
+
+    pub(super) fn note_read_of_children(&self, cx: &mut Cx<'_, Locks>, parent: &Path) {
+        commits::answers_from(cx, self.last.0, &|changed| {
+            changed == parent.as_str() || Path::new(changed).parent().as_ref() == Some(parent)
+        });
     }
 
     /// Sets a watch. Testifies if the watch is on a lock queue or one of its entries.

@@ -9,7 +9,7 @@ use super::peer_protocol::PeerMessage;
 use super::proposal::{ForwardedRequest, Proposal};
 use super::protocol::{Code, Packet, Request, SessionId, Zxid};
 use super::session_tracker::Tracker;
-use super::tree::Tree;
+use super::tree::{Tree, ZnodeEvent};
 use super::txn::{Asker, Txn, TxnOp, zxid};
 use super::watches::Watches;
 use super::writes::OutstandingChanges;
@@ -19,7 +19,7 @@ use crate::sim::{
 use crate::systems::consensus::{
     LeaderLink, LogEntry, Member, MemberEffect, MemberRole, Peer, Stamp, Timing,
 };
-use crate::systems::{Body, Fact, Inquiry, Locks, Settings, lock_to_delete};
+use crate::systems::{Body, Fact, Inquiry, Locks, Settings, commits, lock_to_delete};
 
 /// A server's start-up configuration.
 #[derive(Clone, Debug)]
@@ -169,8 +169,17 @@ impl Server {
     pub(super) fn commit(&mut self, cx: &mut Cx<'_, Locks>, entry: &LogEntry<Txn>) {
         let (zxid, txn) = (zxid(entry.stamp), &entry.command);
         self.last = zxid;
+        let first = cx.next_event();
         observer::tell(cx, (&self.start.locks, self.token), zxid, txn);
         let (reply, happened) = self.tree.apply(zxid, txn);
+        // A request from a session that has ended or moved is not carried out.
+        let is_refused = matches!(txn.op, TxnOp::Error(Code::SessionExpired | Code::SessionMoved));
+        let ticket = txn.asker.filter(|_| !is_refused).map(|asker| (asker.server, asker.ticket));
+        let paths = happened.iter().map(|event| {
+            let (ZnodeEvent::Made(path) | ZnodeEvent::Set(path) | ZnodeEvent::Gone(path)) = event;
+            path.as_str()
+        });
+        commits::applied(cx, zxid.0, ticket, first, paths);
         for happened in &happened {
             for (conn, change, path) in self.watches.fire(happened) {
                 self.tell_watcher(cx, conn, change, &path);
@@ -268,6 +277,9 @@ impl Actor<Locks> for Server {
                 true => ("yes", Inquiry::Answer(true)),
                 false => ("no", Inquiry::Answer(false)),
             };
+            if self.serves {
+                self.note_read_of_children(cx, &self.start.locks[usize::from(lock.0)]);
+            }
             let body = Body::new(name, body.request, answer);
             cx.send(conn, body.with_token(Some(*token)), None);
         } else {

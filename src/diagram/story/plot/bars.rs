@@ -2,18 +2,17 @@
 
 use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Mode, Testimony};
-use lockscope_core::sim::{EventId, Micros};
+use lockscope_core::sim::{EventId, Table};
 use lockscope_narrate::account::{Account, Hold, Tenure};
 
 use super::draft::Plot;
-use super::model::{Bar, Bearing, Standing};
+use super::model::{Bar, Bearing, Instant, Standing};
 use crate::palette::Role;
-use crate::scene::votes::held_by;
 
 impl Plot<'_> {
     /// Ends and begins bars so that they match the account. `open` has the index of each that goes on.
     pub(super) fn update_bars(&mut self, account: &Account, open: &mut Vec<(Hold, usize)>) {
-        let (run, moment) = (self.run, account.moment());
+        let (run, moment) = (self.run, Instant::of_moment(account.moment()));
         let mut now = Vec::new();
         for hold in account.held() {
             // A crowd has no arrows that would explain a gap between two turns.
@@ -30,15 +29,20 @@ impl Plot<'_> {
             let (bar, before) = (&mut self.bars[*index], now.len());
             now.retain(|own| (own.0.grant, own.1, own.2) != (hold.grant, bar.node, bar.standing));
             if now.len() == before {
-                bar.to = moment.at;
+                bar.to = moment;
             }
             now.len() < before
         });
         for (hold, node, standing) in now {
-            let last = EventId(moment.event.unwrap_or(0));
-            let event = if node == hold.client { last } else { hold.grant.0 };
+            let event = if node == hold.client { moment.event } else { hold.grant.0 };
             open.push((hold, self.bars.len()));
-            self.bars.push(Bar { node, event, standing, from: moment.at, to: run.end });
+            self.bars.push(Bar {
+                node,
+                event,
+                standing,
+                from: moment,
+                to: Instant::end_of(run.end),
+            });
             self.explain(hold, self.bars[self.bars.len() - 1]);
         }
     }
@@ -67,46 +71,56 @@ impl Plot<'_> {
         let ends = |id| {
             self.run.record.event(id).note().and_then(Testimony::earlier_grant) == Some(hold.grant)
         };
-        let end = self.notes.iter().find(|own| own.at == bar.from && ends(own.event));
+        let end = self.notes.iter().find(|own| own.at == bar.from.at && ends(own.event));
         let event = end.filter(|_| believes.is_none()).map_or(bar.event, |own| own.event);
         let role = if ends(event) { Role::Hold } else { Role::Ink };
         let note = self.say(event, &words);
-        (note.node, note.at, note.role) = (bar.node, bar.from, role);
+        (note.node, note.at, note.role) = (bar.node, bar.from.at, role);
         note.strong = bar.standing == Standing::Holds;
         note.bearing = if note.strong { Bearing::Concludes } else { Bearing::Explains };
     }
 
-    /// Adds work without a lock, and the keys of independent servers.
+    /// Adds work without a lock, and drops the bars that would say nothing.
     pub(super) fn other_bars(&mut self) {
         // A client may learn of its loss in the instant of that loss.
-        for bar in self.bars.iter().filter(|bar| bar.from == bar.to) {
+        for bar in self.bars.iter().filter(|bar| bar.from.at == bar.to.at) {
             let place = (Bearing::Explains, bar.node, bar.event);
             self.notes.retain(|note| (note.bearing, note.node, note.event) != place);
         }
         for section in &self.spans.sections {
-            let (node, event, from, to) = (section.node, section.event, section.from, section.to);
+            let (node, event, [from, to]) = (section.node, section.event, self.ends_of(section));
             self.bars.push(Bar { node, event, standing: Standing::Unlocked, from, to });
         }
-        for key in held_by(self.run) {
-            let (node, event, from, to) = (key.node, key.event, key.from, key.to);
-            self.bars.push(Bar { node, event, standing: Standing::Keeps(key.client), from, to });
-        }
-        // A server that is down shows no live key.
-        for down in &self.spans.downs {
-            let mut revived = Vec::new();
-            for bar in self.bars.iter_mut().filter(|bar| bar.node == down.node) {
-                if matches!(bar.standing, Standing::Keeps(_))
-                    && (bar.from..bar.to).contains(&down.from)
-                {
-                    revived.push(Bar { from: down.to, ..*bar });
-                    bar.to = down.from;
-                }
-            }
-            self.bars.extend(revived);
-        }
+        self.work_after_the_lock();
+        self.interrupt_bars();
         // The usual travel time of a grant or a release needs no bar.
-        let least =
-            |bar: &Bar| if bar.standing == Standing::Unused { self.slow } else { Micros::ZERO };
-        self.bars.retain(|bar| bar.to.since(bar.from) > least(bar));
+        self.bars.retain(|bar| match bar.standing {
+            Standing::Unused => bar.to.at.since(bar.from.at) > self.slow,
+            Standing::Keeps(_) => bar.from < bar.to,
+            _ => bar.from.at < bar.to.at,
+        });
+    }
+
+    /// A client may write although it has released its lock, or has learned of its loss.
+    fn work_after_the_lock(&mut self) {
+        let mut closed = Table::new();
+        for (id, event) in (0..).map(EventId).zip(&self.run.record.events) {
+            let node = event.node;
+            match event.note() {
+                Some(Testimony::Close(section, _)) => _ = closed.insert(node, (*section, id)),
+                Some(Testimony::Believe(..)) => _ = closed.remove(&node),
+                Some(Testimony::Write(op, _) | Testimony::Read(op)) => {
+                    let Some((section, since)) = closed.get_mut(&node) else { continue };
+                    let (from, to) = (self.instant(*since), self.instant(id));
+                    // A lock that is still in the client's name has the same empty bar.
+                    let has_bar = |bar: &Bar| bar.node == node && (bar.from..bar.to).contains(&to);
+                    if *section == op.section && !self.bars.iter().any(has_bar) {
+                        let (event, standing) = (std::mem::replace(since, id), Standing::Unlocked);
+                        self.bars.push(Bar { node, event, standing, from, to });
+                    }
+                }
+                _ => {}
+            }
+        }
     }
 }

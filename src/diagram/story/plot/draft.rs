@@ -1,14 +1,16 @@
 //! The plot while it is collected. The file of each topic adds its own methods.
 
+use lockscope_core::internal::Commit;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, What};
 use lockscope_narrate::account::Severity;
 use lockscope_narrate::{self as narrate, Ledger};
 
-use super::model::{Bar, Note, Row, Status, Summary};
+use super::model::{Bar, Content, Instant, Note, Outage, Row, Status};
 use super::pairs::Pairs;
 use crate::palette::Role;
+use crate::scene::model::Stretch;
 use crate::scene::queue::Woken;
 use crate::scene::spans::LaneSpans;
 
@@ -30,13 +32,14 @@ pub(crate) struct Plot<'r> {
     /// The messages that a fault or the words concern. They are neither left out nor folded.
     pub wanted: Set<MsgId>,
     pub rows: Vec<Row>,
-    /// The messages that arrive on a later row than they leave.
-    pub detours: Set<MsgId>,
-    /// The votes that stand in the row of their count.
-    pub gathered: Set<MsgId>,
-    /// The time at which the story opens, and what stands for the calls before it.
-    pub opening: Micros,
-    pub summaries: Vec<Summary>,
+    /// The messages that do not arrive on the row on which they leave.
+    pub split: Set<MsgId>,
+    /// The messages that are lost on the row on which they leave.
+    pub lost_at_once: Set<MsgId>,
+    /// The messages that a fault delays.
+    pub delayed: Set<MsgId>,
+    pub commits: Vec<&'r Commit>,
+    pub restart_delays: Vec<Outage>,
     pub bars: Vec<Bar>,
     /// For each node, in time order.
     pub statuses: Vec<Vec<Status>>,
@@ -46,7 +49,7 @@ pub(crate) struct Plot<'r> {
     pub shared: Vec<(EventId, EventId)>,
 }
 
-impl Plot<'_> {
+impl<'r> Plot<'r> {
     pub fn is_client(&self, node: ProcId) -> bool {
         self.run.names().node(node).kind == NodeKind::Client
     }
@@ -61,6 +64,50 @@ impl Plot<'_> {
 
     pub fn time(&self, id: EventId) -> Micros {
         self.run.record.event(id).at
+    }
+
+    pub fn instant(&self, event: EventId) -> Instant {
+        Instant { at: self.time(event), event }
+    }
+
+    pub fn sent(&self, message: MsgId) -> Instant {
+        self.instant(self.run.record.message(message).sent)
+    }
+
+    pub fn ends_of(&self, stretch: &Stretch) -> [Instant; 2] {
+        let end = stretch.ended.map_or(Instant::end_of(stretch.to), |id| self.instant(id));
+        [self.instant(stretch.event), end]
+    }
+
+    pub fn server_count(&self) -> usize {
+        self.run.names().of_kind(NodeKind::Service).count()
+    }
+
+    /// The servers of a consensus group act as one.
+    pub(super) fn is_one_service(&self, one: ProcId, other: ProcId) -> bool {
+        let is_group = self.run.names().deployment.is_consensus();
+        one == other || is_group && self.is_service(one) && self.is_service(other)
+    }
+
+    /// The note that a row is, or those on the effects of its call.
+    pub fn notes_of(&self, row: &Row) -> impl Iterator<Item = &Note> {
+        let indices = match &row.content {
+            Content::Call(call) => &call.effects[..],
+            Content::Note(note) => std::slice::from_ref(note),
+            Content::Silent => &[],
+        };
+        indices.iter().map(|index| &self.notes[*index])
+    }
+
+    /// Whether a message arrives on the row on which it leaves.
+    pub fn arrives_at_once(&self, id: MsgId) -> bool {
+        self.run.record.message(id).delivered.is_some() && !self.split.contains(&id)
+    }
+
+    /// The times at which a crowd's bars or dots change. Each needs room, although it has no arrow.
+    pub(super) fn turns_of_a_crowd(&self) -> Set<Micros> {
+        let turns = self.bars.iter().flat_map(|bar| [bar.from.at, bar.to.at]);
+        turns.chain(self.woken.iter().map(|row| row.at)).filter(|_| self.crowd).collect()
     }
 
     /// The colour of an event's outcome.
@@ -126,11 +173,24 @@ impl Plot<'_> {
         }
     }
 
-    /// The trigger of a server's event, unless another server has sent it.
+    /// The request that has a server's event as its effect, unless another server has sent it.
     pub(super) fn request(&self, id: EventId) -> Option<MsgId> {
+        if let Some(commit) = self.commit_at(id) {
+            return self.request_of_commit(commit);
+        }
         self.trigger(id).filter(|id| {
             let message = self.run.record.message(*id);
             !self.is_client(message.to) && !self.is_service(message.from)
         })
+    }
+
+    /// The commit whose effect an event reports.
+    pub(super) fn commit_at(&self, id: EventId) -> Option<&'r Commit> {
+        let index = self.commits.partition_point(|commit| commit.events.end <= id);
+        self.commits.get(index).copied().filter(|commit| commit.events.contains(&id))
+    }
+
+    pub(super) fn request_of_commit(&self, commit: &Commit) -> Option<MsgId> {
+        commit.request.filter(|id| !self.is_service(self.run.record.message(*id).from))
     }
 }

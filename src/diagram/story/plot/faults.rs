@@ -1,13 +1,19 @@
 //! The faults that have no sign in the full picture: pauses, cuts and faults of messages.
 
 use lockscope_core::run::EditForm;
-use lockscope_core::sim::{EventId, Halt, ProcId, Set, What};
+use lockscope_core::sim::{EventId, Halt, Micros, ProcId, Set, What, sort_by_key};
 use lockscope_narrate as narrate;
 
 use super::draft::Plot;
 use super::model::Length;
 use crate::scene::model::CutSpan;
 use crate::scene::names::{listed, task_name};
+
+#[derive(Clone, Copy)]
+enum LinkChange {
+    Cut,
+    Heal,
+}
 
 impl Plot<'_> {
     pub(super) fn faults(&mut self) {
@@ -40,6 +46,7 @@ impl Plot<'_> {
                         }
                         continue;
                     }
+                    self.delayed.insert(message);
                     (format!("{what} delayed"), "by")
                 }
                 (What::Outside(_), _) => {
@@ -49,8 +56,13 @@ impl Plot<'_> {
                 _ => continue,
             };
             let lasts = edit.lasts.filter(|lasts| *lasts != run.compiled.plan.until);
+            let lasts = lasts.filter(|lasts| !self.is_cut_short(id, *lasts));
             let last = run.record.events.last().map_or(run.end, |last| last.at);
-            let known = lasts.map_or(last, |lasts| event.at.plus(lasts).min(last));
+            // A delay comes on top of its message's usual time.
+            let start = if event.message().is_some() { event.at.plus(self.slow) } else { event.at };
+            let known = lasts.map_or(last, |lasts| start.plus(lasts).min(last));
+            let arrival = event.message().and_then(|id| run.record.message(id).delivered);
+            let known = arrival.map_or(known, |arrival| known.min(self.time(arrival)));
             let note = self.say(id, &words);
             (note.strong, note.length) =
                 (true, Some(Length { edit: index, preposition, lasts, known }));
@@ -67,9 +79,22 @@ impl Plot<'_> {
                 _ => {}
             }
         }
-        for cuts in self.spans.cuts.clone().chunk_by(|a, b| (a.at, a.until) == (b.at, b.until)) {
-            self.cut(cuts);
+        // The words for a cut must not depend on how it will heal.
+        let mut cuts = self.spans.cuts.clone();
+        for together in cuts.chunk_by(|a, b| a.at == b.at) {
+            self.tell_links(together, LinkChange::Cut);
         }
+        cuts.retain(|cut| cut.healed.is_some());
+        sort_by_key(&mut cuts, |cut| cut.until);
+        for together in cuts.chunk_by(|a, b| (a.at, a.until) == (b.at, b.until)) {
+            self.tell_links(together, LinkChange::Heal);
+        }
+    }
+
+    /// Whether a crash ends a pause before its planned length, which would then be untrue.
+    fn is_cut_short(&self, start: EventId, planned: Micros) -> bool {
+        let pause = self.spans.pauses.iter().find(|pause| pause.event == start);
+        pause.is_some_and(|pause| pause.ended.is_some() && pause.to < pause.from.plus(planned))
     }
 
     /// An order by hand is shown by its effect, or else by words of its own.
@@ -82,8 +107,8 @@ impl Plot<'_> {
         }
     }
 
-    /// Words the cuts that begin and end together, on the lane of the smaller side.
-    fn cut(&mut self, cuts: &[CutSpan]) {
+    /// Words the cuts that begin or end together, on the lane of the smaller side.
+    fn tell_links(&mut self, cuts: &[CutSpan], change: LinkChange) {
         let Some(first) = cuts.first() else { return };
         let side = |end: fn(&CutSpan) -> ProcId| -> Vec<ProcId> {
             cuts.iter().map(end).collect::<Set<_>>().iter().copied().collect()
@@ -94,15 +119,17 @@ impl Plot<'_> {
         }
         if cuts.iter().any(|cut| cut.from != first.from) && cuts.len() != near.len() * far.len() {
             // These cuts do not part two sides, so each node needs its own words.
-            return cuts.chunk_by(|a, b| a.from == b.from).for_each(|cut| self.cut(cut));
+            return cuts
+                .chunk_by(|a, b| a.from == b.from)
+                .for_each(|cut| self.tell_links(cut, change));
         }
         let verb = if first.both { "cut off from" } else { "cannot reach" };
         let (these, those) = (listed(self.run, &near), listed(self.run, &far));
-        let words = format!("{these} {verb} {those}");
-        self.say(first.event, &words).date().node = near[0];
-        self.shared.extend(cuts[1..].iter().map(|cut| (cut.event, first.event)));
-        if let Some(healed) = first.healed {
+        if let (LinkChange::Heal, Some(healed)) = (change, first.healed) {
             self.say(healed, &format!("{these} can reach {those} again")).date().node = near[0];
+        } else {
+            self.say(first.event, &format!("{these} {verb} {those}")).date().node = near[0];
+            self.shared.extend(cuts[1..].iter().map(|cut| (cut.event, first.event)));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The notes on nodes and locks: what happens to them, and what a client concludes.
 
-use lockscope_core::internal::{Check, Mechanism};
+use lockscope_core::internal::Check;
 use lockscope_core::judge::{
     Ask, Ballot, Grant, OwnEvent, Rejection, ServerRole, SessionState, Testimony, TruthEnd, Unmet,
 };
@@ -13,7 +13,6 @@ use lockscope_narrate::account::is_regained;
 use super::draft::Plot;
 use super::model::{Bearing, Note};
 use crate::palette::Role;
-use crate::scene::names::session;
 use crate::scene::signs::{Sign, SignKind, signs};
 
 impl Plot<'_> {
@@ -54,6 +53,16 @@ impl Plot<'_> {
                 }
                 Some(Testimony::Own(own)) => self.word_own(&mut note, own),
                 Some(_) => self.name_node(&mut note),
+            }
+            // A broadcast may do the same on each of its servers.
+            let call = |note: &Note| note.message.map(|request| self.pairs.call(request));
+            let mut of_this_call = self
+                .notes
+                .iter()
+                .rev()
+                .take_while(|other| call(other).is_some() && call(other) == call(&note));
+            if of_this_call.any(|other| other.node != note.node && other.words == note.words) {
+                continue;
             }
             if self.crowd && note.strong {
                 self.want(note.message);
@@ -172,10 +181,10 @@ impl Plot<'_> {
         })
     }
 
-    /// Adds what no message says: counts, checks, timeouts, and the end of a waiter's session.
+    /// Adds what no message says: counts, checks and timeouts.
     pub(super) fn conclusions(&mut self) {
         let run = self.run;
-        let (mut checked, mut lapsed, mut queues) = (Table::new(), Table::new(), Table::new());
+        let mut checked = Table::new();
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             let Some(note) = event.note().filter(|_| self.has_room_for(id)) else { continue };
             match *note {
@@ -206,23 +215,6 @@ impl Plot<'_> {
                     );
                     self.say(id, &words).bearing = Bearing::Concludes;
                 }
-                Testimony::Lapse { client, which, .. } => _ = lapsed.insert(client, which),
-                Testimony::Line(lock, ref seats)
-                    if let Mechanism::Queue(entry) = run.mechanism() =>
-                {
-                    for seat in queues.insert(lock, &seats[..]).unwrap_or_default() {
-                        let is_gone = seats.iter().all(|own| own.number != seat.number);
-                        let which = is_gone.then(|| lapsed.remove(&seat.client)).flatten();
-                        // A holder's expiry has its sign.
-                        if let Some(which) = which.filter(|_| !seat.holds) {
-                            let whose = session(run, seat.client, which, id);
-                            let words = format!("{whose} expires\nand its {entry} is deleted");
-                            self.say(id, &words).date().sign = SignKind::Expired;
-                        }
-                    }
-                }
-                // An earlier session took no entry with it.
-                Testimony::Ask { ask: Ask::Release, .. } => _ = lapsed.remove(&event.node),
                 _ => {}
             }
         }

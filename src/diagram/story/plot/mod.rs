@@ -3,20 +3,24 @@
 mod bars;
 mod data;
 mod draft;
+mod effects;
+pub(super) mod evidence;
+mod failover;
 mod faults;
-mod folds;
+mod keys;
 mod locks;
+mod messages;
 pub(super) mod model;
-mod opening;
+mod outages;
 mod pairs;
+mod queue;
+mod repeats;
 mod rows;
 mod statuses;
 mod told;
-mod votes;
-
-use std::ops::RangeInclusive;
 
 pub(super) use draft::Plot;
+use lockscope_core::internal::commits;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, Set, What, sort_by_key};
@@ -30,9 +34,9 @@ use crate::scene::messages::slow;
 use crate::scene::queue::woken;
 use crate::scene::spans::LaneSpans;
 
-/// The plot of a run from its opening to its horizon, with rows and bars in time order.
-pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], times: RangeInclusive<Micros>) -> Plot<'r> {
-    let (crowd, (opening, horizon)) = (is_crowd(run), times.into_inner());
+/// The plot of a run up to a horizon, with rows and bars in time order.
+pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], horizon: Micros) -> Plot<'r> {
+    let crowd = is_crowd(run);
     let mut plot = Plot {
         run,
         told: told.iter().copied().filter(|id| (id.0 as usize) < run.record.events.len()).collect(),
@@ -44,10 +48,11 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], times: RangeInclusive<Mic
         notes: Vec::new(),
         wanted: Set::new(),
         rows: Vec::new(),
-        detours: Set::new(),
-        gathered: Set::new(),
-        opening,
-        summaries: Vec::new(),
+        split: Set::new(),
+        lost_at_once: Set::new(),
+        delayed: Set::new(),
+        commits: commits(run).iter().collect(),
+        restart_delays: Vec::new(),
         bars: Vec::new(),
         statuses: vec![Vec::new(); run.names().nodes.len()],
         woken: if crowd { woken(run) } else { Vec::new() },
@@ -56,7 +61,11 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], times: RangeInclusive<Mic
     plot.signs();
     plot.results();
     plot.conclusions();
+    plot.deleted_entries();
     follow_the_account(&mut plot, horizon);
+    plot.tell_restart_delays();
+    plot.keys(horizon);
+    plot.bars_after_a_failover(horizon);
     plot.other_bars();
     plot.stored_values();
     if crowd {
@@ -67,12 +76,12 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], times: RangeInclusive<Mic
     plot.part_effects();
     sort_by_key(&mut plot.notes, |note| (note.at, note.event, note.bearing == Bearing::Explains));
     sort_by_key(&mut plot.bars, |bar| bar.from);
-    (plot.rows, plot.detours) = rows::rows(&plot);
-    plot.fold_repeats(horizon);
-    plot.gather_votes(horizon);
-    plot.sum_up();
-    plot.rows.retain(|row| row.at <= horizon);
-    plot.bars.retain(|bar| bar.from <= horizon);
+    // The last calls before the horizon need their replies.
+    let placed = rows::rows(&plot, horizon.plus(plot.slow).plus(plot.slow));
+    (plot.rows, plot.split, plot.lost_at_once) = (placed.rows, placed.split, placed.lost_at_once);
+    plot.fold_repeats();
+    plot.rows.retain(|row| row.opens.at <= horizon);
+    plot.bars.retain(|bar| bar.from.at <= horizon);
     plot
 }
 
@@ -84,6 +93,7 @@ fn follow_the_account(plot: &mut Plot, horizon: Micros) {
     let mut look = |moment| {
         account.advance(moment);
         plot.update_bars(&account, &mut open);
+        plot.update_restart_delays(&account);
         plot.update_statuses(&account, &mut said);
     };
     look(Moment::default());

@@ -1,11 +1,43 @@
 //! The parts of a plot: rows, notes and bars.
 
+use std::ops::Range;
+
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_narrate as narrate;
+use lockscope_narrate::account::Moment;
 
 use crate::palette::Role;
 use crate::scene::signs::SignKind;
+
+/// A place in the order of a run. Many events share a time, and an expiry may have no event at its time.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct Instant {
+    pub at: Micros,
+    pub event: EventId,
+}
+
+impl Instant {
+    pub const START: Instant = Instant { at: Micros::ZERO, event: EventId(0) };
+
+    /// After all events of a time.
+    pub fn end_of(at: Micros) -> Instant {
+        Instant { at, event: EventId(u32::MAX) }
+    }
+
+    pub fn of_moment(moment: Moment) -> Instant {
+        Instant { at: moment.at, event: EventId(moment.event.unwrap_or(0)) }
+    }
+
+    pub fn just_after(self) -> Instant {
+        Instant { at: self.at.plus(Micros(1)), ..self }
+    }
+
+    /// Whether it has come by a time at which the `pending` events have yet to happen.
+    pub fn has_come(self, at: Micros, pending: &Range<u32>) -> bool {
+        self.at < at || self.at == at && !pending.contains(&self.event.0)
+    }
+}
 
 /// How a note relates to the calls around it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -67,6 +99,10 @@ impl Note {
         }
     }
 
+    pub fn instant(&self) -> Instant {
+        Instant { at: self.at, event: self.event }
+    }
+
     pub fn stress(&mut self, role: Role) -> &mut Note {
         (self.role, self.strong) = (role, true);
         self
@@ -84,37 +120,72 @@ impl Note {
     }
 }
 
+/// The part of a message's way that a row shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Leg {
+    /// A request leaves and takes effect, or a reply leaves.
+    Whole,
+    /// A request leaves, and has no effect yet.
+    Departure,
+    /// A message that has left on an earlier row takes effect.
+    Arrival,
+    /// Such a message is lost.
+    Loss,
+}
+
+impl Leg {
+    pub fn leaves(self) -> bool {
+        matches!(self, Leg::Whole | Leg::Departure)
+    }
+}
+
 /// A message, or the same one to or from several servers, with what follows at once.
-#[derive(Default, Debug)]
+#[derive(Debug)]
 pub(crate) struct Call {
+    pub leg: Leg,
     pub messages: Vec<MsgId>,
-    /// The messages have left on an earlier row.
-    pub is_arrival: bool,
+    /// When each of the messages has joined the row.
+    pub times: Vec<Instant>,
     /// What the server does, as indices of notes.
     pub effects: Vec<usize>,
     pub replies: Vec<MsgId>,
+}
+
+impl Call {
+    pub fn new(message: MsgId, leg: Leg, now: Instant) -> Call {
+        let (messages, times) = (vec![message], vec![now]);
+        Call { leg, messages, times, effects: Vec::new(), replies: Vec::new() }
+    }
 }
 
 #[derive(Debug)]
 pub(crate) enum Content {
     Call(Call),
     Note(usize),
-    /// The answers that a client has heard, and the note with its count of them.
-    Count {
-        note: usize,
-        votes: Vec<MsgId>,
-    },
     /// A moment of a crowd, which has only bars and dots.
     Silent,
 }
 
+/// Why a row is folded.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum FoldKind {
+    /// Its client has made the same call before, with the same result.
+    Repeat,
+    /// The rows that explain a stop need the room.
+    ForRoom,
+}
+
 #[derive(Debug)]
 pub(crate) struct Row {
-    pub at: Micros,
-    pub event: EventId,
-    /// The row of the request that this row continues.
+    /// When its label appears: a request is seen to travel as soon as its row is the next one.
+    pub opens: Instant,
+    /// When it takes effect. The rows are in this order.
+    pub when: Instant,
+    /// When its last message takes effect.
+    pub ends: Instant,
+    /// The first row of the call that this row continues.
     pub origin: Option<usize>,
-    pub is_folded: bool,
+    pub fold: Option<FoldKind>,
     pub content: Content,
 }
 
@@ -122,16 +193,19 @@ impl Row {
     pub fn call(&self) -> Option<&Call> {
         if let Content::Call(call) = &self.content { Some(call) } else { None }
     }
+
+    /// Whether the next row is in the same fold.
+    pub fn folds_with(&self, next: &Row) -> bool {
+        self.fold.is_some() && self.fold == next.fold
+    }
 }
 
-/// What one client's first calls have come to.
-#[derive(Debug)]
-pub(crate) struct Summary {
-    pub words: String,
-    /// The events in which those calls left. There is at least one.
-    pub requests: Vec<EventId>,
-    /// The time of the last answer.
-    pub at: Micros,
+/// A time in which a server answers nobody.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Outage {
+    pub node: ProcId,
+    pub from: Instant,
+    pub to: Instant,
 }
 
 /// What a stretch of a bar means.
@@ -154,8 +228,8 @@ pub(crate) struct Bar {
     pub node: ProcId,
     pub event: EventId,
     pub standing: Standing,
-    pub from: Micros,
-    pub to: Micros,
+    pub from: Instant,
+    pub to: Instant,
 }
 
 /// The line under a name, from one moment on.

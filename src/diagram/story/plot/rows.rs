@@ -1,236 +1,405 @@
-//! Puts messages and notes into rows.
+//! Puts messages and notes into rows, so that the diagram is true when read from the top.
 //!
-//! A message gets its row when it leaves. Its arrival, its effects and its reply join that row
-//! unless they are late, or a lower row has reached their lane first. So each lane, read from the
-//! top, has its events in their true order.
+//! A request gets its row when it takes effect, and its prompt reply joins that row. The row also
+//! stands for the request's departure and the reply's arrival, unless that would hide something.
+//! If A writes and then pauses before the write arrives, there are four rows: the write leaves, A
+//! pauses, the write arrives, and the reply reaches A.
+//!
+//! Rows are only added at the bottom, in the order of the events. So a later fault moves none.
 
-use lockscope_core::judge::{Ask, Testimony};
-use lockscope_core::run::NodeKind;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::event;
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, What};
 
 use super::draft::Plot;
-use super::model::{Bearing, Call, Content, Row};
+use super::effects::Effect;
+use super::model::{Bearing, Call, Content, Instant, Leg, Note, Row};
 
-/// The lowest rows that have reached a node.
+/// How far the rows have followed a message.
 #[derive(Clone, Copy, Default)]
-struct Reached {
-    by_note: usize,
-    by_arrival: usize,
-    by_reply: usize,
-    /// The row of the node's last request.
+struct Progress {
+    /// Its latest row.
+    row: Option<usize>,
+    /// A row has shown it leave, but none has shown its end.
+    is_under_way: bool,
+    /// A client's reply may join its row only if the client gets no lock from this event on.
+    commit_end: Option<EventId>,
+}
+
+/// Something that a client does or hears on a row.
+#[derive(Clone, Copy)]
+struct Activity {
+    row: usize,
+    at: Micros,
+    /// When the call left that this belongs to. Calls that leave together have no order.
+    called: Option<Micros>,
+}
+
+/// What the rows so far have shown of a node.
+#[derive(Clone, Default)]
+struct Lane {
+    activities: Vec<Activity>,
+    /// The last row that may have changed a server's state.
+    changed: Option<usize>,
+    /// The row of a client's last request.
     asked: Option<usize>,
+    granted: Option<EventId>,
 }
 
-struct Rows<'p> {
+/// The rows, and the ends of the messages that do not arrive on the row on which they leave.
+#[derive(Default)]
+pub(super) struct Placed {
+    pub rows: Vec<Row>,
+    /// These arrive on a later row.
+    pub split: Set<MsgId>,
+    /// These are lost before any other row begins.
+    pub lost_at_once: Set<MsgId>,
+}
+
+struct Builder<'p> {
     plot: &'p Plot<'p>,
-    rows: Vec<Row>,
-    detours: Set<MsgId>,
-    /// The latest row of each message that is shown.
-    places: Vec<Option<usize>>,
-    reached: Vec<Reached>,
+    placed: Placed,
+    now: Instant,
+    /// The requests that have left and have no row yet, oldest first.
+    waiting: Vec<MsgId>,
+    messages: Vec<Progress>,
+    lanes: Vec<Lane>,
 }
 
-/// The rows, and the messages that arrive on a later row than they leave.
-pub(super) fn rows(plot: &Plot) -> (Vec<Row>, Set<MsgId>) {
+/// Follows the run up to a time.
+pub(super) fn rows(plot: &Plot, end: Micros) -> Placed {
     let record = &plot.run.record;
-    let places = vec![None; record.messages.len()];
-    let reached = vec![Reached::default(); plot.run.names().nodes.len()];
-    let mut rows = Rows { plot, rows: Vec::new(), detours: Set::new(), places, reached };
+    let mut builder = Builder {
+        plot,
+        placed: Placed::default(),
+        now: Instant::START,
+        waiting: Vec::new(),
+        messages: vec![Progress::default(); record.messages.len()],
+        lanes: vec![Lane::default(); plot.run.names().nodes.len()],
+    };
+    let count = record.messages.partition_point(|message| plot.time(message.sent) <= end);
+    let requests = (0..count as u32).map(MsgId).filter(|id| plot.is_request(*id));
+    let mut effects = plot.effects(requests.filter(|id| plot.shows(*id))).into_iter().peekable();
     let mut notes = plot.notes.iter().enumerate().peekable();
-    let turns = plot.bars.iter().flat_map(|bar| [bar.from, bar.to]);
-    let mut silent =
-        Set::from_iter(turns.chain(plot.woken.iter().map(|row| row.at)).filter(|_| plot.crowd));
+    let mut turns = plot.turns_of_a_crowd();
     for (id, event) in (0..).map(EventId).zip(&record.events) {
-        while let Some((index, _)) = notes.next_if(|(_, own)| (own.at, own.event) < (event.at, id))
-        {
-            rows.note(index);
+        let now = plot.instant(id);
+        while let Some((index, note)) = notes.next_if(|(_, note)| note.instant() < now) {
+            builder.note(index, note);
         }
-        if silent.remove(&event.at) {
-            rows.push(event.at, id, None, Content::Silent);
+        builder.advance(now);
+        if event.at > end {
+            return builder.placed;
         }
-        match event.what {
-            What::Send(message, _) | What::Copy(message, _) if rows.shows(message) => {
-                rows.send(message)
+        if turns.remove(&event.at) {
+            builder.push(None, Content::Silent);
+        }
+        while let Some(effect) = effects.next_if(|effect| effect.event == id) {
+            builder.take_effect(effect);
+        }
+        builder.hear(&event.what);
+    }
+    notes.for_each(|(index, note)| builder.note(index, note));
+    builder.show_departures(&|_| true);
+    builder.placed
+}
+
+impl Builder<'_> {
+    fn progress(&mut self, id: MsgId) -> &mut Progress {
+        &mut self.messages[id.0 as usize]
+    }
+
+    fn row_of(&self, id: MsgId) -> Option<usize> {
+        self.messages[id.0 as usize].row
+    }
+
+    fn lane(&mut self, node: ProcId) -> &mut Lane {
+        &mut self.lanes[usize::from(node.0)]
+    }
+
+    fn is_recent(&self, at: Micros) -> bool {
+        self.now.at <= at.plus(self.plot.slow)
+    }
+
+    /// Lets time pass. A request that becomes late meanwhile shows where it has left.
+    fn advance(&mut self, to: Instant) {
+        while let Some(&oldest) = self.waiting.first() {
+            let late = self.plot.sent(oldest).at.plus(self.plot.slow);
+            if late >= to.at {
+                break;
             }
-            What::Deliver(message) => rows.deliver(message, id),
+            self.now.at = late;
+            self.show_departures(&|id| id == oldest);
+        }
+        self.now = to;
+    }
+
+    fn hear(&mut self, what: &What<Testimony>) {
+        let plot = self.plot;
+        match *what {
+            What::Send(id, _) | What::Copy(id, _) if plot.shows(id) => {
+                if !plot.is_request(id) {
+                    self.answer(id);
+                } else if plot.pairs.broadcast(id).find(|id| plot.shows(*id)) == Some(id) {
+                    self.waiting.extend(plot.pairs.broadcast(id).filter(|id| plot.shows(*id)));
+                }
+            }
+            What::Deliver(id) if !plot.is_request(id) => self.receive(id),
+            What::Hold(id) if !plot.pairs.is_broadcast(id) => {
+                self.show_departures(&|waiting| waiting == id);
+            }
+            What::Lose(id) => self.lose(id),
+            What::Note(Testimony::Grant { client, .. }) => {
+                self.lane(client).granted = Some(self.now.event);
+            }
             _ => {}
         }
     }
-    notes.for_each(|(index, _)| rows.note(index));
-    (rows.rows, rows.detours)
-}
 
-impl Rows<'_> {
-    fn push(
-        &mut self,
-        at: Micros,
-        event: EventId,
-        after: Option<usize>,
-        content: Content,
-    ) -> usize {
-        let origin = after.map(|row| self.rows[row].origin.unwrap_or(row));
-        self.rows.push(Row { at, event, origin, is_folded: false, content });
-        self.rows.len() - 1
-    }
-
-    fn place(&self, id: MsgId) -> Option<usize> {
-        self.places[id.0 as usize]
-    }
-
-    fn lane(&mut self, node: ProcId) -> &mut Reached {
-        &mut self.reached[usize::from(node.0)]
-    }
-
-    fn change(&mut self, row: usize, change: impl FnOnce(&mut Call)) {
-        if let Content::Call(call) = &mut self.rows[row].content {
-            change(call);
-        }
-    }
-
-    /// Pings, closed sockets and the talk among a group's servers stay out.
-    fn shows(&self, id: MsgId) -> bool {
-        let (plot, record, names) = (self.plot, &self.plot.run.record, self.plot.run.names());
-        let message = record.message(id);
-        match plot.pairs.request(id) {
-            _ if plot.wanted.contains(&id) => true,
-            Some(request) => self.place(request).is_some() && !self.says_nothing(request, id),
-            None if plot.crowd || names.deployment.beats().contains(&message.body.name) => false,
-            None if plot.is_service(message.from) && plot.is_service(message.to) => {
-                names.group.is_none() && plot.request(message.sent).is_some()
+    /// Adds a row. `continued` is an earlier row of the same call.
+    fn push(&mut self, continued: Option<usize>, content: Content) -> usize {
+        let (rows, now) = (&mut self.placed.rows, self.now);
+        let origin = continued.map(|row| rows[row].origin.unwrap_or(row));
+        let opens = match (&content, rows.last()) {
+            (Content::Call(call), previous) if call.leg.leaves() => {
+                let sent = self.plot.sent(call.messages[0]);
+                let blocking = previous.filter(|previous| previous.ends > sent);
+                blocking.map_or(sent, |previous| previous.ends.just_after()).min(now)
             }
-            None => message.body.request != 0 || record.event(message.sent).note().is_some(),
-        }
-    }
-
-    /// Whether a reply only confirms a release, which the end of a bar shows.
-    fn says_nothing(&self, request: MsgId, reply: MsgId) -> bool {
-        let (run, record) = (self.plot.run, &self.plot.run.record);
-        let Some(row) = self.place(request).map(|row| self.rows[row].origin.unwrap_or(row)) else {
-            return false;
+            _ => now,
         };
-        let mut causes = record.event(record.sending(reply)).causes.iter();
-        let frees = causes.any(|id| matches!(record.event(id).note(), Some(Testimony::Free(..))));
-        matches!(
-            record.event(self.rows[row].event).note(),
-            Some(Testimony::Ask { ask: Ask::Release, .. })
-        ) && (frees || run.names().deployment.is_independent())
+        rows.push(Row { opens, when: now, ends: now, origin, fold: None, content });
+        rows.len() - 1
     }
 
-    fn is_prompt(&self, since: Micros, end: Option<EventId>) -> bool {
-        end.is_some_and(|end| self.plot.time(end) <= since.plus(self.plot.slow))
-    }
-
-    fn send(&mut self, id: MsgId) {
-        let (plot, message) = (self.plot, self.plot.run.record.message(id));
-        let (lane, request) = (*self.lane(message.from), plot.pairs.request(id));
-        let asked = request.and_then(|request| self.place(request));
-        let joins = |row: &usize| {
-            request.and_then(|request| plot.pairs.reply(request)) == Some(id)
-                && lane.by_note.max(lane.by_reply) <= *row
-                && self.is_prompt(self.rows[*row].at, Some(message.sent))
-                && self.is_prompt(plot.time(message.sent), message.delivered)
-                // A server that has waited for somebody else answers below that.
-                && plot.trigger(message.sent).and_then(|cause| self.place(cause)) <= Some(*row)
-                && lane.asked <= Some(*row)
-        };
-        let row = match asked.filter(joins) {
-            Some(row) => {
-                self.change(row, |call| call.replies.push(id));
-                row
-            }
-            None => {
-                // What a primary passes on is folded with the request that has caused it.
-                let passes_on = plot.is_service(message.from) && plot.is_service(message.to);
-                let cause = passes_on.then(|| self.place(plot.request(message.sent)?)).flatten();
-                self.own_row(id, message.sent, asked.or(cause), false)
-            }
-        };
-        self.places[id.0 as usize] = Some(row);
-        if request.is_some() || plot.is_client(message.to) {
-            self.lane(message.from).by_reply = row;
-        } else if !plot.is_service(message.from) {
-            self.lane(message.from).asked = Some(row);
-        }
-    }
-
-    fn deliver(&mut self, id: MsgId, event: EventId) {
-        let Some(mut row) = self.place(id) else { return };
-        let message = self.plot.run.record.message(id);
-        let lane = *self.lane(message.to);
-        // A client that waits for several replies does not care which comes first.
-        let is_overtaken = lane.by_arrival > row && !self.plot.is_client(message.to);
-        if is_overtaken
-            || lane.by_note > row
-            || !self.is_prompt(self.plot.time(message.sent), Some(event))
+    /// Puts a message on a new row, unless the last row has its twin to or from another server.
+    fn place(&mut self, id: MsgId, leg: Leg, continued: Option<usize>) -> usize {
+        let (plot, now) = (self.plot, self.now);
+        let row = if let Some(last) = self.placed.rows.last_mut()
+            && let Content::Call(call) = &mut last.content
+            && call.leg == leg
+            && plot.pairs.are_twins(call.messages[0], id)
+            && now.at <= last.when.at.plus(plot.slow)
         {
-            row = self.own_row(id, event, Some(row), true);
-            self.places[id.0 as usize] = Some(row);
-            self.detours.insert(id);
-        }
-        self.reach(message.to, |lane| lane.by_arrival = row);
-    }
-
-    /// The servers of a consensus group act as one, so what reaches one reaches all.
-    fn reach(&mut self, node: ProcId, change: impl Fn(&mut Reached)) {
-        let names = self.plot.run.names();
-        change(self.lane(node));
-        if self.plot.is_service(node) && names.deployment.is_consensus() {
-            names.of_kind(NodeKind::Service).for_each(|server| change(self.lane(server)));
-        }
-    }
-
-    /// A new row, unless the last one has the same message to or from another independent server.
-    fn own_row(
-        &mut self,
-        id: MsgId,
-        event: EventId,
-        after: Option<usize>,
-        is_arrival: bool,
-    ) -> usize {
-        let (plot, record) = (self.plot, &self.plot.run.record);
-        let (at, message) = (plot.time(event), record.message(id));
-        let origin = after.map(|row| self.rows[row].origin.unwrap_or(row));
-        let is_twin = |other: &MsgId| {
-            let other = record.message(*other);
-            (other.from == message.from) != (other.to == message.to)
-                && other.from.min(other.to) == message.from.min(message.to)
-                && plot.is_service(other.from.max(other.to))
-                && (origin.is_some() || other.body.name == message.body.name)
+            call.messages.push(id);
+            call.times.push(now);
+            last.ends = now;
+            self.placed.rows.len() - 1
+        } else {
+            self.push(continued, Content::Call(Call::new(id, leg, now)))
         };
-        // A fault's note may stand between two messages that leave together.
-        let last = self.rows.iter().rposition(|row| row.call().is_some() || origin.is_some());
-        let twin = last.filter(|last| {
-            let row = &self.rows[*last];
-            plot.run.names().deployment.is_independent()
-                && row.origin == origin
-                && (row.at == at || origin.is_some() && self.is_prompt(row.at, Some(event)))
-                && row.call().is_some_and(|own| {
-                    own.is_arrival == is_arrival && own.messages.iter().all(is_twin)
-                })
-        });
-        let new = Content::Call(Call { is_arrival, ..Call::default() });
-        let row = twin.unwrap_or_else(|| self.push(at, event, after, new));
-        self.change(row, |call| call.messages.push(id));
+        self.progress(id).row = Some(row);
         row
     }
 
-    fn note(&mut self, index: usize) {
-        let (plot, note) = (self.plot, &self.plot.notes[index]);
-        let lane = *self.lane(note.node);
-        let asked = note.message.and_then(|request| self.place(request));
-        if let Some(row) = asked.filter(|row| lane.by_note.max(lane.by_reply) <= *row) {
-            return self.change(row, |call| call.effects.push(index));
+    fn record_activity(&mut self, node: ProcId, row: usize, called: Option<Micros>) {
+        let at = self.now.at;
+        if self.plot.is_client(node) {
+            self.lane(node).activities.push(Activity { row, at, called });
         }
+    }
+
+    /// The first row of a request to several servers.
+    fn first_row_of_broadcast(&self, id: MsgId) -> Option<usize> {
+        self.plot.pairs.broadcast(id).filter_map(|twin| self.row_of(twin)).min()
+    }
+
+    /// Gives the chosen waiting requests a row on which they only leave. Those that their sender
+    /// has sent before or with them must leave too.
+    fn show_departures(&mut self, is_chosen: &dyn Fn(MsgId) -> bool) {
+        let (plot, record) = (self.plot, &self.plot.run.record);
+        let chosen = Vec::from_iter(self.waiting.iter().copied().filter(|id| is_chosen(*id)));
+        let leaves = |id: &mut MsgId| {
+            chosen.iter().any(|other| {
+                record.message(*other).from == record.message(*id).from && *id <= *other
+                    || plot.pairs.are_twins(*id, *other)
+            })
+        };
+        let leaving = Vec::from_iter(self.waiting.extract_if(.., leaves));
+        let shown_on = Vec::from_iter(leaving.iter().map(|id| self.first_row_of_broadcast(*id)));
+        for (id, shown_on) in leaving.into_iter().zip(shown_on) {
+            self.placed.split.insert(id);
+            self.progress(id).is_under_way = true;
+            // The first row of a broadcast already marks the servers that it has yet to reach.
+            if shown_on.is_none() {
+                let row = self.place(id, Leg::Departure, None);
+                self.record_request(id, row);
+            }
+        }
+    }
+
+    /// A lesson may stop where a request leaves, so no other row may come before that one's.
+    fn show_told_departures(&mut self, except: Option<MsgId>) {
+        let plot = self.plot;
+        self.show_departures(&|id| {
+            plot.told.contains(&plot.sent(id).event)
+                && except.is_none_or(|other| !plot.pairs.are_twins(id, other))
+        });
+    }
+
+    fn record_request(&mut self, id: MsgId, row: usize) {
+        let sender = self.plot.run.record.message(id).from;
+        self.record_activity(sender, row, Some(self.plot.sent(id).at));
+        let lane = self.lane(sender);
+        (lane.asked, lane.changed) = (Some(row), Some(row));
+    }
+
+    fn take_effect(&mut self, Effect { request, commit_end, .. }: Effect) {
+        let (plot, record) = (self.plot, &self.plot.run.record);
+        if !plot.shows(request) {
+            return;
+        }
+        let message = record.message(request);
+        self.show_told_departures(Some(request));
+        self.show_departures(&|id| {
+            let other = record.message(id);
+            // The marks of a broadcast already show who has come first at each server.
+            let is_overtaken = plot.is_one_service(other.to, message.to)
+                && !plot.pairs.is_broadcast(id)
+                && other.delivered.is_none_or(|arrival| Some(arrival) > message.delivered);
+            plot.sent(id).at < plot.sent(request).at && (other.from == message.from || is_overtaken)
+        });
+        self.waiting.retain(|id| *id != request);
+        let row = if std::mem::take(&mut self.progress(request).is_under_way) {
+            let is_prompt = self.is_recent(plot.sent(request).at);
+            let continued = self.first_row_of_broadcast(request).filter(|_| is_prompt);
+            self.place(request, Leg::Arrival, continued)
+        } else {
+            // What a primary passes on is folded with the request that has caused it.
+            let cause = plot.is_service(message.from).then(|| plot.request(message.sent)).flatten();
+            let continued = self.first_row_of_broadcast(cause.unwrap_or(request));
+            let row = self.place(request, Leg::Whole, continued);
+            self.record_request(request, row);
+            row
+        };
+        self.progress(request).commit_end = commit_end;
+        self.lane(message.to).changed = Some(row);
+    }
+
+    /// Places a reply or a notification where it leaves, because it tells the state of that moment.
+    fn answer(&mut self, id: MsgId) {
+        let request = self.plot.pairs.request(id);
+        let asked = request.and_then(|request| self.row_of(request));
+        let asked = asked.filter(|row| self.is_recent(self.placed.rows[*row].ends.at));
+        self.progress(id).is_under_way = true;
+        if let Some((request, row)) = request.zip(asked)
+            && self.follows_from_row(id, request, row)
+            && let Content::Call(call) = &mut self.placed.rows[row].content
+        {
+            call.replies.push(id);
+            self.progress(id).row = Some(row);
+        } else {
+            self.show_told_departures(None);
+            self.place(id, Leg::Whole, asked);
+        }
+    }
+
+    /// A server that has waited for something else, such as another client's release, answers below it.
+    fn follows_from_row(&mut self, reply: MsgId, request: MsgId, row: usize) -> bool {
+        let (plot, message) = (self.plot, self.plot.run.record.message(reply));
+        let Progress { is_under_way, commit_end, .. } = *self.progress(request);
+        // A fault may bring out one reply to a release, which must not seem to be the only one.
+        let is_one_of_many =
+            plot.pairs.is_broadcast(request) && plot.only_confirms_a_release(request, reply);
+        if is_under_way || is_one_of_many || plot.pairs.reply(request) != Some(reply) {
+            return false;
+        }
+        match commit_end {
+            Some(end) => self.lane(message.to).granted < Some(end),
+            None => {
+                self.lane(message.from).changed == Some(row)
+                    || plot.trigger(message.sent) == Some(request)
+            }
+        }
+    }
+
+    /// A reply needs a row for its arrival if it is late, or if its client has done something since.
+    fn receive(&mut self, id: MsgId) {
+        let Some(mut row) = self.row_of(id) else { return };
+        let (plot, record) = (self.plot, &self.plot.run.record);
+        let receiver = record.message(id).to;
+        let called = plot.pairs.request(id).map(|request| plot.sent(request).at);
+        if plot.is_client(receiver) {
+            self.show_departures(&|other| {
+                record.message(other).from == receiver && Some(plot.sent(other).at) != called
+            });
+        }
+        let since = self.placed.rows[row].when.at;
+        let activities = self.lane(receiver).activities.iter().rev();
+        let has_gone_on = activities
+            .take_while(|activity| activity.at >= since)
+            .any(|activity| activity.row > row && (called.is_none() || activity.called != called));
+        let is_prompt = self.is_recent(plot.sent(id).at);
+        if has_gone_on || !is_prompt {
+            self.show_told_departures(None);
+            row = self.place(id, Leg::Arrival, Some(row).filter(|_| is_prompt));
+            self.placed.split.insert(id);
+        }
+        self.record_activity(receiver, row, called);
+    }
+
+    fn lose(&mut self, id: MsgId) {
+        // The server that a broadcast misses keeps its empty circle.
+        if self.plot.pairs.is_broadcast(id) {
+            return;
+        }
+        self.show_departures(&|waiting| waiting == id);
+        let Some(row) = self.row_of(id) else { return };
+        let is_prompt = self.is_recent(self.plot.sent(id).at);
+        if is_prompt && (row + 1 == self.placed.rows.len() || self.plot.has_note(self.now.event)) {
+            self.placed.lost_at_once.insert(id);
+        } else {
+            self.place(id, Leg::Loss, None);
+        }
+    }
+
+    fn note(&mut self, index: usize, note: &Note) {
+        let plot = self.plot;
+        self.advance(note.instant());
+        if let Some(row) = self.row_with_the_cause_of(note)
+            && let Content::Call(call) = &mut self.placed.rows[row].content
+        {
+            return call.effects.push(index);
+        }
+        self.show_told_departures(None);
+        self.show_departures(&|id| must_leave_before(plot, id, note));
         let event = plot.run.record.event(note.event);
         // A check reads the client's clock, not a reply.
         let follows = note.bearing == Bearing::Concludes
             && !matches!(event.note(), Some(Testimony::Check(..)));
-        let heard = plot.trigger(note.event).and_then(|reply| self.place(reply));
-        let after = heard.or(lane.asked).filter(|_| follows);
-        let row = self.push(note.at, note.event, after, Content::Note(index));
-        if follows || note.bearing == Bearing::Explains || event.message().is_some() {
-            return;
+        let heard = plot.trigger(note.event).and_then(|reply| self.row_of(reply));
+        let continued = heard.or(self.lane(note.node).asked).filter(|_| follows);
+        let row = self.push(continued, Content::Note(index));
+        if note.bearing != Bearing::Explains && event.message().is_none() {
+            self.record_activity(note.node, row, None);
+            self.lane(note.node).changed = Some(row);
         }
-        self.reach(note.node, |lane| lane.by_note = row);
     }
+
+    /// The row of the request that has a note's effect, unless its server has changed since.
+    fn row_with_the_cause_of(&mut self, note: &Note) -> Option<usize> {
+        let request = note.message?;
+        let server = self.plot.run.record.message(request).to;
+        self.row_of(request).filter(|row| self.lane(server).changed == Some(*row))
+    }
+}
+
+/// Whether a reader must know that a request had already left when a note's event happened.
+fn must_leave_before(plot: &Plot, request: MsgId, note: &Note) -> bool {
+    let record = &plot.run.record;
+    let (message, event) = (record.message(request), record.event(note.event));
+    if let Some(concerned) = event.message().filter(|_| note.bearing != Bearing::Explains) {
+        return concerned == request;
+    }
+    // A library connects again, and in the same step tells its program why it must.
+    if matches!(event.note(), Some(Testimony::Session(_) | Testimony::Doubt(..)))
+        && record.event(message.sent).note().is_none()
+        && plot.sent(request).at == note.at
+    {
+        return false;
+    }
+    note.node == message.from
+        || event::client(record, event) == Some(message.from)
+        || matches!(event.what, What::Cut(_))
+        || note.node == message.to && event.note().is_none()
 }

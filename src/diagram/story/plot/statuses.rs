@@ -1,5 +1,6 @@
 //! The line under each name: what the node thinks or has.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Ask, CellId, LockId, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, ProcId, What};
@@ -108,6 +109,8 @@ impl Plot<'_> {
             State::Thinks(Belief::Done) if spec.is_some_and(|own| own.program.is_empty()) => {
                 &["idle"]
             }
+            State::Thinks(Belief::Suspended) => &["disconnected", "unsure"],
+            State::Thinks(Belief::Reconnected) => &["reconnected"],
             State::Thinks(Belief::Done) => &["done"],
             State::Thinks(_) if run.judgement.metrics.attempts == 0 => &[],
             State::Thinks(_) => &[&format!("no {}", names.wording.lock)],
@@ -119,6 +122,11 @@ impl Plot<'_> {
             // Keys that make no quorum still block others.
             State::Grants(0, _) if names.deployment.is_independent() => &["no holder", "none"],
             State::Grants(0, _) => &["free"],
+            // The owner of the lowest entry has the lock only once it has seen that.
+            State::Grants(1, Some((owner, _))) if let Mechanism::Queue(entry) = run.mechanism() => {
+                let who = self.name(owner);
+                &[&format!("{who}’s {entry} is lowest"), &format!("lowest: {who}’s"), &who.clone()]
+            }
             State::Grants(1, Some((holder, lock))) => {
                 let lock = if names.locks.len() > 1 { names.lock(lock) } else { "it" };
                 &[&format!("{} has {lock}", self.name(holder)), &self.name(holder), "held"]

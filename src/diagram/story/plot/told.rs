@@ -5,6 +5,7 @@ use lockscope_core::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{Event, EventId, MsgId, Outcome, What};
 use lockscope_narrate as narrate;
+use lockscope_narrate::account::is_suspension;
 
 use super::draft::Plot;
 use super::model::Bearing;
@@ -33,8 +34,9 @@ impl Plot<'_> {
         }
     }
 
-    pub(super) fn has_note(&self, id: EventId) -> bool {
-        self.notes.iter().any(|note| note.event == id) || self.shared.iter().any(|s| s.0 == id)
+    pub fn has_note(&self, id: EventId) -> bool {
+        self.notes.iter().any(|note| note.event == id && note.at <= self.time(id))
+            || self.shared.iter().any(|s| s.0 == id)
     }
 
     /// Gives an event a note, under the request that it answers if there is one.
@@ -43,6 +45,7 @@ impl Plot<'_> {
         let event = run.record.event(id);
         let client = event::client(&run.record, event).map(|client| self.name(client));
         let words = match event.note() {
+            _ if is_suspension(run, id) => Some("suspends its\u{a0}lock".into()),
             Some(note) => statement(run, note, &client.unwrap_or_default()),
             None => self.happening(event),
         };

@@ -13,10 +13,12 @@ use lockscope_narrate as narrate;
 use lockscope_state::action::{PageAction, SelectAction};
 use lockscope_state::model::{DialogKind, Drag, Explanation, Field, Number};
 use lockscope_state::{Action, State, strings};
-use web_sys::HtmlElement;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, Node};
 use yew::prelude::*;
 
 use super::heads::{Heads, Pointed, client_buttons};
+use super::rows::{hint, row_list};
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::diagram_scroll::in_sight;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
@@ -56,7 +58,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let (picture, news, is_full) = (&state.show.picture, state.news(), state.shows_full_picture());
     let ruler = use_measured_stage(&props.nodes, to);
     let (is_unfolding, touched) = (use_memo((), |()| Cell::new(false)), use_state_eq(|| None));
-    let (stretch, onscroll) = use_news_in_sight(state, &props.nodes, news, is_unfolding.take());
+    let Scrolling { stretch, hints: [above, below], onscroll, onfocusout } =
+        use_news_in_sight(state, &props.nodes, news, is_unfolding.take());
     let page = StateProps { state: state.clone(), to: to.clone() };
     let open = use_state_eq(|| None::<Number>);
     let on_lane = use_callback(to.clone(), open_fault_menu);
@@ -82,6 +85,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 {tabindex}
                 aria-label={strings::NO_DIAGRAM_NAME}
                 {onscroll}
+                {onfocusout}
             >
                 <div class="stage-head">
                     <Heads
@@ -95,6 +99,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     if !opens_form {
                         { client_buttons(state, props.invited, !is_stage, &on_act) }
                     }
+                    { hint("is-above", above.as_deref()) }
                 </div>
                 <div class="durations">{ for fields }</div>
                 <div class="folds">{ fold_buttons(props, stretch, &is_unfolding) }</div>
@@ -102,7 +107,9 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     { (chunk.drag_handles)(&page, &props.animation, &open) }
                 }
                 { layers(props, stretch, news) }
+                { row_list(state) }
             </section>
+            { hint("is-below", below.as_deref()) }
             if let Some(chunk) = tools(state) {
                 { (chunk.selection)(&page) }
             }
@@ -136,7 +143,9 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
         strings::story_picture_name(newest.as_deref()) + &verdict
     };
     html! {
+        // The layers draw after the render. Until then, they must not show another system's rows.
         <svg
+            key={state.show.run.compiled.scenario.system.as_str()}
             class={classes!("picture", dims.then_some("dims"))}
             role="img"
             aria-label={name}
@@ -181,11 +190,11 @@ fn news_area(area: Area) -> Html {
 /// A button over each fold in sight, which opens it.
 fn fold_buttons(props: &DiagramProps, stretch: (i32, i32), is_unfolding: &Rc<Cell<bool>>) -> Html {
     let (state, picture) = (&props.state, &props.state.show.picture);
-    let folds = picture.folds().filter(|fold| {
-        Some(fold.event.0) <= state.head.event && (stretch.0..stretch.1).contains(&fold.bounds.top)
-    });
-    let buttons = folds.map(|fold| {
-        let (to, event, is_unfolding) = (props.to.clone(), fold.event.0, is_unfolding.clone());
+    let (pending, folds) = (state.pending_events(), state.story_rows().folds.iter());
+    let folds = folds.filter(|fold| (stretch.0..stretch.1).contains(&fold.area.top));
+    let buttons = folds.filter_map(|fold| {
+        let name = narrate::isolated(&fold.name(state.head.at, &pending)?);
+        let (to, event, is_unfolding) = (props.to.clone(), fold.event().0, is_unfolding.clone());
         let scroll = props.nodes.scroll.clone();
         let onclick = move |_| {
             is_unfolding.set(true);
@@ -193,16 +202,17 @@ fn fold_buttons(props: &DiagramProps, stretch: (i32, i32), is_unfolding: &Rc<Cel
             let _ = scroll.cast::<HtmlElement>().map(|scroll| scroll.focus());
             to.dispatch(Action::Select(SelectAction::Event(event)));
         };
-        let area = Area { top: fold.bounds.top - 5, bottom: fold.bounds.bottom + 5, ..fold.bounds };
-        html! {
+        let area = Area { top: fold.area.top - 3, bottom: fold.area.top + 21, ..fold.area };
+        Some(html! {
             <button
                 type="button"
-                key={event}
+                key={area.top}
                 style={placed(area, picture.header_height)}
-                aria-label={strings::OPEN_FOLD}
+                aria-label={name}
+                aria-expanded="false"
                 {onclick}
             />
-        }
+        })
     });
     buttons.collect()
 }
@@ -265,15 +275,24 @@ fn use_measured_stage(nodes: &Nodes, to: &Dispatcher) -> NodeRef {
     ruler
 }
 
-/// Scrolls to the news after every move, resize and new picture. Returns the vertical range to
-/// draw, and the scroll handler. The picture `stays` where it is when a fold opens.
+/// What depends on the diagram's scroll position.
+struct Scrolling {
+    /// The vertical range to draw.
+    stretch: (i32, i32),
+    hints: [Option<String>; 2],
+    onscroll: Callback<Event>,
+    onfocusout: Callback<FocusEvent>,
+}
+
+/// Scrolls to the news after every move, resize and new picture. The picture `stays` where it is
+/// when a fold opens.
 #[hook]
 fn use_news_in_sight(
-    state: &State,
+    state: &Shared<State>,
     nodes: &Nodes,
     news: Option<Area>,
     stays: bool,
-) -> ((i32, i32), Callback<Event>) {
+) -> Scrolling {
     let (picture, height) = (Shared(state.show.picture.clone()), state.stage.height);
     let (jumps, playing) = (state.playback.jumps, state.playback.playing);
     let inputs = Some((picture, news, height, jumps, playing));
@@ -291,15 +310,36 @@ fn use_news_in_sight(
         }
     });
     // The box scrolls only after the render, so draw the destination's range now.
-    let stretch = in_sight(wanted.unwrap_or(nodes.viewport.offset.get()).y, height);
+    let offset = wanted.unwrap_or(nodes.viewport.offset.get()).y;
+    let (stretch, hints) = (in_sight(offset, height), state.hints_at_hidden_rows(offset));
     let (viewport, again) = (nodes.viewport.clone(), use_force_update());
+    let (shown, drawn) = (state.clone(), (stretch, hints.clone()));
     let onscroll = Callback::from(move |event: Event| {
         viewport.measure(&event.target_unchecked_into());
-        if stretch != in_sight(viewport.offset.get().y, height) {
+        let offset = viewport.offset.get().y;
+        if drawn != (in_sight(offset, height), shown.hints_at_hidden_rows(offset)) {
             again.force_update();
         }
     });
-    (stretch, onscroll)
+    Scrolling { stretch, hints, onscroll, onfocusout: back_to_the_news(state, nodes, news) }
+}
+
+/// Tab scrolls up to each fold and field. When the focus goes on, the newest rows come back.
+fn back_to_the_news(
+    state: &Shared<State>,
+    nodes: &Nodes,
+    news: Option<Area>,
+) -> Callback<FocusEvent> {
+    let (state, nodes) = (state.clone(), nodes.clone());
+    Callback::from(move |event: FocusEvent| {
+        let next = event.related_target().and_then(|target| target.dyn_into::<Node>().ok());
+        if let (Some(scroll), Some(next)) = (nodes.scroll.cast::<HtmlElement>(), next)
+            && !scroll.contains(Some(&next))
+            && !state.shows_tools()
+        {
+            nodes.viewport.scroll_to(&scroll, nodes.viewport.offset_for_news(&state, news));
+        }
+    })
 }
 
 #[derive(Properties, PartialEq)]

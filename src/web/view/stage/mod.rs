@@ -10,6 +10,7 @@ pub(super) mod perspective;
 pub(super) mod perspective_stage;
 mod picture_tabs;
 pub mod pictures;
+mod rows;
 pub(super) mod selection;
 pub(super) mod timeline;
 pub(super) mod verdict;

@@ -1,0 +1,122 @@
+//! The keys of independent servers: a bar for each, and a note where one goes without a request.
+
+use lockscope_core::judge::{LockId, Testimony, TruthEnd};
+use lockscope_core::sim::{EventId, Micros, ProcId, What, sort, sort_by_key};
+
+use super::draft::Plot;
+use super::model::{Bar, Instant, Standing};
+use crate::scene::names::listed;
+use crate::scene::signs::SignKind;
+
+/// A lock's key on one server.
+#[derive(Clone, Copy)]
+struct Key {
+    server: ProcId,
+    lock: LockId,
+    client: ProcId,
+    set: EventId,
+    /// When it expires, with the event that has last changed that time.
+    expires: Option<Instant>,
+}
+
+impl Plot<'_> {
+    pub(super) fn keys(&mut self, horizon: Micros) {
+        let run = self.run;
+        let (mut live, mut expired) = (Vec::<Key>::new(), Vec::new());
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+            if event.at > horizon {
+                break;
+            }
+            let now = self.instant(id);
+            self.expire_keys(&mut live, &mut expired, now);
+            // A request or a fault may depend on the expiries so far.
+            if event.note().is_none() && !matches!(event.what, What::Send(..)) {
+                self.tell_expiries(&mut expired);
+            }
+            let (lock, until, owner, ended) = match event.note() {
+                Some(&Testimony::Keep { lock, of, until, ended }) => (lock, until, of, ended),
+                Some(&Testimony::Moves(lock, until)) => (lock, until, None, None),
+                _ => continue,
+            };
+            let server = event.node;
+            let expires = until.map(|at| Instant { at, event: id }.max(now));
+            let known = live.iter().position(|key| (key.server, key.lock) == (server, lock));
+            match known.map(|index| live.remove(index)) {
+                Some(key) if ended.is_none() => {
+                    live.push(Key { expires, ..key });
+                    continue;
+                }
+                Some(key) => {
+                    self.key_bar(key, now);
+                    if key.expires.is_some() && matches!(ended, Some(TruthEnd::Expired(_))) {
+                        expired.push(Key { expires: Some(now), ..key });
+                    } else if self.request(id).is_none() {
+                        self.tell_loss(key, id);
+                    }
+                }
+                None => {}
+            }
+            live.extend(owner.map(|(client, _)| Key { server, lock, client, set: id, expires }));
+        }
+        self.expire_keys(&mut live, &mut expired, Instant::end_of(horizon.min(run.end)));
+        self.tell_expiries(&mut expired);
+        for key in live {
+            self.key_bar(key, Instant::end_of(run.end));
+        }
+    }
+
+    fn key_bar(&mut self, key: Key, to: Instant) {
+        let (standing, from) = (Standing::Keeps(key.client), self.instant(key.set));
+        self.bars.push(Bar { node: key.server, event: key.set, standing, from, to });
+    }
+
+    /// No event reports the expiry of a key that nobody asks for.
+    fn expire_keys(&mut self, live: &mut Vec<Key>, expired: &mut Vec<Key>, now: Instant) {
+        let mut unnoticed = Vec::new();
+        for key in live.extract_if(.., |key| key.expires.is_some_and(|end| end < now)) {
+            let end = key.expires.unwrap_or(now);
+            if self.is_out_of_service(key.server, end) {
+                // The server may have forgotten it long ago. It reports the loss when it is back.
+                unnoticed.push(Key { expires: None, ..key });
+            } else {
+                self.key_bar(key, end);
+                expired.push(key);
+            }
+        }
+        live.append(&mut unnoticed);
+    }
+
+    /// The keys of one attempt expire within milliseconds, so they share a note.
+    fn tell_expiries(&mut self, expired: &mut Vec<Key>) {
+        if expired.is_empty() || self.crowd {
+            return expired.clear();
+        }
+        sort_by_key(expired, |key| key.expires);
+        let (slow, end) = (self.slow, |key: &Key| key.expires.unwrap_or(Instant::START));
+        let go_together = |one: &Key, next: &Key| {
+            one.client == next.client && end(next).at <= end(one).at.plus(slow)
+        };
+        for keys in std::mem::take(expired).chunk_by(go_together) {
+            let last = &keys[keys.len() - 1];
+            let mut servers = Vec::from_iter(keys.iter().map(|key| key.server));
+            sort(&mut servers);
+            let place = self.servers(&servers);
+            let words = format!("{}’s key has expired on {place}", self.name(last.client));
+            let note = self.say(end(last).event, &words);
+            (note.at, note.sign, note.strong) = (end(last).at, SignKind::Expired, true);
+        }
+    }
+
+    fn tell_loss(&mut self, key: Key, event: EventId) {
+        let words = format!("{} has lost {}’s key", self.name(key.server), self.name(key.client));
+        self.say(event, &words).strong = true;
+    }
+
+    /// Names some of the independent servers: `Redis 4, 5`, or `all nodes`.
+    pub fn servers(&self, servers: &[ProcId]) -> String {
+        if servers.len() == self.server_count() {
+            return "all nodes".into();
+        }
+        listed(self.run, servers)
+    }
+}

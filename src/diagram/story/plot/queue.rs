@@ -1,0 +1,65 @@
+//! Says which entries leave a lock's queue when a session ends, because no call names them.
+
+use lockscope_core::judge::{Seat, Testimony};
+use lockscope_core::sim::{EventId, Table};
+use lockscope_core::systems::Registry;
+
+use super::draft::Plot;
+use crate::scene::message_words::label;
+use crate::scene::names::session;
+use crate::scene::signs::SignKind;
+
+impl Plot<'_> {
+    pub(super) fn deleted_entries(&mut self) {
+        let run = self.run;
+        let (mut lapsed, mut queues) = (Table::new(), Table::new());
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+            match event.note() {
+                Some(Testimony::Lapse { client, which, .. }) => _ = lapsed.insert(*client, *which),
+                Some(Testimony::Line(lock, seats)) => {
+                    let before = queues.insert(*lock, &seats[..]).unwrap_or_default();
+                    let stays = |seat: &Seat| seats.iter().any(|now| now.number == seat.number);
+                    if self.has_room_for(id)
+                        && let Some(gone) = before.iter().find(|seat| !stays(seat))
+                    {
+                        self.tell_deletion(id, gone, lapsed.get(&gone.client).copied());
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// `lapsed` is the number of the owner's last session that has timed out.
+    fn tell_deletion(&mut self, change: EventId, gone: &Seat, lapsed: Option<u16>) {
+        let run = self.run;
+        let Some(commit) = self.commit_at(change) else { return };
+        let Some(system) = Registry::standard().find(&run.compiled.scenario.system) else { return };
+        let mut entries = Vec::new();
+        for path in commit.changed.iter() {
+            let name = path.rsplit('/').next().unwrap_or(path);
+            // etcd's calls show a key in full, so its revision would be a second name.
+            let short = system.entry_label(name, gone.number);
+            entries.push(if path.starts_with('/') { short } else { path.to_string() });
+        }
+        let verb = if entries.len() > 1 { "are" } else { "is" };
+        let deleted = format!("{} {verb} deleted", entries.join(", "));
+        let request = self.request_of_commit(commit);
+        if let Some(request) = request {
+            if !label(run, request).0.code.contains(&entries.concat()) {
+                self.want(Some(request));
+                self.say(change, &deleted).message = Some(request);
+            }
+        } else if let Some(note) = self.notes.iter_mut().find(|n| commit.events.contains(&n.event))
+        {
+            if !note.words.ends_with(&deleted) {
+                note.words += &format!("\n{deleted}");
+            }
+        } else if let Some(which) = lapsed {
+            let words = format!("{} expires\n{deleted}", session(run, gone.client, which, change));
+            self.say(change, &words).date().sign = SignKind::Expired;
+        } else {
+            self.say(change, &deleted).date();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! What the page needs to know of the diagram, besides its marks.
+
+use std::ops::Range;
+
+use lockscope_core::sim::{EventId, Micros};
+use lockscope_narrate as narrate;
+
+use super::levels::Levels;
+use super::plot::model::{Bar, FoldKind, Instant};
+use crate::picture::Area;
+
+/// The rows of a diagram: as text, and with their places.
+#[derive(Clone, Default, Debug)]
+pub struct StoryRows {
+    /// All rows in words, also those that a stop has folded.
+    pub texts: Vec<RowText>,
+    /// The folds, from the top down.
+    pub folds: Vec<Fold>,
+    /// The top of each row. Those of a fold have its top.
+    pub(super) tops: Vec<i32>,
+    pub(super) delays: Vec<Delay>,
+    pub(super) levels: Levels,
+}
+
+/// The line of a delayed message.
+#[derive(Clone, Debug)]
+pub(super) struct Delay {
+    pub heights: Range<i32>,
+    pub name: String,
+}
+
+/// A row in words, such as `A: getChildren gives lock-0`.
+#[derive(Clone, Debug)]
+pub struct RowText {
+    /// The event at which *Step* stands when it has shown this row.
+    pub completed: EventId,
+    /// The words grow with what is known. Each entry replaces the one before it.
+    pub(super) versions: Vec<(Instant, String)>,
+}
+
+/// The rows of one fold.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct FoldedRows {
+    pub(super) kind: FoldKind,
+    pub(super) first: Instant,
+    pub(super) last: Instant,
+}
+
+/// A line that stands for several rows.
+#[derive(Clone, Debug)]
+pub struct Fold {
+    /// Pass these to the next layout, to open the fold.
+    pub rows: FoldedRows,
+    /// Its place.
+    pub area: Area,
+    pub(super) names: Vec<(Instant, String)>,
+}
+
+impl StoryRows {
+    /// How many rows lie above a height.
+    pub fn count_above(&self, y: i32) -> usize {
+        self.tops.partition_point(|top| *top < y)
+    }
+
+    /// The names of the delayed messages whose lines pass a height.
+    pub fn delayed_at(&self, y: i32) -> impl Iterator<Item = &str> {
+        let passing = self.delays.iter().filter(move |delay| delay.heights.contains(&y));
+        passing.map(|delay| delay.name.as_str())
+    }
+
+    /// How far down the bars are uncovered after an event, if rows of the same time are still to come.
+    pub fn limit(&self, at: Micros, event: EventId) -> Option<i32> {
+        self.levels.limit(Instant { at, event })
+    }
+}
+
+impl RowText {
+    /// Its words at a time at which the `pending` events have yet to happen.
+    pub fn words(&self, at: Micros, pending: &Range<u32>) -> Option<&str> {
+        latest(&self.versions, at, pending)
+    }
+}
+
+impl Fold {
+    /// The event of its mark.
+    pub fn event(&self) -> EventId {
+        self.rows.first.event
+    }
+
+    /// Its words, with the time that tells it from other folds. `None` before it has appeared.
+    pub fn name(&self, at: Micros, pending: &Range<u32>) -> Option<String> {
+        let words = latest(&self.names, at, pending)?;
+        Some(format!("{words}, from {}", narrate::moment(self.rows.first.at)))
+    }
+}
+
+impl FoldedRows {
+    /// Whether a bar begins and ends within these rows.
+    pub(super) fn hide(&self, bar: &Bar) -> bool {
+        self.first <= bar.from && bar.to.at <= self.last.at
+    }
+}
+
+fn latest<'v>(
+    versions: &'v [(Instant, String)],
+    at: Micros,
+    pending: &Range<u32>,
+) -> Option<&'v str> {
+    let (_, words) = versions.iter().rfind(|(from, _)| from.has_come(at, pending))?;
+    Some(words)
+}

@@ -1,0 +1,62 @@
+// The rows of the sequence diagram: as a list, in folds, and out of sight.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { page } from "./lib.mjs";
+import { WINDOW, button, openLive, playground, says } from "./playground.mjs";
+
+const rows = (tab) => tab.getByRole("list", { name: "Rows of the sequence diagram" }).getByRole("listitem").allTextContents();
+const folds = (tab) => tab.getByRole("button", { name: /^\+ \d+ rows/ });
+const scrollTop = (tab) => tab.locator(".stage-scroll").evaluate((box) => box.scrollTop);
+
+test("a screen reader gets the recipe's calls and replies, and Step says each", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW, "#/play?edition=3&run=zookeeper&time=1ms");
+  const heard = [];
+  for (let step = 0; step < 13; step += 1) {
+    await button(tab, "Step").click();
+    heard.push(await playground(tab).locator(".play-words [aria-live]").textContent());
+  }
+  const listed = await rows(tab);
+  const recipe = [
+    "A: create ephemeral sequential gives lock-0",
+    "C: create ephemeral sequential gives lock-2",
+    "B: getChildren gives lock-0, lock-1, from ZooKeeper 2, 1 change behind",
+    "C: exists lock-1 with a watch gives yes",
+  ];
+  assert.deepEqual(listed.filter((row) => recipe.includes(row)), recipe);
+  for (const row of recipe) assert.ok(heard.some((words) => words.startsWith(row)), `${row} in ${heard.join("\n")}`);
+}));
+
+test("a stop folds rows until its evidence fits, and a fold opens by keyboard", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW, "#/play?edition=3&run=zookeeper&time=1s");
+  await button(tab, "Pause A").click();
+  await says(tab, "Now wake A");
+  assert.equal(await scrollTop(tab), 0);
+  const names = await folds(tab).evaluateAll((all) => all.map((fold) => fold.ariaLabel));
+  assert.equal(new Set(names).size, names.length, "each fold has a name of its own");
+  await accessible(tab);
+
+  const listed = await rows(tab);
+  await folds(tab).first().press("Enter");
+  await tab.getByText("Newer rows").waitFor();
+  assert.equal(await folds(tab).count(), names.length - 1);
+  assert.deepEqual(await rows(tab), listed, "the list has had the folded rows all along");
+
+  // The newest rows come back when the focus leaves the diagram.
+  await button(tab, "Step").focus();
+  await tab.getByText(/\d+ earlier rows/).waitFor();
+  assert.equal(await tab.getByText("Newer rows").count(), 0);
+}));
+
+test("no row of one tab ever stands under the heads of another", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW, "#/play?edition=3&run=zookeeper&time=1s");
+  await tab.evaluate(() => {
+    const words = (part) => document.querySelector(`#playground ${part}`)?.textContent ?? "";
+    const look = () => { globalThis.wasMixed ||= words(".stage-head").includes("Redis") && words(".picture").includes("getChildren"); };
+    new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true });
+  });
+  await button(tab, "Redlock").click();
+  await tab.locator(".picture text", { hasText: "SET lock" }).first().waitFor();
+  assert.equal(await tab.evaluate(() => globalThis.wasMixed), false);
+}));

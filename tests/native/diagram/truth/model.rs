@@ -1,0 +1,238 @@
+//! A naive reader of the diagram. It gets only the words of the rows, from the top, keeps znodes,
+//! keys, a lease and a balance as they say, and works out each reply for itself.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+const NODES: [char; 5] = ['1', '2', '3', '4', '5'];
+
+/// Each znode's number, with its owner.
+type Znodes = BTreeMap<u32, char>;
+
+#[derive(Default)]
+pub struct Reader {
+    znodes: Znodes,
+    /// The znodes before each change.
+    history: Vec<Znodes>,
+    next_znode: u32,
+    /// The owner and the value of each Redis node's key.
+    keys: BTreeMap<char, (char, String)>,
+    /// Each client's last command of each name. Later rows of a broadcast have only that name.
+    commands: BTreeMap<(char, String), String>,
+    lease: Option<char>,
+    balance: i64,
+    /// The replies that their calls' rows have not shown.
+    owed: BTreeSet<(char, String)>,
+    /// How many replies of each kind were checked.
+    pub checked: BTreeMap<&'static str, usize>,
+}
+
+/// The row of a call, in its parts.
+struct Call<'r> {
+    client: char,
+    request: &'r str,
+    reply: Option<&'r str>,
+}
+
+type Checked = Result<(), String>;
+
+fn numbers(words: &str) -> Vec<i64> {
+    words.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
+}
+
+fn znodes_in(words: &str) -> Vec<u32> {
+    // A program whose `create` has failed asks for `lock--1`, which is no znode.
+    words
+        .split("lock-")
+        .skip(1)
+        .filter(|rest| !rest.starts_with('-'))
+        .map(|rest| numbers(rest)[0] as u32)
+        .collect()
+}
+
+fn nodes_in(words: &str) -> Vec<char> {
+    NODES.into_iter().filter(|node| words == "all nodes" || words.contains(*node)).collect()
+}
+
+fn first_letter(words: &str) -> char {
+    words.chars().next().unwrap_or(' ')
+}
+
+impl<'r> Call<'r> {
+    fn parse(row: &'r str) -> Option<Call<'r>> {
+        let rest = row.get(1..)?;
+        let is_late = rest.contains(" arrives") || rest.contains(" takes effect");
+        let rest = rest.strip_prefix(": ").or(rest.strip_prefix("’s ").filter(|_| is_late))?;
+        let (request, reply) =
+            rest.split_once(" gives ").map_or((rest, None), |(call, reply)| (call, Some(reply)));
+        Some(Call { client: first_letter(row), request, reply })
+    }
+}
+
+impl Reader {
+    pub fn with_balance(balance: i64) -> Reader {
+        Reader { balance, ..Reader::default() }
+    }
+
+    pub fn read(&mut self, row: &str) -> Checked {
+        let (head, effects) = row.split_once(". ").unwrap_or((row, ""));
+        if let Some(rest) = head.strip_prefix("to ") {
+            return self.late_reply(first_letter(rest), &rest[3..]);
+        }
+        let Some(call) = Call::parse(head) else { return self.note(row) };
+        let name = call.request.split([' ', ',']).next().unwrap_or_default();
+        if call.request.contains(" lock") || call.request.contains(" if it is ") {
+            self.commands.insert((call.client, name.into()), call.request.into());
+        }
+        if call.request.ends_with(')') || effects.contains("rejected") {
+            return Ok(());
+        }
+        // A server notices an expiry before it carries out the call.
+        effects.split(". ").try_for_each(|effect| self.note(effect))?;
+        match name {
+            "create" | "delete" | "getChildren" | "exists" => self.zookeeper(name, &call),
+            "SET" | "EVAL" | "DEL" | "GET" => self.redis(name, &call),
+            "acquire" => call.reply.map_or(Ok(()), |reply| self.lease_reply(call.client, reply)),
+            "release" => {
+                let is_refused = call.reply.is_some_and(|reply| reply != "released");
+                self.lease.take_if(|holder| *holder == call.client && !is_refused);
+                Ok(())
+            }
+            "read" => {
+                let value = call.reply.and_then(|reply| reply.split(',').next());
+                self.expect("read", call.client, value, self.balance.to_string())
+            }
+            "write" => {
+                let terms = if call.request.contains('+') { 2 } else { 1 };
+                self.balance = numbers(call.request).iter().take(terms).sum();
+                Ok(())
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn expect(
+        &mut self,
+        kind: &'static str,
+        client: char,
+        said: Option<&str>,
+        right: String,
+    ) -> Checked {
+        let Some(said) = said else {
+            self.owed.insert((client, right));
+            return Ok(());
+        };
+        self.require(kind, said == right).map_err(|_| format!("the reply should be “{right}”"))
+    }
+
+    fn require(&mut self, kind: &'static str, holds: bool) -> Checked {
+        *self.checked.entry(kind).or_default() += 1;
+        if holds { Ok(()) } else { Err(format!("this {kind} is impossible")) }
+    }
+
+    fn late_reply(&mut self, client: char, reply: &str) -> Checked {
+        if reply.starts_with("NodeDeleted") {
+            return self.require("notification", !self.znodes.contains_key(&znodes_in(reply)[0]));
+        }
+        if reply.starts_with("lock-") {
+            return self.require("late reply", self.owed.contains(&(client, reply.into())));
+        }
+        self.lease_reply(client, reply)
+    }
+
+    fn lease_reply(&mut self, client: char, reply: &str) -> Checked {
+        if reply.starts_with("granted") {
+            let before = self.lease.replace(client);
+            return self.require("grant", before.is_none_or(|holder| holder == client));
+        }
+        if reply == "queued" { self.require("wait", self.lease.is_some()) } else { Ok(()) }
+    }
+
+    fn zookeeper(&mut self, name: &str, call: &Call) -> Checked {
+        let (reply, lag) = call.reply.and_then(|reply| reply.split_once(", from ")).unzip();
+        let reply = reply.or(call.reply);
+        // These say nothing of the znodes: the session has ended, or has moved to another server.
+        if reply.is_some_and(|reply| reply.starts_with("Session") || reply == "close") {
+            return Ok(());
+        }
+        let seen = match lag.and_then(|lag| numbers(lag).pop()) {
+            Some(behind) => self.history[self.history.len() - behind as usize].clone(),
+            None => self.znodes.clone(),
+        };
+        let named = znodes_in(call.request).pop().filter(|znode| seen.contains_key(znode));
+        let right = match (name, named) {
+            ("create", _) => {
+                self.history.push(seen);
+                self.znodes.insert(self.next_znode, call.client);
+                self.next_znode += 1;
+                format!("lock-{}", self.next_znode - 1)
+            }
+            ("getChildren", _) if (1..=6).contains(&seen.len()) => {
+                Vec::from_iter(seen.keys().map(|number| format!("lock-{number}"))).join(", ")
+            }
+            ("getChildren", _) => format!("{} znodes", seen.len()),
+            ("delete", Some(znode)) => {
+                self.history.push(seen);
+                self.znodes.remove(&znode);
+                "OK".into()
+            }
+            (_, Some(_)) => "yes".into(),
+            (_, None) => "NoNode".into(),
+        };
+        self.expect(if lag.is_some() { "stale read" } else { "znode" }, call.client, reply, right)
+    }
+
+    fn redis(&mut self, name: &str, call: &Call) -> Checked {
+        let command = &self.commands[&(call.client, name.into())];
+        let value = numbers(command).first().map(i64::to_string).unwrap_or_default();
+        let mut answers = Vec::new();
+        for group in call.reply.into_iter().flat_map(|reply| reply.split("; ")) {
+            let (answer, nodes) = group.split_once(" at ").ok_or("a reply names no node")?;
+            answers.extend(nodes_in(nodes).into_iter().map(|node| (node, Some(answer))));
+        }
+        if answers.is_empty() {
+            let nodes = call.request.split_once(" at ").map_or("all nodes", |(_, nodes)| nodes);
+            answers.extend(nodes_in(nodes).into_iter().map(|node| (node, None)));
+        }
+        for (node, said) in answers {
+            let stored = self.keys.get(&node).map(|(_, value)| value.clone());
+            let right = match (name, stored) {
+                ("SET", None) => {
+                    self.keys.insert(node, (call.client, value.clone()));
+                    "OK".into()
+                }
+                ("GET", Some(stored)) => stored,
+                ("SET" | "GET", _) => "nil".into(),
+                (_, Some(stored)) if name == "DEL" || stored == value => {
+                    self.keys.remove(&node);
+                    "1".into()
+                }
+                _ => "0".into(),
+            };
+            self.expect("key", call.client, said, right)?;
+        }
+        Ok(())
+    }
+
+    fn note(&mut self, note: &str) -> Checked {
+        if note.ends_with(" deleted") {
+            self.history.push(self.znodes.clone());
+            for znode in znodes_in(note) {
+                let owner = self.znodes.remove(&znode);
+                let is_expiry = note.contains("expires");
+                let fits = owner.is_some_and(|owner| !is_expiry || note.starts_with(owner));
+                self.require("deletion", fits)?;
+            }
+        } else if let Some((_, nodes)) = note.split_once("key has expired on ") {
+            for node in nodes_in(nodes) {
+                let key = self.keys.remove(&node);
+                self.require("expiry", key.is_some_and(|(owner, _)| note.starts_with(owner)))?;
+            }
+        } else if let Some((node, _)) = note.split_once(" has lost ") {
+            self.keys.remove(&nodes_in(node)[0]);
+        } else if note.contains("’s lock expires") || note.contains("’s lock is gone") {
+            let holder = self.lease.take();
+            self.require("expiry", holder == Some(first_letter(note)))?;
+        }
+        Ok(())
+    }
+}
