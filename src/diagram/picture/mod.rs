@@ -203,7 +203,12 @@ impl Picture {
         icon.or(end.map(|end| (*end, 8))).unwrap_or_else(|| {
             let event = run.record.events.get(event.0 as usize);
             let x = event.and_then(|e| self.lane(e.node)).map_or(self.width / 2, |lane| lane.x);
-            (Point { x, y: self.y_of(event.map_or(run.end, |e| e.at)) }, 8)
+            // A client's conclusion has a plate, but no sign.
+            let is_plate = |mark: &&Mark| {
+                matches!(mark.shape, Shape::Box { .. }) && (mark.event, mark.from) == (shown, now)
+            };
+            let plate = self.marks.iter().find(is_plate).map(|plate| plate.bounds.top + 10);
+            (Point { x, y: plate.unwrap_or_else(|| self.y_of(now)) }, 8)
         })
     }
 

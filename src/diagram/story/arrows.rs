@@ -51,6 +51,7 @@ impl Canvas<'_> {
         let rank = |id: &MsgId| (plot.arrives_at_once(*id), plot.run.record.message(*id).from);
         let Some(drawn) = replies.iter().copied().max_by_key(rank) else { return };
         if plot.arrives_at_once(drawn) {
+            self.replies.insert(drawn, y);
             let track = self.ends(drawn).map(|x| Point { x, y }).to_vec();
             self.arrow(drawn, drawn, track, Fate::Arrives, Micros::ZERO);
         } else {

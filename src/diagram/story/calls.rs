@@ -110,9 +110,9 @@ impl Canvas<'_> {
         let left = call.area.left + call.label.end;
         let right =
             if call.is_across { self.picture.width - 2 * MARGIN } else { self.gutters[side].right };
-        // A server's lag always has a line of its own.
+        // A remark, such as that on a server's lag, has a line of its own.
         let lines = outcome.words.partition_point(|piece| !piece.text.starts_with('\n'));
-        let (words, lag) = outcome.words.split_at(lines);
+        let (words, remarks) = outcome.words.split_at(lines);
         let label = Label::set(words, i32::MAX, size);
         let is_first_result = self.plot.notes_of(row).all(|note| note.words.is_empty());
         if left + gap + label.width <= right && is_first_result {
@@ -124,7 +124,7 @@ impl Canvas<'_> {
             let placed = self.place(words, side, 0, Point::default());
             self.write(&placed, when, None);
         }
-        for piece in lag {
+        for piece in remarks {
             let words = [Piece::new(piece.text.trim_start(), piece.font, piece.role)];
             self.write(&self.place(&words, side, 0, Point::default()), when, None);
         }

@@ -58,6 +58,8 @@ pub(super) struct Canvas<'p> {
     pub endings: Vec<&'p Bar>,
     /// Where the delayed messages have left whose lines still run down.
     pub delayed: Table<MsgId, i32>,
+    /// The height of each reply that arrives on the row on which it leaves.
+    pub replies: Table<MsgId, i32>,
     pub delays: Vec<Delay>,
     pub folds: Vec<Fold>,
     pub tops: Vec<i32>,
@@ -89,6 +91,7 @@ impl<'p> Canvas<'p> {
             levels: Levels::starting_at(floor + 1, plot.crowd),
             endings,
             delayed: Table::new(),
+            replies: Table::new(),
             delays: Vec::new(),
             folds: Vec::new(),
             tops: Vec::new(),

@@ -1,6 +1,6 @@
 //! Places the lines that stand for several rows, and open on a press.
 
-use lockscope_core::sim::{ProcId, Set};
+use lockscope_core::sim::{EventId, ProcId, Set};
 use lockscope_narrate as narrate;
 
 use super::canvas::{Canvas, LEFT, Placed};
@@ -28,6 +28,7 @@ pub(super) struct Count {
 pub(super) fn counts(plot: &Plot, rows: &[Row]) -> Vec<Count> {
     let repeats = rows[0].fold == Some(FoldKind::Repeat);
     let (mut counts, mut nodes, mut kinds) = (Vec::new(), Set::<ProcId>::new(), Vec::new());
+    let mut has_notes = false;
     let later = rows[1..].iter().filter(|row| !repeats || row.origin.is_none());
     let counted = rows[..1].iter().chain(later);
     for (count, row) in (1..).zip(counted) {
@@ -42,13 +43,20 @@ pub(super) fn counts(plot: &Plot, rows: &[Row]) -> Vec<Count> {
             }
         } else if let Some(note) = plot.notes_of(row).next() {
             nodes.insert(note.node);
+            has_notes = true;
         }
         if repeats || count as usize == rows.len() {
             let noun = if repeats { "repeated call" } else { "row" };
             let number = format!("+ {}", narrate::tally(count, noun));
             let names = Vec::from_iter(nodes.iter().map(|node| plot.name(*node))).join(", ");
             let whose = format!("{number} of {names}");
-            let full = format!("{whose}: {}", kinds.join(", ")).trim_end_matches(": ").into();
+            // The names of the calls alone would hide that there is more.
+            let more = if has_notes { ", …" } else { "" };
+            let full = if kinds.is_empty() {
+                whose.clone()
+            } else {
+                format!("{whose}: {}{more}", kinds.join(", "))
+            };
             counts.push(Count { from: row.when, wordings: [full, whose, number] });
         }
     }
@@ -80,20 +88,21 @@ impl Canvas<'_> {
             }
         }
         // A bar that begins and ends within the fold needs no room.
-        let is_inside = |bar: &&_| FoldedRows { kind, first, last }.hide(bar);
+        let next = plot.rows.get(self.tops.len() + rows.len()).map(|next| next.when);
+        let end = next.into_iter().fold(Instant::end_of(last.at), Instant::min);
+        let rows = FoldedRows { kind, first, last, end };
         let reached = self.endings.partition_point(|bar| bar.to > last.just_after());
         let passed = self.endings.split_off(reached);
-        self.endings.extend(passed.into_iter().filter(|bar| !is_inside(bar)));
+        self.endings.extend(passed.into_iter().filter(|bar| !rows.hide(bar)));
         // A folded note on a bar must not take that bar's change away from the row of its cause.
-        if first > self.levels.last().when {
-            self.add_level(first, NOBODY, y - 4);
-        }
+        let above = self.levels.last().when;
+        let after_it = Instant { event: EventId(above.event.0 + 1), ..above };
+        self.add_level(first.max(after_it), NOBODY, y - 4);
         self.add_level(last, NOBODY, y);
         self.newest.push((first, None));
         self.gutters[side].floor = area.bottom + 1;
         self.line = (area.bottom - 2).max(self.levels.last().y);
         let names = counts.into_iter().map(|count| (count.from, count.wordings[0].clone()));
-        let rows = FoldedRows { kind, first, last };
         self.folds.push(Fold { rows, area, names: names.collect() });
     }
 
@@ -106,7 +115,13 @@ impl Canvas<'_> {
             let label = count.wordings.iter().map(set).find(fits);
             let label = label.unwrap_or_else(|| set(&count.wordings[2]));
             let left = area.left + PADDING.x;
-            let area = Area { left, right: left + label.width, ..area };
+            // Across the lanes, the words have a backing, which must spare the outline.
+            let area = Area {
+                left,
+                right: left + label.width,
+                top: area.top + 1,
+                bottom: area.bottom - 1,
+            };
             let written = self.picture.marks.len();
             self.write(&Placed { label, area, ..*room }, (first.event, count.from.at), None);
             let next = counts.get(index + 1).map(|next| next.from.at);

@@ -44,6 +44,8 @@ pub struct FoldedRows {
     pub(super) kind: FoldKind,
     pub(super) first: Instant,
     pub(super) last: Instant,
+    /// The effects of the last row come before this.
+    pub(super) end: Instant,
 }
 
 /// A line that stands for several rows.
@@ -97,7 +99,7 @@ impl Fold {
 impl FoldedRows {
     /// Whether a bar begins and ends within these rows.
     pub(super) fn hide(&self, bar: &Bar) -> bool {
-        self.first <= bar.from && bar.to.at <= self.last.at
+        self.first <= bar.from && bar.to < self.end
     }
 }
 

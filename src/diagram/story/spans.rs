@@ -99,7 +99,10 @@ impl Canvas<'_> {
         let before = self.levels.before(bar.from);
         let top = match bar.standing {
             // A client holds the lock from the reply that has granted it.
-            Standing::Holds if before.node != bar.node && !self.plot.crowd => before.foot,
+            Standing::Holds if before.node != bar.node && !self.plot.crowd => {
+                let reply = self.plot.trigger(bar.from.event);
+                reply.and_then(|id| self.replies.get(&id).copied()).unwrap_or(before.foot)
+            }
             _ => self.levels.height(bar.from, client),
         };
         let top = if ended <= bar.from.at { top.max(end_before) } else { top };

@@ -97,8 +97,34 @@ impl Wording<'_> {
         format!("{}’s {words}", plot.name(message.from))
     }
 
-    /// A call's replies, or else where it has got to.
+    /// What has become of a call.
     pub fn outcome(&self, row: &Row, call: &Call) -> Option<Outcome> {
+        let mut outcome = self.result(row, call)?;
+        let missed = self.lost_at_running_servers(row, call);
+        if !missed.is_empty() {
+            let words = format!("\nlost on an old connection to {}", self.servers(&missed));
+            outcome.words.push(Piece::new(&words, Font::Plain, Role::Ink));
+        }
+        Some(outcome)
+    }
+
+    /// A server that has restarted knows no earlier connection, so a broadcast seems to skip it.
+    fn lost_at_running_servers(&self, row: &Row, call: &Call) -> Vec<MsgId> {
+        let (plot, record) = (self.plot, &self.plot.run.record);
+        let is_missed = |id: &MsgId| {
+            let message = record.message(*id);
+            message.lost.is_some_and(|lost| {
+                record.event(lost).node == message.to
+                    && (row.when.at..=row.ends.at).contains(&plot.time(lost))
+                    && !plot.is_out_of_service(message.to, plot.instant(lost))
+            })
+        };
+        let twins = plot.pairs.broadcast(call.messages[0]).filter(|id| !call.messages.contains(id));
+        twins.filter(is_missed).collect()
+    }
+
+    /// A call's replies, or else where it has got to.
+    fn result(&self, row: &Row, call: &Call) -> Option<Outcome> {
         let (plot, record, first) = (self.plot, &self.plot.run.record, call.messages[0]);
         let muted = |words: &str| Piece::new(words, Font::Plain, Role::Muted);
         if let Some(last) = call.replies.last() {

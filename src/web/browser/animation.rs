@@ -441,13 +441,14 @@ fn pixels(length: f64) -> String {
 
 fn flights(show: &ShownRun) -> Vec<MovingMessage> {
     let flight = |mark: &Mark| match mark.shape {
-        Shape::Message { sent, arrives: Some(arrives), .. } => Some(MovingMessage {
+        Shape::Message { sent, arrives: Some(arrives), soft, .. } => Some(MovingMessage {
             sent: sent.0 as f64,
             arrives: arrives.0 as f64,
             event: mark.event.0,
             shape: mark.shape.clone(),
             class: format!(
-                "dot s-{} {}",
+                "dot {} s-{} {}",
+                if soft { "is-reply" } else { "" },
                 mark.role.word(),
                 mark_hue(&show.run, &show.picture, mark)
             ),

@@ -1,6 +1,6 @@
 //! The scenarios: each leads to its end by buttons and by clicker, and a wrong one is refused.
 
-use lockscope::diagram::Shape;
+use lockscope::diagram::{Mark, Shape};
 use lockscope::sim::Micros;
 use lockscope_playground::{Play, Press, words};
 use lockscope_state::Action;
@@ -91,6 +91,19 @@ fn the_rows_that_explain_a_stop_are_in_view() {
     for (tab, name, stop, rows) in stops {
         let seen = diagram(&at_stop(tab, name, stop));
         assert!(rows.iter().all(|row| seen.contains(row)), "{name}: {rows:?} in {seen}");
+    }
+}
+
+#[test]
+fn a_bar_that_a_fault_ends_is_drawn_although_its_beginning_is_folded() {
+    for (name, stop) in [("redlock.node-forgets", 4), ("redlock.clock-jumps", 3)] {
+        let picture = at_stop(REDLOCK, name, stop).play.state.show.picture.clone();
+        let redis_3 = picture.lanes[2].x;
+        let is_first_key = |mark: &Mark| {
+            matches!(mark.shape, Shape::Truth { area } if (area.left..area.right).contains(&redis_3))
+                && mark.from < Micros::from_millis(100)
+        };
+        assert!(picture.marks.iter().any(is_first_key), "{name}");
     }
 }
 

@@ -141,7 +141,7 @@ impl<'r> Plot<'r> {
     }
 
     /// The message whose arrival made a node act in the same instant.
-    pub(super) fn trigger(&self, id: EventId) -> Option<MsgId> {
+    pub fn trigger(&self, id: EventId) -> Option<MsgId> {
         let record = &self.run.record;
         let mut event = record.event(id);
         let place = (event.node, event.at);

@@ -94,7 +94,6 @@ impl Plot<'_> {
         for (id, event) in (0..outcome.0).map(EventId).zip(&self.run.record.events) {
             match event.note() {
                 Some(Testimony::Serve(op, ..)) if op.section == stale.section => read = Some(id),
-                Some(Testimony::Free(grant, _)) if Some(*grant) == stale.grant => evidence.push(id),
                 Some(Testimony::Write(op, _)) if op == stale => evidence.push(id),
                 Some(Testimony::Accept(op, ..)) if op.section.client != stale.section.client => {
                     overwritten = Some((id, op));
@@ -110,6 +109,13 @@ impl Plot<'_> {
             evidence.extend(read);
         }
         evidence.push(outcome);
+        // Either writer may be the one that has lost its lock.
+        let grants = [stale.grant, overwritten.and_then(|(_, operation)| operation.grant)];
+        let is_loss = |id: &EventId| {
+            let said = self.run.record.event(*id).note();
+            matches!(said, Some(Testimony::Free(grant, _)) if grants.contains(&Some(*grant)))
+        };
+        evidence.extend(self.notes.iter().map(|note| note.event).filter(is_loss));
         if let Some((write, operation)) = overwritten {
             evidence.push(write);
             context.extend(operation.grant.map(|grant| grant.0));
@@ -131,6 +137,12 @@ impl Plot<'_> {
             let message = event.message().or_else(|| self.request(id)).or_else(|| self.trigger(id));
             if let Some(message) = message {
                 subjects.messages.insert(self.pairs.call(message));
+            }
+        }
+        // A count that a timeout has ended follows no reply, but still belongs to its call.
+        for row in self.rows.iter().filter(|row| subjects.events.contains(&row.when.event)) {
+            if let Some(call) = row.origin.and_then(|origin| self.rows[origin].call()) {
+                subjects.messages.insert(self.pairs.call(call.messages[0]));
             }
         }
         subjects

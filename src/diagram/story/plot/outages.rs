@@ -47,7 +47,7 @@ impl Plot<'_> {
         downs.chain(self.restart_delays.iter().copied())
     }
 
-    pub(super) fn is_out_of_service(&self, server: ProcId, when: Instant) -> bool {
+    pub fn is_out_of_service(&self, server: ProcId, when: Instant) -> bool {
         self.outages().any(|out| out.node == server && (out.from..out.to).contains(&when))
     }
 

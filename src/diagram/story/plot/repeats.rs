@@ -4,7 +4,7 @@ use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::sim::{Event, ProcId, What, sort};
 
 use super::draft::Plot;
-use super::model::{Call, Content, FoldKind, Row};
+use super::model::{Call, Content, FoldKind, Leg, Row};
 use crate::scene::message_words::label;
 
 /// A client's calls since it last had news.
@@ -78,7 +78,10 @@ impl Plot<'_> {
             Some(Testimony::Ask { lock, .. }) => Some(run.names().lock(*lock)),
             _ => None,
         };
-        for id in call.messages.iter().chain(&call.replies) {
+        // The replies to a release have no arrow, but they say which keys it has deleted.
+        let answered = call.messages.iter().filter(|_| call.leg != Leg::Departure);
+        let hidden = answered.filter_map(|id| self.pairs.reply(*id)).filter(|id| !self.shows(*id));
+        for id in call.messages.iter().chain(&call.replies).chain(&Vec::from_iter(hidden)) {
             let message = run.record.message(*id);
             let mut part = String::from(char::from(call.leg as u8));
             part.extend([lock.unwrap_or_default(), message.body.name]);

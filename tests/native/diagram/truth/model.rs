@@ -75,6 +75,7 @@ impl Reader {
 
     pub fn read(&mut self, row: &str) -> Checked {
         let (head, effects) = row.split_once(". ").unwrap_or((row, ""));
+        let head = head.split(", lost on ").next().unwrap_or(head);
         if let Some(rest) = head.strip_prefix("to ") {
             return self.late_reply(first_letter(rest), &rest[3..]);
         }
