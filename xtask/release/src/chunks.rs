@@ -20,7 +20,7 @@ const FETCH: (&str, &str) = ("fetch(new URL(", "lockscope.fetchChunk(new URL(");
 /// Every lesson downloads the first, so that one has only what the story needs.
 const PACKS: [&str; 2] = ["small_story.wasm", "small_chunks.wasm"];
 /// A request for a smaller file costs more time than its bytes.
-const SMALL_BYTES: usize = 8_000;
+const SMALL_BYTES: usize = 10_000;
 
 /// Splits a module that was linked with `--emit-relocs`. The folder gets the chunks, [`LOADER`] and [`LIST`].
 pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
