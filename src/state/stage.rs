@@ -265,7 +265,7 @@ impl State {
         let playhead = self.covered_from().unwrap_or_else(|| picture.y_of(self.head.at));
         let areas = recent.chain([event]).map(|event| {
             let area = picture.news(run, event);
-            if self.shows_full_picture() || has_mark(event) {
+            if self.shows_full_picture() || self.ringed() == Some(event.0) || has_mark(event) {
                 return area;
             }
             Area { top: area.top.min(playhead - AHEAD), bottom: playhead - RING, ..area }

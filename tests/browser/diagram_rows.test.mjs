@@ -14,7 +14,7 @@ test("a screen reader gets the recipe's calls and replies, and Step says each", 
   const tab = await openLive(open, WINDOW, "#/play?edition=3&run=zookeeper&time=1ms");
   const heard = [];
   for (let step = 0; step < 13; step += 1) {
-    await button(tab, "Step").click();
+    await button(tab, "Step forward").click();
     heard.push(await playground(tab).locator(".play-words [aria-live]").textContent());
   }
   const listed = await rows(tab);
@@ -44,7 +44,7 @@ test("a stop folds rows until its evidence fits, and a fold opens by keyboard", 
   assert.deepEqual(await rows(tab), listed, "the list has had the folded rows all along");
 
   // The newest rows come back when the focus leaves the diagram.
-  await button(tab, "Step").focus();
+  await button(tab, "Step forward").focus();
   await tab.getByText(/\d+ earlier rows/).waitFor();
   assert.equal(await tab.getByText("Newer rows").count(), 0);
 }));
