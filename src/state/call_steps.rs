@@ -2,6 +2,7 @@
 //! call was for. The workbench steps by events instead.
 
 use lockscope_cluster::Caption;
+use lockscope_core::sim::What;
 
 use super::State;
 use super::announcer::Announcement;
@@ -60,6 +61,9 @@ impl State {
         let row = row.filter(|(call, end)| {
             !cluster.outcomes().iter().any(|own| (call.0..=end.0).contains(own))
         });
+        // The purpose of a call says what its client or server does next, which a loss prevents.
+        let row =
+            row.filter(|(_, end)| !matches!(self.show.run.record.event(*end).what, What::Lose(_)));
         row.and_then(|(call, _)| cluster.explain(*call))
             .unwrap_or_else(|| cluster.caption(self.head.moment()))
     }

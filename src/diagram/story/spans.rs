@@ -3,6 +3,7 @@
 use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
 
 use super::canvas::Canvas;
+use super::levels::BELOW;
 use super::plot::model::{Bar, FoldKind, Instant, Standing};
 use crate::palette::Role;
 use crate::picture::{Area, Point, Shape};
@@ -69,6 +70,8 @@ impl Canvas<'_> {
             let x = self.x(bar.node) + [0, -reach, reach][column];
             let area = Area { left: x - reach, top, right: x + reach, bottom };
             let (role, shape) = match bar.standing {
+                // A release that leaves and arrives on one row leaves no gap to explain.
+                Standing::Unused if bottom - top < BELOW => continue,
                 Standing::Holds | Standing::Keeps(_) => (Role::Hold, Shape::Truth { area }),
                 Standing::Stale => (Role::Stale, Shape::Belief { area }),
                 Standing::Unused => (Role::Hold, Shape::Valid { area }),

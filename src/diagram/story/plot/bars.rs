@@ -2,7 +2,7 @@
 
 use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Mode, Testimony};
-use lockscope_core::sim::{EventId, Table};
+use lockscope_core::sim::{EventId, Set, Table};
 use lockscope_narrate::account::{Account, Hold, Tenure};
 
 use super::draft::Plot;
@@ -93,9 +93,14 @@ impl Plot<'_> {
         }
         self.work_after_the_lock();
         self.interrupt_bars();
-        // The usual travel time of a grant or a release needs no bar.
+        // The usual travel time of a grant needs no bar. That of a release does, because other rows
+        // may come before the release takes effect.
+        let held = self.bars.iter().filter(|bar| bar.standing == Standing::Holds);
+        let released = Set::from_iter(held.map(|bar| (bar.to, bar.node)));
         self.bars.retain(|bar| match bar.standing {
-            Standing::Unused => bar.to.at.since(bar.from.at) > self.slow,
+            Standing::Unused if !released.contains(&(bar.from, bar.node)) => {
+                bar.to.at.since(bar.from.at) > self.slow
+            }
             Standing::Keeps(_) => bar.from < bar.to,
             _ => bar.from.at < bar.to.at,
         });
