@@ -65,12 +65,17 @@ impl Levels {
         self.all[self.all.partition_point(|level| level.when <= when).saturating_sub(1)]
     }
 
+    /// The first level after an instant.
+    pub fn after(&self, when: Instant) -> Option<&Level> {
+        self.all.get(self.all.partition_point(|level| level.when <= when))
+    }
+
     /// The height of a change on a node's lane. The next row takes it if that row shows its step:
     /// a client gives up its lock one event before it sends the release.
     pub fn height(&self, when: Instant, node: Option<ProcId>) -> i32 {
         let before = self.before(when);
         let is_earlier = before.when.at < when.at;
-        let next = self.all.get(self.all.partition_point(|level| level.when <= when));
+        let next = self.after(when);
         let shows_it = |next: &&Level| {
             next.when.at == when.at
                 && (is_earlier || Some(next.node) == node && Some(before.node) != node)
@@ -84,7 +89,7 @@ impl Levels {
 
     /// How far down the playhead may go while later rows of the same time have yet to happen.
     pub fn limit(&self, now: Instant) -> Option<i32> {
-        let next = self.all.get(self.all.partition_point(|level| level.when <= now))?;
+        let next = self.after(now)?;
         (next.when.at == now.at).then(|| next.y.min(self.before(now).foot + BELOW))
     }
 

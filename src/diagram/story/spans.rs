@@ -1,5 +1,6 @@
 //! Places what runs along the lanes: lifelines, pauses, bars and cuts.
 
+use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
 
 use super::canvas::Canvas;
@@ -111,7 +112,18 @@ impl Canvas<'_> {
         let top = if ended <= bar.from.at { top.max(end_before) } else { top };
         let lasts = bar.to == Instant::end_of(self.plot.run.end);
         let bottom = if lasts { self.y(bar.to) } else { self.levels.height(bar.to, client) };
+        let bottom = self.height_of_release(bar).unwrap_or(bottom);
         [top.min(bottom), bottom]
+    }
+
+    /// A client may time out and release in one step. Its bar then ends at the release, not at the
+    /// note on the timeout.
+    fn height_of_release(&self, bar: &Bar) -> Option<i32> {
+        let next = self.levels.after(bar.to)?;
+        let said = self.plot.run.record.events.get(next.when.event.0 as usize)?.note()?;
+        let is_its_release = matches!(said, Testimony::Ask { ask: Ask::Release, .. })
+            && (next.node, next.when.at) == (bar.node, bar.to.at);
+        (is_its_release && self.levels.before(bar.to).when < bar.to).then_some(next.y)
     }
 
     fn letter(&self, client: ProcId, area: Area) -> Shape {

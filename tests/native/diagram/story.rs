@@ -480,3 +480,15 @@ fn a_new_session_begins_below_the_loss_of_the_old_one() {
     let rows = ["→ expired", "session lost", "for a new session → OK"];
     assert_in_order(&story(&run, SIZES[0], &[]), &rows);
 }
+
+#[test]
+fn a_holder_that_gets_no_reply_keeps_its_bar_down_to_its_release() {
+    let run = deposits().edits("drop client-a>resource#2").run();
+    let picture = story(&run, SIZES[0], &[]);
+    let release = nth_event(&run, "release", "client-a", 1);
+    let mut marks = picture.marks.iter();
+    let sent = Some(run.record.event(release).at);
+    let bar = marks.find(|mark| matches!(mark.shape, Shape::Truth { .. }) && mark.until == sent);
+    let label = marks.find(|mark| mark.event == release && text(mark).is_some());
+    assert!(bar.unwrap().bounds.bottom >= label.unwrap().bounds.bottom);
+}
