@@ -53,8 +53,7 @@ impl Wording<'_> {
             if !plot.is_with_a_voter(id) {
                 words.extend(self.answers(&call.messages));
             }
-        } else if call.leg == Leg::Whole && row.origin.is_some() && plot.pairs.is_broadcast(id) {
-            // The first row of the broadcast has the arguments.
+        } else if call.leg == Leg::Whole && self.has_arguments_above(row, id) {
             words.push(Piece::new(&message_words(plot.run, id).0, Font::Code, Role::Hold));
         } else {
             words.extend(self.content(id, Font::Plain));
@@ -64,6 +63,18 @@ impl Wording<'_> {
             words.push(plain(if has_waited { "takes effect" } else { "arrives" }));
         }
         words
+    }
+
+    /// Whether a row continues a broadcast, and a reader who looks up finds that broadcast first.
+    /// An older `EVAL` of the same client may have arrived in between, with another value.
+    fn has_arguments_above(&self, row: &Row, id: MsgId) -> bool {
+        let (plot, record) = (self.plot, &self.plot.run.record);
+        let Some(origin) = row.origin.filter(|_| plot.pairs.is_broadcast(id)) else { return false };
+        let between = plot.rows[origin..].iter().take_while(|above| !std::ptr::eq(*above, row));
+        between
+            .filter_map(|above| Some(above.call()?.messages[0]))
+            .filter(|other| record.message(*other).from == record.message(id).from)
+            .all(|other| plot.pairs.first_twin(other) == plot.pairs.first_twin(id))
     }
 
     /// Whose a message is. Between two clients, the arrow's end says enough.

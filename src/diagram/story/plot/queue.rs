@@ -1,7 +1,7 @@
 //! Says which entries leave a lock's queue when a session ends, because no call names them.
 
 use lockscope_core::judge::{Seat, Testimony};
-use lockscope_core::sim::{EventId, Table};
+use lockscope_core::sim::{EventId, MsgId, Table, What};
 use lockscope_core::systems::Registry;
 
 use super::draft::Plot;
@@ -27,7 +27,22 @@ impl Plot<'_> {
                 }
                 _ => {}
             }
+            if let What::Send(message, _) = event.what
+                && queues.values().copied().flatten().any(|seat| seat.client == event.node)
+                && self.has_room_for(id)
+                && self.awaits_no_reply(message)
+            {
+                self.want(Some(message));
+            }
         }
+    }
+
+    /// Such a call, like `closeSession`, is about to take its client out of the queue. It gets its
+    /// row when it leaves, so that a fault that stops it later removes no row.
+    fn awaits_no_reply(&self, id: MsgId) -> bool {
+        let message = self.run.record.message(id);
+        let is_heartbeat = self.run.names().deployment.beats().contains(&message.body.name);
+        message.body.request == 0 && !is_heartbeat && !self.crowd && self.run.label(id).is_some()
     }
 
     /// `lapsed` is the number of the owner's last session that has timed out.
