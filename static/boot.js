@@ -136,6 +136,9 @@ globalThis.lockscope = {
 };
 
 applyTheme();
+// A theme in the address holds for the rest of the site too.
+const theme = new URLSearchParams(location.search).get("theme");
+for (const link of theme ? document.querySelectorAll(".top a:not([href^='#'])") : []) link.search = new URLSearchParams({ theme });
 keepStillInFrame();
 followStageButtons();
 // The homework page reads the storage anew, and its table of grades must outlast a switch.

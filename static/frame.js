@@ -1,6 +1,6 @@
 // Keeps a framed page from catching the scrolling of the course page around it.
 
-/** While the frame is not in use, `frame.css` lets wheel and touch pass through its scrolling boxes. */
+/** While the frame is not in use, `style/iframe.css` lets wheel and touch pass through its scrolling boxes. */
 export function keepStillInFrame() {
   // The interview room gives its frame the whole window.
   if (window === window.top || window.name === "whole-window") return;

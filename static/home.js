@@ -32,6 +32,8 @@ const WORDS = {
 };
 
 const LESSONS = "#/";
+/** The same view, scrolled past the playground. */
+const COURSE = "#/lessons";
 const CASES = "#/cases";
 const SEARCH = "#/search";
 const SETTINGS_KEY = "lockscope.settings";
@@ -42,6 +44,7 @@ const PLACES_KEY = "lockscope.places";
 
 const siteTitle = document.title;
 const home = document.getElementById("home");
+const header = document.querySelector(".top");
 const startButton = home.querySelector(".start-button");
 /** The views by their URL fragment. */
 const views = new Map([...home.querySelectorAll(".home-view")].map((view) => [view.id ? `#${view.id}` : LESSONS, view]));
@@ -103,7 +106,7 @@ function showProgress() {
 /** A link to a round of the playground belongs to the view of the lessons. */
 const isRound = () => "playground" in built && /^#\/play(\?|$)/.test(location.hash);
 /** The address without the query of the cases or of the search. */
-const fragment = () => (isRound() ? LESSONS : location.hash.replace(/^(#\/(?:cases|search))\?.*/, "$1") || LESSONS);
+const fragment = () => (isRound() || location.hash === COURSE ? LESSONS : location.hash.replace(/^(#\/(?:cases|search))\?.*/, "$1") || LESSONS);
 const parameter = (name) => new URLSearchParams(location.hash.replace(/^[^?]*/, "")).get(name) ?? "";
 const withParameter = (view, name, value) => (value ? `${view}?${new URLSearchParams({ [name]: value })}` : view);
 const linksOf = (view) => [...view.querySelectorAll("a")];
@@ -130,6 +133,12 @@ function rememberPlace(link) {
 }
 
 function restorePlace(view, isFirstRoute) {
+  // A reader who has left by one of the course's links returns to that link instead.
+  const course = location.hash === COURSE && !(places[routed]?.link >= 0) && view.querySelector(".course-title");
+  if (course && window === window.top) {
+    course.scrollIntoView();
+    return course.focus({ preventScroll: true });
+  }
   // A link to a run shows the stage. The reader's own run is in the address too, and Back returns to where they were.
   const place = isRound() && places[routed]?.hash !== location.hash ? { top: 0 } : places[routed];
   // A frame must not take the focus from the page around it.
@@ -179,7 +188,7 @@ function addFilter() {
 
 // ---- The search's field --------------------------------------------------------------------------------------------
 
-const field = home.querySelector("#search input");
+const field = header.querySelector("#search input");
 const searchStatus = home.querySelector("#search-status");
 /** The function that shows the hits, once the search has begun to load. */
 let search;
@@ -188,7 +197,7 @@ let cameFromView = false;
 
 /** Shows the hits for the words in the address. */
 async function showHits() {
-  const files = field.parentElement.dataset;
+  const files = home.querySelector("#hits").dataset;
   if (!search) searchStatus.textContent = WORDS.searchLoads;
   search ??= import(fileUrl(files.script)).then(({ loadSearch }) => loadSearch(files, views.get(SEARCH), field));
   try {
@@ -201,6 +210,8 @@ async function showHits() {
 
 /** A search is one step in the history, however many letters it has. */
 function searchForField() {
+  // A lesson from a file has this page now, and must give it back first.
+  if (!home.isConnected) return location.assign(withParameter(SEARCH, "q", field.value));
   const address = withParameter(SEARCH, "q", field.value);
   cameFromView ||= routed !== SEARCH;
   try {
@@ -232,6 +243,8 @@ function onSlash(event) {
   // The reader may have switched single-key shortcuts off in a lesson.
   if (tryStorage(() => siteStorage().getItem(SETTINGS_KEY))?.includes("letters=off")) return;
   event.preventDefault();
+  // A small window shows the field only with the hits.
+  if (field.offsetWidth === 0) searchForField();
   field.focus();
   field.select();
 }
@@ -250,7 +263,8 @@ function explainUnknownAddress(lessonId) {
 
 function showView(view) {
   for (const other of views.values()) other.hidden = other !== view;
-  for (const link of home.querySelectorAll("nav a")) link.ariaCurrent = views.get(link.hash) === view ? "page" : null;
+  for (const link of header.querySelectorAll("nav a")) link.ariaCurrent = views.get(link.hash.replace(COURSE, LESSONS)) === view ? "page" : null;
+  header.classList.toggle("is-searching", view === views.get(SEARCH));
   document.title = view === views.get(LESSONS) ? siteTitle : `${view.querySelector("h1").textContent} · ${siteTitle}`;
 }
 
@@ -338,6 +352,7 @@ function rememberPath() {
 function onClick({ target }) {
   const link = target.closest("a");
   if (!link) return;
+  link.closest(":popover-open")?.hidePopover();
   if (link.getAttribute("href") === routed) scrollTo(0, 0);
   rememberPlace(link);
   // An example leads to new hits, and the reader goes on with the first one.
@@ -358,7 +373,7 @@ field.addEventListener("click", () => routed === SEARCH || searchForField());
 field.addEventListener("keydown", onFieldKey);
 addEventListener("keydown", onSlash);
 addEventListener("route", onRoute);
-home.addEventListener("click", onClick);
+for (const part of [header, home]) part.addEventListener("click", onClick);
 addEventListener("scroll", () => rememberPlace(), { passive: true });
 addEventListener("pagehide", () => tryStorage(() => siteStorage("session").setItem(PLACES_KEY, JSON.stringify(places))));
 // The reader may finish a lesson in another tab, or while the browser keeps this page for Back.

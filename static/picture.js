@@ -6,7 +6,7 @@
 const SVG = "http://www.w3.org/2000/svg";
 /** Nobody can press a slide. */
 const LEFT_OUT = ".aloud, .node-buttons, .wire:not(.is-cut) .scissors, .network, .node-title > .symbol, .menu-layer, .offer, .pill-choice, "
-  + ".head-button, .picture-tabs, .picture-titles button, .play-caption > b, .play-next, .stage-ruler, .news-area, .durations, .folds, .reach";
+  + ".head-button, .picture-tabs, .picture-titles button, .caption-text > b, .stage-ruler, .news-area, .durations, .folds, .reach";
 /** What a copy of an SVG element needs from the page's style sheet. */
 const PAINT = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "paint-order",
   "font-family", "font-size", "font-weight", "text-rendering", "visibility"];
@@ -168,7 +168,7 @@ async function embeddedFonts() {
  * @param {string} fonts
  */
 function stagePicture(fonts) {
-  const parts = [...document.querySelectorAll("[data-stage] :is(.stage, .play-words)")];
+  const parts = [...document.querySelectorAll("[data-stage] :is(.stage, .caption)")];
   const boxes = parts.map((part) => part.getBoundingClientRect());
   const [x, y] = [Math.min(...boxes.map((box) => box.left)) - MARGIN, Math.min(...boxes.map((box) => box.top)) - MARGIN];
   const width = Math.max(...boxes.map((box) => box.right)) + MARGIN - x;

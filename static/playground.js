@@ -2,13 +2,10 @@
 // Stands in for the program in the start page's playground, and tells the program of a clicker's keys and whether it is in sight.
 //
 // A press on the still picture shows at once. It waits in an attribute of the host, where
-// `src/web/view/playground.rs` reads it: `data-tab`, `data-switched` or `data-acts`.
+// `src/web/view/playground.rs` reads it: `data-tab`, `data-switched`, `data-free` or `data-acts`.
 
 /** Time runs while at least this share of the playground is in sight. */
 const IN_SIGHT = 0.3;
-/** The program has drawn a press after this time. */
-const DRAWN_MS = 500;
-
 const CLICKER = { PageDown: "forward", ArrowRight: "forward", " ": "forward", PageUp: "back", ArrowLeft: "back" };
 
 const host = document.getElementById("playground");
@@ -26,14 +23,16 @@ function chooseTab(tab) {
 
 function notePress({ target }) {
   const button = target.closest("[data-press], [data-act]");
-  if (!button) return;
+  if (!button || button.dataset.press === "course") return;
   const { press } = button.dataset;
   if (press === "reload") location.reload();
   else if (press === "tab") chooseTab(button);
   else if (press === "switch") button.ariaChecked = button.ariaChecked !== "true";
   else button.toggleAttribute("data-noted");
   host.toggleAttribute("data-switched", all("[role=switch][aria-checked=true]").length > 0);
-  host.dataset.acts = all("[data-noted]").map((noted) => noted.dataset.act).join("\n");
+  host.toggleAttribute("data-free", all("[data-noted][data-press=free]").length > 0);
+  // The main button and a card can ask for the same.
+  host.dataset.acts = [...new Set(all("[data-noted][data-act]").map((noted) => noted.dataset.act))].join("\n");
   still.dataset.still = "pressed";
 }
 
@@ -44,8 +43,9 @@ function giveWay(_, observer) {
   observer.disconnect();
   const { stop, press, tab } = still.contains(document.activeElement) ? document.activeElement.dataset : {};
   const same = (stop && `[data-stop="${stop}"]`) ?? (tab && `[data-tab="${tab}"]`) ?? `[data-press="${press}"]`;
+  const unique = ["h1", ".main-button"].find((selector) => still.querySelector(selector) === document.activeElement);
   still.remove();
-  live.querySelector(same)?.focus({ preventScroll: true });
+  live.querySelector(unique ?? same)?.focus({ preventScroll: true });
   // A stalled download has arrived after all.
   document.documentElement.classList.remove("without-program");
 }
@@ -66,17 +66,14 @@ function reportClicker(event) {
   host.dispatchEvent(new Event(CLICKER[key]));
 }
 
-/** On a phone the stage grows for further clients. The button must stay under the finger that presses it again. */
-function keepInPlace({ target }) {
-  const button = target.closest("[data-press=client]");
-  if (!button) return;
-  const { top } = button.getBoundingClientRect();
-  const observer = new ResizeObserver(() => scrollBy({ top: button.getBoundingClientRect().top - top, behavior: "instant" }));
-  observer.observe(host);
-  setTimeout(() => observer.disconnect(), DRAWN_MS);
+function leadToCourse({ target }) {
+  if (!target.closest("[data-press=course]")) return;
+  const heading = document.querySelector(".course-title");
+  heading.scrollIntoView();
+  heading.focus({ preventScroll: true });
 }
 
-host.addEventListener("click", keepInPlace, { capture: true });
+host.addEventListener("click", leadToCourse);
 addEventListener("keydown", reportClicker);
 still.addEventListener("click", notePress);
 new MutationObserver(giveWay).observe(host, { childList: true });

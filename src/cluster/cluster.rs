@@ -94,12 +94,12 @@ impl Cluster {
         markup::cluster(&self.run, &self.tiers, &self.scene(moment), moment.at, options)
     }
 
-    /// The algorithm's steps with the clients on them, if the run follows any.
+    /// The algorithm's steps with the clients on them, or else the programs' lines, if any.
     pub fn steps(&self, moment: Moment, options: &Options) -> Option<Element> {
         let (run, algorithm) = (&self.run, &self.tiers.algorithm);
         let shows_tokens = options.tokens && run.has_ordered_tokens();
-        (!algorithm.steps.is_empty())
-            .then(|| markup::steps(run, algorithm, &self.scene(moment).clients, shows_tokens))
+        let steps = markup::steps(run, algorithm, &self.scene(moment).clients, shows_tokens);
+        (!steps.children.is_empty()).then_some(steps)
     }
 
     /// What a call was for, if this event is one.

@@ -46,7 +46,7 @@ pub struct Lesson {
     /// The fault kinds offered to the learner: at most four of [`lockscope_core::run::fault_offers`].
     #[serde(default)]
     pub faults: Vec<String>,
-    /// The picture that the lesson's parts show.
+    /// The picture that the parts show where only one fits.
     #[serde(default, skip_serializing_if = "PictureKind::is_default")]
     pub picture: PictureKind,
     /// The opening sentence: a concrete incident.

@@ -20,6 +20,7 @@ mod check;
 mod clicker;
 mod guide;
 mod link;
+mod main_button;
 pub mod markup;
 mod play;
 mod scenario;

@@ -3,18 +3,13 @@
 
 use lockscope_cluster::{Caption, fix};
 use lockscope_core::internal::Check;
-use lockscope_diagram::{Element, defs, leave_only_names, uncovered};
-use lockscope_documents::prose::{tag, text_tag};
-use lockscope_lesson::Lesson;
+use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_narrate::{Tone, isolated};
-use lockscope_state::action::PageAction;
-use lockscope_state::{Action, strings};
+use lockscope_state::State;
+use lockscope_state::strings::playground as strings;
 
-use crate::caption::{Words, words};
+use crate::caption::Words;
 use crate::play::Play;
-
-/// The diagram's box in a window of 1280 by 720 pixels.
-const DIAGRAM: (i32, i32) = (622, 380);
 
 /// A button that the page finds by its `press`.
 pub fn button(class: &str, press: &str, words: &str) -> Element {
@@ -22,8 +17,8 @@ pub fn button(class: &str, press: &str, words: &str) -> Element {
 }
 
 /// One tab for each variant of the file.
-pub fn tabs(file: &Lesson, chosen: usize) -> Element {
-    let tabs = file.variants.iter().enumerate().map(|(index, variant)| {
+pub fn tabs(play: &Play, chosen: usize) -> Element {
+    let tabs = play.file.lesson.variants.iter().enumerate().map(|(index, variant)| {
         let tab = button("", "tab", &isolated(&variant.title)).with("data-tab", index);
         tab.with("aria-pressed", index == chosen)
     });
@@ -39,17 +34,20 @@ pub fn switch(play: &Play) -> Element {
     };
     // The mechanism describes the switch, and is no part of its name.
     let how = text_tag("small", "", how).with("id", "play-how").with("aria-hidden", "true");
-    let class = if play.asks_for_switch() { "play-switch play-invited" } else { "play-switch" };
+    let class = if play.asks_for_switch() { "switch play-invited" } else { "switch" };
     button(class, "switch", "")
-        .holding([tag("span", "", [text_tag("b", "", fix::TITLE), how]), tag("span", "knob", [])])
+        .holding([
+            tag("span", "", [text_tag("span", "", fix::TITLE), how]),
+            tag("span", "knob", []),
+        ])
         .with("role", "switch")
         .with("aria-checked", is_on)
         .with("aria-describedby", "play-how")
 }
 
 /// The caption, in which each client's letter has its hue.
-pub fn caption(play: &Play, Words { caption, prompt, .. }: &Words) -> Element {
-    let (cluster, Caption { tone, title, text }) = (play.state.show.cluster(), caption);
+pub fn caption(state: &State, Words { caption, prompt, .. }: &Words) -> Element {
+    let (cluster, Caption { tone, title, text }) = (state.show.cluster(), caption);
     let tone = match tone {
         Tone::Calm => "calm",
         Tone::Near => "near",
@@ -58,56 +56,15 @@ pub fn caption(play: &Play, Words { caption, prompt, .. }: &Words) -> Element {
     };
     let line = |name, words: &str| tag(name, "", cluster.with_hues(words));
     let lines = [line("strong", title), line("span", &format!("{text} ")), line("b", prompt)];
-    tag("p", "play-caption", lines).with("data-tone", tone)
+    tag("p", "caption-text", lines).with("data-tone", tone)
 }
 
-/// The list of scenarios, in the place that it will have.
-fn waiting_choice(play: &Play) -> Option<Element> {
-    let option = text_tag("option", "", isolated(&play.scenario()?.title));
-    let list = tag("select", "", [option]).with("disabled", "");
-    Some(tag("label", "play-scenario", [text_tag("span", "", strings::playground::SCENARIO), list]))
-}
-
-/// The first moment, for the page before the program runs. It borrows the classes of the stage.
-pub fn still(play: &Play) -> Element {
-    let (width, height) = DIAGRAM;
-    let sized = play.after(Action::Page(PageAction::Resize { width, height }));
-    let (show, head) = (&sized.state.show, sized.state.head);
-    let mut picture = (*show.picture).clone();
-    leave_only_names(&mut picture);
-    let mut diagram = uncovered(&show.run, &picture, Some(head.at), &(0..0));
-    diagram.children.push(defs());
-    let cluster = show.cluster().picture(head.moment(), &play.options());
-    let steps = show.cluster().steps(head.moment(), &play.options());
-    let titles = [strings::CLUSTER, strings::SEQUENCE_DIAGRAM]
-        .map(|name| tag("p", "", [text_tag("b", "", name)]));
-    let stage = [
-        tag("div", "picture-titles", titles),
-        tag("div", "cluster-scroll", [tag("div", "cluster-box", [cluster])]),
-        tag("div", "diagram-pane", [diagram]),
-    ];
-    // The style sheet shows at most one of these, in the caption's place.
-    let notes = [
-        ("play-early", "Your press counts.", "The simulation is still loading."),
-        ("play-failed", "The simulation has not loaded.", "You can still read the lessons."),
-        ("play-no-script", "This picture needs JavaScript to move.", "One client holds the lock."),
-    ];
-    let notes = notes.map(|(class, title, text)| {
-        tag("p", class, [text_tag("strong", "", title), text_tag("span", "", text)])
-    });
-    let spoken =
-        tag("div", "", [caption(play, &words(play))]).holding(notes).with("aria-live", "polite");
-    // These wait for the program, in the places that they will have.
-    let ways = [strings::PRESENT, strings::OPEN_SHARE].map(|words| {
-        text_tag("button", "quietly", words).with("type", "button").with("disabled", "")
-    });
-    let parts = [
-        tag("div", "play-bar", [tabs(&play.file.lesson, 0)])
-            .holding(waiting_choice(play))
-            .holding([switch(play)]),
-        tag("div", "stage cluster-stage has-both", steps.into_iter().chain(stage)),
-        tag("div", "play-words", [spoken, button("play-next", "reload", "Try again")]),
-        tag("div", "play-tools", [tag("div", "play-ways", ways)]),
-    ];
-    tag("div", "play", parts).with("data-still", "").with("data-stage", "")
+/// The ways out of the guided round: into free play or back, and down to the course.
+pub fn ways(play: &Play) -> Element {
+    let first = if play.is_free {
+        button("quietly", "again", strings::START_AGAIN)
+    } else {
+        button("quietly", "free", strings::PLAY_FREELY)
+    };
+    tag("div", "play-ways", [first, button("quietly", "course", strings::TO_COURSE)])
 }

@@ -36,6 +36,8 @@ pub enum Press {
     Forward,
     /// Takes that back.
     Back,
+    /// Does what the main button says.
+    Main,
 }
 
 /// A learner's play in one tab.
@@ -108,6 +110,11 @@ impl Play {
     /// The name of the scenario that this play has begun with.
     pub fn scenario_name(&self) -> &str {
         tab::without_joins(&self.state.lesson.variants[self.state.variant].name)
+    }
+
+    /// The title of that scenario.
+    pub fn scenario_title(&self) -> Option<&str> {
+        self.scenario().map(|scenario| scenario.title.as_str())
     }
 
     pub(crate) fn scenario(&self) -> Option<&Scenario> {
@@ -295,6 +302,7 @@ impl Play {
             Press::AddClient => self.with_client(now.max(self.state.head.at)),
             Press::Again => self.again(),
             Press::Forward => Some(self.forward()),
+            Press::Main => Some(self.press_main(now)),
             Press::Back => Some(self.back()),
         };
         next.unwrap_or_else(|| self.clone())

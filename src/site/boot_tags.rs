@@ -8,11 +8,12 @@ use lockscope_problem::Problem;
 use lockscope_state::problem::page_id;
 
 use super::files::{Files, content_hash, versioned};
-use super::playground::{PACKED, Playground};
+use super::playground::PACKED;
 use super::program::{Program, WORKBENCH};
 use super::scripts::Imports;
 use super::tools::{self, CHEAT_SHEET, Tools};
-use crate::pages::{BUILD_TAGS, Course, HAND_OUTS, Tool, html};
+use crate::pages::header::AREAS;
+use crate::pages::{Areas, BUILD_TAGS, Course, HAND_OUTS, Tool, html};
 
 /// What the tags say.
 pub struct Release<'r> {
@@ -28,8 +29,8 @@ pub struct Release<'r> {
     pub tools: &'r Tools,
     /// The problems.
     pub problems: &'r [Problem],
-    /// The playground of the start page.
-    pub playground: Option<&'r Playground>,
+    /// The system with which the start page's playground opens.
+    pub playground: Option<&'r str>,
     /// The course.
     pub course: &'r Course,
     /// The pages of lessons in the course's language.
@@ -99,12 +100,22 @@ pub fn complete(
     files: &Files,
 ) -> Result<String, String> {
     let stamp = html(&meta("name", "lockscope-build", id));
-    let page = page.replacen(BUILD_TAGS, &(stamp + &tags_of(path, release, files)?), 1);
+    let tags = stamp + &tags_of(path, release, files)? + &no_script_style(path, files)?;
+    let areas =
+        Areas { lessons: release.lessons, tools: &release.tools.all, problems: release.problems };
+    let page = page.replacen(BUILD_TAGS, &tags, 1).replacen(AREAS, &areas.links(path), 1);
     let is_translated = path == "index.html" || release.translated.contains(path);
     Ok(match release.course.language.as_deref().filter(|_| is_translated) {
         Some(tag) => page.replacen("<html lang=\"en\"", &format!("<html lang=\"{tag}\""), 1),
         None => page,
     })
+}
+
+/// The media query `scripting` would do the same, but only from Chrome 120 on.
+fn no_script_style(path: &str, files: &Files) -> Result<String, String> {
+    let address = "../".repeat(path.matches('/').count()) + &versioned("no-script.css", files)?;
+    let link = Element::new("link").with("rel", "stylesheet").with("href", address);
+    Ok(html(&Element::new("noscript").holding([link])))
 }
 
 /// The tags that start a page's scripts. A page that is only read has none.
@@ -160,7 +171,7 @@ fn tags(
         .with("src", format!("{up}{}", versioned("boot.js", files)?));
     let mut scripts = Vec::new();
     let playground = release.playground.filter(|_| page.is_none());
-    if let Some(Playground { system, .. }) = playground {
+    if let Some(system) = playground {
         let chunks = release.program.chunks.get(system).map(|files| files.join(" "));
         boot = boot.with("data-playground", versioned(PACKED, files)?);
         boot = boot.with("data-chunks", chunks.unwrap_or_default());

@@ -1,7 +1,8 @@
 //! Fills in the template `index.html`.
 
-use lockscope_diagram::{Element, escape};
+use lockscope_diagram::escape;
 use lockscope_lesson::Lesson;
+use lockscope_playground::Play;
 use lockscope_problem::Problem;
 
 use super::files::{Files, integrity, versioned};
@@ -25,7 +26,7 @@ pub fn add(
     lessons: &[Lesson],
     tools: &[Tool],
     problems: &[Problem],
-    playground: Option<&Element>,
+    playground: Option<&Play>,
     files: &mut Files,
 ) -> Result<(), String> {
     // Later rules win: the stage's over the start page's, and the playground's over both.
@@ -42,7 +43,7 @@ pub fn add(
         ("style hash", integrity(style.as_bytes())),
         ("style", style),
         ("views", pages::start_page_with(course, lessons, tools, problems, playground)),
-        ("navigation", pages::navigation_with(lessons, tools, problems)),
+        ("header", pages::header::header("")),
         ("title", or(&course.title, "Lockscope")),
         ("preview title", or(&course.title, "Lockscope: break a distributed lock")),
         ("description", or(&course.lead, about)),

@@ -68,11 +68,15 @@ fn mark_outdated(lessons: &mut [Lesson]) {
 
 /// Tells every edition of a lesson which lesson follows it on the start page. Cases are outside the course.
 fn link_course(lessons: &mut [Lesson], course: &Course) {
-    let listed = lessons.iter().filter(|l| l.newest_edition.is_none() && l.report.is_none());
-    let mut listed: Vec<_> =
-        listed.map(|l| NextLesson { id: l.id.clone(), title: l.title.clone() }).collect();
-    listed.sort_by_key(|lesson| course.place_of(&lesson.id));
+    let newest = lessons.iter().filter(|lesson| lesson.newest_edition.is_none());
+    let (mut cases, mut others): (Vec<_>, Vec<_>) =
+        newest.partition(|lesson| lesson.report.is_some());
+    others.sort_by_key(|lesson| course.place_of(&lesson.id));
+    cases.sort_by_key(|case| course.place_of_case(&case.id));
+    let link = |lesson: &Lesson| NextLesson { id: lesson.id.clone(), title: lesson.title.clone() };
+    let [cases, others] = [cases, others].map(|list| Vec::from_iter(list.into_iter().map(link)));
     for lesson in lessons {
+        let listed = if lesson.report.is_some() { &cases } else { &others };
         let next = listed.iter().skip_while(|other| other.id != lesson.id).nth(1);
         lesson.next = next.filter(|_| !course.stops_after(&lesson.id)).cloned();
     }

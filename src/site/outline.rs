@@ -10,13 +10,12 @@ use crate::base::Base;
 use crate::boot_tags::Release;
 use crate::files::Files;
 use crate::folder::Folder;
-use crate::pages::{Course, SEARCH_INDEX, search_index};
-use crate::playground::{self, Playground};
+use crate::pages::{Course, SEARCH_INDEX, header, help_page, search_index};
 use crate::program::Program;
 use crate::scripts::{self, Imports};
 use crate::tools::{self, Tools};
 use crate::unwritten::Unwritten;
-use crate::{homework, index_page, lessons, problems};
+use crate::{homework, index_page, lessons, playground, problems};
 
 /// A site before any run has been simulated.
 pub struct Outline {
@@ -36,7 +35,8 @@ pub(crate) struct Layout {
     translated: BTreeSet<String>,
     tools: Tools,
     problems: Vec<Problem>,
-    playground: Option<Playground>,
+    /// The system of the playground's first tab.
+    playground: Option<String>,
     pub imports: Imports,
 }
 
@@ -77,7 +77,7 @@ impl Outline {
             &mut unwritten,
             &mut warnings,
         )?;
-        let playground = playground::add(&folders, &mut files, &mut warnings)?;
+        let play = playground::add(&folders, &mut files, &mut warnings)?;
         let place = folder.shown(index_page::COURSE);
         let unknown =
             |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.");
@@ -89,8 +89,9 @@ impl Outline {
         course.borrow_finding_aids(index_page::course(built_in)?);
         let index = search_index(&course, &lessons, tools.interview.as_ref());
         files.insert(SEARCH_INDEX.into(), index.into());
-        let still = playground.as_ref().map(|playground| &playground.still);
-        index_page::add(&course, &lessons, &tools.all, &problems, still, &mut files)?;
+        unwritten.add(header::HELP, |shell| Ok(help_page(shell)));
+        index_page::add(&course, &lessons, &tools.all, &problems, play.as_ref(), &mut files)?;
+        let playground = play.map(|play| play.state.show.run.compiled.scenario.system.clone());
         let layout = Layout { course, translated, tools, problems, playground, imports };
         Ok(Outline { files, unwritten, lessons, warnings, layout })
     }
@@ -113,7 +114,7 @@ impl Layout {
             lessons_version,
             tools,
             problems,
-            playground: playground.as_ref(),
+            playground: playground.as_deref(),
             course,
             translated,
             offline,

@@ -2,10 +2,8 @@
 
 use std::rc::Rc;
 
-use lockscope_diagram::Element;
 use lockscope_lesson::Lesson;
-use lockscope_playground::markup::still;
-use lockscope_playground::{Play, Playground as PlaygroundFile, check, system_of};
+use lockscope_playground::{Play, Playground, check};
 
 use super::files::Files;
 use super::folder::{Folder, PLAYGROUND};
@@ -14,19 +12,11 @@ use super::lessons::complaint;
 /// The packed scenario, which the program fetches.
 pub const PACKED: &str = "playground.json";
 
-/// What the start page needs of its playground.
-pub struct Playground {
-    /// The first moment.
-    pub still: Element,
-    /// The system of the first tab.
-    pub system: String,
-}
-
 /// Reads a folder's playground, and plays its guided rounds and scenarios. `None` if it has none.
 ///
 /// # Errors
 /// The mistakes of the file, one to a line.
-pub fn read(folder: &Folder) -> Result<Option<PlaygroundFile>, String> {
+pub fn read(folder: &Folder) -> Result<Option<Playground>, String> {
     if folder.text(PLAYGROUND)?.is_none() || is_unrelated(folder) {
         return Ok(None);
     }
@@ -35,9 +25,9 @@ pub fn read(folder: &Folder) -> Result<Option<PlaygroundFile>, String> {
     with_scenarios(folder, PLAYGROUND, lesson).map(Some)
 }
 
-fn with_scenarios(folder: &Folder, name: &str, lesson: Lesson) -> Result<PlaygroundFile, String> {
+fn with_scenarios(folder: &Folder, name: &str, lesson: Lesson) -> Result<Playground, String> {
     let text = folder.text(name)?.unwrap_or_default();
-    PlaygroundFile::read(lesson, &text).map_err(|why| format!("{}: {why}", folder.shown(name)))
+    Playground::read(lesson, &text).map_err(|why| format!("{}: {why}", folder.shown(name)))
 }
 
 fn runnable(folder: &Folder, name: &str) -> Result<Lesson, String> {
@@ -64,12 +54,12 @@ fn is_unrelated(folder: &Folder) -> bool {
     folder.text(PLAYGROUND).is_ok_and(|text| text.is_some_and(|text| !text.contains("scenario")))
 }
 
-/// Packs the playground of the first folder that has one.
+/// Packs the playground of the first folder that has one. Returns its first moment.
 pub fn add(
     folders: &[&Folder],
     files: &mut Files,
     warnings: &mut Vec<String>,
-) -> Result<Option<Playground>, String> {
+) -> Result<Option<Play>, String> {
     warnings.extend(folders.iter().filter(|folder| is_unrelated(folder)).map(|folder| {
         let file = folder.shown(PLAYGROUND);
         format!("{file}: this has no `[scenario]`, so it is no playground. The site leaves it out.")
@@ -78,8 +68,5 @@ pub fn add(
     let Some((folder, file)) = found else { return Ok(None) };
     let file = Rc::new(file?);
     add_earlier(folder, file.lesson.edition, files)?;
-    Ok(Play::open(&file, 0, false).map(|play| {
-        files.insert(PACKED.into(), file.pack().into());
-        Playground { still: still(&play), system: system_of(&file.lesson, 0).into() }
-    }))
+    Ok(Play::open(&file, 0, false).inspect(|_| _ = files.insert(PACKED.into(), file.pack().into())))
 }

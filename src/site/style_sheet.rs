@@ -1,9 +1,10 @@
-//! Joins the files of `static/style/` into `style.css`, and fills in its colours.
+//! Joins the files of `static/style/` into `style.css`, and fills in its colours and layouts.
 //! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench's chunk.
 //! Those of `static/style/tools/` become `tools.css`, which only the tools' pages load.
 //! `home.css` and `playground.css` stay apart, because only the start page needs them.
 
 use lockscope_diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
+use lockscope_state::layout::Layout;
 
 use crate::files::Files;
 use crate::tools;
@@ -14,11 +15,23 @@ pub const PLAYGROUND: &str = "playground.css";
 
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
+    name_layouts(files);
     join_folder("style/workbench/", "workbench.css", files)?;
     join_folder("style/tools/", tools::STYLE, files)?;
     join_folder("style/home.css", HOME, files)?;
     join_folder("style/playground.css", PLAYGROUND, files)?;
     join_folder("style/", "style.css", files)
+}
+
+/// Replaces each layout's name, such as `(--phone)`, with its media query.
+fn name_layouts(files: &mut Files) {
+    for (_, bytes) in files.iter_mut().filter(|(name, _)| name.rsplit('.').next() == Some("css")) {
+        let mut sheet = String::from_utf8_lossy(bytes).into_owned();
+        for layout in Layout::ALL {
+            sheet = sheet.replace(layout.name(), layout.query());
+        }
+        *bytes = sheet.into_bytes();
+    }
 }
 
 fn join_folder(folder: &str, joined: &str, files: &mut Files) -> Result<(), String> {
@@ -42,8 +55,9 @@ fn rank(name: &str) -> u8 {
         "style/tokens.css" => 0,
         "style/base.css" | "style/tools/page.css" => 1,
         "style/controls.css" => 2,
-        "style/documents.css" => 4,
-        _ => 3,
+        "style/documents.css" => 5,
+        _ if name.starts_with("style/frame/") => 3,
+        _ => 4,
     }
 }
 

@@ -27,9 +27,8 @@ impl State {
                     mark(&world, MarkKind::Fault, strings::fault_at_line(edit, letter));
                 }
             }
-            // The state does not follow the playhead while the run plays.
             let world = self.show.world(self.head);
-            if !self.playback.playing && !world.is_down(node) {
+            if !world.is_down(node) {
                 mark(&world, MarkKind::Client, letter.into());
             }
         }

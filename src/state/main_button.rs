@@ -137,10 +137,11 @@ impl State {
     #[doc(hidden)]
     pub fn button_to_next_lesson(&self) -> MainButton {
         let class = if self.presenter.present { "?present=1" } else { "" };
+        let is_case = self.lesson.report.is_some();
+        let name_next = if is_case { strings::frame::next_case } else { strings::next_lesson };
         let (label, address) = match &self.lesson.next {
-            Some(next) => {
-                (strings::next_lesson(&next.title), format!("#/lesson/{}{class}", next.id))
-            }
+            Some(next) => (name_next(&next.title), format!("#/lesson/{}{class}", next.id)),
+            None if is_case => (strings::frame::ALL_CASES.into(), "#/cases".into()),
             None => (strings::ALL_LESSONS.into(), "#/".into()),
         };
         MainButton { label, effect: MainEffect::Visit(address) }

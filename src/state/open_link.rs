@@ -93,7 +93,6 @@ impl State {
         let place = if refusal.is_some() { &Destination::default() } else { place };
         let mut state = State::open_without_workbench(lesson, place)?;
         state.notices.notes.extend(refusal);
-        state.workbench |= is_sandbox && !place.present;
         state.logic = Some(&WORKBENCH_LOGIC);
         if let Some(id) = &place.perspective {
             state.look_through(id);

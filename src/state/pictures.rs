@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use lockscope_cluster::{Cluster, Moment, Options};
 use lockscope_core::run::Run;
+use lockscope_diagram::is_crowd;
 use lockscope_lesson::{Beat, Detail, PictureKind, anchor};
 
 use super::State;
@@ -79,20 +80,19 @@ impl State {
         (self.selection.view == View::Cluster).then(|| self.show.cluster())
     }
 
-    /// Whether the history stands beside the cluster, where there is room. It joins at a harm or a
-    /// rejection, because it keeps cause and effect on screen.
+    /// Whether both pictures stand on a stage that has room for them. A part can ask for only one,
+    /// and so can the learner, by bringing the other one to the front.
     #[doc(hidden)]
     pub fn shows_both_pictures(&self) -> bool {
-        let is_free = self.lessons_view() == View::Cluster
+        self.selection.view == self.lessons_view()
             && self.named_picture().is_none()
-            && self.second_run().is_none()
-            && !self.presenter.present;
-        let has_outcome = |cluster: Rc<Cluster>| {
-            cluster.outcomes().first().is_some_and(|first| Some(*first) <= self.head.event)
-        };
-        // The history has a field for the pause, which must not go when its number ends the harm.
-        let is_retimed = || self.at_end() && self.has_own_numbers();
-        is_free && self.cluster().is_some_and(|cluster| has_outcome(cluster) || is_retimed())
+            && self.can_show_both_pictures()
+    }
+
+    /// A crowd, the dense diagram and a second run each need the whole stage.
+    #[doc(hidden)]
+    pub fn can_show_both_pictures(&self) -> bool {
+        !is_crowd(&self.show.run) && !self.shows_full_picture() && self.second_run().is_none()
     }
 
     /// The run that a part sets beside its own, from the moment that the story plays towards it.

@@ -193,7 +193,7 @@ test("the check finds a nameless button, and faint text also where an exemption 
 
 // ---- Focus ---------------------------------------------------------------------------------------------------------
 
-const REGIONS = [".top", ".words", ".story-controls", ".stage", ".news", ".workbench"];
+const REGIONS = [".top", ".side-panel", ".stage", ".caption", ".transport", ".workbench"];
 
 /** Presses Tab from `first` to the end of the page. Each stop must be in sight, with a wide ring. Returns the regions passed. */
 async function tabThrough(tab, first) {
@@ -233,8 +233,8 @@ for (const [size, options] of Object.entries(SIZES)) {
     const tab = await openToday(open, at("question.1"), options);
     const brand = tab.getByRole("link", { name: "Lockscope" });
     await focusIs(tab, "question");
-    // On a phone, the question takes the timeline's place.
-    assert.deepEqual(await tabThrough(tab, brand), REGIONS.slice(0, size === "phone" ? -2 : -1));
+    // Beside a question, the caption has no verdict to press.
+    assert.deepEqual(await tabThrough(tab, brand), [".top", ".side-panel", ".stage", ".transport"]);
     await addEdits(tab, "at 20s kill client-b");
     assert.deepEqual(await tabThrough(tab, brand), REGIONS);
     for (const name of TABS.slice(1)) {
@@ -259,20 +259,17 @@ for (const [width, height] of [[390, 844], [320, 640], [844, 390], [640, 400]]) 
   test(`a touch screen of ${width}×${height} needs no sideways scrolling, and has targets for fingers`, page(async ({ open }) => {
     const tab = await openToday(open, at("lost"), { ...PHONE, viewport: { width, height } });
     await inEachView(tab, async (view) => {
-      // A short phone has its timeline only in the workbench.
-      if (view !== "story" || width > 320) {
-        const before = await step(tab);
-        await button(tab, "Step back").tap();
-        assert.ok(await step(tab) < before);
-        await button(tab, "Step forward").tap();
-      }
+      const before = await step(tab);
+      await button(tab, "Step back").tap();
+      assert.ok(await step(tab) < before);
+      await button(tab, "Step forward").tap();
       await shot(tab, `phone-${width}x${height}-${view}`);
       const overflow = await tab.locator("html, .slide, .tool-scroll").evaluateAll((all) => all.map((box) => box.scrollWidth - box.clientWidth));
       assert.deepEqual(overflow, [0, 0, 0], view);
-      // The progress bar and the rows of a program or table are 24 px high at least, and all else 44 px.
+      // The rows above the picture, the verdict, and the rows of a program or table are 24 px high at least, and all else 44 px.
       const small = await tab.locator("button, select").evaluateAll((all) => all
         .filter((control) => control.checkVisibility() && !control.closest(".stage, .prose"))
-        .map((control) => [control.getBoundingClientRect(), control.ariaLabel ?? control.textContent, control.closest(".progress, .program, .knows")])
+        .map((control) => [control.getBoundingClientRect(), control.ariaLabel ?? control.textContent, control.closest(".top, .previous, .verdict, .progress, .program, .knows")])
         .filter(([box, , dense]) => box.height < (dense ? 24 : 43.5) || box.width < 24)
         .map(([box, name]) => `${name}: ${Math.round(box.width)}×${Math.round(box.height)}`));
       assert.deepEqual(small, [], view);

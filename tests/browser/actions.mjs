@@ -546,7 +546,7 @@ const IN_THE_STORY = [
     await device.press(button(tab, "Pause A for 12 s"));
     await changes(tab, healthy);
     await tab.locator("#lesson:not([data-playing])").waitFor();
-    while (await button(tab, "Back").count()) await device.press(button(tab, "Back"));
+    while (await button(tab, "Previous").count()) await device.press(button(tab, "Previous"));
     assert.equal(await hash(tab), healthy);
   }],
 
@@ -644,7 +644,7 @@ const IN_THE_STORY = [
 
   ["a reported case is opened from the list, with its source", "break-it", async (device) => {
     const { tab } = device;
-    await device.press(tab.getByRole("link", { name: "Lockscope" }));
+    if (await button(tab, "Menu").isVisible()) await device.press(button(tab, "Menu"));
     await device.press(tab.getByRole("link", { name: "Cases", exact: true }));
     await device.press(tab.getByRole("link", { name: /^A slow client loses its lock/ }));
     await device.press(button(tab, "Go on"));

@@ -22,7 +22,7 @@ const UNDECIDED = [
     why: "It cannot see what lies behind a picture's words. A native test checks the palette.",
   },
   {
-    where: ".stage *, .timeline *, .frame-picture p, .frame-picture a, .debate > .quiet, .site .ends, .site .ends *",
+    where: ".stage *, .timeline-slider *, .frame-picture p, .frame-picture a, .debate > .quiet, .site .ends, .site .ends *",
     why: "These words lie over a drawing, or over the part of it that its frame cuts off.",
   },
   {
@@ -30,12 +30,12 @@ const UNDECIDED = [
     why: "It does not know that the top layer lies above the page.",
   },
   {
-    where: ".slide *, .tool-scroll *, .lesson > .note *, .problem-task *, .problem-words *",
+    where: ".panel-body *, .tool-scroll *, .lesson > .note *, .problem-aside *, .variables *",
     keys: OVERLAP,
     why: "A box that scrolls cuts its words at its edge.",
   },
   {
-    where: ".handout code, .machine samp, .verdict strong",
+    where: ".handout code, .machine samp, .caption *",
     keys: OVERLAP,
     why: "An inline box in tight lines overlaps its neighbours.",
   },
@@ -81,7 +81,7 @@ async function findings([within, options, exemptions]) {
   // It takes the content of a section that is not laid out yet for an overlap.
   // The editor's field is transparent, because the lines behind it show its text.
   const plain = new CSSStyleSheet();
-  plain.replaceSync(`.slide, .problem-task, .problem-words { background-image: none !important; }
+  plain.replaceSync(`.panel-body, .problem-programs, .problem-aside, .problem-words { background-image: none !important; }
     .tool-foot, .history { position: static !important; }
     .editor textarea { color: inherit !important; }
     .stage-scroll > .picture { margin-block-end: 100vh; } .home section { content-visibility: visible !important; }`);

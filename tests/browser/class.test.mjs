@@ -20,12 +20,12 @@ function letterSizes() {
   return sizes.toSorted((a, b) => a[0] - b[0]);
 }
 
-for (const [width, height, least] of [[1280, 720, 18], [800, 600, 12]]) {
+for (const [width, height, least] of [[1920, 1080, 19], [800, 600, 12]]) {
   test(`on a projector of ${width} by ${height} all lanes fit, and no letter is below ${least} px`, page(async ({ open }) => {
     const tab = await openLesson(open, RACE, { viewport: { width, height }, reducedMotion: "reduce" });
     await button(tab, "Present").click();
     await running(tab);
-    assert.equal(await tab.locator(".top, .workbench, .timeline").filter({ visible: true }).count(), 0);
+    assert.equal(await tab.locator(".top, .workbench").filter({ visible: true }).count(), 0);
     await eachSlide(tab, async (id) => {
       const [smallest] = await tab.evaluate(letterSizes);
       assert.ok(Math.round(smallest[0]) >= least, `${id}: ${smallest}`);
@@ -67,7 +67,7 @@ test("a presenter turns, blanks, leaves, and comes back to the same step", page(
 
   await tab.keyboard.press("Escape");
   await tab.locator(".present").waitFor({ state: "detached" });
-  await tab.locator("#app header.top").waitFor();
+  await tab.locator(".top").waitFor();
   await tab.waitForFunction(() => !location.href.includes("present"));
   assert.equal(await step(tab), before);
 }));
@@ -148,7 +148,7 @@ test("on a projector the picture has most of the width, and the words need no sc
       // The counts become bars on the next slide.
       for (const field of await tab.locator(".answer input").all()) await field.fill("12");
       const [share, hidden] = await tab.locator("#words").evaluate((words) => [
-        document.querySelector(".stage").offsetWidth / innerWidth, words.scrollHeight - words.clientHeight,
+        document.querySelector(".stage").offsetWidth / innerWidth, words.offsetHeight - words.parentElement.clientHeight,
       ]);
       // The summary and the points of a debate are long, and may scroll. The summary also has more of the width.
       const leastShare = part === "story.end" ? 0.35 : 0.5;

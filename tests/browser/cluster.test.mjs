@@ -57,7 +57,7 @@ for (const [address, options, press] of [["zookeeper-recipe?part=queue", {}, "cl
 
 test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({ open }) => {
   const tab = await openFast(open, "redlock", { reducedMotion: "reduce" });
-  await tab.locator(".picture-tabs button").last().focus();
+  await tab.locator(".picture-titles button").last().focus();
   await tab.keyboard.press("Tab");
   assert.equal(await focused(tab), "Crash two nodes", "the deed comes first");
   await tab.keyboard.press("ArrowDown");
@@ -108,7 +108,7 @@ test("stopping keeps the moment, and a cluster that stands draws no frames", pag
   const tab = await openToday(open, "#/lesson/redlock");
   await hand(tab, "Pause A").click();
   await cluster(tab).getByText(/^paused [2-8]\./).waitFor(PLAYING);
-  await tab.locator(".story-controls .stop").click();
+  await tab.locator("#play.is-playing").click();
   await stands(tab);
   await tab.evaluate(() => {
     const request = requestAnimationFrame;
@@ -121,7 +121,7 @@ test("stopping keeps the moment, and a cluster that stands draws no frames", pag
   assert.match(shown, /paused [2-9]\./);
 }));
 
-test("the sequence diagram joins at a harm, marks the same node, and is one press away", page(async ({ open }) => {
+test("the sequence diagram stands beside the cluster, marks the same node, and is one press away", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/break-it?part=lost");
   await tab.locator(".has-both .diagram-pane .picture").waitFor();
   await tab.locator(".cluster [data-node='1']").hover();

@@ -15,7 +15,7 @@ test("a screen reader gets the recipe's calls and replies, and Step says each", 
   const heard = [];
   for (let step = 0; step < 13; step += 1) {
     await button(tab, "Step forward").click();
-    heard.push(await playground(tab).locator(".play-words [aria-live]").textContent());
+    heard.push(await playground(tab).locator(".caption [aria-live]").textContent());
   }
   const listed = await rows(tab);
   const recipe = [

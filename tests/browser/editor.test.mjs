@@ -14,6 +14,7 @@ const holds = async (tab, text) => assert.equal(await program(tab).inputValue(),
 
 test("blocks indent themselves, undo takes back a rewrite and a word, and Tab leaves", page(async ({ open }) => {
   const tab = await openToday(open, SANDBOX);
+  await program(tab).clear();
   await program(tab).pressSequentially("if ok:\nrenew\nelse:\nstop\n");
   await tab.keyboard.press("Backspace");
   await tab.keyboard.type("check");
@@ -33,18 +34,18 @@ test("blocks indent themselves, undo takes back a rewrite and a word, and Tab le
 
 test("a text that does not compile outlasts a reload, a narrower window and a later visit", page(async ({ open }) => {
   const tab = await openToday(open, SANDBOX);
-  await button(tab, "Make a deposit").click();
+  await button(tab, "Send an email").click();
   await tab.waitForURL(/run=/);
   const text = "acquire\n<b>fly</b>";
   await program(tab).fill(text);
   await tab.setViewportSize({ width: 900, height: 720 });
-  await tab.waitForFunction((typed) => document.querySelector("#sheet-program-0").value === typed, text);
+  await tab.waitForFunction((typed) => document.querySelector("#setup-program-0").value === typed, text);
   await tab.reload();
   await running(tab);
   await button(tab, "Line 2").waitFor();
   assert.equal(await tab.locator(".editor b").count(), 0);
   tab.once("dialog", (question) => question.dismiss());
-  await button(tab, "Send an email").click();
+  await button(tab, "Make a deposit").click();
   await holds(tab, text);
 
   await tab.evaluate(() => sessionStorage.clear());

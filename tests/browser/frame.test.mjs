@@ -81,21 +81,15 @@ test("a finger scrolls the page through three lessons", page(async (visit) => {
 }));
 
 for (const [size, options] of Object.entries({ window: {}, phone: PHONE })) {
-  test(`${size}: each lesson fits its frame, and scrolls its words once it is used`, page(async (visit) => {
+  test(`${size}: a lesson in an iframe scrolls only once it is used`, page(async (visit) => {
     const tab = await threeLessons(visit, options);
     for (const frame of tab.frames().filter((one) => /break-it|zookeeper/.test(one.url()))) {
-      // On a phone, the summary takes the cluster's place, and a question the verdict's.
-      const onPhone = frame.url().includes("zookeeper") ? ["#words"] : ["#words", "#stage"];
-      const shown = size === "phone" ? onPhone : ["#verdict", "#stage"];
-      const beyond = await frame.evaluate((parts) => ["#main", ...parts].filter((part) => {
-        const { bottom, right, height } = document.querySelector(part).getBoundingClientRect();
-        return bottom > innerHeight + 1 || right > innerWidth + 1 || height < 30;
-      }), shown);
-      assert.deepEqual(beyond, [], frame.url());
-      const overflow = () => frame.locator("#words").evaluate((words) => getComputedStyle(words).overflowY);
+      // A low iframe scrolls as a whole.
+      const scroller = frame.locator(frame.url().includes("break-it") ? "html" : ".panel-body");
+      const overflow = () => scroller.evaluate((box) => getComputedStyle(box).overflowY);
       assert.equal(await overflow(), "hidden");
       await frame.locator("#words").click({ position: { x: 2, y: 2 } });
-      assert.equal(await overflow(), "auto");
+      assert.notEqual(await overflow(), "hidden");
       await shot(tab, `frame-${size}-${await frame.evaluate(() => innerHeight)}`);
     }
   }));

@@ -40,27 +40,43 @@ async function enterLesson(tab, target) {
   await tab.locator(".stage, #race").waitFor();
 }
 
-test("the main button is one Tab away, beside the playground or right below it, and the header stays", page(async ({ open }) => {
+test("the playground leads down to the course, and the header stays unless the window is low", page(async ({ open }) => {
   for (const viewport of SIZES) {
     const tab = await open("", { url, viewport });
+    await tab.getByRole("button", { name: "The course" }).click();
     const { y, height } = await link(tab, FIRST_VISIT).boundingBox();
-    const playground = await tab.locator("#playground").boundingBox();
-    assert.ok(y + height <= (viewport === SIZES[0] ? viewport.height : playground.y + playground.height + 64));
+    assert.ok(y >= 0 && y + height <= viewport.height);
     await shot(tab, `home-${viewport.width}`);
     await tab.keyboard.press("Tab");
     assert.ok(await hasFocus(link(tab, FIRST_VISIT)));
     await cards(tab).last().scrollIntoViewIfNeeded();
-    // On a narrow screen the menu has a line of its own. On the narrowest, a wide font needs two.
-    const heights = { 1280: [48], 640: [68.5], 390: [68.5], 320: [68.5, 100] }[viewport.width];
-    const { height: headerHeight, ...header } = await tab.getByRole("banner").boundingBox();
-    assert.deepEqual(header, { x: 0, y: 0, width: viewport.width });
-    assert.ok(heights.includes(headerHeight), `${headerHeight} px`);
-    assert.equal(await tab.getByRole("navigation").getByRole("link").count(), 6, "the menu reaches everything");
-    const top = await scrolled(tab);
-    await tab.getByRole("navigation").getByRole("link").first().focus();
-    assert.equal(await scrolled(tab), top);
+    assert.equal((await tab.getByRole("banner").boundingBox()).y === 0, viewport.height >= 512);
     await tab.close();
   }
+}));
+
+test("from each kind of page, each area is one press away, or two on a phone", page(async ({ open }) => {
+  const areas = ["Lessons", "Problems", "Interview", "Cases", "Sandbox", "Teachers", "Help"];
+  for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 }]) {
+    const tab = await open("lessons/born-expired.html", { url, viewport });
+    const header = tab.getByRole("banner");
+    for (const name of [...areas, "Search"]) {
+      if (viewport.width < 700) await header.getByRole("button", { name: "Menu" }).click();
+      for (const area of areas) assert.ok(await link(header, area).isVisible(), `${area} on ${tab.url()}`);
+      const address = await link(header, name).evaluate(({ href }) => href);
+      await link(header, name).click();
+      await tab.waitForURL(address);
+    }
+    await tab.locator("#search input:focus").waitFor();
+  }
+}));
+
+test("Lessons leads to the course, and a case to the next one", page(async ({ open }) => {
+  const tab = await open("lessons/born-expired.html#part=story.end", { url });
+  await tab.getByRole("button", { name: /^Next case: / }).waitFor();
+  await link(tab.getByRole("banner"), "Lessons").click();
+  await tab.locator(".course-title:focus").waitFor();
+  assert.ok((await cards(tab).first().boundingBox()).y < 400);
 }));
 
 test("each lesson is one tab stop and links to its bare address", page(async ({ open }) => {

@@ -89,7 +89,7 @@ test("a linked program and a linked run count only when the student takes them",
   await visit(tab, `${ASSIGNMENT.problem}#${new URLSearchParams({ program: RIGHT, attack: 1 })}`);
   await tab.getByText("does not count for you yet").waitFor(SLOW);
   await shot(tab, "kept-linked");
-  await button(tab.locator("#answer"), "Use this as my answer").click();
+  await button(tab.locator(".problem-report"), "Use this as my answer").click();
   await tab.getByText("Earlier versions (1)").waitFor();
   await visit(tab, ASSIGNMENT.exercise(`${PAUSE};set resource.check token`));
   await tab.getByText("This run came with the link").waitFor();

@@ -3,6 +3,9 @@
 /** Options of `open` for a phone. */
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
+/** The lessons of the core course. */
+export const CORE = ["lease-expiration", "fencing-tokens", "one-redis", "zookeeper-recipe", "redlock", "ask-the-resource"];
+
 /** The released lesson that most tests use. Its first run loses an update. */
 export const RACE = "#/lesson/lease-expiration";
 
@@ -13,7 +16,7 @@ export const KEYS = process.platform === "darwin"
 
 export const button = (tab, name) => tab.getByRole("button", { name, exact: true });
 export const dialog = (tab) => tab.getByRole("dialog");
-export const stage = (tab) => tab.locator(".stage");
+export const stage = (tab) => tab.locator(".stage:not(.is-still)");
 export const verdict = (tab) => tab.locator("#verdict");
 export const edits = (tab) => tab.locator(".edits li code").allInnerTexts();
 export const hash = (tab) => stage(tab).getAttribute("data-run-hash");

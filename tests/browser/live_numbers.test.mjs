@@ -103,8 +103,9 @@ test("a finger drags a number in the words, and a tap selects it", page(async ({
 
 test("a finger finds 11 s on the time line, and the page says who holds the lock", page(async ({ open }) => {
   const tab = await part(open, "lost", PHONE);
-  const [[zero], [ten, y]] = await Promise.all([/^0/, /^10/].map((hasText) => middle(tab.locator(".timeline-label", { hasText }))));
-  await tab.touchscreen.tap(ten + (ten - zero) / 10 + 2, y - 8);
+  const slider = tab.getByRole("slider");
+  const [{ x, y, width }, end] = [await slider.boundingBox(), await slider.getAttribute("aria-valuemax")];
+  await tab.touchscreen.tap(x + width * 11 / end + 2, y + 12);
   assert.equal(await tab.locator(".timeline-head").innerText(), "11.00 s");
   assert.equal(await result(tab), "A thinks it holds the lock, but B has it.");
   await button(tab, "Step back").tap();
@@ -124,7 +125,7 @@ test("the verdict opens its full sentence", page(async ({ open }) => {
 
 test("the news stays in sight after a resize and after every step", page(async ({ open }) => {
   const tab = await part(open, "lost&view=diagram");
-  await tab.setViewportSize({ width: 640, height: 360 });
+  await tab.setViewportSize({ width: 360, height: 520 });
   await tab.waitForFunction(() => document.querySelector("#stage").scrollTop > 0);
   for (let left = await step(tab); left > 0; left = await step(tab)) {
     assert.ok(await newsInSight(tab), `step ${left}`);

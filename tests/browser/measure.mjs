@@ -1,9 +1,10 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 // Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
-//     cargo xtask build && node tests/browser/measure.mjs [line | start | cluster | frames | long | crowd | sweep | adversary | problems | grading]
+//     cargo xtask build && node tests/browser/measure.mjs [line | start | core | cluster | frames | long | crowd | sweep | adversary | problems | grading]
 
 import { classOf } from "./homework.mjs";
+import { CORE } from "./lesson_page.mjs";
 import { DIST, TESTED, launch } from "./lib.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
 import { compressingHost, slowDown } from "./slow_line.mjs";
@@ -102,6 +103,22 @@ async function pausesAndWakes(client) {
   return times;
 }
 
+/** Runs in the page. Presses the main button up to the summary, and returns the milliseconds from each press to the end of its frame. */
+async function pressesThroughStory() {
+  const times = [];
+  while (!document.querySelector(".story-end")) {
+    await new Promise((next) => { setTimeout(next, 300); });
+    const start = performance.now();
+    document.querySelector("#main").click();
+    await Promise.resolve();
+    // A pointer event makes the page finish rendering.
+    dispatchEvent(new PointerEvent("pointerdown"));
+    await new Promise((next) => { requestAnimationFrame(() => setTimeout(next)); });
+    times.push(performance.now() - start);
+  }
+  return times;
+}
+
 /** Runs in the page. Starts the form's sweep, and moves the pin every 200 ms. A move counts from when it is due to the next frame. */
 async function sweepWithPresses() {
   const [start, presses] = [performance.now(), []];
@@ -164,7 +181,7 @@ async function frames(url, speed, most = 1e9) {
   const tab = await context.newPage();
   await tab.addInitScript(timeFrames);
   await tab.goto(url);
-  await tab.locator(".stage").waitFor();
+  await tab.locator(".stage:not(.is-still)").waitFor();
   await showTools(tab, "Inspect");
   await tab.getByRole("combobox", { name: "Speed" }).selectOption({ label: speed });
   const lanes = await tab.locator(".lane").count();
@@ -203,7 +220,7 @@ async function opened(url) {
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const start = Date.now();
   await tab.goto(url);
-  await tab.locator(".stage").waitFor({ timeout: 60_000 });
+  await tab.locator(".stage:not(.is-still)").waitFor({ timeout: 60_000 });
   const shown = Date.now() - start;
   await showTools(tab, "Inspect");
   // Let the start-up work finish, so that it does not count towards the first action.
@@ -301,6 +318,17 @@ const parts = {
     }
     await site.close();
   },
+  async core() {
+    const site = await compressingHost(DIST);
+    for (const id of CORE) {
+      const tab = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
+      await tab.goto(`${site.url}lessons/${id}.html`);
+      await tab.locator("#main:focus").waitFor();
+      toldPresses(`in ${id}`, await tab.evaluate(pressesThroughStory));
+      await tab.close();
+    }
+    await site.close();
+  },
   async cluster() {
     const site = await compressingHost(DIST);
     for (const [what, run, last] of [["five clients", "base", "C5"], ["fifty clients", "fifty", "Client 50"]]) {
@@ -312,7 +340,7 @@ const parts = {
       await tab.getByRole("button", { name: `Wake ${last}` }).first().click();
       for (let second = 0; second < 30; second += 1) {
         await tab.waitForTimeout(1000);
-        if (await tab.locator("#lesson:not([data-playing])").count()) await tab.getByRole("button", { name: /^Play( on)?$/ }).click({ timeout: 500 }).catch(() => {});
+        if (await tab.locator("#lesson:not([data-playing])").count()) await tab.getByRole("button", { name: /^Play( on)?$/ }).first().click({ timeout: 500 }).catch(() => {});
       }
       told(`the cluster with ${what}`, await tab.evaluate(() => globalThis.frameTimes));
       await tab.goto("about:blank");

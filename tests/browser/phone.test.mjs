@@ -65,11 +65,11 @@ for (const [name, [viewport, insets]] of Object.entries(SCREENS)) {
       return tab;
     };
     const home = await openWithInsets("");
-    await isInSafeArea(home.locator("#home .top"), insets);
+    await isInSafeArea(home.locator(".top"), insets);
 
     const tab = await openWithInsets(at("lost"));
-    await isInSafeArea(tab.locator(".lesson"), insets);
-    assert.equal(await tab.evaluate(() => document.documentElement.scrollHeight - innerHeight), 0);
+    // On its side, a phone scrolls the page, so only its top is on screen.
+    for (const part of name === "upright" ? [".top", ".stage", "#main", "#play"] : [".top", ".picture-tabs"]) await isInSafeArea(tab.locator(part), insets);
     await button(tab, /All parts$/).tap();
     await isInSafeArea(tab.locator("#contents"), insets);
     await tab.keyboard.press("Escape");

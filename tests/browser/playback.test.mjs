@@ -64,7 +64,7 @@ function watchMotion() {
   globalThis.moved = false;
   const look = () => {
     const flies = [...document.querySelectorAll(".dot")].some((dot) => dot.checkVisibility({ visibilityProperty: true }));
-    globalThis.moved ||= flies || document.getAnimations().length > 0;
+    globalThis.moved ||= flies || document.getAnimations().some(({ transitionProperty }) => transitionProperty !== "pointer-events");
     requestAnimationFrame(look);
   };
   look();

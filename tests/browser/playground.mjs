@@ -5,7 +5,8 @@ import { openToday } from "./story.mjs";
 export const WINDOW = { viewport: { width: 1280, height: 720 } };
 
 export const playground = (tab) => tab.locator("#playground");
-export const button = (tab, name) => playground(tab).getByRole("button", { name, exact: true });
+/** A button other than the main one, which may have the same name. */
+export const button = (tab, name) => playground(tab).getByRole("button", { name, exact: true }).and(tab.locator(":not(#main)"));
 export const fix = (tab) => tab.getByRole("switch", { name: "Reject stale writes" });
 export const says = (tab, words) => playground(tab).locator("[aria-live] p:visible", { hasText: words }).waitFor({ timeout: 60_000 });
 export const live = (tab) => tab.locator("#playground:not(:has([data-still])) > .play").waitFor();

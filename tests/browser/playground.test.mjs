@@ -9,7 +9,7 @@ import { WINDOW, button, fix, live, loseMoney, openLive, playground, says } from
 import { openToday } from "./story.mjs";
 
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
-const boxes = (tab) => tab.locator(".play-tabs, .play-scenario, .stage, .cluster, .play-words, .doors")
+const boxes = (tab) => tab.locator(".play-tabs, .play-scenario, .stage, .cluster, .caption, .doors")
   .evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));
 
 const hash = (tab) => playground(tab).locator(".stage").getAttribute("data-run-hash");
@@ -99,6 +99,9 @@ test("a partition cuts off the holder and a server, survives a reload and Back, 
   await button(tab, "ZooKeeper").click();
   await says(tab, "A’s znode is the lowest, so");
   for (const press of ["Play freely", "Partition"]) await button(tab, press).click();
+  await tab.keyboard.press("Escape");
+  assert.ok(await hasFocus(button(tab, "Partition")));
+  await tab.keyboard.press("Enter");
   for (const name of ["A", "ZooKeeper 1"]) await tab.getByRole("checkbox", { name, exact: true }).click();
   await accessible(tab);
   await button(tab, "Cut them off").click();
@@ -186,7 +189,7 @@ test("a tab that is pressed before the program opens with it", page(async ({ ope
 test("the keyboard plays the guided round", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW);
   const tabTo = async (key, target) => {
-    for (let left = 4; left > 0 && !await hasFocus(target); left -= 1) await tab.keyboard.press(key);
+    for (let left = 7; left > 0 && !await hasFocus(target); left -= 1) await tab.keyboard.press(key);
     assert.ok(await hasFocus(target));
   };
   await says(tab, "Now pause A");
@@ -268,7 +271,7 @@ test("Step and Back go call by call, and the badges follow", page(async ({ open 
   const tab = await openLive(open, WINDOW, "#/play?edition=2&run=zookeeper&part=free&time=15s");
   const inUse = (name) => playground(tab).locator(".algorithm .is-in-use", { has: tab.getByRole("img", { name, exact: true }) }).innerText();
   assert.match(await inUse("B"), /watch the predecessor/);
-  const caption = playground(tab).locator(".play-caption");
+  const caption = playground(tab).locator(".caption-text");
   for (let presses = 0; !(await caption.innerText()).includes("B listed the queue again"); presses += 1) {
     assert.ok(presses < 6, await caption.innerText());
     await button(tab, "Step forward").click();

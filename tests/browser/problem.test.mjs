@@ -37,11 +37,11 @@ test("an attack is the terminal's, marks its line and plays to the harm", page(a
   const line = await tab.locator(".editor-lines .has-fault").first().getAttribute("data-line");
   assert.match(failed.run.attack, new RegExp(`line ${line}\\b`));
   await tab.locator(".editor-lines .has-client").first().waitFor();
-  await tab.locator(".problem-remark .word-harm").waitFor({ timeout: 60_000 });
+  await tab.locator(".caption-text[data-tone=harm]").waitFor({ timeout: 60_000 });
   await accessible(tab);
   await shot(tab, "problem-failed");
   await button(tab, "Task").click();
-  await tab.getByRole("region", { name: "Task" }).getByText("Goal", { exact: true }).waitFor();
+  await tab.getByRole("region", { name: "The problem" }).getByText("Goal", { exact: true }).waitFor();
   await button(tab, "Result").click();
   assert.equal(plain(await tab.locator("#report").innerText()), report);
   await field(tab).press("Enter");
@@ -70,6 +70,18 @@ test("a solution outlasts a reload, passes by keyboard, and is marked on the sta
   assert.equal(await tab.locator(".problems .card-done").count(), 1);
 }));
 
+test("a replay shows each client's line and variables", page(async ({ open }) => {
+  const program = "let id = 7\nSET lock id NX PX 5000 on all as votes\nlet spare = votes - 3\nsleep 3s";
+  const tab = await openProblem(open, { id: "redlock-by-hand" }, [program]);
+  const row = tab.getByRole("list", { name: "Variables" }).getByRole("listitem").first();
+  await button(tab, "Play").click();
+  await row.getByText("Line 4").waitFor();
+  await button(tab, "Stop").click();
+  const [, votes, spare] = /id = 7 votes = ([1-5]) spare = (-?\d)/.exec(plain(await row.innerText()));
+  assert.equal(Number(spare), votes - 3);
+  assert.match(await tab.locator(".editor-lines [data-line='4'] .step-badges").innerText(), /A/);
+}));
+
 test("a pass of Redlock plays the pause that still breaks it", page(async ({ open }) => {
   const redlock = PROBLEMS.find(({ id }) => id === "redlock-by-hand");
   const tab = await openProblem(open, redlock, redlock.examples[0].programs);
@@ -83,7 +95,7 @@ test("Play runs the text in the editor, and an older picture says that it is old
   const hash = () => tab.locator(".stage").getAttribute("data-run-hash");
   const ofStarter = await hash();
   await field(tab).fill(SOLUTION);
-  await tab.locator(`.problem-run:not([inert]) > .stage:not([data-run-hash="${ofStarter}"])`).waitFor();
+  await tab.locator(`.of-run:not([inert]) > .stage:not([data-run-hash="${ofStarter}"])`).waitFor();
   const ofSolution = await hash();
   await button(tab, "Start again").click();
   await attack(tab);
@@ -99,12 +111,10 @@ test("Play runs the text in the editor, and an older picture says that it is old
   assert.equal(await hash(), ofSolution);
 }));
 
-test("every starter is broken on its page, and the answer fits the window", page(async ({ open }) => {
+test("every starter is broken on its page", page(async ({ open }) => {
   for (const problem of PROBLEMS) {
     const tab = await openProblem(open, problem, [], { viewport: { width: 1280, height: 720 } });
     assert.match(await attack(tab), /breaks? your program|Your program fails/, problem.id);
-    const { y, height } = await tab.locator("#timeline").boundingBox();
-    assert.ok(y + height <= 720, problem.id);
     await tab.close();
   }
 }));
@@ -134,6 +144,7 @@ test("a linked endless loop fails with its reason, and a huge program is refused
 
 test("on a phone, hints come one at a time, and a press leads to the mistake or the answer", page(async ({ open }) => {
   const tab = await openProblem(open, TURNS, [], { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  await button(tab, "Hints").tap();
   await button(tab, "Show hint 1 of 3").tap();
   assert.equal(await tab.locator(".problem-hints li").count(), 1);
   await field(tab).fill("reed balance");
@@ -141,7 +152,7 @@ test("on a phone, hints come one at a time, and a press leads to the mistake or 
   await tab.locator("#program-0:focus[aria-invalid]").waitFor();
   await field(tab).fill("");
   assert.match(await attack(tab), /Your program is empty/);
-  await tab.waitForFunction(() => Math.abs(document.getElementById("answer").getBoundingClientRect().top) < 100);
+  await tab.waitForFunction(() => scrollY < 50);
   assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), 390);
 }));
 

@@ -32,7 +32,7 @@ test("an incident is built by hand, saved, shared and exported", page(async ({ o
   await button(tab, "keep renewing").click();
   await button(tab, "Run").first().click();
   assert.match(await verdict(tab).innerText(), /^Safe/);
-  await tab.locator(".stage-head").getByRole("button", { name: /^A: / }).click();
+  await button(tab, "Add a fault").click();
   await dialog(tab).getByRole("button", { name: /^Pause Client A just before its write/ }).click();
   assert.match(await verdict(tab).innerText(), /^Lost update/);
   assert.match(await tab.locator("#words .has-fault").innerText(), /^write balance.*pause A/s);
@@ -110,4 +110,13 @@ test("a typed answer stays when a phone's keyboard shrinks the page", page(async
   await painted(tab);
   await passes(tab, 500);
   assert.equal(await ttl.inputValue(), "20");
+}));
+
+test("the sandbox opens on an example that runs, and a draft outlasts a later visit", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/sandbox.html");
+  assert.match(await program(tab).inputValue(), /^acquire/);
+  await tab.locator(".cluster").getByText("Has the lock").waitFor();
+  await program(tab).fill("sleep 7s");
+  await tab.goto(new URL("sandbox.html?again", tab.url()).href);
+  assert.equal(await program(tab).inputValue(), "sleep 7s");
 }));

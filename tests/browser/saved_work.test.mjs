@@ -77,11 +77,11 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   await addEdits(tab, "pause client-a before write#1 for 13s");
   await tab.locator("#lesson").focus();
   await tab.keyboard.press("End");
-  await tab.locator(".words").getByText("This run reaches the goal.").waitFor();
+  await tab.locator("#words").getByText("This run reaches the goal.").waitFor();
   await keeps(tab, "\"level\":\"help\",\"yes\":true");
   await reload(tab);
   await tab.keyboard.press("Home");
-  await tab.locator(".words").getByText("This run reaches the goal.").waitFor();
+  await tab.locator("#words").getByText("This run reaches the goal.").waitFor();
 }));
 
 test("branches are opened, named, deleted and brought back with keys alone", page(async ({ open }) => {

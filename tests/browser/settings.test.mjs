@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RACE, button, dialog, openLesson, pressKeys, stage, verdict } from "./lesson_page.mjs";
+import { RACE, dialog, openLesson, pressKeys, stage, verdict } from "./lesson_page.mjs";
 import { page, shot } from "./lib.mjs";
 import { changeSettings, openTools } from "./workbench.mjs";
 
@@ -37,7 +37,7 @@ test("settings are remembered, and the address's colours win without being kept"
 test("keys and help are one press from a lesson, also without the single-letter keys", page(async ({ open }) => {
   const tab = await openLesson(open, RACE);
   for (const isOn of [true, false]) {
-    await button(tab, "Help").click();
+    await tab.getByRole("link", { name: "Help" }).click();
     await dialog(tab).getByRole("switch", { name: "Single-letter keys", checked: isOn }).click();
     await tab.keyboard.press("Escape");
   }

@@ -25,12 +25,12 @@ test("a guess waits for its deciding event, and is never called wrong", page(asy
 }));
 
 test("new words start at their top", page(async ({ open }) => {
-  const tab = await openPart(open, "five-ways", { viewport: { width: 640, height: 260 } });
-  const scrolled = () => words(tab).evaluate((box) => box.scrollTop);
-  await words(tab).evaluate((box) => { box.scrollTop = 400; });
+  const tab = await openPart(open, "five-ways", { viewport: { width: 360, height: 520 } });
+  const scrolled = () => tab.locator(".panel-body").evaluate((box) => box.scrollTop);
+  await tab.locator(".panel-body").evaluate((box) => { box.scrollTop = 400; });
   assert.ok(await scrolled() > 0);
   await nextSlide(tab);
-  assert.ok(await words(tab).evaluate((box) => box.scrollHeight > box.clientHeight));
+  assert.ok(await tab.locator(".panel-body").evaluate((box) => box.scrollHeight > box.clientHeight));
   assert.equal(await scrolled(), 0);
 }));
 
@@ -56,7 +56,7 @@ test("five linked runs are five buttons, and each keeps the focus", page(async (
   const tab = await openPart(open, "five-ways");
   const seen = new Set();
   for (const name of ["Long pause", "Starvation", "Freeze", "Delay", "Partition"]) {
-    await button(tab, name).press("Enter");
+    await button(words(tab), name).press("Enter");
     await tab.getByRole("button", { name, exact: true, pressed: true }).waitFor();
     assert.equal(await slide(tab), "five-ways");
     assert.equal(await tab.locator(":focus").innerText(), name);
@@ -99,7 +99,7 @@ test("the summary has one sentence, two questions with hidden answers, and a way
   await focusIs(tab, "task-title");
 }));
 
-test("the lesson's title moves from the first slide to the header", page(async ({ open }) => {
+test("the lesson's title stays above its parts", page(async ({ open }) => {
   const tab = await openLesson(open, RACE);
   const title = await words(tab).getByRole("heading").innerText();
   await nextSlide(tab);

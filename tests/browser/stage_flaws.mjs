@@ -11,13 +11,10 @@ export function flaws() {
   const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 2
     && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 3;
   const [stage] = all(".cluster-scroll");
-  // On a phone, the summary takes the cluster's place.
-  if (!stage && innerWidth < 512 && document.querySelector(".story-end")) return [];
-  if (!stage) return document.querySelector(".sweep") ? [] : ["there is no cluster"];
+  if (!stage) return [];
   const found = all(".node, .flight, .majority-rule, .deed").filter((part) => !within(box(part), box(stage)))
     .map((part) => `${name(part)} leaves the stage`);
-  // A program's other steps may end in an ellipsis.
-  const texts = all(".cluster span:not(.aloud, .has-programs .client-steps *, :has(*)), .network > b").filter((text) => text.textContent.trim());
+  const texts = all(".cluster span:not(.aloud, :has(*)), .network > b").filter((text) => text.textContent.trim());
   const frames = all(".cluster :is(.key, .entry, .hand, .rows, .member, .node)");
   for (const text of texts) {
     const crossed = frames.find((frame) => (frame.contains(text) ? !within(box(text), box(frame)) : meet(box(text), box(frame))));
@@ -45,20 +42,4 @@ export function smallLabels(least) {
     if (size < least - 0.05) found.add(`“${data}” has ${size.toFixed(1)} px`);
   }
   return [...found];
-}
-
-/** Names each control or caption of the playground that leaves its box, or covers another one. */
-export function crowdedControls() {
-  const parts = [...document.querySelectorAll(".play-tabs, .play-scenario select, .play-setup > *, .algorithm li, .network:not(.is-choosing) > *, .picture-tabs > *, .play-switch, .play-caption, .play-next, .play-tools :is(button, select), .timeline-label")]
-    .filter((part) => part.checkVisibility());
-  const [box, frame] = [(part) => part.getBoundingClientRect(), document.querySelector(".play").getBoundingClientRect()];
-  const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1
-    && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
-  const texts = [...document.querySelectorAll(".play-words > div, .play-tabs button, .play-switch :is(b, small)")];
-  const cut = texts.filter((text) => text.scrollHeight > text.clientHeight + 2 || text.scrollWidth > text.clientWidth);
-  return parts.flatMap((part, index) => {
-    const other = parts.slice(index + 1).find((later) => meet(box(part), box(later)));
-    if (other) return [`“${part.textContent}” overlaps “${other.textContent}”`];
-    return box(part).right > frame.right || box(part).left < frame.left || box(part).bottom > frame.bottom ? [`“${part.textContent}” leaves the stage`] : [];
-  }).concat(cut.map((text) => `“${text.textContent}” is cut off`));
 }

@@ -27,7 +27,7 @@ test("the page starts below a sub-path, without errors and without another host"
 test("without JavaScript the page says what it is and what it needs", page(async ({ open }) => {
   const tab = await open("", { javaScriptEnabled: false, started: false });
   await heading(tab).waitFor();
-  assert.match(await tab.locator("noscript").innerText(), /JavaScript is switched off/);
+  assert.match(await tab.locator("body noscript").innerText(), /JavaScript is switched off/);
   await tab.getByRole("link", { name: /^Fencing tokens/ }).click();
   await tab.getByRole("heading", { level: 1, name: "Fencing tokens" }).waitFor();
   await tab.goBack();

@@ -64,7 +64,7 @@ export async function eachSlide(tab, visit) {
 /** Presses the main button, and then taps each of these story controls before a frame has passed. */
 export const pressWhilePlaying = (tab, ...selectors) => tab.evaluate(async (all) => {
   for (const selector of ["#main", ...all]) {
-    document.querySelector(`.story-controls ${selector}`).dispatchEvent(new MouseEvent("click", { detail: 1, bubbles: true }));
+    document.querySelector(selector).dispatchEvent(new MouseEvent("click", { detail: 1, bubbles: true }));
     await Promise.resolve();
     dispatchEvent(new PointerEvent("pointerdown"));
   }

@@ -32,7 +32,9 @@ test("the main button corrupts the data, and one switch stops it", { concurrency
     await press(tab.getByRole("switch", { name: "Reject stale writes" }));
     await reaches(tab, "rejected");
     assert.match(await verdict(tab).innerText(), /rejected/);
-    assert.deepEqual(await main(tab).boundingBox(), place, "the main button stays where it is");
+    await tab.evaluate(() => scrollTo(0, 0));
+    // A low page scrolls as a whole, so its button follows the words.
+    if (size !== "zoomed") assert.deepEqual(await main(tab).boundingBox(), place, "the main button stays where it is");
   }))));
 });
 
@@ -76,12 +78,12 @@ test("keyboard and announcements alone lead through the whole lesson", page(asyn
 test("Stop holds the story, Back and the list of parts lead through it, and it can start over", page(async ({ open }) => {
   const tab = await openToday(open, FIRST);
   const healthy = await hash(tab);
-  await pressWhilePlaying(tab, ".stop");
+  await pressWhilePlaying(tab, "#play");
   await reaches(tab, "break");
   const before = await step(tab);
   await button(tab, "Step back").click();
   assert.ok(await step(tab) < before);
-  await button(tab, "Back").click();
+  await button(tab, "Previous").click();
   assert.equal(await hash(tab), healthy);
   await tab.getByRole("button", { name: /All parts/ }).click();
   await button(tab, "Summary").click();

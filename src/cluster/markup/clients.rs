@@ -5,21 +5,17 @@ use lockscope_diagram::{Element, tag};
 use lockscope_narrate::account::Attempt;
 use lockscope_narrate::span as span_words;
 
-use super::html::{aloud, button, nothing, seconds, when, words};
+use super::html::{aloud, button, nothing, seconds, sentence, when, words};
 use super::nodes::{Press, press};
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
 use crate::scene::{Belief, Client, Timer};
 use crate::tiers::needs_lock;
 
-/// A card has room for this many steps.
-const STEPS: usize = 5;
-/// This many of them may belong to further tasks.
+/// A card has room for this many further tasks, such as a watchdog.
 const TASKS: usize = 2;
-/// A card with a longer step takes more room, if there is any.
-const SHORT_STEP: usize = 24;
-/// A long step wraps after about this many letters: in a usual card, and in a narrow one.
-const LINE: [usize; 2] = [22, 12];
+/// Of a longer step, a card has only the beginning. The list of steps has all of it.
+const STEP_LETTERS: usize = 26;
 /// A tenth of a second, in microseconds.
 const TENTH: u64 = 100_000;
 
@@ -28,10 +24,7 @@ impl Painter<'_> {
         let clients = &self.scene.clients;
         let one = |client| if self.tiers.is_crowd { self.dot(client) } else { self.card(client) };
         let tier = tag("ul", "tier client-tier", clients.iter().map(one));
-        let longest = clients.iter().flat_map(|client| &client.steps).map(String::len).max();
-        let [usual, narrow] = LINE.map(|line| longest.unwrap_or(1).div_ceil(line).clamp(1, 3));
-        let style =
-            format!("--places:{};--longest:{usual};--longest-narrow:{narrow}", clients.len());
+        let style = format!("--places:{}", clients.len());
         let tier = tier.with("style", style).holding(self.machines("bottom"));
         if self.tiers.is_crowd { tag("div", "crowd", [tier, self.counts()]) } else { tier }
     }
@@ -84,6 +77,8 @@ impl Painter<'_> {
                 let (yes, needed) = (yes_votes(client), client.votes.len() / 2 + 1);
                 if yes < needed {
                     format!("needs {needed} votes")
+                } else if client.votes.contains(&None) {
+                    "awaits a reply".into()
                 } else {
                     "checks the time".into()
                 }
@@ -115,7 +110,7 @@ impl Painter<'_> {
         let press = press(self.run, node, &client.condition);
         let is_invited = self.options.invited == Some(node) && self.shown_offer().is_none();
         let class = ["hand ", when(is_invited, "is-invited ")].concat();
-        let content = vec![words("", press.verb)];
+        let content = vec![sentence("", press.verb)];
         let mut buttons = vec![self.node_button(&class, (node, name), &press, content)];
         let can_crash = self.options.controls == Controls::All && !client.condition.is_down;
         let crash = can_crash.then_some(Press { act: Act::Crash(node), verb: "Crash" });
@@ -123,7 +118,7 @@ impl Painter<'_> {
             self.asked_press(node).filter(|own| own.act != press.act).or(crash)
         {
             let (stop, label) = (format!("second {}", node.0), format!("{verb} {name}"));
-            buttons.push(button("hand is-second", act, &stop, &label, vec![words("", verb)]));
+            buttons.push(button("hand is-second", act, &stop, &label, vec![sentence("", verb)]));
         }
         buttons.retain(|_| client.belief != Belief::Done);
         tag("span", "node-buttons", buttons)
@@ -139,7 +134,7 @@ impl Painter<'_> {
         ];
         let is_wrong = client.belief == Belief::Stale;
         let wrong = if is_wrong {
-            words("mistaken", " Wrong.").with("aria-hidden", "true")
+            sentence("mistaken", " Wrong.").with("aria-hidden", "true")
         } else {
             nothing()
         };
@@ -148,11 +143,9 @@ impl Painter<'_> {
         if let Some(first) = state.get_mut(..1) {
             first.make_ascii_uppercase();
         }
-        let thought = tag("p", "belief", [words("", &state), wrong, verdict]);
+        let thought = tag("p", "belief", [sentence("", &state), wrong, verdict]);
         let body = vec![thought, self.votes(client), self.detail(client)];
-        let is_wordy = client.steps.iter().any(|step| step.len() > SHORT_STEP);
-        let class =
-            format!("client-card {}{}", when(is_wordy, "is-wordy "), self.client_class(client));
+        let class = format!("client-card {}", self.client_class(client));
         self.node_box((node, &class), [head, body], &client.condition)
     }
 
@@ -178,7 +171,7 @@ impl Painter<'_> {
         tag("p", &["votes", when(is_past, " is-past")].concat(), [words("tally", &count), ticks])
     }
 
-    /// What a client's state rests on. Without the algorithm's steps, a card shows its program.
+    /// What a client's state rests on.
     fn detail(&self, client: &Client) -> Element {
         let mut queues = self.scene.servers.iter().flat_map(|server| &server.queues);
         let watch = queues.find_map(|(_, queue)| {
@@ -188,13 +181,15 @@ impl Painter<'_> {
         let is_counted = !client.votes.is_empty() && !self.options.hides_deadlines;
         let detail = match (client.deadline.filter(|_| is_counted), client.value_read, watch) {
             (Some(until), ..) => return self.validity(until, client.validity),
-            _ if self.tiers.algorithm.steps.is_empty() => return steps(client, true),
+            (_, None, None) if self.tiers.algorithm.steps.is_empty() => {
+                return current_step(client);
+            }
             _ if client.condition.is_down && !self.run.cut_off.is_empty() => {
                 let has_pings = !self.run.names().deployment.beats().is_empty();
                 if has_pings { "sends no pings" } else { "sends nothing" }.into()
             }
             _ if !client.tasks.is_empty() || client.condition.is_down => {
-                return steps(client, false);
+                return current_step(client);
             }
             _ if let Some((at, how)) = client.loss => {
                 let loss = format!("{how} {} ago", seconds(self.now.since(at)));
@@ -214,9 +209,9 @@ impl Painter<'_> {
             _ if let Some((verb, span)) = client.timed_step => {
                 format!("{verb} for {}", span_words(span).replace(' ', "\u{a0}"))
             }
-            _ => return steps(client, false),
+            _ => return current_step(client),
         };
-        tag("p", "detail", [words("", &detail)])
+        tag("p", "detail", [sentence("", &detail)])
     }
 
     /// The time that a client gives itself, and the sum that it began with, as in the diagram.
@@ -260,26 +255,21 @@ fn yes_votes(client: &Client) -> usize {
     client.votes.iter().filter(|vote| **vote == Some(true)).count()
 }
 
-/// The current step, and perhaps those around it. The list moves only to keep the next step in sight.
-/// Further tasks follow, with one step each.
-fn steps(client: &Client, has_neighbours: bool) -> Element {
+/// The current step of the main program, and that of each further task.
+fn current_step(client: &Client) -> Element {
+    let current = client.step.map(|index| {
+        let step = words("", &beginning(&client.steps[index]));
+        tag("li", "is-current", [aloud("Current step: "), step])
+    });
     let tasks = client.tasks.iter().take(TASKS);
-    // Each further line of the current step replaces another step.
-    let further = client.step.map_or(0, |step| (client.steps[step].len().max(1) - 1) / LINE[0]);
-    let further = further.min(STEPS - 1 - tasks.len());
-    let room = STEPS - tasks.len() - further;
-    let last_start = client.steps.len().saturating_sub(room);
-    let is_over = client.belief == Belief::Done;
-    let start = client.step.map_or(usize::from(is_over) * last_start, |step| {
-        step.saturating_sub(room.saturating_sub(2))
-    });
-    let shown = client.steps.iter().enumerate().skip(start.min(last_start)).take(room);
-    let shown = shown.filter(|(index, _)| has_neighbours || client.step == Some(*index));
-    let items = shown.map(|(index, step)| match client.step == Some(index) {
-        true => tag("li", "is-current", [aloud("Current step: "), words("", step)]),
-        // A screen reader hears only the current step.
-        false => tag("li", "", [nothing(), words("", step)]).with("aria-hidden", "true"),
-    });
     let tasks = tasks.map(|task| tag("li", "is-task", [nothing(), words("", task)]));
-    tag("ol", "detail client-steps", items.chain(tasks))
+    tag("ol", "detail client-steps", current.into_iter().chain(tasks))
+}
+
+/// `UPDATE seats …` for a long statement.
+fn beginning(step: &str) -> String {
+    match step.match_indices(' ').nth(1) {
+        Some((end, _)) if step.len() > STEP_LETTERS => format!("{} …", &step[..end]),
+        _ => step.into(),
+    }
 }

@@ -21,6 +21,12 @@ pub fn words(class: &str, text: &str) -> Element {
     text_tag("span", class, isolated(text))
 }
 
+/// Words that the browser may translate. Their key makes the page replace the whole element when
+/// they change. `src/web/view/translation.rs` says why.
+pub fn sentence(class: &str, text: &str) -> Element {
+    words(class, text).with("translate", "yes").with("data-key", text)
+}
+
 /// Words for a screen reader only.
 pub fn aloud(text: &str) -> Element {
     words("aloud", text)
@@ -78,7 +84,8 @@ pub fn with_hues(run: &Run, text: &str) -> Vec<Element> {
         match clients.find(|client| short_name(run, *client) == word) {
             Some(client) => {
                 let class = format!("letter {}", hue_class(run, client));
-                parts.extend([plain(&std::mem::take(&mut rest)), words(&class, word)]);
+                let letter = words(&class, word).with("translate", "no");
+                parts.extend([plain(&std::mem::take(&mut rest)), letter]);
                 rest += &piece[word.len()..];
             }
             None => rest += piece,

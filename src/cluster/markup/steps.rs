@@ -1,42 +1,97 @@
-//! The algorithm's steps, with each client's badge on the step that it is in.
+//! The algorithm's steps, with each client's badge on the step that it is in. The steps of a
+//! program without named steps are its lines.
 
 use lockscope_core::internal::{Activity, Step};
 use lockscope_core::run::Run;
 use lockscope_diagram::{Element, hue_class, is_crowd, tag, text_tag};
-use lockscope_narrate::Algorithm;
+use lockscope_narrate::{Algorithm, isolated};
 
 use super::html::{aloud, when, words};
 use crate::scene::{Belief, Client};
 
 /// A badge has room for this many letters of a name.
 const LETTERS: usize = 2;
-/// The badges of more clients take the room of the steps' details.
-const FEW: usize = 3;
 
 /// Without `shows_tokens`, the steps of an update leave the token out, as the pictures do.
 pub fn steps(run: &Run, algorithm: &Algorithm, clients: &[Client], shows_tokens: bool) -> Element {
+    if algorithm.steps.is_empty() {
+        return tag("div", "algorithm has-lines", programs(run, clients));
+    }
     let is_update = algorithm.steps.iter().all(|step| step.activity != Activity::Hold);
-    let has_room = clients.len() <= FEW || is_crowd(run);
     let items = algorithm.steps.iter().enumerate().map(|(index, step)| {
-        let here =
-            Vec::from_iter(clients.iter().filter(|client| client.algorithm_step == Some(index)));
-        let badges = match here.len() {
-            count @ 1.. if is_crowd(run) => vec![words("step-badge", &count.to_string())],
-            _ => here.iter().map(|client| badge(run, client)).collect(),
-        };
-        let parts = [
-            words("step-number", &(index + 1).to_string()).with("aria-hidden", "true"),
-            name(step, has_room && (shows_tokens || !is_update)),
-            aloud(when(!here.is_empty(), ". In this step: ")),
-            tag("span", "step-badges", badges),
-        ];
-        let hue = if let [only] = here[..] { hue_class(run, only.node) } else { "" };
-        tag("li", &[when(!here.is_empty(), "is-in-use "), hue].concat(), parts)
+        let here = clients.iter().filter(|client| client.algorithm_step == Some(index));
+        item(run, index, name(step, shows_tokens || !is_update), &Vec::from_iter(here))
     });
-    let is_idle = clients.iter().all(|client| client.algorithm_step.is_none());
-    let list =
-        tag("ol", when(is_idle, "is-idle"), items).with("aria-label", "Steps of the algorithm");
-    tag("div", if is_update { "algorithm is-short" } else { "algorithm" }, [list])
+    tag("div", "algorithm", list("Steps of the algorithm", items))
+}
+
+fn list(title: &str, items: impl IntoIterator<Item = Element>) -> [Element; 2] {
+    let heading = text_tag("p", "steps-title", isolated(title)).with("aria-hidden", "true");
+    [heading, tag("ol", "", items).with("aria-label", title)]
+}
+
+/// One step, with the clients that are `here`.
+fn item(run: &Run, index: usize, name: Element, here: &[&Client]) -> Element {
+    let badges = if is_crowd(run) && !here.is_empty() {
+        vec![words("step-badge", &here.len().to_string())]
+    } else {
+        here.iter().map(|client| badge(run, client)).collect()
+    };
+    let parts = [
+        words("step-number", &(index + 1).to_string()).with("aria-hidden", "true"),
+        name,
+        aloud(when(!here.is_empty(), ". In this step: ")),
+        tag("span", "step-badges", badges).with("translate", "no"),
+    ];
+    tag("li", when(!here.is_empty(), "is-in-use"), parts)
+}
+
+fn lines_of<'r>(run: &'r Run, client: &Client) -> &'r [String] {
+    run.names().programs[usize::from(client.node.0)].first().map_or(&[], Vec::as_slice)
+}
+
+/// Clients share a list if their lines begin with the same words. So deposits of $10 and of $20
+/// share one, and an outbox's relay has its own.
+fn programs(run: &Run, clients: &[Client]) -> Vec<Element> {
+    let verbs = |client| lines_of(run, client).iter().map(|line| line.split_whitespace().next());
+    let mut groups: Vec<Vec<&Client>> = Vec::new();
+    for client in clients.iter().filter(|client| !lines_of(run, client).is_empty()) {
+        match groups.iter_mut().find(|group| verbs(group[0]).eq(verbs(client))) {
+            Some(group) => group.push(client),
+            None => groups.push(vec![client]),
+        }
+    }
+    let lists = groups.iter().map(|group| {
+        let title = format!("Program of {}", names(run, group));
+        let count = lines_of(run, group[0]).len();
+        list(&title, (0..count).flat_map(|index| versions_of_line(run, group, index)))
+    });
+    lists.flatten().collect()
+}
+
+fn names(run: &Run, clients: &[&Client]) -> String {
+    if is_crowd(run) && clients.len() > 1 {
+        return format!("{} clients", clients.len());
+    }
+    Vec::from_iter(clients.iter().map(|client| client.name.as_str())).join(", ")
+}
+
+/// A line that differs between the clients stands once for each text, and says whose it is.
+fn versions_of_line(run: &Run, group: &[&Client], index: usize) -> Vec<Element> {
+    let (mut items, mut rest) = (Vec::new(), group.to_vec());
+    while let Some(first) = rest.first() {
+        let text = &lines_of(run, first)[index];
+        let mut owners =
+            Vec::from_iter(rest.extract_if(.., |client| lines_of(run, client)[index] == *text));
+        let whose = (owners.len() < group.len())
+            .then(|| words("step-owner", &format!(" ({})", names(run, &owners))));
+        let name = tag("span", "step-name", [text_tag("code", "", isolated(text))]).holding(whose);
+        owners.retain(|client| client.line == Some(index));
+        if !text.trim().is_empty() {
+            items.push(item(run, index, name, &owners));
+        }
+    }
+    items
 }
 
 fn name(step: &Step, has_detail: bool) -> Element {

@@ -48,7 +48,6 @@ pub(crate) fn cluster(
         when(tiers.has_queue, "has-queue "),
         when(tiers.machines > 0, "has-machines "),
         when(options.controls == Controls::All, "has-all-controls "),
-        when(tiers.algorithm.steps.is_empty(), "has-programs "),
         when(options.side.is_some(), "is-choosing "),
     ];
     // With `:has()` in place of these, each new message would make the browser style all nodes again.

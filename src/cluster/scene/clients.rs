@@ -10,7 +10,7 @@ use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Attempt, Belief, Progress, WriteFate};
 
 use super::model::Client;
-use super::program::{Steps, other_tasks, steps};
+use super::program::{Steps, current_line, other_tasks, steps};
 use super::reading::{READ_COLUMN, Reading};
 
 /// From this many clients on, the picture counts what their waiting costs.
@@ -45,7 +45,9 @@ impl Reading<'_> {
         let mut tasks = other_tasks(self.run, self.world, node);
         for fact in self.facts(node).iter().filter(|_| !self.world.is_down(node)) {
             match fact {
-                Fact::Ticks { answers, .. } if shows_votes => {
+                Fact::Ticks { answers, .. }
+                    if shows_votes || belief == Belief::None && is_lost(answers) =>
+                {
                     votes.clone_from(answers);
                 }
                 Fact::Watchdog { period } if belief != Belief::Done => {
@@ -67,11 +69,7 @@ impl Reading<'_> {
             node,
             name: self.name(node),
             condition,
-            attempt: if votes.is_empty() {
-                Attempt::Current
-            } else {
-                self.account.node(node).attempt
-            },
+            attempt: self.attempt(node, &votes),
             lock: held.map(|belief| belief.lock).filter(|_| beliefs.count() == 1),
             last_words: if belief == Belief::Done { self.last_words(node) } else { "" },
             belief,
@@ -81,6 +79,7 @@ impl Reading<'_> {
                 .flatten(),
             column: (!self.tiers.is_crowd).then(|| self.column_read(node)).flatten(),
             steps,
+            line: current_line(self.world, node, 0),
             step,
             timed_step,
             algorithm_step: self.tiers.algorithm.step_of(&self.account, node),
@@ -102,6 +101,19 @@ impl Reading<'_> {
         matches!(state.activity, Some(Activity::Read | Activity::Work | Activity::Write))
             && state.write != WriteFate::Rejected
             && !state.is_halted()
+    }
+
+    /// A typed program counts by itself and reports no failure, so its votes have to tell.
+    fn attempt(&self, node: ProcId, votes: &[Option<bool>]) -> Attempt {
+        if votes.is_empty() {
+            Attempt::Current
+        } else if is_lost(votes)
+            && matches!(self.account.belief(node), Belief::Waits | Belief::None)
+        {
+            Attempt::Failed
+        } else {
+            self.account.node(node).attempt
+        }
     }
 
     /// Replaces a current step such as `release` with the command that it has sent: `DEL`.
@@ -289,4 +301,10 @@ impl Reading<'_> {
             .filter_map(Testimony::client)
             .collect()
     }
+}
+
+/// Whether all nodes have answered, and too few with a yes.
+fn is_lost(votes: &[Option<bool>]) -> bool {
+    let yes = votes.iter().filter(|vote| **vote == Some(true)).count();
+    !votes.contains(&None) && yes <= votes.len() / 2
 }

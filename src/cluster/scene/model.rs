@@ -276,6 +276,8 @@ pub struct Client {
     pub steps: Vec<String>,
     /// The index of the current step.
     pub step: Option<usize>,
+    /// The written line of its main program that it is in. A client that is down is in none.
+    pub line: Option<usize>,
     /// What it does and for how long, if that step is work or sleep.
     pub timed_step: Option<(&'static str, Micros)>,
     /// The index of its step in the lock's algorithm.

@@ -112,7 +112,7 @@ pub(super) fn other_tasks(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<
     running.collect()
 }
 
-fn current_line(world: &World<Locks>, node: ProcId, task: usize) -> Option<usize> {
+pub(super) fn current_line(world: &World<Locks>, node: ProcId, task: usize) -> Option<usize> {
     match world.task(node, task)? {
         _ if world.is_down(node) => None,
         (TaskState::Idle | TaskState::Ended, _) => None,

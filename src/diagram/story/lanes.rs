@@ -14,7 +14,7 @@ use crate::scene::names::lane_order;
 use crate::text_width::{fit, width};
 
 /// From this width on, the servers of a consensus group can have lanes of their own.
-const WIDE: i32 = 520;
+const WIDE: i32 = 480;
 /// From this width on, text is larger.
 const LARGE: i32 = 720;
 /// The size of the text in a narrow picture, and in a wide one.
@@ -83,6 +83,8 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
         (_, true) => 100,
         // The sum behind a validity time needs a line of its own.
         _ if plot.run.names().deployment.is_independent() => 72,
+        // Beside the cluster, a command and its reply need this much to share a line.
+        _ if has_commands(plot.run) && (WIDE..600).contains(&room) => 73,
         // Commands are longer than reads and writes.
         _ if has_commands(plot.run) => 66,
         // A pause with its length stands on the left.

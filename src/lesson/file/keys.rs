@@ -55,7 +55,7 @@ pub const KEYS: &[Key] = &[
         "picture",
         "history or cluster",
         Some("history"),
-        "The picture that the lesson's parts show.",
+        "The picture that the parts show where only one fits.",
     ),
     key("hook", "text", None, "One sentence that opens the lesson: a concrete incident."),
     key("ask", "text", Some("none"), "An interviewer’s question, which `say` answers."),

@@ -149,6 +149,12 @@ pub(super) struct SearchWords {
 }
 
 impl Course {
+    /// A case's place on the page of the cases.
+    pub(crate) fn place_of_case(&self, id: &str) -> usize {
+        let mut cases = self.causes.iter().flat_map(|cause| &cause.cases);
+        cases.position(|case| case == id).unwrap_or(usize::MAX)
+    }
+
     /// Parses the text of a course file.
     pub fn parse(text: &str) -> Result<Course, String> {
         let course: Course =

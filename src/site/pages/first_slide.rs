@@ -1,6 +1,6 @@
 //! The slide that a lesson opens with, for the static page that stands until the program runs.
 
-use lockscope_diagram::{Element, still_svg, tag, uncovered};
+use lockscope_diagram::{Element, still_svg, uncovered};
 use lockscope_lesson::Lesson;
 use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
 use lockscope_state::model::View;
@@ -9,9 +9,8 @@ use lockscope_state::script::Content;
 use lockscope_state::{Action, Destination, State};
 
 use super::opening::Opening;
+use super::still_frame::still_pictures;
 
-/// The stage's width and height in a window of 1280 by 800 pixels, and on a phone.
-const STAGES: [(i32, i32); 2] = [(886, 640), (390, 440)];
 /// The stage for a link's preview. A preview is between these heights, and cuts a taller picture off.
 const PREVIEW: (i32, i32) = (800, 400);
 const PREVIEW_HEIGHTS: (i32, i32) = (440, 760);
@@ -27,19 +26,12 @@ pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
         Content::Part(beat) => (None, &lesson.beats[beat].blocks[..]),
         _ => (Some(lesson.hook.as_str()), &[][..]),
     };
+    // The buttons wait for the program.
+    let stage = still_pictures(&state, &state.cluster_options()).with("inert", "");
     Some(Opening {
         hook,
         blocks: [if has_intro { &lesson.intro } else { &[] }, part],
-        pictures: match state.cluster() {
-            // The cluster fits any window. Its buttons wait for the program.
-            Some(cluster) => {
-                let (moment, options) = (state.head.moment(), state.cluster_options());
-                let picture = tag("div", "opening-cluster", [cluster.picture(moment, &options)]);
-                let stage = tag("div", "opening-stage", cluster.steps(moment, &options));
-                [stage.holding([picture]).with("inert", ""), Element::new("span")]
-            }
-            None => STAGES.map(|size| picture(&state, size)),
-        },
+        pictures: [stage.clone(), stage],
     })
 }
 

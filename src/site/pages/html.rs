@@ -3,7 +3,7 @@
 use lockscope_diagram::{Element, escape};
 
 /// Void elements, which have no content and no end tag.
-const VOID: [&str; 5] = ["br", "hr", "img", "link", "meta"];
+const VOID: [&str; 6] = ["br", "hr", "img", "input", "link", "meta"];
 
 /// Serialises an element. All text is escaped, so it never becomes markup.
 pub fn html(element: &Element) -> String {

@@ -17,7 +17,7 @@ use lockscope_documents::{real_server, scoreboard};
 use lockscope_lesson::{Lesson, RaceSearch, Standings};
 
 use super::opening::{Opening, first_screen, trouble_note};
-use super::static_page::{Shell, document, header_with_search, page};
+use super::static_page::{Shell, app, document, page};
 use super::teacher::TEACHER;
 use super::worksheet::{HAND_OUT, worksheet_file};
 
@@ -35,12 +35,11 @@ pub fn lesson_page(lesson: &Lesson, first: Option<&Opening<'_>>, shell: &Shell<'
     if lesson.newest_edition.is_some() {
         return page(shell, &lesson.title, &lesson.hook, text(lesson, None));
     }
-    let text = tag("div", "", [header_with_search(shell), text(lesson, Some(trouble_note()))]);
+    let text = tag("div", "", [text(lesson, Some(trouble_note()))]);
     let static_part = tag("div", "static-part", [patterns()])
-        .holding(first.map(|first| first_screen(lesson, first, shell)))
+        .holding(first.map(|first| first_screen(lesson, first)))
         .holding([text.with("id", "read")]);
-    let app = tag("div", "", []).with("id", "app").with("hidden", "");
-    document(shell, &lesson.title, &lesson.hook, [static_part, app])
+    document(shell, &lesson.title, &lesson.hook, [static_part, app()])
 }
 
 fn text(lesson: &Lesson, note: Option<Element>) -> Element {

@@ -1,5 +1,6 @@
 //! The static pages of a site, with their fixed texts. They need no scripts.
 
+mod areas;
 mod card_picture;
 mod course;
 #[cfg(feature = "conformance")]
@@ -7,6 +8,8 @@ mod evidence;
 #[cfg(not(feature = "conformance"))]
 mod evidence_pending;
 pub mod first_slide;
+pub(crate) mod header;
+mod help_page;
 mod html;
 mod lesson_page;
 mod not_found;
@@ -14,24 +17,28 @@ mod opening;
 mod search_index;
 mod start_page;
 mod static_page;
+mod still_frame;
+mod still_playground;
 mod teacher;
 pub mod tools;
 mod worksheet;
 
+pub(crate) use areas::Areas;
+pub use areas::navigation;
 pub use card_picture::{card_picture, card_picture_file};
 pub use course::{Course, Tool};
 #[cfg(feature = "conformance")]
 pub use evidence::{Recording, evidence_page, recording_page};
 #[cfg(not(feature = "conformance"))]
 pub(crate) use evidence_pending::evidence_pending_page;
+pub(crate) use help_page::help_page;
 pub use html::html;
 pub use lesson_page::lesson_page;
 pub use not_found::NOT_FOUND;
 pub(crate) use not_found::not_found_page;
 pub use opening::Opening;
 pub(crate) use search_index::{SEARCH_INDEX, search_index};
-pub(crate) use start_page::navigation_with;
-pub use start_page::{navigation, start_page, start_page_with};
+pub use start_page::{start_page, start_page_with};
 pub use static_page::{BUILD_TAGS, Shell};
 pub use teacher::{teacher, teacher_page};
 pub(crate) use worksheet::{HAND_OUTS, worksheet_file, worksheet_page};

@@ -1,12 +1,10 @@
 //! The top of a lesson's page: its first slide, which stands until the program takes the page over.
-//!
-//! The markup borrows the classes of the program's page, so that words and picture keep their places.
 
 use lockscope_diagram::Element;
 use lockscope_documents::prose::{Prose, plain, tag, text_tag};
 use lockscope_lesson::{Block, Lesson};
 
-use super::static_page::{Shell, header};
+use super::still_frame::StillFrame;
 
 const LOADING: &str = "Loading the simulation…";
 const READ: &str = "Read as one page";
@@ -19,25 +17,27 @@ pub struct Opening<'l> {
     pub hook: Option<&'l str>,
     /// The introduction, and the words of the first part. Either may be empty.
     pub blocks: [&'l [Block]; 2],
-    /// The picture for a window, and the one for a phone.
+    /// The picture for a window, and the one for a phone. The page fits the first to any size.
     pub pictures: [Element; 2],
 }
 
 /// The slide, with the download's progress in place of the main button.
-pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>, shell: &Shell<'_>) -> Element {
+pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>) -> Element {
     let prose = Prose { lesson, links: false };
     let blocks = opening.blocks.iter().filter(|blocks| !blocks.is_empty());
     let slide = tag("section", "slide", [text_tag("h1", "", &lesson.title)])
         .holding(opening.hook.map(|hook| text_tag("p", "hook", hook)))
         .holding(blocks.map(|blocks| tag("div", "prose", prose.blocks(blocks))));
     let read = text_tag("a", "", READ).with("href", "#read");
-    let regions = [
-        tag("div", "words", [slide]),
-        tag("div", "story-controls", [loading(), read]),
-        tag("div", "opening-picture", opening.pictures.clone()),
-        tag("div", "news", []),
-    ];
-    tag("div", "opening", [header(shell), tag("main", "opening-grid", regions)])
+    let frame = StillFrame {
+        top: vec![tag("div", "words-head", [read])],
+        body: vec![slide],
+        options: Vec::new(),
+        foot: vec![loading()],
+        pictures: opening.pictures[0].clone(),
+        caption: None,
+    };
+    tag("div", "opening", [tag("main", "stage-frame has-story", frame.regions())])
 }
 
 /// The download's progress, which `static/loader.js` keeps up to date.

@@ -7,12 +7,14 @@ use lockscope_diagram::Element;
 use lockscope_documents::prose::{tag, text_tag};
 use lockscope_homework::{self as homework, strings};
 use lockscope_lesson::Lesson;
+use lockscope_playground::Play;
 use lockscope_problem::Problem;
 use lockscope_state::problem::page_id;
 
 use super::card_picture::{HEIGHT, WIDTH, card_picture_file};
 use super::course::{Course, Group, LearningPath, Tool};
 use super::html::html;
+use super::still_playground::still_playground;
 use super::teacher::TEACHER;
 use super::worksheet::worksheet_file;
 
@@ -27,6 +29,7 @@ const TEACHERS_LEAD: &str = "The hand-out has two pages of questions for student
 const PROBLEMS: &str = "Write the lock yourself";
 const PROBLEMS_LEAD: &str = "You write a few lines, and an adversary attacks them with pauses, \
     crashes and lost messages.";
+const COURSE: &str = "The course";
 const PLAYGROUND: &str = "Playground";
 const PRESENT: &str = "Present";
 const READ: &str = "Read and print";
@@ -36,13 +39,13 @@ pub fn start_page(course: &Course, lessons: &[Lesson], tools: &[Tool]) -> String
     start_page_with(course, lessons, tools, &[], None)
 }
 
-/// Like [`start_page`], with problems, and with the first moment of a playground beside the heading.
+/// Like [`start_page`], with problems, and with the first moment of a playground at the top.
 pub fn start_page_with(
     course: &Course,
     lessons: &[Lesson],
     tools: &[Tool],
     problems: &[Problem],
-    playground: Option<&Element>,
+    playground: Option<&Play>,
 ) -> String {
     let (cases, lessons): (Vec<_>, Vec<_>) = lessons
         .iter()
@@ -54,26 +57,6 @@ pub fn start_page_with(
     views.extend(paths.iter().map(|path| path_view(path, &lessons, tools)));
     views.extend([cases_view(course, &cases), teachers_view(&paths, &lessons, &cases, problems)]);
     views.iter().map(html).collect()
-}
-
-/// The HTML of the links in the start page's header.
-pub fn navigation(lessons: &[Lesson], tools: &[Tool]) -> String {
-    navigation_with(lessons, tools, &[])
-}
-
-/// Like [`navigation`], with a link to the first problem.
-pub(crate) fn navigation_with(lessons: &[Lesson], tools: &[Tool], problems: &[Problem]) -> String {
-    let first = problems.first().map(|first| format!("lessons/{}.html", page_id(&first.id)));
-    let links = [
-        (true, "Lessons", "#/"),
-        (first.is_some(), "Problems", first.as_deref().unwrap_or_default()),
-        (tools.contains(&Tool::Interview), "Interview", Tool::Interview.page()),
-        (lessons.iter().any(|lesson| lesson.report.is_some()), "Cases", "#/cases"),
-        (tools.contains(&Tool::Sandbox), "Sandbox", Tool::Sandbox.page()),
-        (true, "Teachers", "#/teachers"),
-    ];
-    let links = links.iter().filter(|(is_there, ..)| *is_there);
-    links.map(|(_, words, to)| html(&text_tag("a", "", *words).with("href", to))).collect()
 }
 
 fn lessons_view(
@@ -143,7 +126,7 @@ fn problem_section(problems: &[Problem]) -> Option<Element> {
 
 /// The heading, the main button and the playground.
 /// The first lesson stands in if the course names none that exists.
-fn hero(course: &Course, lessons: &[&Lesson], playground: Option<&Element>) -> Element {
+fn hero(course: &Course, lessons: &[&Lesson], playground: Option<&Play>) -> Element {
     let start = course
         .start
         .as_ref()
@@ -158,13 +141,24 @@ fn hero(course: &Course, lessons: &[&Lesson], playground: Option<&Element>) -> E
     let links =
         course.links.iter().map(|link| text_tag("a", "", &link.title).with("href", &link.url));
     let links = (!course.links.is_empty()).then(|| tag("p", "course-links", links));
-    let (title, own_lead) = (course.title.as_deref(), course.lead.as_deref());
-    let heading = heading(title.unwrap_or(TITLE), own_lead.unwrap_or(lead));
-    let class = if playground.is_some() { "hero with-playground" } else { "hero" };
-    let playground = playground.map(|still| {
-        tag("section", "", [still.clone()]).with("id", "playground").with("aria-label", PLAYGROUND)
-    });
-    tag("div", class, [heading]).holding(button).holding(links).holding(playground)
+    let title = course.title.as_deref().unwrap_or(TITLE);
+    let lead = course.lead.as_deref().unwrap_or(lead);
+    let Some(play) = playground else {
+        return tag("div", "hero", [heading(title, lead)]).holding(button).holding(links);
+    };
+    // The program draws the heading again, and takes its words from these attributes.
+    let playground = tag("section", "", [still_playground(play, heading(title, lead))])
+        .with("id", "playground")
+        .with("aria-label", PLAYGROUND)
+        .with("data-title", title)
+        .with("data-lead", lead);
+    let course =
+        text_tag("h2", "course-title", COURSE).with("id", "/lessons").with("tabindex", "-1");
+    tag(
+        "div",
+        "with-playground",
+        [playground, tag("div", "hero", [course]).holding(button).holding(links)],
+    )
 }
 
 fn path_view(path: &LearningPath, lessons: &[&Lesson], tools: &[Tool]) -> Element {
@@ -290,7 +284,9 @@ fn tool_words(tool: Tool) -> [&'static str; 3] {
             "Answer aloud, show it in the simulator, and compare with a model answer",
             "With a cheat sheet",
         ],
-        Tool::Sandbox => ["Build your own scenario, or rebuild an incident", "An empty stage"],
+        Tool::Sandbox => {
+            ["Build your own scenario, or rebuild an incident", "Starts from an example"]
+        }
     };
     [tool.title(), hook, facts]
 }

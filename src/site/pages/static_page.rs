@@ -4,6 +4,7 @@ use lockscope_diagram::Element;
 use lockscope_documents::handout::patterns;
 use lockscope_documents::prose::{tag, text_tag};
 
+use super::header::header;
 use super::html::html;
 
 /// Stands at the end of each page's head. The site build puts its own tags there.
@@ -25,29 +26,12 @@ pub struct Shell<'s> {
     pub home: &'s str,
 }
 
-/// A page with a header above `main`.
+/// A page whose `main` may have diagrams.
 pub(super) fn page(shell: &Shell<'_>, title: &str, about: &str, main: Element) -> String {
-    document(shell, title, about, [header_with_search(shell), patterns(), main])
+    document(shell, title, about, [patterns(), main])
 }
 
-/// The logo, as a link to the start page.
-pub(super) fn header(shell: &Shell<'_>) -> Element {
-    let frame = Element::new("rect").with("x", 1.5).with("y", 1.5).with("rx", 4.5);
-    let wave = Element::new("path").with("d", "M4 14.5h3.5v-6h4.5v8h4v-6h4");
-    let logo = tag("svg", "logo", [frame.with("width", 21).with("height", 21), wave]);
-    let logo = logo.with("viewBox", "0 0 24 24").with("width", 24).with("height", 24);
-    let brand = [logo.with("aria-hidden", "true"), text_tag("span", "", "Lockscope")];
-    tag("header", "top", [tag("a", "brand", brand).with("href", shell.home)])
-}
-
-/// The header of a page that no program takes over.
-pub(super) fn header_with_search(shell: &Shell<'_>) -> Element {
-    let link =
-        |words, route| text_tag("a", "to-home", words).with("href", [shell.home, route].concat());
-    header(shell).holding([link("Lessons", "#/"), link("Search", "#/search")])
-}
-
-/// A page with this body. `title` and `about` also make the preview of a link to it.
+/// A page with the header and this body. `title` and `about` also make the preview of a link to it.
 pub(super) fn document(
     shell: &Shell<'_>,
     title: &str,
@@ -72,6 +56,16 @@ pub(super) fn document(
         meta("property", "og:title", title),
         meta("property", "og:description", about),
     ];
-    let (head, body): (String, _) = (head.iter().map(html).collect(), html(&tag("body", "", body)));
-    format!("<!DOCTYPE html>\n<html lang=\"en\"><head>{head}{BUILD_TAGS}</head>{body}</html>\n")
+    let head: String = head.iter().map(html).collect();
+    let body: String = body.into_iter().map(|part| html(&part)).collect();
+    let header = header(shell.home);
+    format!(
+        "<!DOCTYPE html>\n<html lang=\"en\"><head>{head}{BUILD_TAGS}</head>\
+         <body>{header}{body}</body></html>\n"
+    )
+}
+
+/// The element that the program draws into. It marks by itself what a browser may translate.
+pub(super) fn app() -> Element {
+    tag("div", "", []).with("id", "app").with("translate", "no").with("hidden", "")
 }

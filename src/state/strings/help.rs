@@ -50,6 +50,6 @@ pub const PRESENT_KEYS: &[(&str, &str)] = &[
     ("Esc", "leave the class view"),
 ];
 pub const KEYS_TITLE: &str = "Keys";
-pub const KEYS_NOTE: &str = "The shortcuts work everywhere except in a text field. Space and \
-    Enter press the focused button.";
+pub const KEYS_NOTE: &str = "The shortcuts work in lessons, cases and the sandbox, except in a \
+    text field. Space and Enter press the focused button.";
 pub const HOW_TO_READ: &str = "How to read the picture";

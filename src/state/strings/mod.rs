@@ -16,6 +16,7 @@ mod edits;
 mod evidence;
 mod export;
 mod fault_menu;
+pub mod frame;
 mod go_to_step;
 mod header;
 mod help;

@@ -19,3 +19,4 @@ pub const HEAL: &str = "Heal";
 pub const CHOOSE_SIDE: &str = "Choose one side’s nodes.";
 pub const CUT_OFF: &str = "Cut them off";
 pub const CANCEL: &str = "Cancel";
+pub const TO_COURSE: &str = "The course ↓";

@@ -1,5 +1,6 @@
 //! What the device reports: its clock, its kind of keyboard and media queries.
 
+use lockscope_state::layout::Layout;
 use lockscope_state::settings::Motion;
 use web_sys::MediaQueryList;
 use yew::{hook, use_effect_with, use_state_eq};
@@ -62,22 +63,21 @@ pub fn use_media(query: &'static str) -> bool {
     *matches
 }
 
-/// Whether the window has no room for both words and workbench. `lesson_page.css` has the same width.
-pub fn is_narrow() -> bool {
-    media("(max-width: 68rem)").is_some_and(|m| m.matches())
+/// Whether the window has this layout now.
+pub fn has_layout(layout: Layout) -> bool {
+    media(layout.query()).is_some_and(|list| list.matches())
+}
+
+/// Whether the window has this layout, now and after every change.
+#[hook]
+pub fn use_layout(layout: Layout) -> bool {
+    use_media(layout.query())
 }
 
 /// The language of the lesson, which the site's build has written into the page.
 pub fn page_language() -> String {
     let root = document().and_then(|document| document.document_element());
     root.and_then(|root| root.get_attribute("lang")).unwrap_or_default()
-}
-
-/// The window's width in pixels.
-pub fn window_width() -> i32 {
-    document()
-        .and_then(|document| document.document_element())
-        .map_or(0, |root| root.client_width())
 }
 
 /// A time since 1970 as the reader's language writes it.

@@ -1,10 +1,11 @@
 //! Moves the keyboard focus, and decides which element receives a key.
 
 use gloo_timers::callback::Timeout;
+use lockscope_state::layout::Layout;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
+use web_sys::{Document, Element, FocusOptions, HtmlElement, KeyboardEvent};
 
-use super::device::is_framed;
+use super::device::{has_layout, is_framed};
 use super::dom::{document, inside};
 use super::flush::flush_renders;
 
@@ -104,15 +105,16 @@ pub fn is_text_field(target: Option<web_sys::EventTarget>) -> bool {
 }
 
 /// Focuses an element unasked. A frame takes the focus only while it is in use. Even then it does
-/// not scroll, because the reader may have scrolled the page around it.
+/// not scroll, because the reader may have scrolled the page around it. Nor does a low window,
+/// which would open a lesson at its button and not at its words.
 pub fn offer_focus(id: &str) {
-    if !is_framed() {
-        focus(id);
-    } else if let Some(document) = document().filter(|d| d.has_focus().unwrap_or(false))
+    let may_take_focus =
+        |document: &Document| !is_framed() || document.has_focus().unwrap_or(false);
+    if let Some(document) = document().filter(may_take_focus)
         && let Some(element) = document.get_element_by_id(id)
     {
         let options = FocusOptions::new();
-        options.set_prevent_scroll(true);
+        options.set_prevent_scroll(is_framed() || has_layout(Layout::Low));
         let _ = element.unchecked_into::<HtmlElement>().focus_with_options(&options);
     }
 }

@@ -36,8 +36,8 @@ mod worker_news;
 pub(super) mod worker_pool;
 
 pub use device::{
-    apple, date_and_time, is_dark, is_framed, is_narrow, now, page_language, reduced_motion,
-    use_media, window_width,
+    apple, date_and_time, has_layout, is_dark, is_framed, now, page_language, reduced_motion,
+    use_layout, use_media,
 };
 pub use dom::{
     built, capture_pointer, confirm, document, has_pointer, listen, marked, scroll_into_sight,
@@ -50,6 +50,6 @@ pub use focus::{
 };
 pub use location::{forget_address, replace_route_later, replace_route_soon, set_title, visit};
 pub use measure::{use_box, use_width};
-pub use page_scroll::{center_line_soon, reveal, reveal_log_entry};
+pub use page_scroll::{center_line_soon, reveal, reveal_log_entry, use_reveal};
 pub use preferences::{change_settings, forgets, is_done, load_settings, mark_done, settings};
 pub use transfer::{copy, print, save};

@@ -1,9 +1,12 @@
-//! Scrolls parts of the workbench into view. `diagram_scroll` scrolls inside the diagram.
+//! Scrolls parts of the page into view. `diagram_scroll` scrolls inside the diagram.
 
 use gloo_timers::callback::Timeout;
+use lockscope_state::layout::Layout;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
+use yew::{hook, use_effect_with, use_mut_ref};
 
+use super::device::{has_layout, is_framed};
 use super::dom::{document, scroll_to_nearest};
 
 /// Scrolls the element with this id into view after the pending render.
@@ -41,4 +44,17 @@ pub fn reveal_log_entry(selector: &'static str) {
         log.set_scroll_top(log.scroll_top() + by.floor() as i32);
     };
     Timeout::new(0, later).forget();
+}
+
+/// Scrolls the element with this id into view whenever `cause` changes to some value. Only a phone
+/// and a low window scroll their frame. An iframe leaves the page around it alone.
+#[hook]
+pub fn use_reveal(id: &'static str, cause: Option<usize>) {
+    let last = use_mut_ref(|| cause);
+    use_effect_with(cause, move |cause| {
+        let is_new = last.replace(*cause) != *cause && cause.is_some();
+        if is_new && !is_framed() && (has_layout(Layout::Phone) || has_layout(Layout::Low)) {
+            reveal(id);
+        }
+    });
 }

@@ -19,11 +19,11 @@ use lockscope_state::{Destination, State, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::header::header;
 use super::playground_chunk::{self, PLAYGROUND_CHUNK, PlaygroundChunk};
 use super::playground_opening;
 use super::story::edition::newest_link;
 use super::story_chunk::{self, StoryChunk};
+use super::translation::translatable;
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
 use crate::browser::dispatch::Shared;
 use crate::browser::site::{self, show_panic};
@@ -181,15 +181,14 @@ fn Loader(props: &LoaderProps) -> Html {
         None => html! { <p class="quiet">{ strings::LOADING }</p> },
         Some(Err(failure)) => explain(failure, &props.id, again),
     };
-    html! {
+    translatable(html! {
         <div class="page">
-            { header(html! {}) }
             <main class="home" id="words" tabindex="-1">
                 <h1>{ strings::NAME }</h1>
                 { body }
             </main>
         </div>
-    }
+    })
 }
 
 /// The page that a link leads to.

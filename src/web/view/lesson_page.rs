@@ -1,4 +1,4 @@
-//! The lesson page: owns the state and arranges the regions. `lesson_page.css` has their sizes.
+//! The lesson page: owns the state and fills the frame. Cases and the sandbox use it too.
 
 use lockscope_cluster::fix;
 use lockscope_core::internal::Check;
@@ -6,24 +6,28 @@ use lockscope_core::run::parse_edit;
 use lockscope_lesson::Defence;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction, PresentAction};
+use lockscope_state::layout::Layout;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
-use super::header::lesson_header;
+use super::frame::{Panel, Stage};
 use super::page_effects::{
-    use_address, use_focus, use_handout, use_live_region, use_preferences, use_question_guard,
+    use_address, use_focus, use_handout, use_help_link, use_live_region, use_preferences,
+    use_question_guard,
 };
 use super::shortcuts::use_shortcuts;
-use super::stage::pictures::stage;
-use super::stage::timeline::timeline;
+use super::stage::steps::steps;
 use super::stage::verdict::verdict;
-use super::story::controls::story_controls;
+use super::story::contents::contents;
+use super::story::controls::{story_controls, story_tools};
 use super::story::words::words;
+use super::translation::translatable;
 use super::widgets::toggle_with_subtitle;
 use super::workbench_chunk::{self, use_workbench_chunk};
-use crate::browser::animation::{Nodes, use_animation};
+use crate::browser::animation::{Animation, Nodes, use_animation};
 use crate::browser::dispatch::{Shared, StateProps, on_click, use_page};
 use crate::browser::storage::{has_work, keeping, use_store};
+use crate::browser::{has_layout, use_layout, use_reveal};
 
 #[derive(Properties, PartialEq)]
 pub struct LessonPageProps {
@@ -45,48 +49,51 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     use_preferences(props);
     use_question_guard(props);
     use_shortcuts(props);
+    use_help_link(to);
+    use_reveal("words", has_layout(Layout::Low).then_some(state.story.slide));
+    let is_phone = use_layout(Layout::Phone);
     let (said, handout) = (use_live_region(props), use_handout(state));
+    let sandbox = chunk.filter(|_| state.is_sandbox());
     let layout = match (state.presenter.present, state.workbench) {
         (true, _) => Some("present"),
         (false, true) => Some("with-workbench"),
         (false, false) => state.tasks.level.map(|_| "with-goal"),
     };
-    html! {
-        <div class={classes!("lesson", layout)} lang="en">
-            { handout }
-            if !state.presenter.present {
-                { lesson_header(props) }
-            }
+    let on_screen = html! {
+        <>
             { link_notes(props) }
             if let Some(chunk) = chunk.filter(|_| is_unkept) {
                 { (chunk.storage_warning)(props) }
             }
             <main
                 id="lesson"
+                class={classes!("stage-frame", if state.is_sandbox() { "has-editor" } else { "has-story" })}
+                style={sandbox.map(|chunk| (chunk.panel_width)(state))}
                 tabindex="-1"
                 data-stage=""
                 data-slide={state.slide().content.id(&state.lesson)}
                 data-playing={state.playback.playing.then_some("")}
             >
-                { words(props) }
-                { story_controls(props) }
-                if let Some(chunk) = chunk.filter(|_| layout == Some("with-goal")) {
-                    { (chunk.goal)(state) }
-                }
-                { stage(props, &nodes, animation.clone()) }
-                { news(props, &nodes) }
+                { panel(props, is_phone) }
+                { stage(props, &nodes, &animation) }
                 if let Some(chunk) = chunk {
                     { (chunk.workbench)(props, animation) }
                 }
             </main>
-            <p
-                role="status"
-                aria-live="polite"
-                aria-atomic="true"
-                class="aloud"
-                id="said"
-                ref={said}
-            />
+            <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" translate="yes" ref={said} />
+            { overlays(props, waits) }
+            if let Some(chunk) = chunk {
+                { (chunk.dialogs)(props) }
+            }
+        </>
+    };
+    html! { <div class={classes!("lesson", layout)} lang="en">{ handout }{ translatable(on_screen) }</div> }
+}
+
+/// A short notice, and the blank screen of the class view.
+fn overlays(StateProps { state, to }: &StateProps, waits: bool) -> Html {
+    html! {
+        <>
             if let Some(words) = state.notices.notice {
                 <p class="notice" aria-hidden="true">{ words }</p>
             }
@@ -101,20 +108,70 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
                     onclick={on_click(to, Action::Present(PresentAction::Blank(false)))}
                 />
             }
-            if let Some(chunk) = chunk {
-                { (chunk.dialogs)(props) }
-            }
-        </div>
+        </>
     }
 }
 
-/// The strip under the picture. It has the switch, so that a fix and its result share the screen.
-fn news(props: &StateProps, nodes: &Nodes) -> Html {
-    let StateProps { state, to } = props;
+fn panel(props: &StateProps, is_phone: bool) -> Html {
+    let state = &props.state;
+    // The sandbox's editor marks the clients' lines.
+    let has_steps = !is_phone && !state.is_sandbox();
+    let sandbox = workbench_chunk::loaded().filter(|_| state.is_sandbox());
+    let panel = Panel {
+        top: html! { if !state.is_sandbox() { { contents(props) } } },
+        body: html! {
+            <>
+                { words(props) }
+                if has_steps {
+                    { steps(state, &state.cluster_options()) }
+                }
+            </>
+        },
+        body_key: format!("{} {}", state.story.slide, strings::level(state.tasks.level)),
+        options: html! {
+            <>
+                if let Some(chunk) = sandbox {
+                    { (chunk.variables)(state) }
+                }
+                { fix_switch(props) }
+            </>
+        },
+        foot: story_controls(props),
+    };
+    panel.view()
+}
+
+fn stage(page: &StateProps, nodes: &Nodes, animation: &Shared<Animation>) -> Html {
+    let state = &page.state;
+    let has_goal = state.tasks.level.is_some() && !state.workbench && !state.presenter.present;
+    let goal = workbench_chunk::loaded().filter(|_| has_goal).map(|chunk| (chunk.goal)(state));
+    let stage = Stage {
+        page,
+        nodes,
+        animation,
+        options: state.cluster_options(),
+        task: goal.unwrap_or_default(),
+        caption: html! {
+            <>
+                { verdict(page) }
+                // The sandbox's style sheet shows this in place of the verdict while a draft waits.
+                if state.is_sandbox() {
+                    <p class="picture-is-old">{ strings::PICTURE_IS_OLD }</p>
+                }
+            </>
+        },
+        tools: story_tools(page),
+        // A task has its own *Undo*, and the story has *Previous*.
+        has_undo: !state.shows_slide() && state.tasks.level.is_none(),
+        on_renew: None,
+    };
+    stage.view()
+}
+
+/// The switch of the fix that the story offers. The workbench and a task have their own.
+fn fix_switch(StateProps { state, to }: &StateProps) -> Html {
     let offered =
         state.offered_defence().filter(|_| !state.workbench && state.tasks.level.is_none());
-    // A task has its own *Undo*, and the story has *Back*.
-    let is_own_run = !state.shows_slide() && state.tasks.level.is_none();
     let switch = |index, defence: &Defence| {
         let onclick = on_click(to, Action::Edit(EditAction::Defend(index)));
         let check = parse_edit(&defence.edit.text, &[]).ok().and_then(|edit| {
@@ -127,21 +184,7 @@ fn news(props: &StateProps, nodes: &Nodes) -> Html {
         let is_on = state.edits.contains(&defence.edit.text);
         toggle_with_subtitle(&defence.title, &how.unwrap_or_default(), is_on, onclick)
     };
-    html! {
-        <section class="news" aria-label={strings::RESULT}>
-            <div class="news-line">
-                { verdict(props) }
-                // The sandbox's style sheet shows this in place of the verdict while a draft waits.
-                if state.is_sandbox() {
-                    <p class="picture-is-old">{ strings::PICTURE_IS_OLD }</p>
-                }
-                if let Some((index, defence)) = offered {
-                    { switch(index, defence) }
-                }
-            </div>
-            { timeline(props, nodes, is_own_run) }
-        </section>
-    }
+    offered.map(|(index, defence)| switch(index, defence)).unwrap_or_default()
 }
 
 /// Lists the problems with the opened link until the learner dismisses them.

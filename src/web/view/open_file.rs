@@ -9,6 +9,7 @@ use lockscope_state::strings;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
+use super::translation::translatable;
 use crate::browser::dispatch::StateProps;
 use crate::browser::worker::Worker;
 use crate::browser::{self, own_file, storage};
@@ -67,7 +68,7 @@ pub fn OpenFile(props: &OpenFileProps) -> Html {
             browser::scroll_to_nearest("work-told");
         }
     });
-    html! {
+    translatable(html! {
         <>
             <label class="plain file">
                 { strings::OPEN_FILE }
@@ -82,7 +83,7 @@ pub fn OpenFile(props: &OpenFileProps) -> Html {
                 }
             </div>
         </>
-    }
+    })
 }
 
 /// Lists the problems of a file.

@@ -4,6 +4,7 @@
 use gloo_timers::callback::Timeout;
 use lockscope_state::action::{PageAction, StoryAction};
 use lockscope_state::address::Route;
+use lockscope_state::model::DialogKind;
 use lockscope_state::script::Content;
 use lockscope_state::settings::PageSettings;
 use lockscope_state::{Action, State, strings};
@@ -12,7 +13,7 @@ use yew::prelude::*;
 use super::story::vote;
 use super::workbench_chunk;
 use crate::browser;
-use crate::browser::dispatch::{Shared, StateProps};
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::live_region::LiveRegion;
 use crate::browser::{listen, site, use_media};
 
@@ -96,6 +97,22 @@ pub fn use_preferences(props: &StateProps) {
         if finished.as_ref().is_some_and(|id| !browser::mark_done(id)) && !browser::is_framed() {
             to.dispatch(Action::Page(PageAction::Notice(strings::PROGRESS_NOT_KEPT)));
         }
+    });
+}
+
+/// Lets the header's *Help* open the dialog, so that the run stays on screen.
+#[hook]
+pub fn use_help_link(to: &Dispatcher) {
+    use_effect_with(to.clone(), |to| {
+        let to = to.clone();
+        let link = browser::document().and_then(|document| document.get_element_by_id("help"));
+        let listener = link.map(|link| {
+            listen(&link, "click", move |event| {
+                event.prevent_default();
+                to.dispatch(Action::Page(PageAction::Dialog(Some(DialogKind::Help))));
+            })
+        });
+        move || drop(listener)
     });
 }
 

@@ -8,17 +8,19 @@ use lockscope_core::sim::Micros;
 use lockscope_narrate::{Tone, isolated};
 use lockscope_playground::{Play, Press, ROUTE, Words, markup, words};
 use lockscope_state::action::PlaybackAction;
+use lockscope_state::layout::Layout;
 use lockscope_state::model::Field;
 use lockscope_state::{Action, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::frame::{MainButton, Panel, Stage};
 use super::live_number::number_field;
 use super::playground_opening::{Opening, tab_of};
 use super::playground_tabs::{Change, Tabs, open_tab};
 use super::stage::classroom::Classroom;
-use super::stage::pictures::Pictures;
-use super::stage::timeline::{play_button, timeline};
+use super::stage::steps::steps;
+use super::translation::translatable;
 use super::widgets::Choice;
 use crate::browser::animation::{Animation, use_animation};
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
@@ -37,6 +39,9 @@ pub struct PlaygroundProps {
 fn with_early_presses(mut play: Play, host: &Element) -> Play {
     if host.has_attribute("data-switched") {
         play = play.press(Press::Switch, Micros::ZERO);
+    }
+    if host.has_attribute("data-free") {
+        play = play.press(Press::Free, Micros::ZERO);
     }
     for act in host.get_attribute("data-acts").unwrap_or_default().lines().filter_map(Act::parse) {
         play = play.after(Action::Hand(act, play.state.head.at));
@@ -77,57 +82,85 @@ fn PlayStage(props: &StageProps) -> Html {
     let is_loading = matches!(tabs.wanted, Some((_, false)));
     let is_in_sight = use_sight(host);
     let (nodes, animation) = use_animation(page, play.stop(), is_in_sight && !is_loading);
-    let onclick = use_presses(props, &animation);
+    let on_press = use_presses(props, &animation);
     use_address(play, tabs.shown, is_in_sight);
+    let is_phone = browser::use_layout(Layout::Phone);
     let words = loading_words(tabs).unwrap_or_else(|| words(play));
-    let linked = play.clone();
-    let tab = tabs.wanted.filter(|_| is_loading).map_or(tabs.shown, |wanted| wanted.0);
-    let (stopped, toolbar) = (to.clone(), use_node_ref());
+    let (linked, options) = (play.clone(), play.options());
+    let pressing = |name: &'static str| {
+        let host = host.clone();
+        on_press.reform(move |_| (name.into(), host.clone()))
+    };
+    let main_button = MainButton {
+        label: play.main_label(),
+        is_way_out: false,
+        on_press: pressing("main"),
+        on_skip: Some(pressing("forward")),
+    };
+    let panel = Panel {
+        top: heading_and_choices(props, play),
+        body: html! { if !is_phone { { steps(&play.state, &options) } } },
+        body_key: String::new(),
+        options: html! { <>{ node(&markup::switch(play)) }{ setup(play, page) }{ node(&markup::ways(play)) }</> },
+        foot: main_button.view(),
+    };
+    let stage = Stage {
+        page,
+        nodes: &nodes,
+        animation: &animation,
+        options,
+        task: html! {},
+        caption: caption(play, &words),
+        tools: html! {
+            <Classroom
+                id="playground"
+                title={file.lesson.title.clone()}
+                link_words={strings::COPY_MOMENT}
+                route={move |()| linked.link()}
+                on_open={to.0.reform(|()| Action::Playback(PlaybackAction::Pause))}
+            />
+        },
+        has_undo: play.is_free,
+        on_renew: None,
+    };
     html! {
         <div
-            class={classes!("play", is_loading.then_some("play-loading"))}
+            class={classes!("stage-frame", "play", is_loading.then_some("play-loading"))}
+            translate="no"
             data-stage=""
             data-playing={play.state.playback.playing.then_some("")}
-            {onclick}
+            onclick={on_button(on_press)}
         >
-            <div class="play-bar">
-                { node(&markup::tabs(&file.lesson, tab)) }
-                { scenario_choice(props, play) }
-                { setup(play, page) }
-                <div class="play-network" ref={&toolbar} />
-                { node(&markup::switch(play)) }
-            </div>
-            <Pictures {page} nodes={(*nodes).clone()} {animation} options={play.options()} opens_with_both=true {toolbar} />
-            <div class="play-words">
-                <div aria-live="polite" aria-atomic="true">
-                    if play.state.stage.stepped {
-                        <span class="aloud">{ isolated(&play.state.stepped_rows()) }</span>
-                    }
-                    { node(&markup::caption(play, &words)) }
-                </div>
-                if let Some((.., title)) = play.next_scenario() {
-                    <button type="button" class="play-next" data-press="forward">
-                        { strings::playground::NEXT }{ " " }{ isolated(title) }
-                    </button>
-                }
-            </div>
-            <div class="play-tools">
-                { play_button(page) }
-                { timeline(page, &nodes, play.is_free) }
-                <div class="play-ways">
-                    { node(&match play.is_free {
-                        true => markup::button("quietly", "again", strings::playground::START_AGAIN),
-                        false => markup::button("plain", "free", strings::playground::PLAY_FREELY),
-                    }) }
-                    <Classroom
-                        id="playground"
-                        title={file.lesson.title.clone()}
-                        link_words={strings::COPY_MOMENT}
-                        route={move |()| linked.link()}
-                        on_open={move |()| stopped.dispatch(Action::Playback(PlaybackAction::Pause))}
-                    />
-                </div>
-            </div>
+            { translatable(panel.view()) }
+            { translatable(stage.view()) }
+        </div>
+    }
+}
+
+/// The course's heading, the tabs, and the list of scenarios.
+fn heading_and_choices(props: &StageProps, play: &Play) -> Html {
+    let StageProps { host, tabs, .. } = props;
+    let tab = if let Some((loading, false)) = tabs.wanted { loading } else { tabs.shown };
+    let given = |name| host.get_attribute(name).unwrap_or_default();
+    html! {
+        <>
+            <hgroup>
+                <h1 tabindex="-1">{ given("data-title") }</h1>
+                <p>{ given("data-lead") }</p>
+            </hgroup>
+            { node(&markup::tabs(play, tab)) }
+            { scenario_choice(props, play) }
+        </>
+    }
+}
+
+fn caption(play: &Play, words: &Words) -> Html {
+    html! {
+        <div class="caption-words" aria-live="polite" aria-atomic="true">
+            if play.state.stage.stepped {
+                <span class="aloud">{ isolated(&play.state.stepped_rows()) }</span>
+            }
+            { node(&markup::caption(&play.state, words)) }
         </div>
     }
 }
@@ -167,9 +200,14 @@ fn press(name: &str, button: &Element, StageProps { tabs, change, .. }: &StagePr
     let Some((file, play)) = tabs.file.as_ref().zip(tabs.play()) else { return };
     let open = |tab| open_tab(tab, file.clone(), change.clone());
     let press = match (name, play.next_scenario()) {
-        ("forward", Some((tab, ..))) if tab != tabs.shown => return open(tab),
-        ("forward", Some((_, next, _))) => return change.dispatch(Change::Scenario(next.into())),
+        ("forward" | "main", Some((tab, ..))) if tab != tabs.shown => return open(tab),
+        ("forward" | "main", Some((_, next, _))) => {
+            return change.dispatch(Change::Scenario(next.into()));
+        }
         ("forward", None) => Press::Forward,
+        ("main", None) => Press::Main,
+        // `static/playground.js` scrolls there.
+        ("course", _) => return,
         ("back", _) if play.state.editing.past.is_empty() && tabs.shown > 0 => {
             return open(tabs.shown - 1);
         }
@@ -183,9 +221,10 @@ fn press(name: &str, button: &Element, StageProps { tabs, change, .. }: &StagePr
     change.dispatch(Change::Press(press, now));
 }
 
-/// Listens to the clicker, whose keys `static/playground.js` reports. Returns the buttons' handler.
+/// Listens to the clicker, whose keys `static/playground.js` reports. Returns the handler of
+/// all presses, which takes a press's name and its button.
 #[hook]
-fn use_presses(props: &StageProps, clock: &Shared<Animation>) -> Callback<MouseEvent> {
+fn use_presses(props: &StageProps, clock: &Shared<Animation>) -> Callback<(String, Element)> {
     let latest = use_mut_ref(|| props.clone());
     latest.replace(props.clone());
     let on_press = use_callback(clock.clone(), move |(name, button): (String, Element), clock| {
@@ -199,6 +238,11 @@ fn use_presses(props: &StageProps, clock: &Shared<Animation>) -> Callback<MouseE
         });
         move || drop(listeners)
     });
+    on_press
+}
+
+/// The handler for each button with `data-press`.
+fn on_button(on_press: Callback<(String, Element)>) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| {
         let target = event.target_dyn_into::<Element>();
         if let Some(button) = target.and_then(|target| target.closest("[data-press]").ok()?) {
@@ -220,7 +264,7 @@ fn use_address(play: &Play, tab: usize, is_in_sight: bool) {
     use_effect_with((run, state.head.at.0 / grain, is_in_sight), move |_| {
         let route = site::route();
         // In a frame, such an address would show the stage alone after a reload.
-        let is_home = matches!(&*route, "" | "#/") && is_own && !browser::is_framed();
+        let is_home = matches!(&*route, "" | "#/" | "#/lessons") && is_own && !browser::is_framed();
         // A link that did not fit stays, beside the words that say so.
         if (is_home || route.starts_with(ROUTE)) && play.state.notices.notes.is_empty() {
             browser::replace_route_later(move || play.link());
@@ -237,6 +281,7 @@ fn scenario_choice(StageProps { tabs, change, .. }: &StageProps, play: &Play) ->
         if !options.is_empty() {
             <Choice
                 class="play-scenario"
+                unseen=true
                 label={strings::playground::SCENARIO}
                 {options}
                 value={play.scenario_name().to_string()}

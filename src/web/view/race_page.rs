@@ -14,8 +14,8 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::course_frame::course_frame;
-use super::header::header;
 use super::race_track::{RacePhase, RaceTrack};
+use super::translation::translatable;
 use crate::browser;
 use crate::browser::dispatch::Shared;
 use crate::browser::site::url_of;
@@ -54,11 +54,11 @@ pub fn RacePage(props: &RacePageProps) -> Html {
     });
     let told = notice.setter();
     let tell = Callback::from(move |words| told.set(words));
-    html! {
+    translatable(html! {
         <div class="race-page">
             { node(&patterns()) }
-            { header(sharing(open, &sheet.address(&faults), tell)) }
             <main id="race" tabindex="-1">
+                <div class="race-tools screen">{ sharing(open, &sheet.address(&faults), tell) }</div>
                 <p role="status" class="race-notice screen">{ *notice }</p>
                 <h1>{ isolated(&open.lesson.title) }</h1>
                 <p>
@@ -80,7 +80,7 @@ pub fn RacePage(props: &RacePageProps) -> Html {
                 { next_lesson(open) }
             </main>
         </div>
-    }
+    })
 }
 
 fn question(open: &OpenRace, standings: &Standings) -> String {

@@ -9,6 +9,7 @@ use lockscope_state::race_lanes::RaceLane;
 use lockscope_state::strings;
 use yew::prelude::*;
 
+use super::translation::translatable;
 use super::widgets::tone;
 use crate::browser;
 use crate::browser::dispatch::Shared;
@@ -63,7 +64,7 @@ pub fn RaceTrack(props: &RaceTrackProps) -> Html {
     let won = winners.clone().filter(|(_, is_picked)| **is_picked).count();
     let picked = bet.iter().filter(|is_picked| **is_picked).count();
     let set_phase = props.phase.setter();
-    html! {
+    translatable(html! {
         <div class="race-track screen">
             <fieldset><legend>{ isolated(&props.question) }</legend>{ for rows }</fieldset>
             <p class="race-go">
@@ -82,7 +83,7 @@ pub fn RaceTrack(props: &RaceTrackProps) -> Html {
                 </strong>
             </p>
         </div>
-    }
+    })
 }
 
 /// How much of the race has passed.

@@ -5,7 +5,11 @@ use lockscope_state::strings;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use super::translation::translatable;
+
 /// Paths for [`icon`].
+pub const BACK_ICON: &str = "M12.5 4.5 7 10l5.5 5.5";
+pub const FORWARD_ICON: &str = "M7.5 4.5 13 10l-5.5 5.5";
 pub const PAUSE_ICON: &str = "M7 5v10M13 5v10";
 pub const PLAY_ICON: &str = "M6.5 4.5v11l9-5.5z";
 
@@ -14,16 +18,6 @@ pub fn icon(path: &'static str) -> Html {
     html! {
         <svg class="icon" viewBox="0 0 20 20" width="20" height="20" aria-hidden="true">
             <path d={path} />
-        </svg>
-    }
-}
-
-/// The product logo.
-pub fn logo() -> Html {
-    html! {
-        <svg class="logo" viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">
-            <rect x="1.5" y="1.5" width="21" height="21" rx="4.5" />
-            <path d="M4 14.5h3.5v-6h4.5v8h4v-6h4" />
         </svg>
     }
 }
@@ -104,16 +98,16 @@ pub fn Choice(props: &ChoiceProps) -> Html {
             on_choice.emit(select.value());
         }
     });
-    html! {
+    translatable(html! {
         <label class={props.class.clone()}>
             <span class={props.unseen.then_some("aloud")}>{ isolated(&props.label) }</span>
             <select ref={select} autofocus={props.autofocus} {onchange}>
                 for (value, words) in &props.options {
-                    <option key={value.clone()} value={value.clone()}>{ isolated(words) }</option>
+                    <option key={format!("{value} {words}")} value={value.clone()} translate="yes">{ isolated(words) }</option>
                 }
             </select>
         </label>
-    }
+    })
 }
 
 /// The reference for a field that only a new `text` overwrites.

@@ -39,6 +39,9 @@ pub struct WorkbenchChunk {
     pub(super) words: fn(&StateProps) -> Html,
     /// A task's goal, above the picture.
     pub(super) goal: fn(&State) -> Html,
+    /// The sandbox's variables, and the style that gives its editor room.
+    pub(super) variables: fn(&State) -> Html,
+    pub(super) panel_width: fn(&State) -> String,
     pub(super) legend: fn(&State) -> Html,
     /// A node's perspective, in place of the diagram.
     pub(super) perspective: fn(&StateProps) -> Html,

@@ -4,10 +4,12 @@ use std::rc::Rc;
 
 use lockscope_lesson::Lesson;
 use lockscope_state::race::OpenRace;
+use lockscope_state::variables::client_variables;
 use lockscope_state::{Destination, State};
 use yew::prelude::*;
 
 use super::dialogs::current::dialogs;
+use super::editor::{panel_width, variables};
 use super::handout::handout;
 use super::homework;
 use super::homework::exercise::ExerciseStatus;
@@ -15,7 +17,7 @@ use super::homework::in_task::is_homework;
 use super::open_file::OpenFile;
 use super::problem;
 use super::race_page::RacePage;
-use super::sandbox::panel::sandbox;
+use super::sandbox::panel::{or_example, sandbox};
 use super::stage::perspective::perspective_card;
 use super::stage::perspective_stage::PerspectiveStage;
 use super::stage::{drag, selection};
@@ -28,7 +30,7 @@ use crate::browser::dispatch::{Shared, StateProps};
 
 /// The chunk.
 pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
-    open: homework::exercise::open_lesson,
+    open: |lesson, place| Ok(or_example(homework::exercise::open_lesson(lesson, place)?, place)),
     after: State::after,
     race_page,
     other_page: |kind, id| match kind {
@@ -48,6 +50,8 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     handout,
     words,
     goal: goal_banner,
+    variables: |state| variables(&client_variables(state), &state.line_marks().concat()),
+    panel_width: |state| panel_width(state.program_setup().texts()),
     legend,
     perspective: |props| {
         html! { <PerspectiveStage ..props.clone() /> }

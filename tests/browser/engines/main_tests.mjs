@@ -37,7 +37,7 @@ async function showsRun(browser, ...args) {
 }
 
 async function openWorkbench(browser) {
-  await browser.click(".top [role=switch]", "Workbench");
+  await browser.click(".stage-tools [role=switch]", "Workbench");
   await browser.see(".workbench [role=tab]");
 }
 
@@ -49,8 +49,7 @@ function outOfSight() {
     const inside = left >= -1 && top >= -1 && right <= innerWidth + 1 && bottom <= innerHeight + 1;
     return !inside || !element.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
   });
-  const { scrollWidth, scrollHeight } = document.documentElement;
-  return scrollWidth > innerWidth || scrollHeight > innerHeight ? [...lost, "the page can scroll"] : lost;
+  return document.documentElement.scrollWidth > innerWidth ? [...lost, "the page scrolls sideways"] : lost;
 }
 
 const systemTests = Object.entries(SYSTEMS).map(([system, [name, part, variant]]) => [
@@ -62,7 +61,7 @@ const systemTests = Object.entries(SYSTEMS).map(([system, [name, part, variant]]
 ]);
 
 const sizeTests = Object.entries({ window: [1280, 800], phone: [390, 844] }).map(([name, size]) => [
-  `${name}: the page does not scroll, and the main button and the verdict are in sight`,
+  `${name}: the picture, the main button and the verdict are in sight`,
   async (visit) => {
     const { browser } = visit;
     await browser.setSize(...size);
@@ -195,7 +194,7 @@ export const MAIN_TESTS = {
   async "the Share dialog and a popover open and close"(visit) {
     const { browser } = visit;
     await openLesson(visit, "break-it?part=lost");
-    await browser.click(".top button", "Share");
+    await browser.click(".stage-tools button", "Share");
     assert.match(await browser.see("dialog:modal", "Download"), /Download this picture \(SVG\)/);
     await browser.click("dialog button", "Close");
     await browser.gone("dialog");
@@ -210,7 +209,7 @@ export const MAIN_TESTS = {
     const letterSize = () => browser.evaluate(() => parseFloat(getComputedStyle(document.querySelector("#words")).fontSize));
     await openLesson(visit, "break-it?part=lost");
     const usual = await letterSize();
-    await browser.click(".top button", "Present");
+    await browser.click(".stage-tools button", "Present");
     await browser.see(".present #main:focus");
     assert.ok(await letterSize() > usual);
     await browser.press("PageDown");
@@ -233,6 +232,7 @@ export const MAIN_TESTS = {
     const holds = (text) => browser.until((wanted) => document.querySelector("#setup-program-0").value === wanted, text);
     await openLesson(visit, "sandbox");
     await browser.click("#setup-program-0");
+    await browser.evaluate(() => document.activeElement.select());
     await browser.type("loop");
     await browser.press("Enter");
     await holds("loop\n    ");

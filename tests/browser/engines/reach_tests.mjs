@@ -36,7 +36,7 @@ export const REACH_TESTS = {
       // So it does for the cards' pictures.
       await browser.until(() => [...document.images].every((image) => image.complete));
       await browser.click("#home a", "The ZooKeeper lock recipe");
-      await browser.click(".top [role=switch]", "Workbench");
+      await browser.click(".stage-tools [role=switch]", "Workbench");
       await browser.see(".workbench [role=tab]");
     });
   },

@@ -71,7 +71,7 @@ fn diagram(learner: &Learner) -> String {
 /// A scenario at one of its stops, with the diagram of a window of 1280 by 720 pixels.
 fn at_stop(tab: usize, name: &str, stop: usize) -> Learner {
     let mut learner = Learner::of(Learner::guided(tab).play.in_scenario(name).unwrap());
-    learner.send(Action::Page(PageAction::Resize { width: 624, height: 390 }));
+    learner.send(Action::Page(PageAction::Resize { width: 555, height: 460 }));
     learner.watch(8_000.0);
     (1..stop).for_each(|_| obey(&mut learner));
     learner
@@ -114,7 +114,7 @@ fn rows_fold_only_for_lack_of_room_and_open_on_a_press_or_on_going_back() {
     let after = |action| learner.play.after(action).state.story_rows().folds.len();
     assert_eq!(after(Action::Select(SelectAction::Event(folds[0].event().0))), folds.len() - 1);
     assert_eq!(after(Action::Playback(PlaybackAction::Play)), folds.len());
-    assert_eq!(after(Action::Page(PageAction::Resize { width: 624, height: 2000 })), 0);
+    assert_eq!(after(Action::Page(PageAction::Resize { width: 555, height: 2000 })), 0);
     assert_eq!(after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(1)))), 0);
 }
 

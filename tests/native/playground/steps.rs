@@ -106,5 +106,17 @@ fn each_client_stands_on_its_step_and_no_step_shows_that_the_run_does_not_follow
     ] {
         assert!(strip(&case).contains(wanted), "{}", strip(&case));
     }
-    assert_eq!(strip(&on("postgres")), "");
+    let lines =
+        "Program of A, B 1 acquire . In this step: B 2 read x 3 work 5s . In this step: A 4";
+    assert!(strip(&on("postgres")).starts_with(lines));
+}
+
+#[test]
+fn a_typed_program_keeps_the_tally_of_a_lost_vote_after_its_clean_up() {
+    let program =
+        "SET lock 7 NX PX 9000 on all as votes; if votes < 3; DEL lock on all; end; sleep 5s";
+    let run = Rc::new(counters("redlock", program, "1s").run());
+    let moment = Moment::at(&run, Micros::from_millis(2500));
+    let words = text(&Cluster::of(run).picture(moment, &Options::default()));
+    assert!(words.contains("had 0 of 5"), "{words}");
 }

@@ -43,6 +43,13 @@ pub const EVERYDAY: &[Stage] = &[
         needs: prerequisites::test_packages,
     },
     Stage {
+        name: "stylelint",
+        about: "no lint complains in the style sheets",
+        after: &[],
+        check: || one(stylelint()),
+        needs: prerequisites::test_packages,
+    },
+    Stage {
         name: "types",
         about: "the page's scripts agree with their JSDoc",
         after: &[],
@@ -173,6 +180,11 @@ fn eslint() -> Result<(), String> {
     let mut command = node_tool("eslint/bin/eslint.js");
     command.args(["--config", "tests/browser/eslint.config.mjs", "--max-warnings=0"]);
     run(command.args(["tests/browser", "static", "src", "xtask/*.mjs"]))
+}
+
+fn stylelint() -> Result<(), String> {
+    let mut command = node_tool("stylelint/bin/stylelint.mjs");
+    run(command.args(["--config", "tests/browser/stylelint.config.mjs", "static/**/*.css"]))
 }
 
 fn types() -> Result<(), String> {

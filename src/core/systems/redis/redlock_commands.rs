@@ -50,12 +50,21 @@ struct Attempt {
     votes: Vec<Option<bool>>,
 }
 
+impl Attempt {
+    fn lacks_quorum(&self) -> bool {
+        let yes = self.votes.iter().filter(|vote| **vote == Some(true)).count();
+        !self.votes.is_empty() && yes < quorum(self.votes.len())
+    }
+}
+
 /// What the library keeps for such a program.
 #[derive(Clone, Default, Debug)]
 pub(super) struct NodeCommands {
     calls: Vec<Call>,
     legs: Requests<Leg>,
     attempts: Vec<Attempt>,
+    /// The votes of an attempt without a quorum, from its clean-up until the next attempt.
+    lost_vote: Option<Vec<Option<bool>>>,
 }
 
 impl NodeCommands {
@@ -112,9 +121,12 @@ impl NodeCommands {
             (Ask::Acquire | Ask::Release, _) => {}
             _ => return ask == Ask::Renew && nodes.len() > 1,
         }
-        if place.is_some_and(|place| self.attempts.remove(place).is_open) {
+        let ended = place.map(|place| self.attempts.remove(place));
+        if ended.as_ref().is_some_and(|attempt| attempt.is_open) {
             cx.note(Testimony::Answer(lock, Ask::Acquire, Outcome::Refused));
         }
+        let lost = ended.filter(|attempt| ask == Ask::Release && attempt.lacks_quorum());
+        self.lost_vote = lost.map(|attempt| attempt.votes);
         if ask == Ask::Release {
             cx.release(task, lock);
             return place.is_some() || nodes.len() > 1;
@@ -217,9 +229,13 @@ impl NodeCommands {
     }
 
     pub fn facts(&self) -> impl Iterator<Item = Fact> + '_ {
-        self.attempts.iter().filter(|attempt| !attempt.votes.is_empty()).map(|attempt| {
-            let label = if attempt.is_open { "replies so far" } else { "last replies" };
-            Fact::Ticks { label, answers: attempt.votes.clone() }
-        })
+        let lost =
+            self.lost_vote.clone().map(|answers| Fact::Ticks { label: "last replies", answers });
+        let current =
+            self.attempts.iter().filter(|attempt| !attempt.votes.is_empty()).map(|attempt| {
+                let label = if attempt.is_open { "replies so far" } else { "last replies" };
+                Fact::Ticks { label, answers: attempt.votes.clone() }
+            });
+        current.chain(lost)
     }
 }

@@ -4,7 +4,7 @@ use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::Lesson;
 
 use crate::pages::opening::{loading, trouble_note};
-use crate::pages::static_page::{Shell, document, header};
+use crate::pages::static_page::{Shell, app, document};
 
 const NO_SCRIPTS: &str = "This page needs JavaScript. The lessons open without it.";
 
@@ -26,7 +26,6 @@ pub fn program_page(title: &str, about: &str, shell: &Shell<'_>) -> String {
         text_tag("noscript", "", NO_SCRIPTS),
         trouble_note(),
     ];
-    let static_part = tag("div", "static-part", [header(shell), tag("main", "shell", parts)]);
-    let app = tag("div", "", []).with("id", "app").with("hidden", "");
-    document(shell, title, about, [static_part, app])
+    let static_part = tag("div", "static-part", [tag("main", "shell", parts)]);
+    document(shell, title, about, [static_part, app()])
 }

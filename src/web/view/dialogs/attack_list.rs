@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::browser::adversary_workers::SearchProgress;
 use crate::browser::dispatch::Shared;
+use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
 pub struct AttackListProps {
@@ -30,11 +31,11 @@ pub fn AttackList(AttackListProps { attacks, progress, on_watch }: &AttackListPr
     let all = attacks.iter().filter_map(|attack| known.iter().find(|told| told.attack == *attack));
     let all = Vec::from_iter(all);
     let groups = all.chunk_by(|one, next| one.attack.cause == next.attack.cause);
-    html! {
+    translatable(html! {
         for (index, rows) in groups.enumerate() {
             <section key={format!("{}{:?}", rows[0].attack.cause.word(), rows[0].attack.goal)}>{ group(rows, index == 0, on_watch) }</section>
         }
-    }
+    })
 }
 
 /// The attacks of one cause, under its name.

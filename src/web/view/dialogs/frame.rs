@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, on_click};
+use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
@@ -68,7 +69,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
             dialog.close();
         }
     });
-    html! {
+    translatable(html! {
         <dialog
             ref={dialog}
             class={props.class.clone()}
@@ -84,7 +85,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
                 { props.children.clone() }
             </div>
         </dialog>
-    }
+    })
 }
 
 /// Selects a field's text on focus, so that typing replaces it.

@@ -2,29 +2,43 @@
 
 use lockscope_editor::{Ink, LineMark, MarkKind, Mistake, Note, Span, Word, highlight, strings};
 use lockscope_narrate::isolated;
+use lockscope_state::variables::ClientVariables;
 use yew::prelude::*;
 
+use super::variables::{badge, hue_of};
+
 /// The lines. They give the field its height, and wrap where it does.
-pub fn lines(text: &str, words: &[Word], marks: &[LineMark], notes: &[Note]) -> Html {
+pub fn lines(
+    text: &str,
+    words: &[Word],
+    marks: &[LineMark],
+    clients: &[ClientVariables],
+    notes: &[Note],
+) -> Html {
     html! {
         <div class="editor-lines" aria-hidden="true">
             if Mistake::of_size(text).is_some() {
                 <div>{ text }{ "\n" }</div>
             } else {
                 for (index, spans) in highlight(text, words).iter().enumerate() {
-                    { line(index, spans, marks, notes.iter().any(|note| note.line == index)) }
+                    { line(index, spans, marks, clients, notes.iter().any(|note| note.line == index)) }
                 }
             }
         </div>
     }
 }
 
-fn line(index: usize, spans: &[Span<'_>], marks: &[LineMark], is_wrong: bool) -> Html {
+fn line(
+    index: usize,
+    spans: &[Span<'_>],
+    marks: &[LineMark],
+    clients: &[ClientVariables],
+    is_wrong: bool,
+) -> Html {
     let here = || marks.iter().filter(|mark| mark.line == index);
     let has = |kind| here().any(|mark| mark.kind == kind);
-    // A client's letter after a fault's words would read as a part of them.
-    let told = here().filter(|mark| mark.kind == MarkKind::Fault || !has(MarkKind::Fault));
-    let labels = Vec::from_iter(told.map(|mark| mark.label.as_str())).join(" · ");
+    let labels_of = |kind| here().filter(move |mark| mark.kind == kind).map(|mark| &*mark.label);
+    let labels = Vec::from_iter(labels_of(MarkKind::Fault)).join(" · ");
     let class = classes!(
         has(MarkKind::Client).then_some("has-client"),
         has(MarkKind::Fault).then_some("has-fault"),
@@ -34,6 +48,11 @@ fn line(index: usize, spans: &[Span<'_>], marks: &[LineMark], is_wrong: bool) ->
         <div {class} data-line={(index + 1).to_string()}>
             for span in spans {
                 <span class={class_of(span.ink)}>{ span.text }</span>
+            }
+            if let Some(first) = labels_of(MarkKind::Client).next() {
+                <div class={classes!("step-badges", hue_of(first, clients))}>
+                    { for labels_of(MarkKind::Client).map(|name| badge(name, clients)) }
+                </div>
             }
             if !labels.is_empty() {
                 <div class="editor-label" data-code={String::from_iter(spans.iter().map(|span| span.text))}><b>{ isolated(&labels) }</b></div>

@@ -10,9 +10,11 @@ mod field;
 mod lines;
 mod notes;
 mod program_editor;
+mod variables;
 mod versions;
 mod words;
 
 pub(super) use code_text::with_code;
 pub(super) use program_editor::ProgramEditor;
+pub(super) use variables::{panel_width, variables};
 pub(super) use versions::{earlier_versions, storage_note};

@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use lockscope_editor::{LineMark, Mistake, Word};
+use lockscope_state::variables::ClientVariables;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -11,6 +12,7 @@ use super::field::Field;
 use super::lines::{lines, marks_in_words};
 use super::notes::{comparison, note_list, use_notes};
 use super::words::Words;
+use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
 pub struct ProgramEditorProps {
@@ -31,6 +33,9 @@ pub struct ProgramEditorProps {
     pub mistakes: Vec<Mistake>,
     #[prop_or_default]
     pub marks: Vec<LineMark>,
+    /// The clients that the marks name.
+    #[prop_or_default]
+    pub clients: Vec<ClientVariables>,
     /// Says whether a rewrite would compile. A text that is no program has none.
     #[prop_or_default]
     pub compiles: Option<Callback<String, bool>>,
@@ -53,10 +58,10 @@ pub fn ProgramEditor(props: &ProgramEditorProps) -> Html {
             on_submit.emit(());
         }
     });
-    html! {
+    translatable(html! {
         <div class="editor">
             <div class="editor-field" dir="ltr" translate="no">
-                { lines(text, words, marks, &notes) }
+                { lines(text, words, marks, &props.clients, &notes) }
                 <textarea
                     ref={&field.node}
                     {id}
@@ -82,5 +87,5 @@ pub fn ProgramEditor(props: &ProgramEditorProps) -> Html {
                 <Words {id} {words} {field} />
             }
         </div>
-    }
+    })
 }

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::code_text::with_code;
 use super::field::Field;
 use crate::browser;
+use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
 pub struct WordsProps {
@@ -38,6 +39,7 @@ pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
             <button
                 type="button"
                 id={format!("{id}-word-{index}")}
+                translate="no"
                 tabindex={if stop == index { "0" } else { "-1" }}
                 title={word.help.replace('`', "")}
                 onfocus={choose.reform(move |_| focused.set(index))}
@@ -60,7 +62,7 @@ pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
         }
         None => strings::PRESS_A_WORD.into(),
     };
-    html! {
+    translatable(html! {
         <>
             <div class={classes!("editor-words", all.then_some("is-explained"))} role="toolbar" aria-label={strings::WORDS}>
                 for (index, word) in words.iter().enumerate() {
@@ -77,7 +79,7 @@ pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
                 </button>
             </p>
         </>
-    }
+    })
 }
 
 /// What the word inserts, if that is one line, and what it does.

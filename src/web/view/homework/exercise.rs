@@ -13,6 +13,7 @@ use super::answers::KeptAnswer;
 use super::in_task::{is_homework, storage_warning, student_name};
 use crate::browser::dispatch::StateProps;
 use crate::browser::{self, assignment, drafts, site};
+use crate::view::translation::translatable;
 
 thread_local! {
     /// The edits of the link that has opened the lesson.
@@ -70,7 +71,7 @@ pub fn ExerciseStatus(StateProps { state, .. }: &StateProps) -> Html {
         redraw.force_update();
         browser::keep_focus("main");
     };
-    html! {
+    translatable(html! {
         <>
             if let Some(warning) = warning {
                 <p class="note" role="alert">{ warning }</p>
@@ -81,7 +82,7 @@ pub fn ExerciseStatus(StateProps { state, .. }: &StateProps) -> Html {
             }
             <p>{ student_name() }</p>
         </>
-    }
+    })
 }
 
 fn keep(state: &State) -> Kept {

@@ -13,6 +13,7 @@ use crate::browser;
 use crate::browser::assignment::homework_url;
 use crate::browser::grader::Grader;
 use crate::browser::homework_files::{chosen, use_drops};
+use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
 pub struct GradingProps {
@@ -34,7 +35,7 @@ pub fn Grading(GradingProps { linked }: &GradingProps) -> Html {
     });
     let (value, grader) = (desk.link.borrow().clone(), desk.grader.borrow().clone());
     let has_files = !desk.files.borrow().is_empty();
-    html! {
+    translatable(html! {
         <>
             <p>{ strings::GRADE_LEAD }</p>
             <div class="homework-drop">
@@ -56,7 +57,7 @@ pub fn Grading(GradingProps { linked }: &GradingProps) -> Html {
                 { results(&desk, &grader) }
             }
         </>
-    }
+    })
 }
 
 fn on<E: 'static>(desk: &Rc<Desk>, act: fn(&Rc<Desk>, E)) -> Callback<E> {

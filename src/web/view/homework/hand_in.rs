@@ -12,6 +12,7 @@ use crate::browser::dispatch::Shared;
 use crate::browser::grader::Grader;
 use crate::browser::students::{self, Student};
 use crate::browser::{self, tab_memory};
+use crate::view::translation::translatable;
 
 /// The id of the question about the owner, while it is open.
 pub const QUESTION_ID: &str = "whose-answers";
@@ -87,7 +88,7 @@ pub fn HandIn(HandInProps { grader, on_change, on_signed }: &HandInProps) -> Htm
             browser::focus("download");
         })
     };
-    html! {
+    translatable(html! {
         <form class="homework-box" {onsubmit}>
             <h2>{ strings::HAND_IN }</h2>
             { fields(&shown, book.assignment.needs_number, &on_typed, onfocus) }
@@ -100,7 +101,7 @@ pub fn HandIn(HandInProps { grader, on_change, on_signed }: &HandInProps) -> Htm
             <button type="submit" class="homework-main" id="download">{ strings::DOWNLOAD }</button>
             { after_download(&book, *is_refused, on_change) }
         </form>
-    }
+    })
 }
 
 fn fields(

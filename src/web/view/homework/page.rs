@@ -12,7 +12,6 @@ use super::student::Student;
 use crate::browser::dispatch::Shared;
 use crate::browser::grader::Grader;
 use crate::browser::{self, assignment, lessons, site};
-use crate::view::header::header;
 
 /// The page.
 ///
@@ -23,11 +22,6 @@ pub async fn open() -> Result<Html, String> {
     let view = route.split(['?', '&']).find_map(|pair| pair.strip_prefix("view="));
     let linked = route.contains("homework=").then(|| Assignment::read(&route)).transpose()?;
     let linked = linked.or_else(assignment::current);
-    let back = html! {
-        if view.is_some() || linked.is_none() {
-            <a class="homework-back" href={site::url_of("#/teachers")}>{ strings::TEACHERS }</a>
-        }
-    };
     let (title, body) = match (view, linked) {
         (Some("grade"), linked) => (strings::GRADE.into(), html! { <Grading {linked} /> }),
         (None, Some(assignment)) => {
@@ -43,9 +37,8 @@ pub async fn open() -> Result<Html, String> {
     browser::set_title(&format!("{title} · {NAME}"));
     Ok(html! {
         <div class="page">
-            { header(back) }
             <main class="home homework">
-                <h1 id="homework-title" tabindex="-1"><bdi>{ title }</bdi></h1>
+                <h1 id="homework-title" tabindex="-1"><bdi key={title.clone()} translate="yes">{ &title }</bdi></h1>
                 { body }
             </main>
         </div>

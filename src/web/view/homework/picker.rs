@@ -11,6 +11,7 @@ use crate::browser::dispatch::Shared;
 use crate::browser::{self, site};
 use crate::view::dialogs::frame::select_on_focus;
 use crate::view::editor::with_code;
+use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
 pub struct PickerProps {
@@ -42,7 +43,7 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
         problems.is_empty() || exercises.iter().any(|offer| ticked.contains(&offer.item))
     });
     let (value, copied) = ((*title).clone(), use_state(|| None));
-    html! {
+    translatable(html! {
         <>
             <p>{ strings::SET_LEAD }</p>
             <p class="quiet">{ strings::SOLUTIONS_ARE_PUBLIC }</p>
@@ -82,7 +83,7 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
                 </div>
             </div>
         </>
-    }
+    })
 }
 
 fn group(legend: &'static str, lead: &str, offers: Html) -> Html {

@@ -15,6 +15,7 @@ use crate::browser::dispatch::Shared;
 use crate::browser::grader::Grader;
 use crate::browser::homework_files::{chosen, use_drops};
 use crate::browser::students::{self, Student};
+use crate::view::translation::translatable;
 
 /// The id of the message about the last change.
 pub const TOLD_ID: &str = "homework-told";
@@ -72,7 +73,7 @@ pub fn SharedComputer(
         });
     });
     use_drops(on_files.clone());
-    html! {
+    translatable(html! {
         <section class="homework-sharing" aria-label={strings::STUDENTS}>
             <div class="homework-ways">
                 <label class="plain file">
@@ -93,7 +94,7 @@ pub fn SharedComputer(
                 { wrong_name::offer(grader, on_change) }
             }
         </section>
-    }
+    })
 }
 
 pub fn switch_button(other: &Student, on_change: &Callback<Html>) -> Html {

@@ -16,6 +16,7 @@ use crate::browser::drafts::use_drafts;
 use crate::browser::grader::Grader;
 use crate::browser::{self, listen, students};
 use crate::view::editor::with_code;
+use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
 pub struct StudentProps {
@@ -36,7 +37,7 @@ pub fn Student(StudentProps { grader }: &StudentProps) -> Html {
     let tell = told.setter();
     let on_signed = move |()| tell.set((count, students::current_id(), Html::default()));
     let book = grader.book.borrow();
-    html! {
+    translatable(html! {
         <>
             <p>{ strings::STUDENT_LEAD }</p>
             if let Some(warning) = storage_warning() {
@@ -48,7 +49,7 @@ pub fn Student(StudentProps { grader }: &StudentProps) -> Html {
                 <HandIn key={format!("{student} {count}")} {grader} {on_change} {on_signed} />
             </div>
         </>
-    }
+    })
 }
 
 /// Grades each answer again on each visit, because the site may have changed since it passed.

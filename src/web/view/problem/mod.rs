@@ -1,7 +1,7 @@
 //! A problem's page: the learner's program on the left, and the adversary's answer on the right.
 
 mod attempt;
-mod header;
+mod navigation;
 pub(super) mod page;
 mod programs;
 mod report;

@@ -1,26 +1,35 @@
-//! Opens a problem, and arranges its page. `problem.css` has the sizes.
+//! Opens a problem, and fills the frame with it.
 
 use std::rc::Rc;
 
 use lockscope_problem::{Problem, Verdict};
+use lockscope_state::layout::Layout;
 use lockscope_state::problem::{PackedProblem, ProblemLink, page_id};
-use lockscope_state::strings::{RESULT, RUN_KEYS, page_title, problem as strings};
+use lockscope_state::strings::{RESULT, frame, page_title, problem as strings};
 use lockscope_state::versions::Status;
 use yew::prelude::*;
 
 use super::attempt::{Attempt, shown_run, use_report};
-use super::header::problem_header;
-use super::programs::{Programs, field_id, use_programs};
+use super::navigation::{CopyLink, heading};
+use super::programs::{Programs, use_programs};
 use super::report::Answer;
 use super::staged_run::use_stage;
-use super::task::{Hints, rules, story};
+use super::task::{Hints, link_notes, rules};
 use crate::browser::dispatch::Shared;
 use crate::browser::versioned_draft::VersionedDraft;
 use crate::browser::worker_pool::Workload;
 use crate::browser::{self, lessons, site};
+use crate::view::editor::{panel_width, variables, with_code};
+use crate::view::frame::{MainButton, Panel};
+use crate::view::translation::translatable;
 
-/// From this size on, program and answer stand side by side. `problem.css` has the same query.
-const TWO_COLUMNS: &str = "screen and (min-width: 56rem) and (min-height: 34rem)";
+/// What stands above the editor.
+#[derive(Clone, Copy, PartialEq)]
+enum Tab {
+    Task,
+    Hints,
+    Result,
+}
 
 /// The page with this id.
 ///
@@ -51,16 +60,17 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
     use_kept_pass(&problem.id, &programs, last.clone().filter(|_| has_passed && is_own));
     use_kept_change(problem, last.filter(|one| !is_own && one.programs != link.programs));
     let run = report.as_ref().and_then(|report| shown_run(report, *sample));
-    let (stage, marks) = use_stage(packed, &programs, attempt.as_ref(), run);
-    let (is_wide, shows_task) =
-        (browser::use_media(TWO_COLUMNS), use_state_eq(|| attempt.is_none()));
-    let (has_tabs, show_task) = (is_wide && attempt.is_some(), shows_task.setter());
+    let tab = use_state_eq(|| if attempt.is_some() { Tab::Result } else { Tab::Task });
+    let (is_wide, show) = (browser::use_layout(Layout::Wide), tab.setter());
+    let shows_rules = is_wide && *tab != Tab::Result;
+    let (stage, replay) = use_stage(packed, &programs, attempt.as_ref(), run, shows_rules);
     let (attacked, start, choose) = (packed.clone(), attempt.setter(), sample.setter());
     let on_attack = programs.if_they_compile(move |texts| {
         start.set(Attempt::start(&attacked.problem, &texts));
         choose.set(0);
-        show_task.set(false);
-        browser::reveal("answer");
+        show.set(Tab::Result);
+        // On a phone, the heading stands above the picture, and the tabs below it.
+        ["problem-tabs", "problem-top"].into_iter().for_each(browser::reveal);
     });
     let is_outdated = attempt.as_ref().is_some_and(|attempt| attempt.programs != programs.texts);
     // A teacher who opens a student's answer has no use for it as an own one.
@@ -68,50 +78,70 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
         .then(|| on_adopt(problem, &programs.texts, has_passed && !is_outdated));
     let running = (*attempt).clone().filter(|_| report.is_none() && !is_outdated);
     let (attempt, report) = (attempt.as_deref(), report.as_deref());
-    html! {
-        <div class="problem">
-            { problem_header(packed, link, &programs.texts) }
-            <main>
-                <div class="problem-work">
-                    <div class="problem-task">
-                        { story(problem, link, programs.texts == link.programs, on_adopt.as_ref()) }
-                        if !is_wide {
-                            { rules(problem) }
-                        }
-                        { programs.editors(packed, &marks, &on_attack) }
-                        <Hints {packed} />
-                    </div>
-                    { controls(&programs, running, is_outdated, on_attack) }
+    let notes = link_notes(problem, link, programs.texts == link.programs, on_adopt.as_ref());
+    let answer = Answer { packed, link, attempt, report, sample: &sample, is_outdated, on_adopt };
+    let marks = Vec::from_iter(replay.marks.iter().map(|of_role| of_role.mark.clone()));
+    let panel = Panel {
+        top: html! { <div id="problem-top">{ heading(packed, link) }</div> },
+        body: html! {
+            <>
+                { tabs(&tab, attempt.is_some()) }
+                { words(*tab, packed, &answer, is_wide) }
+                <div class="problem-programs">
+                    { notes }
+                    { programs.editors(packed, &replay, &on_attack) }
+                    { answer.data_set() }
+                    <CopyLink route={ProblemLink::route(&problem.id, &programs.texts, false)} />
                 </div>
-                <div class="problem-answer" id="answer">
-                    if has_tabs {
-                        { tabs(&shows_task) }
-                    }
-                    <div class="problem-words" role="region" aria-label={if is_wide && *shows_task { strings::TASK } else { RESULT }} tabindex={is_wide.then_some("0")}>
-                        if is_wide && *shows_task {
-                            { rules(problem) }
-                        }
-                        <div hidden={has_tabs && *shows_task}>
-                            { Answer { packed, link, attempt, report, sample: &sample, is_outdated, on_adopt }.view() }
-                        </div>
-                        if !is_wide && report.is_some() {
-                            <button type="button" class="link" onclick={|_| _ = browser::focus(&field_id(0))}>{ strings::TO_PROGRAM }</button>
-                        }
-                    </div>
-                    <>{ stage }</>
-                </div>
-            </main>
-        </div>
+            </>
+        },
+        body_key: String::new(),
+        options: html! { <>{ variables(&replay.clients, &marks) }{ reminder(&programs, is_outdated) }</> },
+        foot: attack_button(running, on_attack),
+    };
+    let style = panel_width(programs.texts.iter());
+    translatable(html! {
+        <main class="stage-frame has-editor problem" data-stage="" {style}>
+            { panel.view() }
+            <>{ stage }</>
+        </main>
+    })
+}
+
+impl Tab {
+    fn name(self) -> &'static str {
+        match self {
+            Tab::Task => strings::TASK,
+            Tab::Hints => frame::HINTS,
+            Tab::Result => RESULT,
+        }
     }
 }
 
-/// The task keeps its place beside the program. After an attack, the result shares that place.
-fn tabs(shows_task: &UseStateHandle<bool>) -> Html {
-    let tab = |name: &'static str, is_task: bool| {
-        let (is_shown, show) = (**shows_task == is_task, shows_task.setter());
-        html! { <button type="button" aria-pressed={is_shown.to_string()} onclick={move |_| show.set(is_task)}>{ name }</button> }
+fn tabs(shown: &UseStateHandle<Tab>, has_result: bool) -> Html {
+    let button = |tab: Tab| {
+        let (is_shown, show) = (**shown == tab, shown.setter());
+        html! { <button type="button" aria-pressed={is_shown.to_string()} onclick={move |_| show.set(tab)}>{ tab.name() }</button> }
     };
-    html! { <div class="picture-tabs problem-tabs">{ tab(strings::TASK, true) }{ tab(RESULT, false) }</div> }
+    let all = [Tab::Task, Tab::Hints].into_iter().chain(has_result.then_some(Tab::Result));
+    html! { <div class="picture-tabs problem-tabs" id="problem-tabs">{ for all.map(button) }</div> }
+}
+
+/// The other tabs stay in the page, so that the hints keep their count.
+fn words(tab: Tab, packed: &Shared<PackedProblem>, answer: &Answer<'_>, is_wide: bool) -> Html {
+    html! {
+        <section class="problem-words" aria-label={tab.name()} tabindex="0">
+            <div hidden={tab != Tab::Task}>
+                <p class="problem-story">{ with_code(&packed.problem.story) }</p>
+                if !is_wide {
+                    { rules(&packed.problem) }
+                }
+            </div>
+            <div hidden={tab != Tab::Hints}><Hints {packed} /></div>
+            // A screen reader announces the first result only if its live region was there before.
+            <div hidden={tab != Tab::Result && answer.attempt.is_some()}>{ answer.view() }</div>
+        </section>
+    }
 }
 
 /// Keeps the learner's own programs apart from the draft once they have passed.
@@ -151,31 +181,29 @@ fn on_adopt(problem: &Problem, texts: &[String], has_passed: bool) -> Callback<M
     })
 }
 
-fn controls(
-    programs: &Programs,
-    running: Option<Shared<Attempt>>,
-    is_outdated: bool,
-    on_attack: Callback<()>,
-) -> Html {
+fn attack_button(running: Option<Shared<Attempt>>, on_attack: Callback<()>) -> Html {
     let label = if running.is_some() { strings::STOP_ATTACK } else { strings::ATTACK };
-    let onclick = move |event: MouseEvent| match &running {
+    let on_press = move |event: MouseEvent| match &running {
         // The second click of a double click must not stop what the first has started.
         Some(_) if event.detail() > 1 => {}
         Some(attempt) => attempt.progress.stop(),
         None => on_attack.emit(()),
     };
+    MainButton {
+        label: Some(label.into()),
+        is_way_out: false,
+        on_press: on_press.into(),
+        on_skip: None,
+    }
+    .view()
+}
+
+fn reminder(programs: &Programs, is_outdated: bool) -> Html {
     html! {
-        <div class="problem-controls">
-            <button type="button" id="main" aria-keyshortcuts="Control+Enter" title={RUN_KEYS} {onclick}>
-                { label }
-            </button>
-            <p class="quiet">
-                if !programs.mistakes.is_empty() {
-                    { strings::FIX_FIRST }
-                } else if is_outdated {
-                    { strings::OUTDATED }
-                }
-            </p>
-        </div>
+        if !programs.mistakes.is_empty() {
+            <p class="quiet">{ strings::FIX_FIRST }</p>
+        } else if is_outdated {
+            <p class="quiet">{ strings::OUTDATED }</p>
+        }
     }
 }

@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use lockscope_editor::Word;
 use lockscope_narrate::isolated;
-use lockscope_problem::{Problem, RoleMark, RoleMistake};
+use lockscope_problem::{Problem, RoleMistake};
 use lockscope_state::problem::{PackedProblem, ProblemLink};
 use lockscope_state::strings::problem as strings;
 use yew::prelude::*;
 
+use super::stage::Replay;
 use crate::browser;
 use crate::browser::dispatch::Shared;
 use crate::browser::drafts::use_drafts;
@@ -47,14 +48,14 @@ impl Programs {
     pub fn editors(
         &self,
         packed: &Shared<PackedProblem>,
-        marks: &[RoleMark],
+        replay: &Replay,
         on_submit: &Callback<()>,
     ) -> Html {
         let editor = |role: usize| {
             let (label, packed) = (strings::editor_title(&packed.problem, role), packed.clone());
             let compiles = Callback::from(move |text: String| packed.problem.compiles(role, &text));
             let mistakes = self.mistakes.iter().filter(|one| one.role == role);
-            let marks = marks.iter().filter(|one| one.role == role);
+            let marks = replay.marks.iter().filter(|one| one.role == role);
             html! {
                 <div class="role">
                     <h2>{ isolated(&label) }</h2>
@@ -66,6 +67,7 @@ impl Programs {
                         on_change={self.typing(role)}
                         {on_submit}
                         {compiles}
+                        clients={replay.clients.clone()}
                         words={&self.words}
                         mistakes={Vec::from_iter(mistakes.map(|one| one.mistake.clone()))}
                         marks={Vec::from_iter(marks.map(|one| one.mark.clone()))}

@@ -1,4 +1,4 @@
-//! The adversary's answer, above the run that shows it.
+//! The adversary's answer, beside the run that shows it.
 
 use lockscope_homework::Item;
 use lockscope_homework::strings::PROGRAM_KEPT;
@@ -11,7 +11,7 @@ use lockscope_state::strings::{
 use yew::prelude::*;
 
 use super::attempt::Attempt;
-use super::header::question_link;
+use super::navigation::question_link;
 use super::task::{lesson_link, page_url};
 use crate::browser::{assignment, drafts, site, tab_memory};
 use crate::view::editor::with_code;
@@ -54,6 +54,15 @@ impl Answer<'_> {
                     </details>
                 }
             </div>
+        }
+    }
+
+    /// The data of the run that has failed. It stands below the program, which needs the room more.
+    pub fn data_set(&self) -> Html {
+        html! {
+            if let Some(Verdict::Failed(found)) = self.report.map(|report| &report.verdict) {
+                <p class="quiet">{ with_code(&found.run.data) }</p>
+            }
         }
     }
 
@@ -154,7 +163,6 @@ fn failure(headline: &str, Failure { run, result, clues, .. }: &Failure) -> Html
                     <li>{ with_code(sentence) }</li>
                 }
             </ul>
-            <p class="quiet">{ with_code(&run.data) }</p>
         </>
     }
 }

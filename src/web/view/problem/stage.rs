@@ -1,25 +1,32 @@
 //! Plays a run of the learner's programs. The cluster takes presses as in a lesson.
 
 use lockscope_cluster::Caption;
-use lockscope_narrate::{Tone, isolated};
+use lockscope_narrate::Tone;
+use lockscope_playground::{Words, markup};
 use lockscope_problem::RoleMark;
 use lockscope_state::action::PlaybackAction;
-use lockscope_state::main_button::MainEffect;
 use lockscope_state::problem::{PackedProblem, client_marks};
 use lockscope_state::strings::{PICTURE_IS_OLD, problem as strings};
+use lockscope_state::variables::{ClientVariables, client_variables};
 use lockscope_state::{Action, State};
 use yew::prelude::*;
 
+use super::task::rules;
 use crate::browser::animation::use_animation;
 use crate::browser::dispatch::{Shared, use_page};
 use crate::browser::svg_nodes::node;
 use crate::view::dialogs::current::dialogs;
+use crate::view::frame::Stage;
 use crate::view::page_effects::use_live_region;
 use crate::view::stage::classroom::Classroom;
-use crate::view::stage::pictures::stage;
-use crate::view::stage::timeline::timeline;
-use crate::view::stage::verdict::tone_class;
-use crate::view::story::controls::press_main;
+use crate::view::translation::translatable;
+
+/// Where the clients are at the playhead, and what they know.
+#[derive(Clone, Default, PartialEq)]
+pub struct Replay {
+    pub marks: Vec<RoleMark>,
+    pub clients: Vec<ClientVariables>,
+}
 
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
@@ -28,17 +35,18 @@ pub struct StageProps {
     pub opened: Shared<State>,
     /// The learner has pressed *Play* for this stage.
     pub plays_at_once: bool,
+    /// The rules stand in the place of the diagram, so that one can read them while typing.
+    pub shows_rules: bool,
     /// The route of the programs on stage. It repeats the attack if one is on stage.
     pub route: AttrValue,
-    /// Gets the lines that the clients are at.
-    pub on_move: Callback<Vec<RoleMark>>,
+    pub on_move: Callback<Replay>,
     /// Only if the editors have other programs by now: asks for a stage that plays those.
     pub on_renew: Option<Callback<()>>,
 }
 
 #[component]
 pub fn ProblemStage(
-    StageProps { packed, opened, plays_at_once, route, on_move, on_renew }: &StageProps,
+    StageProps { packed, opened, plays_at_once, shows_rules, route, on_move, on_renew }: &StageProps,
 ) -> Html {
     let (page, _) = use_page(opened);
     let props = &page;
@@ -50,63 +58,62 @@ pub fn ProblemStage(
         }
     });
     let (state, on_move) = (&props.state, on_move.clone());
-    use_effect_with(client_marks(&packed.problem, state), move |marks| on_move.emit(marks.clone()));
+    let replay =
+        Replay { marks: client_marks(&packed.problem, state), clients: client_variables(state) };
+    use_effect_with(replay, move |replay| on_move.emit(replay.clone()));
     let (is_old, to) = (on_renew.is_some(), props.to.clone());
     use_effect_with(is_old && state.playback.playing, move |plays_old| {
         if *plays_old {
             to.dispatch(Action::Playback(PlaybackAction::Pause));
         }
     });
-    let (pressed, route) = (props.clone(), route.clone());
-    let on_play =
-        on_renew.clone().unwrap_or_else(|| Callback::from(move |()| press_main(&pressed)));
-    html! {
-        <div class="problem-stage" data-stage="">
-            <div class="problem-run" inert={is_old}>{ stage(props, &nodes, animation) }</div>
-            <div class="news">
-                <div class="news-line">
-                    <button type="button" class="plain" id="play" onclick={on_play.reform(|_| ())}>
-                        { isolated(&if is_old { strings::PLAY.into() } else { play_label(state) }) }
-                    </button>
-                    <p class="problem-remark">{ if is_old { PICTURE_IS_OLD.into() } else { remark(state) } }</p>
-                    <Classroom
-                        id={packed.problem.id.clone()}
-                        title={packed.problem.title.clone()}
-                        link_words={strings::COPY_RUN_LINK}
-                        route={move |()| route.to_string()}
-                        on_open={props.to.0.reform(|()| Action::Playback(PlaybackAction::Pause))}
-                    />
-                </div>
-                <div class="problem-run" inert={is_old}>{ timeline(props, &nodes, true) }</div>
-                <p role="status" aria-atomic="true" class="aloud" id="said" ref={said} />
-                { dialogs(props) }
-            </div>
-        </div>
-    }
-}
-
-fn play_label(state: &State) -> String {
-    let button = state.main_button();
-    if state.playback.playing || matches!(button.effect, MainEffect::Do(Action::Hand(..))) {
-        return button.label;
-    }
-    if state.at_end() { strings::REPLAY } else { strings::PLAY }.into()
+    let route = route.clone();
+    let words = Words { caption: caption(state, is_old), prompt: String::new(), is_written: false };
+    let stage = Stage {
+        page: props,
+        nodes: &nodes,
+        animation: &animation,
+        options: state.cluster_options(),
+        task: html! {
+            if *shows_rules {
+                <section class="problem-aside" aria-label={strings::THE_PROBLEM} tabindex="0">{ rules(&packed.problem) }</section>
+            }
+        },
+        caption: html! { <div class="caption-words">{ node(&markup::caption(state, &words)) }</div> },
+        tools: html! {
+            <Classroom
+                id={packed.problem.id.clone()}
+                title={packed.problem.title.clone()}
+                link_words={strings::COPY_RUN_LINK}
+                route={move |()| route.to_string()}
+                on_open={props.to.0.reform(|()| Action::Playback(PlaybackAction::Pause))}
+            />
+        },
+        has_undo: true,
+        on_renew: on_renew.clone(),
+    };
+    translatable(html! {
+        <>
+            { stage.view() }
+            <p role="status" aria-atomic="true" class="aloud" id="said" translate="yes" ref={said} />
+            { dialogs(props) }
+        </>
+    })
 }
 
 /// What has just happened, and how things stand.
-fn remark(state: &State) -> Html {
-    let cluster = state.show.cluster();
-    let Caption { tone, title, text } = state.caption();
-    let in_hues = |words: &str| Html::from_iter(cluster.with_hues(words).iter().map(node));
-    html! {
-        if let Some(notice) = state.notices.notice {
-            { notice }
-        } else if state.at_end() && tone != Tone::Harm {
-            { strings::ENDED }
-        } else if state.head.event.is_none() && !state.playback.playing {
-            <span class="quiet">{ strings::BEFORE_PLAYING }</span>
-        } else {
-            <strong class={tone_class(tone)}>{ in_hues(&title) }</strong>{ " " }{ in_hues(&text) }
-        }
-    }
+fn caption(state: &State, is_old: bool) -> Caption {
+    let of_run = state.caption();
+    let text = if is_old {
+        PICTURE_IS_OLD
+    } else if let Some(notice) = state.notices.notice {
+        notice
+    } else if state.at_end() && of_run.tone != Tone::Harm {
+        strings::ENDED
+    } else if state.head.event.is_none() && !state.playback.playing {
+        strings::BEFORE_PLAYING
+    } else {
+        return of_run;
+    };
+    Caption { tone: Tone::Calm, title: String::new(), text: text.into() }
 }

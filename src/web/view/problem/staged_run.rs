@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use lockscope_editor::MarkKind;
-use lockscope_problem::{RoleMark, ShownRun};
+use lockscope_problem::ShownRun;
 use lockscope_state::problem::{PackedProblem, ProblemLink, stage_of};
 use yew::prelude::*;
 
 use super::attempt::Attempt;
 use super::programs::Programs;
-use super::stage::ProblemStage;
+use super::stage::{ProblemStage, Replay};
 use crate::browser;
 use crate::browser::dispatch::Shared;
 
@@ -34,7 +34,8 @@ pub fn use_stage(
     programs: &Programs,
     attempt: Option<&Shared<Attempt>>,
     run: Option<&ShownRun>,
-) -> (Html, Vec<RoleMark>) {
+    shows_rules: bool,
+) -> (Html, Replay) {
     let (problem, compiles) = (&packed.problem, programs.mistakes.is_empty());
     let plain = |programs| Staged { programs, attempt: None, run: None };
     let followed = use_state(|| if compiles { programs.texts.clone() } else { problem.starters() });
@@ -65,11 +66,16 @@ pub fn use_stage(
         let state = stage_of(problem, &staged.programs, staged.run.as_ref())?;
         Some((stages.replace_with(|count| *count + 1), Shared(Rc::new(state)), plays.take()))
     });
-    let clients = use_state_eq(Vec::new);
+    let playhead = use_state_eq(Replay::default);
     let faults =
         staged.run.iter().flat_map(|run| &run.marks).filter(|one| one.mark.kind == MarkKind::Fault);
-    let marks = faults.chain(&*clients).filter(|_| !is_old).cloned().collect();
-    let on_move = move |marks| clients.set(marks);
+    let marks = faults.chain(&playhead.marks).cloned().collect();
+    let replay = if is_old {
+        Replay::default()
+    } else {
+        Replay { marks, clients: playhead.clients.clone() }
+    };
+    let on_move = move |replay| playhead.set(replay);
     let route = ProblemLink::route(&problem.id, &staged.programs, staged.run.is_some());
     let on_renew = is_old.then(|| {
         programs.if_they_compile(move |texts| {
@@ -80,8 +86,8 @@ pub fn use_stage(
     });
     let stage = html! {
         if let Some((key, opened, plays_at_once)) = (*opened).clone() {
-            <ProblemStage {key} {packed} {opened} {plays_at_once} {route} {on_move} {on_renew} />
+            <ProblemStage {key} {packed} {opened} {plays_at_once} {shows_rules} {route} {on_move} {on_renew} />
         }
     };
-    (stage, marks)
+    (stage, replay)
 }

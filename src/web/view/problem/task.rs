@@ -14,14 +14,15 @@ use crate::browser::dispatch::Shared;
 use crate::browser::site::url_of;
 use crate::view::editor::with_code;
 use crate::view::homework::in_task::{author, is_homework};
+use crate::view::translation::translatable;
 
 /// The URL of the lesson or problem page with this id.
 pub fn page_url(id: &str) -> String {
     url_of(&format!("#/lesson/{id}"))
 }
 
-/// `is_as_linked` says whether the editors still show the link's programs.
-pub fn story(
+/// Says where linked programs come from. `is_as_linked` says whether the editors still show them.
+pub fn link_notes(
     problem: &Problem,
     link: &ProblemLink,
     is_as_linked: bool,
@@ -29,8 +30,6 @@ pub fn story(
 ) -> Html {
     html! {
         <>
-            <h1>{ isolated(&problem.title) }</h1>
-            <p class="problem-story">{ with_code(&problem.story) }</p>
             if let Some(note) = &link.note {
                 <p class="note" role="alert">{ note }</p>
             }
@@ -92,7 +91,7 @@ pub fn Hints(HintsProps { packed }: &HintsProps) -> Html {
         browser::focus_soon("newest-hint");
         browser::reveal("newest-hint");
     };
-    html! {
+    translatable(html! {
         <div class="problem-hints">
             <ol>
                 for (index, hint) in hints.iter().enumerate().take(count) {
@@ -106,5 +105,5 @@ pub fn Hints(HintsProps { packed }: &HintsProps) -> Html {
                 { lesson_link(packed.lesson.as_ref()) }
             </p>
         </div>
-    }
+    })
 }

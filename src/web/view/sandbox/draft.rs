@@ -50,13 +50,13 @@ pub fn use_setup_draft(page: &StateProps) -> Draft {
 
 /// Lets every button that plays run the draft first. A draft with mistakes stops the playback.
 #[hook]
-pub fn use_playing_draft(draft: &Draft, is_on: bool) {
+pub fn use_playing_draft(draft: &Draft) {
     let state = &draft.page.state;
     let now = (state.playback.playing, state.work.branch);
     let (before, draft) = (use_mut_ref(|| now), draft.clone());
     use_effect_with(now, move |&(plays, run)| {
         // A run that begins to play as it appears, such as an attack, is meant as it is.
-        if before.replace((plays, run)) == (false, run) && plays && is_on && draft.is_ahead() {
+        if before.replace((plays, run)) == (false, run) && plays && draft.is_ahead() {
             let StateProps { state, to } = &draft.page;
             draft.running(|_, _, ()| ()).emit(());
             let runs = draft.setup.refusal(&state.lesson).is_none();

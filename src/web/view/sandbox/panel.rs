@@ -2,74 +2,59 @@
 
 use lockscope_lesson::Variant;
 use lockscope_lesson::sandbox::{Example, services};
-use lockscope_narrate::isolated;
+use lockscope_narrate::{edit_sentence, isolated};
 use lockscope_state::model::DialogKind;
-use lockscope_state::strings;
+use lockscope_state::{Destination, State, strings};
 use yew::prelude::*;
 
 use super::clients::clients;
 use super::draft::{Draft, last_typed, use_playing_draft, use_setup_draft};
 use super::saving::Saving;
 use super::texts::use_texts;
-use crate::browser;
 use crate::browser::dispatch::StateProps;
+use crate::browser::drafts;
 use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::frame::opener;
 use crate::view::editor::storage_note;
+use crate::view::translation::translatable;
 use crate::view::widgets::Choice;
 
-/// The id of the copy that every screen has, even if it hides it.
-const IN_WORDS: &str = "setup";
+/// An example in place of the empty sandbox, unless a link or a draft has something for it.
+pub fn or_example(state: State, place: &Destination) -> State {
+    let is_empty = state.is_sandbox() && place.variant.is_none() && state.edits.is_empty();
+    if !is_empty || drafts::draft(&state.draft_key()).is_some() {
+        return state;
+    }
+    state.with_first_example(place).unwrap_or(state)
+}
 
 /// The controls in place of the words.
 pub fn sandbox(props: &StateProps) -> Html {
     html! {
         <>
             <h1>{ isolated(props.state.run_name().unwrap_or(&props.state.lesson.title)) }</h1>
-            // The workbench has this button too, but *Watch* closes it.
-            if !props.state.workbench {
-                <p class="own-ways">{ break_button(props) }</p>
-            }
-            <Controls id={IN_WORDS} page={props.clone()} />
+            <Controls ..props.clone() />
         </>
     }
 }
 
-/// The same controls at the top of the workbench, for screens on which the workbench replaces the words.
-pub fn sandbox_in_workbench(props: &StateProps) -> Html {
-    html! {
-        if props.state.is_sandbox() {
-            <details class="panel task-brief" open=true>
-                <summary>{ strings::SETUP }</summary>
-                <Controls id="sheet" page={props.clone()} />
-            </details>
-        }
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct ControlsProps {
-    /// Tells the two copies apart.
-    id: &'static str,
-    page: StateProps,
-}
-
 #[component]
-fn Controls(ControlsProps { id, page }: &ControlsProps) -> Html {
-    // The other copy comes into sight at this width, and must then show what was typed.
-    browser::use_media("(max-width: 68rem)");
+fn Controls(page: &StateProps) -> Html {
     let (state, draft) = (&page.state, use_setup_draft(page));
-    use_playing_draft(&draft, *id == IN_WORDS);
-    let texts = use_texts(id, &draft);
+    use_playing_draft(&draft);
+    let texts = use_texts(&draft);
     let system = draft.setup.system.clone();
     let examples = use_memo(system.clone(), |_| draft.setup.examples(&state.lesson));
     let choose =
         draft.running(|setup, lesson, system: String| *setup = setup.on_system(&system, lesson));
-    html! {
+    translatable(html! {
         <div class={classes!("setup", draft.is_ahead().then_some("is-ahead"))}>
             <p class="incident-offer">
                 { opener(&page.to, DialogKind::Incident, strings::MY_INCIDENT) }
-                <span class="quiet">{ strings::INCIDENT_OFFER }</span>
+                // The workbench has this button too.
+                if !state.workbench {
+                    { break_button(page) }
+                }
             </p>
             { system_choice(services(&state.lesson), strings::LOCK_SERVICE, system, choose) }
             { starters(&draft, &examples) }
@@ -81,12 +66,28 @@ fn Controls(ControlsProps { id, page }: &ControlsProps) -> Html {
             { storage_note() }
             { texts.program(&draft, 0) }
             { draft.versions() }
+            if state.variant > 0 && !state.workbench {
+                { faults(page) }
+            }
             { clients(&draft, &texts) }
             { texts.data(&draft) }
-            if state.variant > 0 {
-                <p class="quiet">{ strings::POINT_AT_A_LANE }</p>
-            }
             <Saving ..page.clone() />
+        </div>
+    })
+}
+
+/// What has been done to the run. The workbench lists that too, with the means to change it.
+fn faults(StateProps { state, to }: &StateProps) -> Html {
+    let run = &state.show.run;
+    html! {
+        <div class="client">
+            for edit in &run.compiled.edits {
+                <p>{ isolated(&edit_sentence(run.names(), edit)) }</p>
+            }
+            <p class="incident-offer">
+                { opener(to, DialogKind::Fault(None), strings::CHANGE_THE_RUN) }
+                <span class="quiet">{ strings::POINT_AT_A_LANE }</span>
+            </p>
         </div>
     }
 }

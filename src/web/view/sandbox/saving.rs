@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::view::translation::translatable;
 
 #[component]
 pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
@@ -44,7 +45,7 @@ pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
             </li>
         }
     });
-    html! {
+    translatable(html! {
         <div class="saving">
             if state.variant > 0 {
                 <form {onsubmit}>
@@ -70,5 +71,5 @@ pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
                 <ul>{ for runs }</ul>
             }
         </div>
-    }
+    })
 }

@@ -7,6 +7,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::view::dialogs::frame::select_on_focus;
+use crate::view::translation::translatable;
 use crate::view::widgets::use_field_text;
 
 #[derive(Properties, PartialEq)]
@@ -28,7 +29,7 @@ pub fn SecondsField(props: &SecondsProps) -> Html {
             on_change.emit(value);
         }
     });
-    html! {
+    translatable(html! {
         <input
             type="number"
             required=true
@@ -40,5 +41,5 @@ pub fn SecondsField(props: &SecondsProps) -> Html {
             onfocus={select_on_focus()}
             {onchange}
         />
-    }
+    })
 }

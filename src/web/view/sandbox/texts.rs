@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lockscope_editor::{LineMark, Mistake, Word, rewritten};
 use lockscope_lesson::sandbox::{Mistakes, data_words, program_words, service_for};
 use lockscope_state::strings;
+use lockscope_state::variables::{ClientVariables, client_variables};
 use yew::prelude::*;
 
 use super::draft::Draft;
@@ -12,19 +13,18 @@ use crate::view::editor::ProgramEditor;
 
 /// What the editors show beside their texts.
 pub struct Texts {
-    id: &'static str,
+    clients: Vec<ClientVariables>,
     words: Rc<Vec<Word>>,
     mistakes: Rc<Mistakes>,
     /// By client.
     marks: Rc<Vec<Vec<LineMark>>>,
 }
 
-/// `id` begins the ids of the editors.
 #[hook]
-pub fn use_texts(id: &'static str, draft: &Draft) -> Texts {
+pub fn use_texts(draft: &Draft) -> Texts {
     let state = &draft.page.state;
     Texts {
-        id,
+        clients: client_variables(state),
         words: use_memo(draft.setup.system.clone(), |system| program_words(&state.lesson, system)),
         mistakes: use_memo(draft.setup.clone(), |setup| setup.mistakes(&state.lesson)),
         marks: use_memo(state.clone(), |state| state.line_marks()),
@@ -47,7 +47,7 @@ impl Texts {
                 { head(draft, &label) }
                 { other_service(draft, client, &self.mistakes.programs[client]) }
                 <ProgramEditor
-                    id={format!("{}-program-{client}", self.id)}
+                    id={format!("setup-program-{client}")}
                     {label}
                     text={draft.setup.program(client).to_owned()}
                     on_change={draft.typing(move |setup, text| setup.clients[client].program = Some(text))}
@@ -55,6 +55,7 @@ impl Texts {
                     words={&self.words}
                     mistakes={self.mistakes.programs[client].clone()}
                     {compiles}
+                    clients={self.clients.clone()}
                     marks={marks.cloned().unwrap_or_default()}
                 />
             </div>
@@ -67,7 +68,7 @@ impl Texts {
             <div class="client">
                 { head(draft, strings::FIRST_DATA) }
                 <ProgramEditor
-                    id={format!("{}-data", self.id)}
+                    id="setup-data"
                     label={strings::FIRST_DATA}
                     text={draft.setup.data.clone()}
                     on_change={draft.typing(|setup, text| setup.data = text)}

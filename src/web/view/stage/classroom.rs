@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, site};
 use crate::view::course_frame::stage_frame;
+use crate::view::translation::translatable;
 use crate::view::widgets::close_popover;
 
 const SHARE: &str = "share-stage";
@@ -98,7 +99,7 @@ pub struct ClassroomProps {
     pub on_open: Callback<()>,
 }
 
-/// *Present* and *Share* for a stage without a lesson's header.
+/// *Present* and *Share* for a stage outside a lesson.
 #[component]
 pub fn Classroom(
     ClassroomProps { id, title, link_words, route, on_open }: &ClassroomProps,
@@ -111,7 +112,7 @@ pub fn Classroom(
         opened.emit(());
         told.tell(String::new());
     };
-    html! {
+    translatable(html! {
         <>
             <button type="button" class="quietly" data-present="enter">{ strings::PRESENT }</button>
             <button type="button" class="quietly" data-present="leave">{ strings::LEAVE }</button>
@@ -124,5 +125,5 @@ pub fn Classroom(
                 { close_popover(SHARE.into()) }
             </div>
         </>
-    }
+    })
 }

@@ -11,7 +11,7 @@ use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Area, Picture, defs};
 use lockscope_narrate as narrate;
 use lockscope_state::action::{PageAction, SelectAction};
-use lockscope_state::model::{DialogKind, Drag, Explanation, Field, Number};
+use lockscope_state::model::{DialogKind, Drag, Explanation, Field, Number, View};
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, Node};
@@ -45,7 +45,7 @@ pub struct DiagramProps {
     pub to: Dispatcher,
     pub nodes: Nodes,
     pub animation: Shared<Animation>,
-    /// Set while the diagram stands beside the cluster, which then is the stage.
+    /// Set while the diagram stands beside the cluster.
     #[prop_or_default]
     pub beside: Option<Pointed>,
     /// The client whose button time waits for.
@@ -69,8 +69,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     // The box would come before its fields in the tab order.
     let tabindex = if fields.is_empty() { "0" } else { "-1" };
     let style = format!("--scale:{};--width:{}", props.nodes.viewport.scale.get(), picture.width);
-    let is_stage = props.beside.is_none();
-    let opens_form = is_stage && state.shows_tools();
+    let is_in_front = state.selection.view == View::Diagram;
+    let opens_form = is_in_front && state.shows_tools();
     let (sent, clock) = (to.clone(), props.animation.clone());
     let on_act = Callback::from(move |act| sent.dispatch(Action::Hand(act, clock.now())));
     // The diagram may join the stage without any change of the state.
@@ -80,7 +80,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             <div class="stage-ruler" ref={ruler} />
             <section
                 class="stage-scroll scaled"
-                id={is_stage.then_some("stage")}
+                id={is_in_front.then_some("stage")}
                 ref={&props.nodes.scroll}
                 {tabindex}
                 aria-label={strings::NO_DIAGRAM_NAME}
@@ -97,7 +97,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         beside={props.beside}
                     />
                     if !opens_form {
-                        { client_buttons(state, props.invited, !is_stage, &on_act) }
+                        { client_buttons(state, props.invited, props.beside.is_some(), &on_act) }
                     }
                     { hint("is-above", above.as_deref()) }
                 </div>

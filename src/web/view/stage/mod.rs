@@ -12,5 +12,6 @@ mod picture_tabs;
 pub mod pictures;
 mod rows;
 pub(super) mod selection;
+pub(super) mod steps;
 pub(super) mod timeline;
 pub(super) mod verdict;

@@ -4,22 +4,20 @@ use lockscope_cluster::{Act, Side};
 use lockscope_state::Action;
 use lockscope_state::action::PlaybackAction;
 use lockscope_state::strings::playground as strings;
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::animation::Animation;
 use crate::browser::dispatch::{Shared, StateProps};
 
-const ID: &str = "partition";
+/// *Partition* has this id, and then *Cancel*.
+pub const PARTITION_ID: &str = "partition";
 
 /// The buttons above the cluster. `side` has the chosen nodes while the learner chooses.
-/// *Partition* goes to the `toolbar`, if there is one.
 pub fn network_buttons(
     StateProps { state, to }: &StateProps,
     clock: &Shared<Animation>,
     side: &UseStateHandle<Option<Side>>,
-    toolbar: Option<Element>,
 ) -> Html {
     let press = |next: Option<Side>, act: Option<Act>| {
         let (to, clock, side) = (to.clone(), clock.clone(), side.setter());
@@ -28,19 +26,16 @@ pub fn network_buttons(
             to.dispatch(act.map_or(Action::Playback(PlaybackAction::Pause), |act| {
                 Action::Hand(act, clock.now())
             }));
-            browser::keep_focus(ID);
+            browser::keep_focus(PARTITION_ID);
         }
     };
     let Some(chosen) = **side else {
-        let start = html! {
-            <button type="button" class="plain" id={ID} onclick={press(Some(Side::default()), None)}>{ strings::PARTITION }</button>
-        };
         return html! {
             <div class="network">
                 if state.show.cluster().scene(state.head.moment()).has_cuts {
                     <button type="button" onclick={press(None, Some(Act::HealAll))}>{ strings::HEAL }</button>
                 }
-                { match toolbar { Some(toolbar) => create_portal(start, toolbar), None => start } }
+                <button type="button" id={PARTITION_ID} onclick={press(Some(Side::default()), None)}>{ strings::PARTITION }</button>
             </div>
         };
     };
@@ -49,7 +44,7 @@ pub fn network_buttons(
         <div class="network is-choosing">
             <b role="status">{ strings::CHOOSE_SIDE }</b>
             <button type="button" class="cut-off" disabled={cut.is_none()} onclick={press(None, cut)}>{ strings::CUT_OFF }</button>
-            <button type="button" id={ID} onclick={press(None, None)}>{ strings::CANCEL }</button>
+            <button type="button" id={PARTITION_ID} onclick={press(None, None)}>{ strings::CANCEL }</button>
         </div>
     }
 }

@@ -4,42 +4,56 @@ use lockscope_state::model::View;
 use lockscope_state::strings;
 use yew::prelude::*;
 
-/// Each choice is one picture, or `None` for both. `has_room` offers both.
-pub fn picture_tabs(
-    shown: Option<View>,
-    has_room: bool,
-    on_choice: &Callback<Option<View>>,
-) -> Html {
-    let pictures = [(View::Cluster, strings::CLUSTER), (View::Diagram, strings::SEQUENCE_DIAGRAM)];
-    let Some(shown) = shown else {
+const PICTURES: [(View, &str); 2] =
+    [(View::Cluster, strings::CLUSTER), (View::Diagram, strings::SEQUENCE_DIAGRAM)];
+
+/// What fills the stage.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Shown {
+    One(View),
+    Both,
+    /// A phone has no room for the steps beside a picture.
+    Steps,
+}
+
+impl Shown {
+    /// The id of its tab.
+    pub fn tab_id(self) -> &'static str {
+        match self {
+            Shown::One(View::Cluster) => "show-cluster",
+            Shown::One(View::Diagram) => "show-diagram",
+            Shown::Both => "show-both",
+            Shown::Steps => "show-steps",
+        }
+    }
+}
+
+/// The row above the pictures. `third` is what it offers besides each picture alone.
+pub fn picture_tabs(shown: Shown, third: Option<Shown>, on_choice: &Callback<Shown>) -> Html {
+    let choose = |choice: Shown| on_choice.reform(move |_: MouseEvent| choice);
+    if shown == Shown::Both {
         return html! {
             <div class="picture-titles">
-                for (view, name) in pictures {
+                for (view, name) in PICTURES {
                     <p>
-                        <b>{ name }</b>
-                        <button type="button" aria-label={strings::enlarge(name)} onclick={on_choice.reform(move |_| Some(view))}>
+                        { name }
+                        <button type="button" aria-label={strings::enlarge(name)} onclick={choose(Shown::One(view))}>
                             { strings::ENLARGE }
                         </button>
                     </p>
                 }
             </div>
         };
-    };
+    }
+    let third = third.map(|choice| {
+        (choice, if choice == Shown::Both { strings::BOTH_PICTURES } else { strings::frame::STEPS })
+    });
+    let tabs = PICTURES.into_iter().map(|(view, name)| (Shown::One(view), name)).chain(third);
     html! {
         <div class="picture-tabs" role="group" aria-label={strings::PICTURE}>
-            for (view, name) in pictures {
-                <button
-                    type="button"
-                    id={format!("show-{}", view.word())}
-                    aria-pressed={(view == shown).to_string()}
-                    onclick={on_choice.reform(move |_| Some(view))}
-                >
+            for (choice, name) in tabs {
+                <button type="button" id={choice.tab_id()} aria-pressed={(choice == shown).to_string()} onclick={choose(choice)}>
                     { name }
-                </button>
-            }
-            if has_room {
-                <button type="button" aria-pressed="false" onclick={on_choice.reform(|_| None)}>
-                    { strings::BOTH_PICTURES }
                 </button>
             }
         </div>

@@ -1,118 +1,33 @@
-//! The time line under the picture: a slider over the run's seconds, steps, speed and *Undo*.
+//! The time line under the picture: a slider over the run's seconds.
 
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::Micros;
 use lockscope_diagram::{TimelineSign, hue_class, timeline_pauses, timeline_signs};
 use lockscope_narrate as narrate;
-use lockscope_state::action::{EditAction, PlaybackAction};
+use lockscope_state::action::PlaybackAction;
 use lockscope_state::number_field::in_seconds;
 use lockscope_state::playhead::StepSize;
 use lockscope_state::time_scale::{TimeScale, percent};
-use lockscope_state::{Action, SPEEDS, strings};
+use lockscope_state::{Action, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::animation::Nodes;
-use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::svg_nodes::nodes;
 use crate::browser::{self, use_width};
-use crate::view::widgets::{Choice, PAUSE_ICON, PLAY_ICON, icon};
 
 const MOST_LABELS: usize = 16;
 /// Signs that stand closer than this many pixels cover each other.
 const SIGN_WIDTH: u64 = 8;
-const EVENT_BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
-const EVENT_FORWARD: &str = "M7.5 4.5 13 10l-5.5 5.5";
-
-/// Starts and stops time on a stage that has no main button.
-pub fn play_button(StateProps { state, to }: &StateProps) -> Html {
-    let (path, words, action) = match state.playback.playing {
-        true => (PAUSE_ICON, strings::STOP_PLAYING, PlaybackAction::Pause),
-        false if state.at_end() => (PLAY_ICON, strings::REPLAY, PlaybackAction::Play),
-        false => (PLAY_ICON, strings::PLAY_STORY, PlaybackAction::Play),
-    };
-    html! {
-        <button type="button" class="plain play-button" onclick={on_click(to, Action::Playback(action))}>
-            { icon(path) }
-            { words }
-        </button>
-    }
-}
-
-/// The speed, and how much faster a wait runs just now.
-fn speed(StateProps { state, to }: &StateProps, nodes: &Nodes) -> Html {
-    let options = Vec::from(SPEEDS.map(|speed| (speed.to_string(), strings::speed(speed))));
-    let on_choice = to.0.filter_reform(|speed: String| {
-        Some(Action::Playback(PlaybackAction::Speed(speed.parse().ok()?)))
-    });
-    html! {
-        <div class="speed">
-            <span class="haste" title={strings::WAITS_RUN_FASTER} aria-hidden="true" ref={&nodes.haste} />
-            <Choice
-                label={strings::PLAY_SPEED}
-                unseen=true
-                {options}
-                value={state.playback.speed.to_string()}
-                on_choice={move |speed| _ = on_choice.emit(speed)}
-            />
-        </div>
-    }
-}
-
-/// The time line with its steps, the speed and *Undo*. The workbench has the last two itself.
-pub fn timeline(props: &StateProps, nodes: &Nodes, has_undo: bool) -> Html {
-    let state = &props.state;
-    let [back, forward] = match state.steps_by_call() {
-        true => [strings::STEP_BACK, strings::STEP_FORWARD],
-        false => [strings::ONE_EVENT_BACK, strings::ONE_EVENT_FORWARD],
-    };
-    let button = |name: &'static str, path: &'static str, forward: bool| {
-        let limit = if forward { state.show.last() } else { None };
-        let step = Action::Playback(PlaybackAction::Step(StepSize::Event, forward));
-        html! {
-            <button
-                type="button"
-                class="step-button"
-                aria-label={name}
-                title={name}
-                onclick={on_click(&props.to, step)}
-                aria-disabled={(state.head.event == limit).then_some("true")}
-            >
-                { icon(path) }
-                <span>{ if forward { strings::playground::STEP } else { strings::playground::BACK } }</span>
-            </button>
-        }
-    };
-    html! {
-        <div class="timeline">
-            { button(back, EVENT_BACK, false) }
-            { button(forward, EVENT_FORWARD, true) }
-            <Slider page={props} nodes={nodes.clone()} />
-            if !state.workbench {
-                { speed(props, nodes) }
-            }
-            if has_undo && !state.workbench {
-                <button
-                    type="button"
-                    class="undo"
-                    aria-disabled={state.editing.past.is_empty().then_some("true")}
-                    onclick={on_click(&props.to, Action::Edit(EditAction::Undo))}
-                >
-                    { strings::UNDO }
-                </button>
-            }
-        </div>
-    }
-}
-
 #[derive(Properties, PartialEq)]
-struct SliderProps {
-    page: StateProps,
-    nodes: Nodes,
+pub struct TimelineProps {
+    pub page: StateProps,
+    pub nodes: Nodes,
 }
 
 #[component]
-fn Slider(props: &SliderProps) -> Html {
+pub fn Timeline(props: &TimelineProps) -> Html {
     let (state, to) = (&props.page.state, &props.page.to);
     let (slider, preview) = (use_node_ref(), use_node_ref());
     let end = state.timeline_end();

@@ -40,11 +40,10 @@ fn content(props: &StateProps, event: u32) -> Html {
         (None, Some(step)) => sentence(step),
         (None, None) if is_asking => html! {},
         (None, None) => {
-            html! {
-                <p>
-                    { isolated(&narrate::holders(&state.show.run, EventId(event), state.head.at)) }
-                </p>
-            }
+            let holders = narrate::holders(&state.show.run, EventId(event), state.head.at);
+            // A run without a lock has no holders.
+            let words = if holders.is_empty() { state.caption().title } else { holders };
+            html! { <p>{ isolated(&words) }</p> }
         }
     }
 }

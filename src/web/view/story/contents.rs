@@ -1,14 +1,14 @@
-//! The row above the words: the list of parts with its progress bar, and the way to the help.
+//! The row above the words: the lesson's name, its progress bar, and the list of parts.
 
 use lockscope_lesson::language::Summary;
 use lockscope_narrate::isolated;
-use lockscope_state::action::{PageAction, PlaybackAction, StoryAction, TaskAction};
-use lockscope_state::model::DialogKind;
+use lockscope_state::action::{PlaybackAction, StoryAction, TaskAction};
 use lockscope_state::script::Content;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::site::url_of;
 use crate::view::widgets::close_popover;
 
 /// The bar and its list.
@@ -27,11 +27,10 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
         entry(strings::level(level), level == state.tasks.level, onclick)
     });
     let place = match state.tasks.level {
-        None if state.story.slide <= script.end => strings::part_number(reached, listed.len()),
+        None if state.story.slide <= script.end => strings::frame::place(reached, listed.len()),
         None => Summary::of(&state.lesson).deeper_heading.unwrap_or(strings::GO_DEEPER).into(),
         level => strings::level(level).into(),
     };
-    let open_help = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Help))));
     html! {
         <div class="words-head">
             <button
@@ -39,29 +38,25 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
                 class="progress"
                 popovertarget="contents"
                 title={strings::ALL_PARTS}
-                aria-label={format!("{place}. {}", strings::ALL_PARTS)}
+                aria-label={format!("{} {place}. {}", state.lesson.title, strings::ALL_PARTS)}
                 onclick={on_click(to, Action::Playback(PlaybackAction::Pause))}
             >
+                <span class="lesson-title">{ isolated(&state.lesson.title) }</span>
+                { " " }
                 <b>{ &place }</b>
-                for place in 0..listed.len() {
-                    <span class={(place < reached).then_some("reached")} />
-                }
+                <span class="progress-bar">
+                    for place in 0..listed.len() {
+                        <span class={(place < reached).then_some("reached")} />
+                    }
+                </span>
             </button>
             <nav popover="auto" id="contents" aria-label={strings::ALL_PARTS}>
                 <ol>{ for parts }</ol>
                 <ul>{ for tasks }</ul>
                 { close_popover("contents".into()) }
             </nav>
-            if !state.presenter.present {
-                <button
-                    type="button"
-                    class="quietly"
-                    aria-haspopup="dialog"
-                    title={strings::HELP}
-                    onclick={open_help}
-                >
-                    { strings::OPEN_HELP }
-                </button>
+            if let Some(route) = state.race_address() {
+                <a href={url_of(&route)}>{ strings::RACE_ALL }</a>
             }
         </div>
     }

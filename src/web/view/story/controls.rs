@@ -1,23 +1,18 @@
-//! The main button, with *Back*, *Stop* and *Skip* beside it.
-//!
-//! Time can stop just before a finger lands. So the main button takes no tap while time runs, and
-//! no place gets another meaning when time stops by itself.
+//! A lesson's buttons: the main one with *Previous*, and the tools beside the transport.
 
-use lockscope_narrate::isolated;
-use lockscope_state::action::{PageAction, PlaybackAction, PresentAction, StoryAction};
+use lockscope_state::action::{PageAction, PresentAction, StoryAction};
 use lockscope_state::address::Route;
+use lockscope_state::layout::Layout;
 use lockscope_state::main_button::{MainButton, MainEffect};
+use lockscope_state::model::DialogKind;
 use lockscope_state::script::Content;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::view::widgets::{PAUSE_ICON, PLAY_ICON, icon};
-
-const BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
-const SKIP: &str = "M4.5 4.5 10 10l-5.5 5.5M11 4.5l5.5 5.5-5.5 5.5";
-const LEAVE: &str = "M9 4H4v12h5M9 10h8m-3-3 3 3-3 3";
+use crate::view::frame;
+use crate::view::widgets::toggle;
 
 /// Lets a button that leads to the start page lead to the tool that follows this lesson, if one does.
 pub fn with_tool(button: MainButton) -> MainButton {
@@ -34,7 +29,10 @@ pub fn press_main(props: &StateProps) {
     match with_tool(props.state.main_button()).effect {
         MainEffect::Do(action) => {
             // In a narrow window the workbench covers the words that the press leads to.
-            if matches!(action, Action::Story(_)) && props.state.workbench && browser::is_narrow() {
+            if matches!(action, Action::Story(_))
+                && props.state.workbench
+                && !browser::has_layout(Layout::Wide)
+            {
                 props.to.dispatch(Action::Page(PageAction::Workbench(false)));
             }
             props.to.dispatch(action);
@@ -50,40 +48,47 @@ pub fn press_main(props: &StateProps) {
     }
 }
 
-/// The controls. The main button stays the same element, so it never loses the focus.
+/// The foot of the panel.
 pub fn story_controls(props: &StateProps) -> Html {
-    let state = &props.state;
-    let small = |class: &'static str, path, words: &'static str, action| {
-        html! {
-            <button type="button" {class} title={words} data-fullscreen={(class == "leave").then_some(class)} onclick={on_click(&props.to, action)}>
-                { icon(path) }
-                <span>{ words }</span>
-            </button>
-        }
-    };
-    let pause = Action::Playback(PlaybackAction::Pause);
-    // The main button ends the learner's pause, and this one lets it last.
-    let is_waiting =
-        matches!(state.main_button().effect, MainEffect::Do(Action::Hand(..))) && !state.at_end();
     html! {
-        <div class="story-controls">
-            if state.presenter.present {
-                { small("leave", LEAVE, strings::LEAVE, Action::Present(PresentAction::Leave)) }
-            }
-            if state.can_go_back() {
-                { small("back", BACK, strings::PART_BACK, Action::Story(StoryAction::Back)) }
-            }
-            if state.is_moving() {
-                { small("stop", PAUSE_ICON, strings::STOP_PLAYING, pause) }
-            }
-            if state.is_travelling() {
-                { small("play", SKIP, strings::SKIP, Action::Story(StoryAction::GoOn)) }
-            } else if is_waiting {
-                { small("play", PLAY_ICON, strings::PLAY_ON, Action::Playback(PlaybackAction::Play)) }
+        <>
+            if props.state.can_go_back() {
+                <button type="button" class="quietly previous" onclick={on_click(&props.to, Action::Story(StoryAction::Back))}>
+                    { strings::frame::PREVIOUS }
+                </button>
             }
             { main_button(props) }
-            <kbd aria-hidden="true">{ strings::MAIN_KEY }</kbd>
-        </div>
+        </>
+    }
+}
+
+/// *Workbench*, *Present* and *Share*. The class view has only its way out.
+pub fn story_tools(props: &StateProps) -> Html {
+    let StateProps { state, to } = props;
+    let present = |action| on_click(to, Action::Present(action));
+    let workbench = on_click(to, Action::Page(PageAction::Workbench(!state.workbench)));
+    html! {
+        if state.presenter.present {
+            <button key="leave" type="button" class="quietly" data-fullscreen="leave" onclick={present(PresentAction::Leave)}>
+                { strings::LEAVE }
+            </button>
+        } else {
+            { toggle(strings::WORKBENCH_SWITCH, state.workbench, workbench) }
+            <button type="button" class="quietly" data-fullscreen="enter" onclick={present(PresentAction::Enter)}>
+                { strings::PRESENT }
+            </button>
+            { share_button("quietly", props) }
+        }
+    }
+}
+
+/// The button that opens the share dialog.
+pub fn share_button(class: &'static str, props: &StateProps) -> Html {
+    let onclick = on_click(&props.to, Action::Page(PageAction::Dialog(Some(DialogKind::Share))));
+    html! {
+        <button type="button" {class} aria-haspopup="dialog" {onclick}>
+            { strings::OPEN_SHARE }
+        </button>
     }
 }
 
@@ -91,10 +96,9 @@ fn main_button(props: &StateProps) -> Html {
     let state = &props.state;
     let pressed = props.clone();
     let decides = state.slide().stops && !state.is_moving();
-    let (is_moving, slide) = (state.is_moving(), state.story.slide);
-    let onclick = Callback::from(move |event: MouseEvent| match event.detail() {
+    let slide = state.story.slide;
+    let on_press = Callback::from(move |event: MouseEvent| match event.detail() {
         0 => press_main(&pressed),
-        _ if is_moving => {}
         // The second click of a double click must not pass a stop that the first has reached.
         2 if decides => {}
         _ => {
@@ -103,22 +107,12 @@ fn main_button(props: &StateProps) -> Html {
             press_main(&pressed);
         }
     });
-    let label =
-        if is_moving { strings::PLAYING.into() } else { with_tool(state.main_button()).label };
-    // Here the button is only the way out: the learner is meant to answer or to try.
+    let label = (!state.is_moving()).then(|| with_tool(state.main_button()).label);
     let is_unsorted =
         matches!(state.slide().content, Content::Card(card) if state.answers.trays[card].is_none());
     let is_way_out = (state.asked().is_some() || is_unsorted) && !state.presenter.present
         || state.deed().is_some_and(|deed| deed.goal.is_some()) && !state.deed_is_done();
-    html! {
-        <button
-            type="button"
-            id="main"
-            class={is_way_out.then_some("way-out")}
-            {onclick}
-            aria-disabled={is_moving.then_some("true")}
-        >
-            { isolated(&label) }
-        </button>
-    }
+    let on_skip =
+        state.is_travelling().then(|| on_click(&props.to, Action::Story(StoryAction::GoOn)));
+    frame::MainButton { label, is_way_out, on_press, on_skip }.view()
 }

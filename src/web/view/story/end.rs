@@ -9,13 +9,12 @@ use lockscope_state::script::Slide;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
-use super::controls::with_tool;
+use super::controls::{share_button, with_tool};
 use super::prose::{blocks, evidence};
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::{built, site, tab_memory};
 use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::threshold::shortest_pause_button;
-use crate::view::header::share_button;
 use crate::view::workbench::tasks::task_buttons;
 
 /// The folded answer to the interview question.
@@ -90,7 +89,7 @@ pub fn story_end(props: &StateProps) -> Html {
             </details>
             <div class="ways-on">
                 { link(&script.slides[0], strings::START_OVER) }
-                // The class view has no header.
+                // The class view has no *Share* beside its transport.
                 if in_class { { share_button("link", props) } }
             </div>
         </div>

@@ -1,7 +1,7 @@
 //! The story: its words, questions and main button.
 
 mod cards;
-mod contents;
+pub(super) mod contents;
 pub(super) mod controls;
 pub(super) mod debate;
 pub(super) mod edition;

@@ -10,7 +10,6 @@ use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
 use super::cards::card;
-use super::contents::contents;
 use super::debate::point;
 use super::edition::edition_note;
 use super::end::story_end;
@@ -39,11 +38,8 @@ pub fn words(props: &StateProps) -> Html {
     let class = classes!("slide", state.editing.tuning.then_some("tuning"), deed_plays);
     let needs_legend = state.shows_full_picture() && state.cluster().is_none();
     html! {
-        <div class="words">
-            { contents(props) }
-            // The key gives each slide and task a new element, which starts scrolled to its top.
+        <>
             <section
-                key={format!("{} {}", state.story.slide, strings::level(state.tasks.level))}
                 {class}
                 id="words"
                 lang={state.shows_slide().then(browser::page_language)}
@@ -59,7 +55,7 @@ pub fn words(props: &StateProps) -> Html {
                 { (chunk.legend)(state) }
             }
             { edition_note(state) }
-        </div>
+        </>
     }
 }
 
@@ -158,7 +154,7 @@ fn goal(beat: &Beat, StateProps { state, to }: &StateProps) -> Html {
         let onclick =
             on_click(to, Action::Story(StoryAction::MovePause(place.instruction.clone())));
         html! {
-            <button type="button" class="link" aria-pressed={place.chosen.to_string()} {onclick}>
+            <button type="button" class="link" translate="no" aria-pressed={place.chosen.to_string()} {onclick}>
                 { isolated(&place.instruction) }
             </button>
         }

@@ -21,6 +21,7 @@ use crate::browser::svg_nodes::node;
 use crate::browser::sweep_workers::SweepProgress;
 use crate::browser::worker_pool::Workload;
 use crate::browser::{self, use_box};
+use crate::view::translation::translatable;
 use crate::view::widgets::tone;
 
 /// The least size of a chart in its own pixels. Below it, the charts scroll.
@@ -93,7 +94,7 @@ pub fn SweepChart(SweepChartProps { page, open, children }: &SweepChartProps) ->
     let zoom = if page.state.presenter.present && size.0 > 2 * LEAST.0 { 3 } else { 2 };
     // One line's charts stand above the slider, so its thumb can stand below the pin.
     let is_below_axis = results.figures().iter().all(|figure| results.lines_of(figure).len() == 1);
-    html! {
+    translatable(html! {
         <div class="sweep" data-measured={results.is_complete().then_some("")}>
             <section
                 class="sweep-charts"
@@ -136,7 +137,7 @@ pub fn SweepChart(SweepChartProps { page, open, children }: &SweepChartProps) ->
             <div class="sweep-controls">{ children.clone() }{ ways_on(page, open, results) }</div>
             { progress_line(&open.progress, results) }
         </div>
-    }
+    })
 }
 
 /// What the results say about the pinned value: in the lesson's words, or else as a table.

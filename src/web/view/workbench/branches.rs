@@ -16,6 +16,7 @@ use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::browser::site::url_of;
 use crate::browser::{self, listen, storage};
 use crate::view::open_file::OpenFile;
+use crate::view::translation::translatable;
 use crate::view::widgets::tone;
 
 /// How many of the latest branches are shown.
@@ -91,7 +92,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
         });
         html! { <button type="button" class="link" {onclick}>{ word }</button> }
     };
-    html! {
+    translatable(html! {
         <section class="branches" aria-label={strings::BRANCHES}>
             if listed {
                 <h2 id="branches-title" tabindex="-1">{ strings::BRANCHES }</h2>
@@ -111,7 +112,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
             { deleted(props) }
             { files(props, on_import) }
         </section>
-    }
+    })
 }
 
 /// Offers to bring back the branch that was just deleted.
@@ -264,7 +265,7 @@ pub fn StorageWarning(props: &StateProps) -> Html {
         read.set(true);
         browser::focus("lesson");
     });
-    html! {
+    translatable(html! {
         <section class="note" id="keeping" role="alert">
             <p>{ words }</p>
             <p class="pair">
@@ -279,7 +280,7 @@ pub fn StorageWarning(props: &StateProps) -> Html {
                 </button>
             </p>
         </section>
-    }
+    })
 }
 
 /// The button that exports all branches.

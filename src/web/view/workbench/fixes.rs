@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::dialogs::frame::select_on_focus;
+use crate::view::translation::translatable;
 use crate::view::widgets::{toggle, use_field_text};
 
 pub fn fixes(StateProps { state, to }: &StateProps) -> Html {
@@ -93,7 +94,7 @@ fn Ttl(props: &StateProps) -> Html {
             to.dispatch(Action::Edit(EditAction::Ttl(ttl)));
         }
     });
-    html! {
+    translatable(html! {
         <label class="ttl">
             { strings::in_seconds(strings::ttl_name(key)) }
             <input
@@ -109,5 +110,5 @@ fn Ttl(props: &StateProps) -> Html {
                 {onchange}
             />
         </label>
-    }
+    })
 }

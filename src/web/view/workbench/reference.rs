@@ -14,6 +14,7 @@ use crate::browser::dispatch::{Dispatcher, Shared};
 use crate::browser::site::file_url;
 use crate::browser::svg_nodes::node;
 use crate::view::evidence::rule;
+use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
 pub struct ReferenceProps {
@@ -26,7 +27,7 @@ pub struct ReferenceProps {
 /// change this component.
 #[component]
 pub fn Reference(props: &ReferenceProps) -> Html {
-    html! { <>{ machines(&props.lesson, &props.to) }{ rules(&props.run) }</> }
+    translatable(html! { <>{ machines(&props.lesson, &props.to) }{ rules(&props.run) }</> })
 }
 
 /// Commands to try on the learner's own machine, with copy buttons.

@@ -23,8 +23,8 @@ use crate::browser::dispatch::{Shared, StateProps, on_click};
 use crate::browser::svg_nodes::node;
 use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::frame::opener;
-use crate::view::sandbox::panel::sandbox_in_workbench;
 use crate::view::sweep;
+use crate::view::translation::translatable;
 use crate::view::widgets::{icon, toggle};
 
 const UP: &str = "M5 12.5l5-5 5 5";
@@ -69,7 +69,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     let set_large = is_large.setter();
     use_effect_with(state.tools.every_message, move |_| set_large.set(false));
     let class = classes!("workbench", is_large.then_some("is-large"));
-    html! {
+    translatable(html! {
         <aside {class} id="workbench" aria-label={strings::TOOLS} hidden={!open}>
             if open {
                 <div class="tool-head">{ tabs(page, place) }{ sheet_handle(&is_large) }</div>
@@ -101,7 +101,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                 </div>
             </div>
         </aside>
-    }
+    })
 }
 
 /// Pulls a phone's sheet over the picture, and back.
@@ -228,7 +228,6 @@ fn contents(WorkbenchProps { page, animation }: &WorkbenchProps) -> Html {
         Tab::Change => html! {
             <div key="change">
                 { task_in_brief(page) }
-                { sandbox_in_workbench(page) }
                 { faults(page) }
                 if state.tasks.level.is_none() {
                     <div class="panel panel-head">

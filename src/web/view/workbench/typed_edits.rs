@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::StateProps;
+use crate::view::translation::translatable;
 
 /// Drawn seeds stay below this, so that they are easy to read and to type.
 const SEEDS: u64 = 100_000;
@@ -41,7 +42,7 @@ pub fn TypedEdits(props: &StateProps) -> Html {
             add.emit(());
         }
     });
-    html! {
+    translatable(html! {
         <section class="panel edits" aria-labelledby="typed-title">
             <h2 id="typed-title">{ strings::EDITS_AS_TEXT }</h2>
             <ul>
@@ -82,7 +83,7 @@ pub fn TypedEdits(props: &StateProps) -> Html {
             </form>
             { seed(props) }
         </section>
-    }
+    })
 }
 
 fn seed(StateProps { state, to }: &StateProps) -> Html {

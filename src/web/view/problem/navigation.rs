@@ -1,34 +1,24 @@
-//! The header of a problem's page: the ladder of all problems, and the link to the program.
+//! The ways from a problem: to the other problems, back to an assignment, and the link to the program.
 
 use lockscope_core::run::link::encode;
 use lockscope_lesson::NextLesson;
+use lockscope_narrate::isolated;
 use lockscope_state::problem::{PackedProblem, ProblemLink};
+use lockscope_state::strings::frame::ALL_PROBLEMS;
 use lockscope_state::strings::{LINK_COPIED, problem as strings};
 use yew::prelude::*;
 
 use super::task::page_url;
 use crate::browser::{self, site};
-use crate::view::header::header;
 use crate::view::homework::in_task::{assignment_link, is_homework, student_name};
+use crate::view::translation::translatable;
+use crate::view::widgets::close_popover;
 
-pub fn problem_header(packed: &PackedProblem, link: &ProblemLink, programs: &[String]) -> Html {
-    let step = |index: usize, page: &NextLesson| {
-        let is_solved = browser::is_done(&page.id);
-        let name = strings::step(index, &page.title, is_solved);
-        html! {
-            <a
-                href={page_url(&page.id)}
-                class={is_solved.then_some("is-solved")}
-                title={name.clone()}
-                aria-label={name}
-                aria-current={(index == packed.place()).then_some("page")}
-            >
-                { index + 1 }
-            </a>
-        }
-    };
-    header(html! {
-        <>
+/// The problem's title, and beside it the way to what the learner has come from.
+pub fn heading(packed: &PackedProblem, link: &ProblemLink) -> Html {
+    html! {
+        <div class="problem-heading">
+            <h1 data-number={(packed.place() + 1).to_string()}>{ isolated(&packed.problem.title) }</h1>
             <nav class="ladder" aria-label={strings::LADDER}>
                 if is_homework() {
                     { assignment_link(None) }
@@ -36,15 +26,34 @@ pub fn problem_header(packed: &PackedProblem, link: &ProblemLink, programs: &[St
                 } else if link.question.is_some() {
                     { question_link(link, None) }
                 } else {
-                    <span>{ strings::LADDER }</span>
-                    for (index, page) in packed.ladder.iter().enumerate() {
-                        { step(index, page) }
-                    }
+                    { all_problems(packed) }
                 }
             </nav>
-            <CopyLink route={ProblemLink::route(&packed.problem.id, programs, false)} />
+        </div>
+    }
+}
+
+fn all_problems(packed: &PackedProblem) -> Html {
+    let entry = |(index, page): (usize, &NextLesson)| {
+        let is_solved = browser::is_done(&page.id);
+        let current = (index == packed.place()).then_some("page");
+        html! {
+            <li>
+                <a href={page_url(&page.id)} class={is_solved.then_some("is-solved")} aria-current={current}>
+                    { isolated(&strings::step(index, &page.title, is_solved)) }
+                </a>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <button type="button" class="quietly" popovertarget="contents">{ ALL_PROBLEMS }</button>
+            <div popover="auto" id="contents">
+                <ol>{ for packed.ladder.iter().enumerate().map(entry) }</ol>
+                { close_popover("contents".into()) }
+            </div>
         </>
-    })
+    }
 }
 
 /// Leads back to the interview room, if the learner has come from there.
@@ -59,12 +68,12 @@ pub fn question_link(link: &ProblemLink, class: Option<&'static str>) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct CopyLinkProps {
-    route: String,
+pub struct CopyLinkProps {
+    pub route: String,
 }
 
 #[component]
-fn CopyLink(CopyLinkProps { route }: &CopyLinkProps) -> Html {
+pub fn CopyLink(CopyLinkProps { route }: &CopyLinkProps) -> Html {
     let (url, last) = (site::url_of(route), use_state(|| None::<(String, bool)>));
     let is_copied = last.as_ref().filter(|last| last.0 == url).map(|last| last.1);
     let value = url.clone();
@@ -74,9 +83,9 @@ fn CopyLink(CopyLinkProps { route }: &CopyLinkProps) -> Html {
             last.set(Some((url.clone(), browser::copy(url).await)));
         });
     };
-    html! {
+    translatable(html! {
         <>
-            <button type="button" class="quietly" aria-live="polite" {onclick}>
+            <button type="button" class="link" aria-live="polite" {onclick}>
                 { if is_copied == Some(true) { LINK_COPIED } else { strings::COPY_LINK } }
             </button>
             if is_copied == Some(false) {
@@ -86,5 +95,5 @@ fn CopyLink(CopyLinkProps { route }: &CopyLinkProps) -> Html {
                 </label>
             }
         </>
-    }
+    })
 }

@@ -1,0 +1,59 @@
+//! The start page's main button. It does the press that the caption asks for.
+
+use lockscope_cluster::{Act, fix, short_name};
+use lockscope_core::sim::Micros;
+use lockscope_narrate::name_in_sentence;
+use lockscope_state::{Action, strings};
+
+use crate::play::{Play, Press};
+
+impl Play {
+    /// The press on the cluster that the main button does. The first pause needs no stop.
+    pub fn offered_act(&self) -> Option<Act> {
+        self.asked_act().or_else(|| self.open_chance().map(Act::Pause))
+    }
+
+    /// The words on the button. `None` while time runs and nothing is asked for.
+    pub fn main_label(&self) -> Option<String> {
+        if let Some((.., title)) = self.next_scenario() {
+            return Some(format!("{} {title}", strings::playground::NEXT));
+        }
+        if let Some(act) = self.offered_act() {
+            return Some(self.act_label(act));
+        }
+        let label = if self.asks_for_switch() {
+            fix::TITLE
+        } else if self.state.at_end() {
+            "Start this scenario again"
+        } else {
+            strings::PLAY_ON
+        };
+        (!self.state.playback.playing).then(|| label.into())
+    }
+
+    fn act_label(&self, act: Act) -> String {
+        let run = &self.state.show.run;
+        let name = |node| match short_name(run, node) {
+            letter if letter.len() == 1 => format!("client {letter}"),
+            _ => name_in_sentence(run, node),
+        };
+        match act {
+            Act::Pause(node) => format!("Pause {}", name(node)),
+            Act::Wake(node) => format!("Wake {}", name(node)),
+            Act::Crash(node) => format!("Crash {}", name(node)),
+            Act::Restart(node) => format!("Restart {}", name(node)),
+            Act::JumpClock(node) => format!("Jump {}’s clock", name(node)),
+            Act::Hold(_) => "Hold the message back".into(),
+            Act::Deliver(_) => strings::DELIVER.into(),
+            _ => strings::GO_ON.into(),
+        }
+    }
+
+    pub(crate) fn press_main(&self, now: Micros) -> Play {
+        match self.offered_act() {
+            Some(act) => self.after(Action::Hand(act, now.max(self.state.head.at))),
+            None if self.state.at_end() && !self.asks_for_switch() => self.press(Press::Again, now),
+            None => self.forward(),
+        }
+    }
+}

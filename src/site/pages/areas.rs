@@ -1,0 +1,75 @@
+//! The site's areas, as the links of a page's header.
+
+use lockscope_diagram::text_tag;
+use lockscope_lesson::Lesson;
+use lockscope_problem::Problem;
+use lockscope_state::problem::page_id;
+
+use super::course::Tool;
+use super::header::START_PAGE;
+use super::html::html;
+use super::worksheet::HAND_OUTS;
+
+/// A part of the site that the header leads to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Area {
+    Lessons,
+    Problems,
+    Interview,
+    Cases,
+    Sandbox,
+    Teachers,
+}
+
+/// What a site has, and so which areas its header offers.
+pub struct Areas<'s> {
+    pub lessons: &'s [Lesson],
+    pub tools: &'s [Tool],
+    pub problems: &'s [Problem],
+}
+
+impl Areas<'_> {
+    /// The HTML of the links for the page at this path.
+    pub fn links(&self, path: &str) -> String {
+        let up = "../".repeat(path.matches('/').count());
+        let home = if path == START_PAGE { String::new() } else { format!("{up}{START_PAGE}") };
+        let tool = |tool: Tool| self.tools.contains(&tool).then(|| format!("{up}{}", tool.page()));
+        let problem = self.problems.first().map(|first| page_id(&first.id));
+        let has_cases = self.lessons.iter().any(|lesson| lesson.report.is_some());
+        let link = |area: Area, words: &str, address: Option<String>| {
+            let link = text_tag("a", "", words).with("href", address?);
+            let is_current = self.area_of(path) == Some(area);
+            Some(html(&if is_current { link.with("aria-current", "true") } else { link }))
+        };
+        let links = [
+            link(Area::Lessons, "Lessons", Some(format!("{home}#/lessons"))),
+            link(Area::Problems, "Problems", problem.map(|id| format!("{up}lessons/{id}.html"))),
+            link(Area::Interview, "Interview", tool(Tool::Interview)),
+            link(Area::Cases, "Cases", has_cases.then(|| format!("{home}#/cases"))),
+            link(Area::Sandbox, "Sandbox", tool(Tool::Sandbox)),
+            link(Area::Teachers, "Teachers", Some(format!("{home}#/teachers"))),
+        ];
+        links.into_iter().flatten().collect()
+    }
+
+    /// The start page has several areas, so its script marks the current one.
+    fn area_of(&self, path: &str) -> Option<Area> {
+        let id = path.trim_start_matches("lessons/").trim_end_matches(".html");
+        if path == Tool::Interview.page() {
+            Some(Area::Interview)
+        } else if path == Tool::Sandbox.page() {
+            Some(Area::Sandbox)
+        } else if let Some(lesson) = self.lessons.iter().find(|lesson| lesson.id == id) {
+            Some(if lesson.report.is_some() { Area::Cases } else { Area::Lessons })
+        } else if self.problems.iter().any(|problem| page_id(&problem.id) == id) {
+            Some(Area::Problems)
+        } else {
+            (path.starts_with(HAND_OUTS) || id.ends_with("-teacher")).then_some(Area::Teachers)
+        }
+    }
+}
+
+/// The HTML of the links in the start page's header.
+pub fn navigation(lessons: &[Lesson], tools: &[Tool]) -> String {
+    Areas { lessons, tools, problems: &[] }.links(START_PAGE)
+}

@@ -1,0 +1,59 @@
+//! The header of every page: the site's areas, the search and the help.
+//!
+//! It is static, and stands outside the part of a page that the program draws.
+
+use lockscope_diagram::{Element, tag, text_tag};
+use lockscope_state::strings;
+
+use super::html::html;
+
+/// The path of the help.
+pub const HELP: &str = "help.html";
+/// A page is written before the site knows its areas. The build puts their links here.
+pub const AREAS: &str = "<!--areas-->";
+pub(super) const START_PAGE: &str = "index.html";
+
+/// The header's HTML. `home` is the way to the start page, and is empty on that page.
+pub fn header(home: &str) -> String {
+    let brand = text_tag("a", "brand", strings::NAME).with("href", format!("{home}#/"));
+    let help_page = format!("{}{HELP}", home.trim_end_matches(START_PAGE));
+    let help = text_tag("a", "", strings::OPEN_HELP).with("href", help_page);
+    let button = |class, words| {
+        text_tag("button", class, words).with("type", "button").with("popovertarget", "areas")
+    };
+    let close = button("link close-popover", strings::CLOSE).with("popovertargetaction", "hide");
+    // A small window has no room for search and help in the header, so its menu has them.
+    let in_menu = tag("div", "menu-only", [search_link(home), help.clone(), close]);
+    format!(
+        "<header class=\"top\" lang=\"en\">{}\
+         <nav id=\"areas\" popover aria-label=\"Lockscope\">{AREAS}{}</nav>{}{}{}</header>",
+        html(&brand.with("translate", "no")),
+        html(&in_menu),
+        html(&search(home)),
+        html(&help.with("id", "help")),
+        html(&button("menu-button", "Menu")),
+    )
+}
+
+/// The hits stand on the start page, so other pages lead to its field.
+fn search(home: &str) -> Element {
+    let field = if home.is_empty() {
+        Element::new("input")
+            .with("type", "search")
+            .with("placeholder", "Search")
+            .with("aria-label", "Search lessons, cases and interview questions")
+            .with("aria-keyshortcuts", "/")
+            .with("maxlength", 100)
+            .with("autocomplete", "off")
+            .with("autocapitalize", "off")
+            .with("spellcheck", "false")
+            .with("enterkeyhint", "search")
+    } else {
+        search_link(home)
+    };
+    tag("div", "", [field]).with("id", "search").with("role", "search")
+}
+
+fn search_link(home: &str) -> Element {
+    text_tag("a", "", "Search").with("href", format!("{home}#/search"))
+}

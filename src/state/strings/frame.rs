@@ -1,0 +1,18 @@
+//! The words of the frame that all stages share.
+
+pub const STEPS: &str = "Steps";
+pub const PREVIOUS: &str = "Previous";
+pub const STEP_ONE_EVENT: &str = "Step one event forward";
+pub const VARIABLES: &str = "Variables";
+pub const HINTS: &str = "Hints";
+pub const ALL_PROBLEMS: &str = "All problems";
+pub const ALL_CASES: &str = "All cases";
+
+pub fn next_case(title: &str) -> String {
+    format!("Next case: {title}")
+}
+
+/// `4 of 11`.
+pub fn place(number: usize, count: usize) -> String {
+    format!("{number} of {count}")
+}

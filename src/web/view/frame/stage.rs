@@ -1,0 +1,74 @@
+//! The stage: the pictures, one caption, and the transport.
+
+use lockscope_cluster::Options;
+use yew::prelude::*;
+
+use super::transport::{play_button, speed, step_button, undo_button};
+use crate::browser::animation::{Animation, Nodes};
+use crate::browser::dispatch::{Shared, StateProps};
+use crate::view::stage::pictures::Pictures;
+use crate::view::stage::timeline::Timeline;
+use crate::view::workbench_chunk;
+
+/// A run, and what its page adds to it.
+pub struct Stage<'p> {
+    pub page: &'p StateProps,
+    pub nodes: &'p Nodes,
+    pub animation: &'p Shared<Animation>,
+    pub options: Options,
+    /// An exercise's goal or a problem's rules, which share the pictures' room.
+    pub task: Html,
+    pub caption: Html,
+    /// *Present*, *Share* and the like.
+    pub tools: Html,
+    pub has_undo: bool,
+    /// Set while the editor has another program than the run. *Play* then asks for that one.
+    pub on_renew: Option<Callback<()>>,
+}
+
+impl Stage<'_> {
+    pub fn view(self) -> Html {
+        let (page, nodes, is_old) = (self.page, self.nodes, self.on_renew.is_some());
+        let pictures = self.pictures();
+        html! {
+            <div class="stage-area">
+                <>{ self.task }</>
+                <div class="of-run" inert={is_old}>{ pictures }</div>
+                <div class="caption">{ self.caption }</div>
+                <div class="transport">
+                    <div class="transport-buttons">
+                        { play_button(page, self.on_renew) }
+                        <div class="of-run" inert={is_old}>
+                            { step_button(page, false) }
+                            { step_button(page, true) }
+                        </div>
+                    </div>
+                    <div class="of-run" inert={is_old}><Timeline {page} nodes={nodes.clone()} /></div>
+                    <div class="stage-tools">
+                        // The workbench has these two itself.
+                        if !page.state.workbench {
+                            { speed(page, nodes) }
+                            if self.has_undo && !is_old {
+                                { undo_button(page) }
+                            }
+                        }
+                        { self.tools }
+                    </div>
+                </div>
+            </div>
+        }
+    }
+
+    /// A part's sweep or one node's perspective can take the place of the pictures.
+    fn pictures(&self) -> Html {
+        let (page, state) = (self.page, &self.page.state);
+        let in_perspective = state.selection.perspective.is_some() && state.shows_tools();
+        match workbench_chunk::loaded() {
+            Some(chunk) if state.shown_sweep().is_some() => (chunk.sweep)(page),
+            Some(chunk) if in_perspective => (chunk.perspective)(page),
+            _ => html! {
+                <Pictures {page} nodes={self.nodes.clone()} animation={self.animation} options={self.options.clone()} />
+            },
+        }
+    }
+}

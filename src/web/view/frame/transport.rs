@@ -1,0 +1,92 @@
+//! The transport's buttons: *Play*, *Back*, *Step*, the speed and *Undo*.
+
+use lockscope_state::action::{EditAction, PlaybackAction};
+use lockscope_state::playhead::StepSize;
+use lockscope_state::{Action, SPEEDS, strings};
+use yew::prelude::*;
+
+use crate::browser::animation::Nodes;
+use crate::browser::dispatch::{StateProps, on_click};
+use crate::view::widgets::{BACK_ICON, Choice, FORWARD_ICON, PAUSE_ICON, PLAY_ICON, icon};
+
+/// Starts and stops time. With `on_renew`, it asks for another run instead.
+pub fn play_button(StateProps { state, to }: &StateProps, on_renew: Option<Callback<()>>) -> Html {
+    let (path, words, action) = if state.playback.playing {
+        (PAUSE_ICON, strings::STOP_PLAYING, PlaybackAction::Pause)
+    } else if state.at_end() && on_renew.is_none() {
+        (PLAY_ICON, strings::REPLAY, PlaybackAction::Play)
+    } else {
+        (PLAY_ICON, strings::PLAY_STORY, PlaybackAction::Play)
+    };
+    let onclick = match on_renew {
+        Some(on_renew) => on_renew.reform(|_| ()),
+        None => on_click(to, Action::Playback(action)),
+    };
+    html! {
+        <button type="button" id="play" class={state.playback.playing.then_some("is-playing")} {onclick}>
+            { icon(path) }
+            <span>{ words }</span>
+        </button>
+    }
+}
+
+/// *Step*, or *Back*.
+pub fn step_button(StateProps { state, to }: &StateProps, is_forward: bool) -> Html {
+    let (path, words, limit) = if is_forward {
+        (FORWARD_ICON, strings::playground::STEP, state.show.last())
+    } else {
+        (BACK_ICON, strings::playground::BACK, None)
+    };
+    let [back, forward] = if state.steps_by_call() {
+        [strings::STEP_BACK, strings::STEP_FORWARD]
+    } else {
+        [strings::ONE_EVENT_BACK, strings::frame::STEP_ONE_EVENT]
+    };
+    let name = if is_forward { forward } else { back };
+    html! {
+        <button
+            type="button"
+            class={if is_forward { "step-forward" } else { "step-back" }}
+            aria-label={name}
+            title={name}
+            aria-disabled={(state.head.event == limit).then_some("true")}
+            onclick={on_click(to, Action::Playback(PlaybackAction::Step(StepSize::Event, is_forward)))}
+        >
+            { icon(path) }
+            <span>{ words }</span>
+        </button>
+    }
+}
+
+pub fn undo_button(StateProps { state, to }: &StateProps) -> Html {
+    html! {
+        <button
+            type="button"
+            class="quietly undo"
+            aria-disabled={state.editing.past.is_empty().then_some("true")}
+            onclick={on_click(to, Action::Edit(EditAction::Undo))}
+        >
+            { strings::UNDO }
+        </button>
+    }
+}
+
+/// The speed, and how much faster a wait runs just now.
+pub fn speed(StateProps { state, to }: &StateProps, nodes: &Nodes) -> Html {
+    let options = Vec::from(SPEEDS.map(|speed| (speed.to_string(), strings::speed(speed))));
+    let on_choice = to.0.filter_reform(|speed: String| {
+        Some(Action::Playback(PlaybackAction::Speed(speed.parse().ok()?)))
+    });
+    html! {
+        <div class="speed">
+            <span class="haste" title={strings::WAITS_RUN_FASTER} aria-hidden="true" ref={&nodes.haste} />
+            <Choice
+                label={strings::PLAY_SPEED}
+                unseen=true
+                {options}
+                value={state.playback.speed.to_string()}
+                on_choice={move |speed| _ = on_choice.emit(speed)}
+            />
+        </div>
+    }
+}

@@ -1,0 +1,100 @@
+// The browser's translation, as an imitation: no page stops, no text goes stale, and code stays as it is.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CORE } from "./lesson_page.mjs";
+import { page, passes } from "./lib.mjs";
+import { openLive, says } from "./playground.mjs";
+import { eachSlide, openToday } from "./story.mjs";
+
+/**
+ * Runs in the page. Like Chrome, it replaces each text node by `font` elements, soon after the node appears.
+ * Its language is upper case. It skips SVG, `code` and `translate="no"`.
+ */
+function translatePage() {
+  const originals = (globalThis.originals = new Map());
+  const pass = () => {
+    const [walker, texts] = [document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), []];
+    while (walker.nextNode()) texts.push(walker.currentNode);
+    for (const text of texts) {
+      const parent = text.parentElement;
+      if (!/[a-z]{2}/i.test(text.data) || !parent.translate || parent.closest("font, svg, code, script, style, textarea, noscript")) continue;
+      const font = document.createElement("font");
+      font.appendChild(document.createElement("font")).textContent = text.data.toUpperCase();
+      parent.replaceChild(font, text);
+      originals.set(font, text);
+    }
+  };
+  setInterval(pass, 30);
+}
+
+/** Runs in the page. */
+function flaws() {
+  const all = (selector) => [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+  const hasEnglish = (element) => [...element.childNodes].some((node) => {
+    if (node instanceof Text) return /[a-z]{3}/.test(node.data);
+    return node instanceof Element && !node.matches("code, pre, svg, bdi, textarea, .aloud, [translate=no]") && hasEnglish(node);
+  });
+  const stale = [...globalThis.originals].filter(([font, text]) => font.isConnected && font.textContent !== text.data.toUpperCase());
+  return [
+    ...all("dialog.panic").map(() => "the page has stopped"),
+    ...stale.map(([font, text]) => `“${font.textContent}” should be “${text.data}”`),
+    ...all(".side-panel, .caption, .transport, .problem-aside, .belief, .client-card .hand, .homework").filter(hasEnglish).map((part) => `not translated: ${part.innerText}`),
+    ...all(":is(.editor-field, .editor-words button, .client-steps, .flight, .queue-path) font").map((font) => `translated: ${font.textContent}`),
+    ...all(".letter, .step-badge, .node-name").filter((name) => name.translate).map((name) => `a translator may change ${name.textContent}`),
+  ];
+}
+
+async function check(tab, place) {
+  await passes(tab, 100);
+  assert.deepEqual(await tab.evaluate(flaws), [], place);
+}
+
+for (const name of ["Lease", "ZooKeeper", "Redlock"]) {
+  test(`${name}: the guided round is translated`, page(async ({ open }) => {
+    const tab = await openLive(open);
+    await tab.evaluate(translatePage);
+    await tab.getByRole("combobox", { name: "Speed" }).selectOption("4×");
+    await tab.locator(".play-tabs").getByText(name).click();
+    for (const words of [/NOW PAUSE A/, /NOW WAKE A/, /NOW SWITCH ON/]) {
+      await says(tab, words);
+      await check(tab, words.source);
+      await tab.locator("#main").click();
+    }
+    await says(tab, /STALE WRITE IS REJECTED/);
+    await check(tab);
+  }));
+}
+
+test("the core is translated", page(async ({ open }) => {
+  for (const id of CORE) {
+    const tab = await openToday(open, `#/lesson/${id}`);
+    await tab.evaluate(translatePage);
+    await eachSlide(tab, (slide) => check(tab, `${id}, ${slide}`));
+    await tab.close();
+  }
+}));
+
+test("a problem and the homework page are translated", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/problem-recipe.html", { started: false });
+  await tab.evaluate(translatePage);
+  await tab.locator("#program-0").waitFor();
+  await check(tab, "the task");
+  await tab.locator("#main").click();
+  await tab.locator("#report p").first().waitFor({ timeout: 120_000 });
+  await tab.getByRole("slider").press("End");
+  await check(tab, "the result");
+  await tab.locator("#program-0").fill("reed balance");
+  await check(tab, "a mistake");
+
+  await tab.goto(new URL("homework.html#view=set", tab.url()).href);
+  await tab.evaluate(translatePage);
+  for (const task of [0, 1]) {
+    await tab.getByRole("checkbox").nth(task).check();
+    await check(tab, "the choice of tasks");
+  }
+  await tab.goto(await tab.locator(".homework-link a").first().evaluate((link) => link.href));
+  await tab.evaluate(translatePage);
+  await tab.getByLabel("name").first().fill("Ada");
+  await check(tab, "the assignment");
+}));
