@@ -52,10 +52,12 @@ function showApp() {
   staticPart.querySelector(".opening")?.remove();
   staticPart.remove();
   app.hidden = false;
+  document.documentElement.classList.add("shows-app");
 }
 
 function showStaticPart() {
   app.hidden = true;
+  document.documentElement.classList.remove("shows-app");
   if (staticPart.isConnected) return;
   app.before(staticPart);
   placeInText()?.scrollIntoView();

@@ -147,8 +147,8 @@ impl Canvas<'_> {
         let is_read = matches!(said, Some(Testimony::Read(_)));
         let reach = |node: ProcId| match self.plot.run.names().deployment.is_consensus() {
             _ if self.plot.is_client(node) => self.half_bar(),
-            // These servers have no bars.
-            true if self.plot.is_service(node) => 1,
+            // The servers of a group have no bars.
+            true if self.plot.is_service(node) && self.plot.run.names().group.is_some() => 1,
             // Nor does a read leave a sign.
             _ if is_read => 1,
             _ => AT_SERVER,

@@ -51,7 +51,8 @@ pub fn still_pictures(state: &State, options: &Options) -> Element {
     }
     parts.extend(cluster.steps(moment, options));
     let front = if has_cluster_in_front { "cluster-stage" } else { "diagram-stage" };
-    let class = format!("stage is-still {front} {}", if has_both { "has-both" } else { "" });
+    let class =
+        format!("stage has-pictures is-still {front} {}", if has_both { "has-both" } else { "" });
     tag("div", &class, parts).with("translate", "no")
 }
 

@@ -7,13 +7,14 @@ use lockscope_lesson::Defence;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction, PresentAction};
 use lockscope_state::layout::Layout;
+use lockscope_state::script::Content;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use super::frame::{Panel, Stage};
 use super::page_effects::{
-    use_address, use_focus, use_handout, use_help_link, use_live_region, use_preferences,
-    use_question_guard,
+    use_address, use_class_view, use_focus, use_handout, use_help_link, use_live_region,
+    use_preferences, use_question_guard,
 };
 use super::shortcuts::use_shortcuts;
 use super::stage::steps::steps;
@@ -45,6 +46,7 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let is_unkept = keeping().is_some();
     use_workbench_chunk(has_begun || is_unkept || state.shown_sweep().is_some(), waiting, to);
     let (chunk, waits) = (workbench_chunk::loaded(), waiting > 0);
+    use_class_view(state.presenter.present);
     use_focus(state);
     use_preferences(props);
     use_question_guard(props);
@@ -59,6 +61,9 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
         (false, true) => Some("with-workbench"),
         (false, false) => state.tasks.level.map(|_| "with-goal"),
     };
+    let kind = if state.is_sandbox() { "has-editor" } else { "has-story" };
+    let shows_summary =
+        !state.is_sandbox() && state.shows_slide() && state.slide().content == Content::End;
     let on_screen = html! {
         <>
             { link_notes(props) }
@@ -67,7 +72,7 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
             }
             <main
                 id="lesson"
-                class={classes!("stage-frame", if state.is_sandbox() { "has-editor" } else { "has-story" })}
+                class={classes!("stage-frame", kind, shows_summary.then_some("shows-summary"))}
                 style={sandbox.map(|chunk| (chunk.panel_width)(state))}
                 tabindex="-1"
                 data-stage=""

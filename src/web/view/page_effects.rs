@@ -100,6 +100,19 @@ pub fn use_preferences(props: &StateProps) {
     });
 }
 
+/// Tells the root element of the class view, which enlarges the whole page and hides its header.
+#[hook]
+pub fn use_class_view(is_on: bool) {
+    let mark = |is_on| {
+        let root = browser::document().and_then(|document| document.document_element());
+        let _ = root.map(|root| root.toggle_attribute_with_force("data-class-view", is_on));
+    };
+    use_effect_with(is_on, move |is_on| {
+        mark(*is_on);
+        move || mark(false)
+    });
+}
+
 /// Lets the header's *Help* open the dialog, so that the run stays on screen.
 #[hook]
 pub fn use_help_link(to: &Dispatcher) {

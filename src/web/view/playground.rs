@@ -125,7 +125,7 @@ fn PlayStage(props: &StageProps) -> Html {
     };
     html! {
         <div
-            class={classes!("stage-frame", "play", is_loading.then_some("play-loading"))}
+            class={classes!("stage-frame", "play", play.is_free.then_some("is-free"), is_loading.then_some("play-loading"))}
             translate="no"
             data-stage=""
             data-playing={play.state.playback.playing.then_some("")}

@@ -31,7 +31,7 @@ impl Stage<'_> {
         let (page, nodes, is_old) = (self.page, self.nodes, self.on_renew.is_some());
         let pictures = self.pictures();
         html! {
-            <div class="stage-area">
+            <div class={classes!("stage-area", page.state.shown_sweep().map(|_| "has-sweep"))}>
                 <>{ self.task }</>
                 <div class="of-run" inert={is_old}>{ pictures }</div>
                 <div class="caption">{ self.caption }</div>

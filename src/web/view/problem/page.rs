@@ -101,7 +101,7 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
     };
     let style = panel_width(programs.texts.iter());
     translatable(html! {
-        <main class="stage-frame has-editor problem" data-stage="" {style}>
+        <main class={classes!("stage-frame", "has-editor", "problem", shows_rules.then_some("shows-rules"))} data-stage="" {style}>
             { panel.view() }
             <>{ stage }</>
         </main>

@@ -62,6 +62,7 @@ pub fn Pictures(props: &PicturesProps) -> Html {
     let has_cluster = shows_both || cluster_is_in_front;
     let class = classes!(
         "stage",
+        "has-pictures",
         has_cluster.then_some("cluster-stage"),
         shows_both.then_some("has-both"),
         (shown == Shown::Steps).then_some("shows-steps"),
