@@ -7,7 +7,7 @@ use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Halt, Micros, ProcId, What};
 use lockscope_narrate::account::{Account, Belief, Hold, Leadership, NodeState, Tenure};
-use lockscope_narrate::{Tone, name_in_sentence, only_holder};
+use lockscope_narrate::{Loss, LossKind, Tone, name_in_sentence, only_holder};
 
 use crate::partition::Sides;
 use crate::remarks::{Remark, capital, listed};
@@ -110,10 +110,13 @@ impl Situation<'_> {
             .believed()
             .filter(|hold| hold.lock == first.lock && hold.tenure != Tenure::AsksAgain)
             .count();
+        let has_assumed = Loss::of(self.run, first.grant)
+            .is_some_and(|loss| matches!(loss.kind, LossKind::NeverHeld));
+        let mistake = if has_assumed { "is wrong" } else { "has lost it" };
         match all.checked_sub(2).map(|more| NUMBERS.get(more).unwrap_or(&"Many")) {
             Some(number) => vec![
                 format!("{number} clients think that they have the {noun}."),
-                format!("{name} has lost it, and does not know."),
+                format!("{name} {mistake}, and does not know."),
             ],
             None => vec![format!("{name} still thinks that it has the {noun}.")],
         }

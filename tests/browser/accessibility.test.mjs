@@ -182,13 +182,13 @@ test("the check finds a nameless button, and faint text also where an exemption 
   await paint("#words h1", "#333");
   await accessible(tab);
   await tab.emulateMedia({ colorScheme: "dark" });
-  await assert.rejects(accessible(tab, SCHEMES.dark), /color-contrast violated: <h1/);
+  await assert.rejects(accessible(tab, SCHEMES.dark), /color-contrast violated: .*\$20 is gone/);
   await paint(".stage .unit", "#333");
   await words(tab).evaluate((box) => box.prepend(document.createElement("button")));
   await assert.rejects(accessible(tab), /button-name.*color-contrast undecided: <span[^>]*"unit"/s);
   await button(tab, "Share").click();
   await paint("#dialog-title", "#333");
-  await assert.rejects(accessible(tab, SCHEMES.dark), /color-contrast \w+: <h2/);
+  await assert.rejects(accessible(tab, SCHEMES.dark), /color-contrast \w+: <translated-text[^>]*>Share/);
 }));
 
 // ---- Focus ---------------------------------------------------------------------------------------------------------
@@ -236,7 +236,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     // Beside a question, the caption has no verdict to press.
     assert.deepEqual(await tabThrough(tab, brand), [".top", ".side-panel", ".stage", ".transport"]);
     await addEdits(tab, "at 20s kill client-b");
-    assert.deepEqual(await tabThrough(tab, brand), REGIONS);
+    assert.deepEqual(await tabThrough(tab, brand), REGIONS.filter((region) => region !== ".caption"));
     for (const name of TABS.slice(1)) {
       await showTools(tab, name);
       await tabThrough(tab, tab.getByRole("tab", { name }));

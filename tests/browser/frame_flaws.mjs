@@ -61,9 +61,9 @@ export function hiddenTexts() {
   const range = document.createRange();
   while (walker.nextNode()) {
     const { data, parentElement: element } = walker.currentNode;
-    // The editor's text field lies over its lines on purpose.
-    if (!data.trim() || element.closest("svg, select, .aloud, .cluster, .diagram-pane, .editor-field, [inert]")) continue;
-    if (!element.checkVisibility({ visibilityProperty: true })) continue;
+    // The editor's text field lies over its lines on purpose, and a phone's time over its picture.
+    if (!data.trim() || element.closest("svg, select, .aloud, .cluster, .diagram-pane, .editor-field, .timeline-head, [inert]")) continue;
+    if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
     range.selectNode(walker.currentNode);
     for (const line of range.getClientRects()) {
       const [x, y, state] = [line.x + line.width / 2, line.y + line.height / 2, fate(line, element)];

@@ -123,7 +123,7 @@ test("a return from a lesson restores scroll position and focus", page(async ({ 
     assert.ok(Math.abs(await scrolled(tab) - top) < 100);
     assert.ok(await hasFocus(card));
   }
-  await navigate(tab, "Lessons");
+  await link(tab.getByRole("banner"), "Lockscope").click();
   assert.equal(await scrolled(tab), 0);
 }));
 

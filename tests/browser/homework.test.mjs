@@ -60,7 +60,7 @@ test("a teacher opens a task first, and learns that one starter solves another p
   await tab.getByRole("checkbox", { name: /^Take turns/ }).check();
   await warning.waitFor();
   await looksRight(tab, "warning");
-  await link(tab, "Back to Teachers").click();
+  await link(tab, "Teachers").click();
   await tab.getByRole("heading", { name: "For teachers" }).waitFor();
 }));
 
@@ -74,7 +74,8 @@ test("a student gets no solution, and hands in one file that earns its points", 
   await tab.getByText("0 of 2 solved").waitFor();
   await link(tab, "Take turns").click();
   await tab.locator("#program-0").fill(RIGHT[0]);
-  while (await button(tab, /hint/i).count()) await button(tab, /hint/i).click();
+  await button(tab, "Hints").click();
+  while (await button(tab, /^Show hint/).count()) await button(tab, /^Show hint/).click();
   assert.equal(await tab.locator(".problem-hints li").count(), 2);
   await shot(tab, "homework-problem");
   await link(tab, "Back to the assignment").click();

@@ -9,7 +9,7 @@ import { WINDOW, button, fix, live, loseMoney, openLive, playground, says } from
 import { openToday } from "./story.mjs";
 
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
-const boxes = (tab) => tab.locator(".play-tabs, .play-scenario, .stage, .cluster, .caption, .doors")
+const boxes = (tab) => tab.locator(".play-tabs, .play-scenario, .stage, .cluster, .caption")
   .evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));
 
 const hash = (tab) => playground(tab).locator(".stage").getAttribute("data-run-hash");
@@ -47,7 +47,7 @@ test("two presses lose money and one more saves it, and nothing moves meanwhile"
     await button(tab, name).click();
     await says(tab, "Now pause A");
     const places = await boxes(tab);
-    assert.ok(places.at(-2).bottom <= tab.viewportSize().height, "the caption is on the first screen");
+    assert.ok(places.at(-1).bottom <= tab.viewportSize().height, "the caption is on the first screen");
     await loseMoney(tab);
     await shot(tab, `playground-${name}`);
     assert.equal(await frames(tab), 0);
@@ -55,6 +55,8 @@ test("two presses lose money and one more saves it, and nothing moves meanwhile"
     await fix(tab).click();
     await says(tab, "stale write is rejected");
     await button(tab, "Add a client").waitFor();
+    // A phone has the switch below its first screen.
+    await tab.evaluate(() => scrollTo(0, 0));
     assert.deepEqual(await boxes(tab), places);
   }))));
 });

@@ -62,6 +62,7 @@ test("five answers on a phone give the incident, and a switch stops the stale wr
   await tab.getByText("Client A is paused for 30 s before its write.").first().waitFor();
   await tab.getByRole("switch", { name: "The storage compares tokens" }).tap();
   // A does not try again, so its rejected deposit is never made.
+  await tab.getByRole("slider").press("End");
   assert.match(await verdict(tab).innerText(), /^Missed work/);
   await verdict(tab).getByRole("button").first().tap();
   assert.match(await tab.locator("#verdict-details").innerText(), /reject/);

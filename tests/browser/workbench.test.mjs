@@ -51,7 +51,8 @@ for (const [size, options] of Object.entries(SIZES)) {
       // `accessibility.test.mjs` checks the other two sizes.
       if (size === "zoomed") await accessible(tab);
       await tool(tab, "Play the run").focus();
-      assert.ok(await inSight(verdict(tab)), name);
+      // A low page scrolls as a whole.
+      assert.ok(size === "zoomed" || await inSight(verdict(tab)), name);
     }
   }));
 

@@ -11,6 +11,10 @@ pub fn use_width(node: &NodeRef) -> i32 {
     let width = use_state_eq(|| 0);
     let setter = width.setter();
     use_box(node, Callback::from(move |element: HtmlElement| setter.set(element.client_width())));
+    // The observer reports a frame later. That frame would show what the caller guesses for 0.
+    use_effect_with((node.clone(), width.setter()), |(node, setter)| {
+        setter.set(node.cast::<HtmlElement>().map_or(0, |element| element.client_width()));
+    });
     *width
 }
 

@@ -13,6 +13,7 @@ use lockscope_lesson::Lesson;
 use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_playground::Linked;
 use lockscope_state::address::Route;
+use lockscope_state::layout::Layout;
 use lockscope_state::own_file::OwnFile;
 use lockscope_state::race::OpenRace;
 use lockscope_state::{Destination, State, strings};
@@ -206,7 +207,9 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     // A link to a moment of the story opens the view that its sender had.
     // A course page's frame opens as its author saw it.
     let is_given = place.part.is_some() && place.event.is_some() || browser::is_framed();
-    let remembered = browser::settings().workbench && !is_given;
+    // In a smaller window, the workbench would hide the words or the editor unasked.
+    let remembered =
+        browser::settings().workbench && !is_given && browser::has_layout(Layout::Wide);
     let place = Destination { workbench: place.workbench || remembered, ..place.clone() };
     let needs_workbench = place.needs_workbench() || id == SANDBOX;
     let open = if needs_workbench { chunk().await?.open } else { State::open_without_workbench };

@@ -214,6 +214,8 @@ export const MAIN_TESTS = {
     assert.ok(await letterSize() > usual);
     await browser.press("PageDown");
     await reaches(browser, "mend");
+    // The main button ignores presses for a moment after time has stopped.
+    await browser.until(() => getComputedStyle(document.querySelector("#main")).pointerEvents !== "none");
     assert.deepEqual(await browser.evaluate(outOfSight), []);
     await browser.press("Escape");
     await browser.gone(".present");

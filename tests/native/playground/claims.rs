@@ -70,6 +70,7 @@ const ON_LOCKS: &[Claim] = &[
         let count = r.clients().filter(|client| believes(r.past, *client)).count();
         w[0] == ["", "", "Two", "Three", "Four", "Five"][count]
     }),
+    ("{} is wrong, and does not know", |r, w| r.is_stale(r.node(w[0]))),
     ("{} has lost it, and does not know", |r, w| r.is_stale(r.node(w[0]))),
     ("{} still thinks that it has the {}", |r, w| r.is_stale(r.node(w[0]))),
     ("{} waits", |r, w| r.all(w[0], Reality::waits)),

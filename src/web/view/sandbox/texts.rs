@@ -9,6 +9,7 @@ use lockscope_state::variables::{ClientVariables, client_variables};
 use yew::prelude::*;
 
 use super::draft::Draft;
+use crate::browser::reveal;
 use crate::view::editor::ProgramEditor;
 
 /// What the editors show beside their texts.
@@ -103,6 +104,12 @@ fn other_service(draft: &Draft, client: usize, mistakes: &[Mistake]) -> Html {
 /// Each editor has the buttons, because the others may be out of sight.
 fn head(draft: &Draft, title: &str) -> Html {
     let running = draft.running.clone();
+    // On a phone, the picture is far above this button.
+    let run = draft.running(|setup, sandbox, _| {
+        if setup.refusal(sandbox).is_none() {
+            reveal("stage");
+        }
+    });
     let discard = draft.running(move |setup, _, _| setup.clone_from(&running));
     html! {
         <>
@@ -117,7 +124,7 @@ fn head(draft: &Draft, title: &str) -> Html {
                     aria-disabled={(!draft.is_ahead()).then_some("true")}
                     aria-keyshortcuts="Control+Enter"
                     title={strings::RUN_KEYS}
-                    onclick={draft.running(|_, _, _| ())}
+                    onclick={run}
                 >
                     { strings::RUN_DRAFT }
                 </button>
