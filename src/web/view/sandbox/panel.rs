@@ -21,7 +21,9 @@ use crate::view::widgets::Choice;
 
 /// An example in place of the empty sandbox, unless a link or a draft has something for it.
 pub fn or_example(state: State, place: &Destination) -> State {
-    let is_empty = state.is_sandbox() && place.variant.is_none() && state.edits.is_empty();
+    // A run that was exported from the sandbox has its id, and the state does not know its file yet.
+    let is_sandbox = state.is_sandbox() && !place.own_file;
+    let is_empty = is_sandbox && place.variant.is_none() && state.edits.is_empty();
     if !is_empty || drafts::draft(&state.draft_key()).is_some() {
         return state;
     }
