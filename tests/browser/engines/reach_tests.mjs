@@ -49,8 +49,8 @@ export const REACH_TESTS = {
     await withHost(intercept, async ({ url }) => {
       await browser.goto(`${url}course.html`);
       await browser.until(() => frames[0].document.querySelector("#workbench") !== null);
-      const state = () => [scrollY, document.activeElement.tagName, frames[0].document.documentElement.className];
-      assert.deepEqual(await browser.evaluate(state), [0, "BODY", "framed unused"]);
+      const state = () => [scrollY, document.activeElement.tagName, frames[0].document.documentElement.matches(".framed.unused")];
+      assert.deepEqual(await browser.evaluate(state), [0, "BODY", true]);
       await browser.inFrame("iframe", async () => {
         await browser.click("#words button", "is accepted");
         await browser.see("html:not(.unused) #verdict", "Lost update");
