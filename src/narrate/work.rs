@@ -69,15 +69,23 @@ impl<'r> Narrator<'r> {
 
     /// `$10 counted twice`, for the first duplicate work that has added a sum of money again.
     pub fn counted_twice(&self) -> Option<String> {
-        self.findings_so_far().find_map(|finding| self.counted_twice_at(finding))
+        self.first_counted_twice(&mut self.findings_so_far())
     }
 
     /// The same for one finding.
     pub fn counted_twice_at(&self, finding: &Finding) -> Option<String> {
-        let is_duplicate = matches!(finding, Finding::Duplicate { .. });
-        self.run.compiled.scenario.currency.as_ref().filter(|_| is_duplicate)?;
-        let harm = Ledger::of_sums(self.run).harm(self.run, finding)?;
-        harm.is_damage().then(|| harm.words(self.run, &|client| self.name(client)))
+        self.first_counted_twice(&mut std::iter::once(finding))
+    }
+
+    fn first_counted_twice(&self, findings: &mut dyn Iterator<Item = &Finding>) -> Option<String> {
+        let mut duplicates =
+            findings.filter(|finding| matches!(finding, Finding::Duplicate { .. })).peekable();
+        self.run.compiled.scenario.currency.as_ref().and(duplicates.peek())?;
+        let ledger = Ledger::of_sums(self.run);
+        let harm = duplicates
+            .filter_map(|finding| ledger.harm(self.run, finding))
+            .find(|harm| harm.is_damage())?;
+        Some(harm.words(self.run, &|client| self.name(client)))
     }
 
     /// `The job “mail” ran twice.` `how_often` can also be `again`.
