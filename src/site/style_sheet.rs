@@ -40,13 +40,19 @@ fn join_folder(folder: &str, joined: &str, files: &mut Files) -> Result<(), Stri
     parts.sort_by_key(|&(name, _)| (rank(name), name));
     let mut sheet = String::new();
     for (name, bytes) in parts {
-        let part = coloured(&String::from_utf8_lossy(bytes));
+        let part = coloured(&without_comments(&String::from_utf8_lossy(bytes)));
         sheet.push_str(&part.map_err(|error| format!("static/{name}: {error}"))?);
         sheet.push('\n');
     }
     files.retain(|name, _| !is_part(name));
     files.insert(joined.into(), sheet.into_bytes());
     Ok(())
+}
+
+/// Comments and indentation are a third of the download that the first paint waits for.
+fn without_comments(sheet: &str) -> String {
+    let code = String::from_iter(sheet.split("*/").filter_map(|piece| piece.split("/*").next()));
+    Vec::from_iter(code.lines().map(str::trim).filter(|line| !line.is_empty())).join("\n")
 }
 
 /// Later rules win. So the shared rules come first, and the rules for print come last.
@@ -98,7 +104,7 @@ mod tests {
     fn parts_are_joined_in_cascade_order_and_not_published() {
         let order = ["tokens", "base", "controls", "added", "story", "documents"];
         let mut files = Files::from(order.map(|name| (format!("style/{name}.css"), name.into())));
-        files.insert("style/workbench/dialogs.css".into(), "later".into());
+        files.insert("style/workbench/dialogs.css".into(), "/* a\n note */\n  later".into());
         files.insert("style/home.css".into(), "apart".into());
         files.extend(
             ["advisor", "page"].map(|name| (format!("style/tools/{name}.css"), name.into())),
