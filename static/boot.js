@@ -10,6 +10,7 @@ import { showPanic } from "./panic.js";
 import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, keepFullScreen, lessonFile, lessonOf, listed, noteOwner, urlOf } from "./site.js";
 import { followStageButtons } from "./stage.js";
 import { canStore, currentStudent, followStudent, lookAtStudent, removeStudent, siteStorage, students, switchStudent } from "./storage.js";
+import { explainTerms, findTerms } from "./terms.js";
 
 const LAST_LESSON_KEY = "lockscope.last-lesson";
 const LAST_PART_KEY = "lockscope.last-part";
@@ -130,7 +131,7 @@ globalThis.lockscope = {
   fetchLesson: (stem) => fetchFile(lessonFile(stem)),
   fetchPlayground: (edition) => fetchFile(edition ? `playground.${edition}.json` : built.playground),
   savePicture: async (name) => (await import("./picture.js")).savePicture(name),
-  urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle,
+  urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, findTerms,
   siteStorage, canStore, currentStudent, students, switchStudent, lookAtStudent, removeStudent,
   author: () => history.state?.by,
   // The script that loads the program's chunks calls this one.
@@ -143,6 +144,7 @@ const theme = new URLSearchParams(location.search).get("theme");
 for (const link of theme ? document.querySelectorAll(".top a:not([href^='#'])") : []) link.search = new URLSearchParams({ theme });
 keepStillInFrame();
 followStageButtons();
+explainTerms();
 // The homework page reads the storage anew, and its table of grades must outlast a switch.
 followStudent({ reloads: built.kind !== "homework" });
 follow();

@@ -28,7 +28,7 @@ function notePress({ target }) {
   if (press === "reload") location.reload();
   else if (press === "tab") chooseTab(button);
   else if (press === "switch") button.ariaChecked = button.ariaChecked !== "true";
-  else button.toggleAttribute("data-noted");
+  else button.toggleAttribute("data-noted", true);
   host.toggleAttribute("data-switched", all("[role=switch][aria-checked=true]").length > 0);
   host.toggleAttribute("data-free", all("[data-noted][data-press=free]").length > 0);
   // The main button and a card can ask for the same.
@@ -56,6 +56,16 @@ function reportSight(entries) {
   host.dispatchEvent(new Event("sight"));
 }
 
+/** Whether time has stopped a moment ago, so that a key was meant to skip. The style sheet keeps pointers off meanwhile. */
+function isLateSkip() {
+  const main = host.querySelector("#main:not([aria-disabled])");
+  return main !== null && getComputedStyle(main).pointerEvents === "none";
+}
+
+function ignoreLateSkip(event) {
+  if (event.target.id === "main" && [" ", "Enter"].includes(event.key) && isLateSkip()) event.preventDefault();
+}
+
 /** A clicker sends page keys or arrows. A control that has its own use for a key keeps it. */
 function reportClicker(event) {
   const { key, target } = event;
@@ -63,7 +73,7 @@ function reportClicker(event) {
   const isPlain = !(event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey);
   if (!CLICKER[key] || isTaken || !isPlain || !document.documentElement.classList.contains("stage-alone")) return;
   event.preventDefault();
-  host.dispatchEvent(new Event(CLICKER[key]));
+  if (CLICKER[key] === "back" || !isLateSkip()) host.dispatchEvent(new Event(CLICKER[key]));
 }
 
 function leadToCourse({ target }) {
@@ -74,6 +84,9 @@ function leadToCourse({ target }) {
 }
 
 host.addEventListener("click", leadToCourse);
+// Enter presses a button as it goes down, and Space as it comes up.
+host.addEventListener("keydown", ignoreLateSkip);
+host.addEventListener("keyup", ignoreLateSkip);
 addEventListener("keydown", reportClicker);
 still.addEventListener("click", notePress);
 new MutationObserver(giveWay).observe(host, { childList: true });

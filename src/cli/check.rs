@@ -7,12 +7,13 @@ use std::path::Path;
 
 use lockscope_lesson::{self as lesson, Lesson};
 use lockscope_problem::ProblemFile;
-use lockscope_site::{Folder, parallel, read_course, read_playground};
+use lockscope_site::{Folder, PLAYGROUND, parallel, read_course, read_playground, read_terms};
 
 use super::lesson_file::{draft, located};
 use super::output::{Report, clean};
 use super::problem_file::{self, is_problem, objection};
 use super::program_notes::program_notes;
+use crate::built_in;
 
 /// Check lessons and problems, and run every variant and assertion in them.
 #[derive(clap::Args)]
@@ -45,10 +46,12 @@ pub fn problems(path: &str) -> Vec<String> {
     totals.errors
 }
 
-/// The result of playing a file's scenarios, if the file is a playground.
-fn playground(file: &Path) -> Option<Result<(), String>> {
-    let folder = file.parent().filter(|_| file.ends_with("playground.toml"))?;
-    Some(read_playground(&Folder::Disk(folder.into())).transpose()?.map(drop))
+/// The warnings or the errors from playing a folder's scenarios. `None` if it has no playground.
+fn playground(folder: &Folder) -> Option<Result<Vec<String>, String>> {
+    let mut warnings = Vec::new();
+    Some(
+        read_playground(folder, &built_in::lessons(), &mut warnings).transpose()?.map(|_| warnings),
+    )
 }
 
 #[derive(Default)]
@@ -70,7 +73,9 @@ impl CheckTotals {
         if is_problem(path) {
             return self.problem(path, None);
         }
-        if let Some(played) = playground(Path::new(path)) {
+        let parent = Path::new(path).parent().filter(|_| Path::new(path).ends_with(PLAYGROUND));
+        if let Some(played) = parent.and_then(|parent| playground(&Folder::Disk(parent.into()))) {
+            self.passed += usize::from(played.is_ok());
             return self.playground(path, played);
         }
         if path == "-" || !Path::new(path).is_dir() {
@@ -86,14 +91,17 @@ impl CheckTotals {
         let is_one =
             |name: &mut String| name.to_lowercase().contains(".toml") && folder.is_problem(name);
         let problems = Vec::from_iter(found.others.extract_if(.., is_one));
-        if found.lessons.is_empty() && problems.is_empty() {
+        let played = playground(&folder);
+        if found.lessons.is_empty() && problems.is_empty() && played.is_none() {
             self.refuse(vec![format!("{path}: there is no lesson in this folder")]);
         }
         for file in parallel::map(&found.lessons, |name| CheckTotals::of_listed(&folder, name)) {
             self.add(file);
         }
-        for errors in [read_course(&folder).err(), read_playground(&folder).err()].iter().flatten()
-        {
+        if let Some(played) = played {
+            self.playground(&folder.shown(PLAYGROUND), played);
+        }
+        for errors in [read_course(&folder).err(), read_terms(&folder).err()].iter().flatten() {
             self.failed += 1;
             self.refuse(errors.lines().map(String::from).collect());
         }
@@ -119,10 +127,10 @@ impl CheckTotals {
         }
     }
 
-    fn playground(&mut self, file: &str, played: Result<(), String>) {
+    fn playground(&mut self, file: &str, played: Result<Vec<String>, String>) {
         match played {
-            Ok(()) => {
-                self.passed += 1;
+            Ok(warnings) => {
+                warnings.iter().for_each(|warning| self.say(&format!("{warning} (no failure)")));
                 self.say(&format!("{file}: every scenario passed, with its assertions"));
             }
             Err(errors) => {

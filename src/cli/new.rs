@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use lockscope_lesson::id_of_stem;
+use lockscope_site::PLAYGROUND;
 use lockscope_site::files::about;
 
 use super::output::Report;
@@ -16,13 +17,14 @@ A new folder gets a course file, a first lesson and a workflow for GitHub Pages.
 In a lesson's name, NN orders the lessons, and ID names this one.
 The command never replaces a file.")]
 pub struct Options {
-    /// A FOLDER, or FOLDER/NN-ID.md for one more lesson.
+    /// A FOLDER, FOLDER/NN-ID.md for one more lesson, or FOLDER/playground.toml for a scenario.
     #[arg(default_value = "my-lessons")]
     path: String,
 }
 
 const COURSE: &str = include_str!("template/course.toml");
 const LESSON: &str = include_str!("template/lesson.md");
+const SCENARIO: &str = include_str!("template/playground.toml");
 const WORKFLOW: &str = include_str!("template/pages.yml");
 /// Where this release's files can be downloaded. Only the release workflow knows that.
 const DOWNLOADS: Option<&str> = option_env!("LOCKSCOPE_DOWNLOADS");
@@ -35,9 +37,12 @@ pub fn command(options: &Options) -> Result<Report, Report> {
 }
 
 fn create(path: &Path) -> Result<String, String> {
+    let parent =
+        path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let (folder, files) = if path.extension().is_some_and(|end| end.eq_ignore_ascii_case("md")) {
-        let folder = path.parent().filter(|parent| !parent.as_os_str().is_empty());
-        (folder.unwrap_or(Path::new(".")), vec![(path.to_owned(), lesson_named(path)?)])
+        (parent, vec![(path.to_owned(), lesson_named(path)?)])
+    } else if path.file_name().is_some_and(|name| name.eq_ignore_ascii_case(PLAYGROUND)) {
+        (parent, vec![(path.to_owned(), SCENARIO.into())])
     } else {
         let lesson = (path.join(format!("01-{ID}.md")), LESSON.into());
         let mut files = vec![lesson, (path.join("course.toml"), COURSE.into())];

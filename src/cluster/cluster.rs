@@ -12,6 +12,7 @@ use lockscope_narrate::account::{Account, Moment};
 use lockscope_narrate::{Ledger, Tone};
 
 use crate::caption::{Caption, caption};
+use crate::conclusion::{Conclusion, conclusion};
 use crate::hand::Act;
 use crate::markup::{self, Options};
 use crate::offer::Offer;
@@ -35,6 +36,7 @@ pub struct Cluster {
     outcomes: Vec<u32>,
     tempo: OnceCell<Tempo>,
     remarks: OnceCell<Vec<Remark>>,
+    conclusion: OnceCell<Option<Conclusion>>,
     /// The last world, and the number of events that it was asked for. Playing steps it on in place.
     world: RefCell<Option<(u32, World<Locks>)>>,
     /// The last scene. It holds for every frame up to the next change.
@@ -74,6 +76,7 @@ impl Cluster {
             run,
             tempo: OnceCell::new(),
             remarks: OnceCell::new(),
+            conclusion: OnceCell::new(),
             world: RefCell::new(None),
             scene: RefCell::new(None),
         }
@@ -182,6 +185,13 @@ impl Cluster {
     /// The whole run in words, in the order of its events.
     pub fn remarks(&self) -> &[Remark] {
         self.remarks.get_or_init(|| remarks::tell(&self.run, &self.tiers, &self.ledger))
+    }
+
+    /// What has come of the last fault, unless that is one of the [`Cluster::outcomes`].
+    pub fn conclusion(&self) -> Option<&Conclusion> {
+        self.conclusion
+            .get_or_init(|| conclusion(&self.run, self.remarks(), &self.outcomes))
+            .as_ref()
     }
 
     /// What has just happened, and how things stand at a moment.

@@ -8,6 +8,7 @@ use lockscope_core::sim::{Micros, MsgId, ProcId, What};
 use lockscope_narrate::account::{Account, Moment};
 
 use crate::partition::{Side, cuts, out_of_reach};
+use crate::row_fault::RowFault;
 use crate::tiers::{group, peers};
 use crate::traffic::usual_travel;
 
@@ -49,6 +50,13 @@ pub enum Act {
     Deliver(MsgId),
     /// Loses a message.
     Lose(MsgId),
+    /// Goes back to a row of the sequence diagram, and adds a fault there. No button of the cluster does this.
+    AtRow {
+        /// The fault.
+        fault: RowFault,
+        /// Time runs from there on.
+        plays: bool,
+    },
     /// Opens or closes a node's menu. It changes no edit.
     Menu(ProcId),
     /// Opens the form with a node's rarer faults. It changes no edit by itself.
@@ -78,6 +86,7 @@ impl Act {
     pub fn text(self) -> String {
         let (word, one, other) = match self {
             Act::Deed => ("deed", 0, 0),
+            Act::AtRow { .. } => ("row", 0, 0),
             Act::HealAll => ("heal-all", 0, 0),
             Act::Partition(side) => ("partition", side.0, 0),
             Act::Cut(one, other) => ("cut", one.0.into(), other.0),
@@ -132,13 +141,22 @@ impl Act {
     ) -> Option<(Vec<String>, Micros)> {
         // Faults of one stopped instant share its time. A pause must last for a while, though.
         let joins = run.compiled.edits.last().and_then(Edit::at) == Some(moment.at)
-            && !matches!(self, Act::Wake(_) | Act::Deliver(_));
+            && !matches!(self, Act::Wake(_) | Act::Deliver(_) | Act::AtRow { .. });
         let mut at = if joins { moment.at } else { just_after(run, moment) };
         let is_delay_of = |edit: &Edit, id| {
             edit.fault.word == "delay" && Some(edit.target.to_string()) == message_name(run, id)
         };
         let mut changed = edits.to_vec();
         match self {
+            Act::AtRow { fault: RowFault::Delay(id), .. } => {
+                // A second delay of the same message replaces the first.
+                let mut parsed = run.compiled.edits.iter();
+                changed.retain(|_| !parsed.next().is_some_and(|edit| is_delay_of(edit, id)));
+                changed.push(Act::Hold(id).edit(run, at)?);
+            }
+            Act::AtRow { fault: RowFault::Lose(id), .. } => {
+                return Act::Lose(id).apply(run, edits, moment);
+            }
             Act::Wake(node) => {
                 let id = node_id(run, node)?;
                 end(run, &mut changed, at, &|index, edit| {
@@ -186,6 +204,7 @@ impl Act {
             Act::Isolate(node) => format!("at {at} cut {}", apart(node)?),
             Act::Rejoin(node) => format!("at {at} heal {}", apart(node)?),
             Act::JumpClock(node) => format!("at {at} clock {} +{}", id(node)?, clock_jump(run)),
+            Act::AtRow { fault, .. } => fault.pause_edit(run, at)?,
             Act::Hold(held) => format!("delay {} by {open}", message_name(run, held)?),
             Act::Lose(lost) => format!("drop {}", message_name(run, lost)?),
             Act::Partition(side) => {
@@ -314,6 +333,11 @@ pub fn open_edits(run: &Run) -> impl Iterator<Item = usize> {
 pub fn open_pauses(run: &Run) -> Vec<ProcId> {
     let edits = open_edits(run).map(|index| &run.compiled.edits[index]);
     edits.filter(|edit| edit.is_stop()).filter_map(|e| run.names().find(e.target.node())).collect()
+}
+
+/// The first message that waits for the learner to deliver it.
+pub fn held_message(run: &Run) -> Option<MsgId> {
+    open_edits(run).find_map(|index| run.record.event(run.edit_events[index]?).message())
 }
 
 /// The edits for a link: each open one that has begun gets its length so far.

@@ -9,7 +9,8 @@
 //! | what a node or a message says | its file in `scene/` |
 //! | how it is drawn | its file in `markup/` |
 //! | the algorithm's steps | `markup/steps.rs`, with their words in each system's folder |
-//! | what a press does | `hand.rs` |
+//! | what a press does | `hand.rs`, and `row_fault.rs` for a row of the sequence diagram |
+//! | where a harmless fault gets its stop | `conclusion.rs` |
 //! | the two sides of a partition | `partition.rs` |
 //! | where a lesson's deed gets its button | `offer.rs` |
 //! | how fast time passes | `tempo.rs` |
@@ -18,6 +19,7 @@
 
 mod caption;
 mod cluster;
+mod conclusion;
 pub mod fix;
 pub mod hand;
 mod markup;
@@ -26,6 +28,7 @@ mod partition;
 mod program;
 mod released;
 mod remarks;
+mod row_fault;
 pub mod scene;
 mod tempo;
 mod tiers;
@@ -34,6 +37,7 @@ mod waiting_cost;
 
 pub use caption::Caption;
 pub use cluster::Cluster;
+pub use conclusion::Conclusion;
 pub use hand::Act;
 pub use lockscope_narrate::account::Moment;
 pub use lockscope_narrate::short_name;
@@ -43,4 +47,5 @@ pub use partition::{Side, Sides};
 #[allow(deprecated)]
 pub use released::{Spot, Topology, topology};
 pub use remarks::Remark;
+pub use row_fault::RowFault;
 pub use tempo::Tempo;

@@ -2,7 +2,8 @@
 
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Micros, Table, What};
+use lockscope_core::sim::{Micros, MsgId, Table, What};
+use lockscope_diagram::is_first_connect;
 
 use crate::tiers::Tiers;
 
@@ -27,7 +28,7 @@ pub(crate) fn classify(run: &Run, tiers: &Tiers) -> Vec<Traffic> {
     let mut asked = Table::new();
     let mut events = record.events.iter();
     let mut seen = 0;
-    for message in &record.messages {
+    for (id, message) in (0..).map(MsgId).zip(&record.messages) {
         let sent = message.sent.0 as usize + 1;
         for event in events.by_ref().take(sent - seen) {
             match event.note() {
@@ -49,18 +50,24 @@ pub(crate) fn classify(run: &Run, tiers: &Tiers) -> Vec<Traffic> {
         }
         seen = sent;
         let (from, to, body) = (message.from, message.to, &message.body);
-        let repeats = beats.contains(&body.name) || is_routine[usize::from(from.0)];
+        let repeats = is_first_connect(run, id)
+            || beats.contains(&body.name)
+            || is_routine[usize::from(from.0)];
         let answers = asked.get(&(to, from)) == Some(&body.request);
         if repeats {
             asked.insert((from, to), body.request);
         }
         let note = record.event(message.sent).note();
         let wakes = matches!(note, Some(Testimony::Wake(..)));
+        let only_closes =
+            body.request == 0 && note.is_none() && run.names().deployment.is_consensus();
         // A crowd's requests would keep time slow for minutes.
         let is_one_of_many = tiers.is_crowd && note.and_then(Testimony::operation).is_none();
         kinds.push(match tiers.wire(from, to) {
             None => Traffic::Hidden,
-            Some(_) if !wakes && (repeats || answers || is_one_of_many) => Traffic::Routine,
+            Some(_) if !wakes && (only_closes || repeats || answers || is_one_of_many) => {
+                Traffic::Routine
+            }
             Some(_) => Traffic::News,
         });
     }

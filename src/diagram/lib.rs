@@ -53,8 +53,8 @@ pub use picture::{
     Point, Scale, Shape, Style, Words,
 };
 pub use scene::inbox::{SEND_EMAIL, is_inbox};
-pub use scene::message_words::{CONFLICT, message_words, server_command};
+pub use scene::message_words::{CONFLICT, is_first_connect, message_words, server_command};
 pub use story::{
-    Fold, FoldedRows, RowText, StoryLayout, StoryRows, StoryStop, StoryView, layout_story,
-    layout_story_view, story_steps,
+    Exchange, Fold, FoldedRows, RowText, StoryLayout, StoryRows, StoryStop, StoryView,
+    layout_story, layout_story_view, story_steps,
 };

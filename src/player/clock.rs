@@ -5,6 +5,7 @@ use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_diagram::Picture;
 
+use crate::beat::StageBeat;
 use crate::playhead::Playhead;
 
 /// The speed of a playhead that glides, in pixels per millisecond. Folded time therefore plays in
@@ -17,6 +18,8 @@ const LONGEST_LEG: f64 = 2400.0;
 const LONGEST_CLUSTER_LEG: f64 = 10_000.0;
 /// How long a decision stays on screen under reduced motion at most, in milliseconds.
 const LONGEST_STEP: f64 = 1000.0;
+/// A timed beat moves for this share of its time. For the rest, its result stands still.
+const MOVING_SHARE: f64 = 0.75;
 
 /// How the playhead covers its way.
 #[derive(Clone, Copy, Debug)]
@@ -71,13 +74,56 @@ pub struct Clock {
     elapsed: f64,
     /// Whether an event was reported on this way.
     has_moved: bool,
+    /// The beat on screen.
+    reading: Option<Reading>,
+}
+
+/// How far the learner has got with a beat.
+#[derive(Clone, Copy, Debug)]
+struct Reading {
+    first_event: u32,
+    /// The run's time at which the beat appeared.
+    since: Micros,
+    millis: f64,
 }
 
 impl Clock {
     /// Starts at a playhead.
     pub fn at(head: Playhead) -> Clock {
         let at = head.at.0 as f64;
-        Clock { at, event: head.event, from: at, elapsed: 0.0, has_moved: false }
+        Clock { at, event: head.event, from: at, elapsed: 0.0, has_moved: false, reading: None }
+    }
+
+    /// Like [`Clock::advance`], but it never passes the beat's end, and waits there until the beat has been read.
+    pub fn advance_in(&mut self, beat: &StageBeat, course: Course, millis: f64) -> Option<u32> {
+        let course = &Course { goal: course.goal.min(beat.events.end), ..course };
+        let (first_event, end) = (beat.events.start, course.time(course.goal));
+        self.reading.take_if(|reading| reading.first_event != first_event);
+        let reading = self.reading.get_or_insert(Reading {
+            first_event,
+            since: Micros(self.at as u64),
+            millis: 0.0,
+        });
+        reading.millis += millis;
+        let is_read = reading.millis >= beat.stays();
+        let hurry = match course.pace {
+            Pace::Tempo(tempo) if beat.millis.is_some() && !is_read => {
+                tempo.millis_between(reading.since, end) as f64 / (beat.stays() * MOVING_SHARE)
+            }
+            _ => 1.0,
+        };
+        let before = *self;
+        let event = self.advance(course, millis * hurry);
+        if is_read || self.at < end.0 as f64 {
+            return event;
+        }
+        // An expiry and the next grant share an instant, so waiting cannot be left to the tempo.
+        *self = before;
+        if self.at >= end.0 as f64 {
+            return None;
+        }
+        let event = self.approach(course, end.0 as f64 - 1.0)?;
+        self.report(event)
     }
 
     /// Lets some milliseconds pass. Returns the last event that has happened, if it is a new one.
@@ -94,6 +140,10 @@ impl Clock {
             Pace::Steps(events) => self.step(course, events, millis)?,
             Pace::Jump => self.land(course, course.goal),
         };
+        self.report(event)
+    }
+
+    fn report(&mut self, event: u32) -> Option<u32> {
         if Some(event) <= self.event {
             return None;
         }

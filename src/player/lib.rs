@@ -7,9 +7,11 @@
 //! |---|---|
 //! | what playing, stopping and jumping do | `player.rs` |
 //! | how the playhead moves from frame to frame | `clock.rs` |
+//! | how long a caption stays | `beat.rs` |
 //! | where time stops by itself | `stops.rs` |
 //! | which edits a press leaves, and whether it starts time | `press.rs` |
 
+mod beat;
 mod clock;
 mod player;
 mod playhead;
@@ -17,6 +19,7 @@ mod press;
 mod stops;
 mod undo;
 
+pub use beat::StageBeat;
 pub use clock::{Clock, Course, Pace, time_at, y_at};
 pub use player::{Playback, Player};
 pub use playhead::{Playhead, StepSize};

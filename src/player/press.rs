@@ -22,6 +22,8 @@ pub enum Refusal {
     Full,
     /// The run has reached its limit of time.
     Over,
+    /// It is already so, as after a second *Wake*.
+    Needless,
 }
 
 /// Applies a press. `edits` are those of `run`. A press in the past replaces all later edits, except
@@ -36,7 +38,13 @@ pub fn press(
     edits: &[String],
     planned: &[String],
 ) -> Result<Pressed, Refusal> {
-    let refusal = if edits.len() >= MOST_EDITS { Refusal::Full } else { Refusal::Over };
+    let refusal = if edits.len() >= MOST_EDITS {
+        Refusal::Full
+    } else if hand::just_after(run, head.moment()) >= run.compiled.plan.until {
+        Refusal::Over
+    } else {
+        Refusal::Needless
+    };
     let (changed, at) = act.apply(run, edits, head.moment()).ok_or(refusal)?;
     // An edit that stands twice is an earlier press, and the same press again.
     let mut earlier = Vec::from_iter(edits.iter().map(Some));
@@ -78,6 +86,7 @@ fn until(run: &Run, index: usize, text: String, head: Playhead) -> Option<String
 pub fn starts_time(act: Act, asked: Option<Act>, is_invited: bool) -> bool {
     let needs_time = matches!(act, Act::Pause(_) | Act::Wake(_) | Act::Deliver(_) | Act::Lose(_));
     match (asked, act) {
+        (_, Act::AtRow { plays, .. }) => plays,
         (Some(Act::Deliver(held)), Act::Lose(lost)) => held == lost,
         (Some(asked), _) if asked == act => true,
         _ => is_invited && needs_time,

@@ -45,11 +45,12 @@ fn latest_stop(run: &Run, since: Micros) -> Micros {
 
 /// The first write of a later holder.
 fn overtaken(run: &Run) -> Option<Micros> {
-    let began = hand::open_edits(run).filter_map(|index| run.edit_events[index]);
+    let began = Vec::from_iter(hand::open_edits(run).filter_map(|index| run.edit_events[index]));
     let paused = hand::open_pauses(run);
-    // Clients that go on for ever leave no hurry to wake one that only waits.
+    // Clients that go on for ever leave no hurry to wake one that only waits, so it counts last.
     let is_endless = run.cut_off.iter().any(|client| !paused.contains(client));
-    let latest = began.filter(|id| !is_endless || may_turn_stale(run, *id)).max()?;
+    let latest =
+        began.into_iter().max_by_key(|id| (is_endless && may_turn_stale(run, *id), *id))?;
     let limit = latest_stop(run, run.record.event(latest).at);
     let later = run.record.events[latest.0 as usize..].iter().take_while(|e| e.at <= limit);
     let mut writes = later.filter(|event| match event.note() {

@@ -35,8 +35,15 @@ pub fn words(play: &Play) -> Words {
     if let Some(stop) = play.reached_stop().filter(|_| !state.stage.stepped) {
         return of_stop(play, stop, caption);
     }
-    if let Some(caption) = opening(play) {
-        return Words { caption, prompt: String::new(), is_written: true };
+    if let Some(beat) = state.stage_beat() {
+        let position = if play.is_checking() { "on" } else { "off" };
+        let is_written = beat.millis.is_some() || !beat.caption.text.is_empty();
+        let prompt =
+            (play.is_replay && !is_written).then(|| format!("The same run, switched {position}."));
+        return Words { caption, prompt: prompt.unwrap_or_default(), is_written };
+    }
+    if let Some(question) = play.open_question() {
+        return Words { caption, prompt: question.into(), is_written: true };
     }
     if let Some(Act::Pause(client)) = play.asked_act().filter(|_| play.reached_stop().is_none()) {
         let name = short_name(&state.show.run, client);
@@ -48,19 +55,12 @@ pub fn words(play: &Play) -> Words {
 
 fn of_stop(play: &Play, stop: &Stop, usual: Caption) -> Words {
     let or = |own: &str, usual: String| if own.is_empty() { usual } else { own.into() };
-    let (title, text) = (or(&stop.title, usual.title), or(&stop.text, usual.text));
+    // The usual text goes on from the usual title, so it may repeat another one.
+    let explains = stop.title.is_empty() || matches!(usual.tone, Tone::Harm | Tone::Fenced);
+    let text = if explains { or(&stop.text, usual.text) } else { stop.text.clone() };
+    let title = or(&stop.title, usual.title);
     let prompt = or(&stop.ask, prompt(play));
     Words { caption: Caption { tone: usual.tone, title, text }, prompt, is_written: true }
-}
-
-/// One caption stays while a scenario plays towards its first stop. Its first sentence is the title.
-fn opening(play: &Play) -> Option<Caption> {
-    let (scenario, state) = (play.scenario()?, &play.state);
-    let first = scenario.stops.first().filter(|stop| stop.run == state.show.hash())?;
-    let is_on_the_way = state.playback.playing && state.head.event < Some(first.event);
-    let text = Some(&scenario.opening).filter(|text| is_on_the_way && !text.is_empty())?;
-    let (title, text) = text.split_at(text.find(". ").map_or(text.len(), |end| end + 1));
-    Some(Caption { tone: Tone::Calm, title: title.into(), text: text.trim_start().into() })
 }
 
 /// The press that time waits for, in words.
@@ -72,6 +72,8 @@ fn instruction(play: &Play) -> Option<String> {
         Some(Act::Crash(node)) => format!("Now crash {}.", name(node)),
         Some(Act::Restart(node)) => format!("Now restart {}.", name(node)),
         Some(Act::JumpClock(node)) => format!("Now jump {}’s clock.", name(node)),
+        Some(Act::Partition(side)) => format!("Now cut off {}.", play.side_in_words(side)),
+        Some(Act::HealAll) => "Now heal the partition.".into(),
         Some(Act::Hold(_)) => "Now press the message, to hold it back.".into(),
         Some(Act::Deliver(_)) => "Now deliver the message.".into(),
         _ => play.asks_for_switch().then(|| format!("Now switch on “{}”.", fix::TITLE))?,
@@ -84,15 +86,11 @@ fn prompt(play: &Play) -> String {
     if let Some(words) = (is_led && !state.playback.playing).then(|| instruction(play)).flatten() {
         return words;
     }
-    if play.next_scenario().is_some() {
+    if play.next_scenario().is_some() || play.next_lesson().is_some() {
         return String::new();
     }
     if let Some(notice) = state.notices.notice {
         return notice.into();
-    }
-    if play.is_replay {
-        let position = if play.is_checking() { "on" } else { "off" };
-        return format!("This is the same run again, with the switch {position}.");
     }
     if play.is_at_limit() {
         let until = narrate::span(run.compiled.plan.until);

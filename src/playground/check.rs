@@ -17,7 +17,7 @@ use crate::scenario::Playground;
 /// Names the first variant whose guided round fails, and what the round needs.
 pub fn check(file: &Lesson) -> Result<(), String> {
     // The round must also work for a learner who has left a scenario's stops.
-    let bare = Rc::new(Playground { lesson: file.clone(), scenarios: Vec::new() });
+    let bare = Rc::new(Playground::of(file.clone()));
     for (tab, variant) in file.variants.iter().enumerate() {
         let name = &variant.name;
         guided_round(&bare, tab).map_err(|why| format!("in the variant `{name}`, {why}"))?;

@@ -1,7 +1,7 @@
 //! The playground's own stops. The player already stops at each harm and rejection, and where a
 //! fault leaves nothing more to see.
 
-use lockscope_cluster::{Cluster, Moment, hand};
+use lockscope_cluster::{Moment, hand};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, Micros, ProcId};
@@ -66,14 +66,4 @@ pub fn offered_chance(run: &Run, head: Playhead) -> Option<Chance> {
         }) == Some(true)
     };
     next_chance(run, head).filter(|_| !hand::open_pauses(run).iter().any(has_read))
-}
-
-/// The first surprise after the learner's last press: a watch that moves, or a second holder
-/// without a pause. Stopping at each of them would leave no time to play.
-pub fn surprise(cluster: &Cluster) -> Option<u32> {
-    let run = cluster.run();
-    let pressed = run.edit_events.iter().flatten().max().map(|event| event.0);
-    let mut remarks = cluster.remarks().iter();
-    let first = remarks.find(|remark| remark.is_surprise && Some(remark.event) > pressed)?;
-    Moment::at(run, Moment::of_event(run, first.event).at).event
 }

@@ -7,7 +7,8 @@
 //! |---|---|
 //! | where time waits, besides the player's stops | `guide.rs` |
 //! | the scenarios | `lessons/playground.toml` |
-//! | what a scenario can say | `scenario_file.rs` |
+//! | what a scenario can say | `scenario_file.rs`, `stop_file.rs` |
+//! | how a play follows its scenario | `guidance.rs` |
 //! | what a clicker does | `clicker.rs` |
 //! | what the caption asks for | `caption.rs` |
 //! | the clients that a learner adds | `tab.rs` |
@@ -18,6 +19,7 @@
 mod caption;
 mod check;
 mod clicker;
+mod guidance;
 mod guide;
 mod link;
 mod main_button;
@@ -25,6 +27,8 @@ pub mod markup;
 mod play;
 mod scenario;
 mod scenario_file;
+mod slides;
+mod stop_file;
 mod tab;
 
 pub use caption::{Words, words};

@@ -1,6 +1,6 @@
 //! The start page's main button. It does the press that the caption asks for.
 
-use lockscope_cluster::{Act, fix, short_name};
+use lockscope_cluster::{Act, Side, fix, short_name};
 use lockscope_core::sim::Micros;
 use lockscope_narrate::name_in_sentence;
 use lockscope_state::{Action, strings};
@@ -10,13 +10,16 @@ use crate::play::{Play, Press};
 impl Play {
     /// The press on the cluster that the main button does. The first pause needs no stop.
     pub fn offered_act(&self) -> Option<Act> {
-        self.asked_act().or_else(|| self.open_chance().map(Act::Pause))
+        self.asked_act().or_else(|| self.early_chance().map(Act::Pause))
     }
 
     /// The words on the button. `None` while time runs and nothing is asked for.
     pub fn main_label(&self) -> Option<String> {
         if let Some((.., title)) = self.next_scenario() {
             return Some(format!("{} {title}", strings::playground::NEXT));
+        }
+        if let Some(lesson) = self.next_lesson() {
+            return Some(strings::next_slide(&lesson.title));
         }
         if let Some(act) = self.offered_act() {
             return Some(self.act_label(act));
@@ -43,10 +46,18 @@ impl Play {
             Act::Crash(node) => format!("Crash {}", name(node)),
             Act::Restart(node) => format!("Restart {}", name(node)),
             Act::JumpClock(node) => format!("Jump {}’s clock", name(node)),
+            Act::Partition(side) => format!("Cut off {}", self.side_in_words(side)),
+            Act::HealAll => "Heal the partition".into(),
             Act::Hold(_) => "Hold the message back".into(),
             Act::Deliver(_) => strings::DELIVER.into(),
             _ => strings::GO_ON.into(),
         }
+    }
+
+    pub(crate) fn side_in_words(&self, side: Side) -> String {
+        let run = &self.state.show.run;
+        let (nodes, _) = side.split(run).unwrap_or_default();
+        Vec::from_iter(nodes.into_iter().map(|node| name_in_sentence(run, node))).join(" and ")
     }
 
     pub(crate) fn press_main(&self, now: Micros) -> Play {

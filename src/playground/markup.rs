@@ -1,14 +1,12 @@
 //! The playground's own markup. The static page and the program both use it, so nothing moves when
 //! the program takes over. Each button names its job in `data-press`.
 
-use lockscope_cluster::{Caption, fix};
+use lockscope_cluster::fix;
 use lockscope_core::internal::Check;
 use lockscope_diagram::{Element, tag, text_tag};
-use lockscope_narrate::{Tone, isolated};
-use lockscope_state::State;
+use lockscope_narrate::isolated;
 use lockscope_state::strings::playground as strings;
 
-use crate::caption::Words;
 use crate::play::Play;
 
 /// A button that the page finds by its `press`.
@@ -43,20 +41,6 @@ pub fn switch(play: &Play) -> Element {
         .with("role", "switch")
         .with("aria-checked", is_on)
         .with("aria-describedby", "play-how")
-}
-
-/// The caption, in which each client's letter has its hue.
-pub fn caption(state: &State, Words { caption, prompt, .. }: &Words) -> Element {
-    let (cluster, Caption { tone, title, text }) = (state.show.cluster(), caption);
-    let tone = match tone {
-        Tone::Calm => "calm",
-        Tone::Near => "near",
-        Tone::Harm => "harm",
-        Tone::Fenced => "fenced",
-    };
-    let line = |name, words: &str| tag(name, "", cluster.with_hues(words));
-    let lines = [line("strong", title), line("span", &format!("{text} ")), line("b", prompt)];
-    tag("p", "caption-text", lines).with("data-tone", tone)
 }
 
 /// The ways out of the guided round: into free play or back, and down to the course.

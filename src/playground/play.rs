@@ -13,9 +13,9 @@ use lockscope_player::StepSize;
 use lockscope_state::action::{EditAction, PageAction, PlaybackAction};
 use lockscope_state::{Action, Destination, State, own_edits};
 
-use crate::guide::{Chance, first_moment, offered_chance, surprise};
+use crate::guide::{Chance, first_moment, offered_chance};
 use crate::link::{self, Linked};
-use crate::scenario::{Playground, SWITCH, Scenario, Stop};
+use crate::scenario::{Playground, SWITCH, Stop};
 use crate::tab;
 
 /// A client that still works has an event at least this often.
@@ -63,7 +63,14 @@ impl Play {
     pub fn of_link(file: &Rc<Playground>, linked: &Linked) -> Option<Play> {
         let mut lesson = tab::lesson_of(&file.lesson, linked.tab(&file.lesson))?;
         let name = linked.place.variant.as_ref().filter(|name| **name != lesson.variants[0].name);
-        lesson.variants.extend(name.and_then(|name| tab::named(file, &lesson, name)));
+        if let Some(variant) = name.and_then(|name| tab::named(file, &lesson, name)) {
+            lesson.variants.push(variant);
+        } else if name.is_some() {
+            // The note on an unknown name lists the lesson's variants.
+            for (known, _) in file.scenarios_of(linked.tab(&file.lesson)).skip(1) {
+                lesson.variants.extend(tab::named(file, &lesson, known));
+            }
+        }
         Play::at(file, lesson, &linked.place, linked.is_free)
     }
 
@@ -79,15 +86,7 @@ impl Play {
         let edit = SourceText { text, ..SourceText::default() };
         Rc::make_mut(&mut state.lesson).defences = vec![Defence { title: fix::TITLE.into(), edit }];
         let play = Play { state: Rc::new(state), is_free, file: file.clone(), is_replay: false };
-        Some(play.with_evidence_in_view())
-    }
-
-    /// Tells the stage what the words of a scenario's stop speak of.
-    fn with_evidence_in_view(mut self) -> Play {
-        if let Some(evidence) = self.reached_stop().map(|stop| stop.evidence.clone()) {
-            Rc::make_mut(&mut self.state).stop_with_evidence(&evidence);
-        }
-        self
+        Some(play.with_guidance())
     }
 
     /// Whether the switch is on.
@@ -105,55 +104,6 @@ impl Play {
     pub(crate) fn is_at_limit(&self) -> bool {
         let left = self.state.show.run.compiled.plan.until.since(self.state.head.at);
         self.state.at_end() && left < LAST_SECONDS
-    }
-
-    /// The name of the scenario that this play has begun with.
-    pub fn scenario_name(&self) -> &str {
-        tab::without_joins(&self.state.lesson.variants[self.state.variant].name)
-    }
-
-    /// The title of that scenario.
-    pub fn scenario_title(&self) -> Option<&str> {
-        self.scenario().map(|scenario| scenario.title.as_str())
-    }
-
-    pub(crate) fn scenario(&self) -> Option<&Scenario> {
-        self.file.scenario(self.scenario_name())
-    }
-
-    /// Whether the scenario asks for something that only the sequence diagram has.
-    pub fn needs_diagram(&self) -> bool {
-        self.scenario().is_some_and(|own| own.needs_diagram)
-    }
-
-    /// The scenario's stops in the run on screen.
-    pub(crate) fn stops(&self) -> impl DoubleEndedIterator<Item = &Stop> {
-        let all = self.scenario().into_iter().flat_map(|own| &own.stops);
-        all.filter(|stop| stop.run == self.state.show.hash())
-    }
-
-    /// The stop at which time stands. A link has only a time, so it opens at the end of that instant.
-    pub(crate) fn reached_stop(&self) -> Option<&Stop> {
-        let State { head, playback, .. } = &*self.state;
-        let is_here =
-            |stop: &&Stop| Some(stop.event) <= head.event && stop.at(&self.state) == head.at;
-        self.stops().find(is_here).filter(|_| !playback.playing)
-    }
-
-    /// Once a scenario is over: the tab, the name and the title of the next one.
-    pub fn next_scenario(&self) -> Option<(usize, &str, &str)> {
-        let mut rest =
-            self.file.scenarios.iter().skip_while(|own| own.variant != self.scenario_name());
-        let (own, next) = (rest.next()?, rest.next()?);
-        let is_over = match self.reached_stop() {
-            Some(stop) => stop.press.is_empty() && std::ptr::eq(stop, own.stops.last()?),
-            None => !self.state.playback.playing && self.state.caption().tone == Tone::Fenced,
-        };
-        let title = match next.tab == own.tab {
-            true => &next.title,
-            false => &self.file.lesson.variants[next.tab].title,
-        };
-        is_over.then_some((next.tab, &next.variant, title))
     }
 
     /// The route of a link to this moment.
@@ -176,15 +126,16 @@ impl Play {
         (act == Act::Pause(client)).then_some(client)
     }
 
+    /// The same, unless it has come up during the beats. *Skip* would turn into a pause under the learner's finger.
+    pub(crate) fn early_chance(&self) -> Option<ProcId> {
+        let opening = self.scenario().filter(|_| self.stop_ahead().is_some());
+        let since = self.state.show.time(self.chance()?.from);
+        self.open_chance().filter(|_| opening.is_none_or(|scenario| since.0 <= scenario.from))
+    }
+
     /// The next event at which time waits, besides the player's own stops.
     pub fn stop(&self) -> Option<u32> {
-        let ahead =
-            self.stops().map(|stop| stop.event).find(|own| Some(*own) > self.state.head.event);
-        match self.is_free {
-            _ if ahead.is_some() => ahead,
-            true => surprise(&self.state.show.cluster()),
-            false => self.chance().map(|chance| chance.stop),
-        }
+        self.stop_ahead().map(|stop| stop.event).or_else(|| Some(self.chance()?.stop))
     }
 
     /// The press that time has stopped for.
@@ -204,7 +155,8 @@ impl Play {
     pub fn asks_for_switch(&self) -> bool {
         match self.reached_stop() {
             Some(stop) => stop.press == SWITCH,
-            None => self.state.caption().tone == Tone::Harm && !self.is_checking(),
+            None if self.state.playback.playing || self.open_question().is_some() => false,
+            None => !self.is_checking() && self.state.caption().tone == Tone::Harm,
         }
     }
 
@@ -218,8 +170,9 @@ impl Play {
             invited: match asked {
                 _ if self.is_at_limit() => None,
                 Some(Act::Pause(client) | Act::Wake(client)) => Some(client),
-                _ => self.open_chance().or(usual.invited),
+                _ => self.early_chance().or(usual.invited),
             },
+            marked: self.state.stage_beat().and_then(|beat| beat.client),
             asked,
             ..usual
         }
@@ -228,6 +181,40 @@ impl Play {
     /// The play after an action of the stage.
     #[must_use]
     pub fn after(&self, action: Action) -> Play {
+        match action {
+            // Elsewhere, the pause that the first stop is about to ask for would lose the scenario's words.
+            Action::Hand(act, _) if let Some(stop) = self.stop_asking_for(act) => {
+                self.at_stop(stop).reduce(Action::Hand(act, stop.at(&self.state)))
+            }
+            Action::Hand(Act::AtRow { .. }, _) => {
+                Play { is_free: true, ..self.clone() }.reduce(action)
+            }
+            Action::Drag(_) => self.reduce(action).at_answer(),
+            _ => self.reduce(action),
+        }
+    }
+
+    fn stop_asking_for(&self, act: Act) -> Option<&Stop> {
+        let is_offered =
+            self.state.playback.playing && self.open_chance().map(Act::Pause) == Some(act);
+        self.stop_ahead().filter(|stop| is_offered && stop.act() == Some(act))
+    }
+
+    /// While a scenario asks for a number, each new one shows what comes of it.
+    fn at_answer(self) -> Play {
+        let outcome = self.state.show.cluster().outcomes().first().copied();
+        let answer = outcome.or_else(|| Some(self.state.conclusion()?.event));
+        match answer.filter(|_| self.open_question().is_some()) {
+            Some(event) => {
+                let mut state = (*self.state).clone();
+                state.stop_at(event);
+                self.with(state)
+            }
+            None => self,
+        }
+    }
+
+    fn reduce(&self, action: Action) -> Play {
         let is_asked = matches!(action, Action::Hand(act, _) if Some(act) == self.asked_act());
 
         let is_passive =
@@ -244,7 +231,8 @@ impl Play {
             next = next.after(Action::Page(PageAction::HideLinkNotes));
         }
         // At the end of a run, *Play* would rewind it.
-        let can_go_on = !next.state.playback.playing && !next.state.at_end();
+        let can_go_on =
+            !next.state.playback.playing && !next.state.at_end() && !next.state.is_at_conclusion();
         if is_asked && can_go_on && next.asked_act().is_none() && next.reached_stop().is_none() {
             next = next.playing(PlaybackAction::Play);
         }
@@ -290,7 +278,7 @@ impl Play {
             is_replay,
             file: self.file.clone(),
         }
-        .with_evidence_in_view()
+        .with_guidance()
     }
 
     /// The play after a press on one of its own controls. `now` is the time on screen.
@@ -323,7 +311,13 @@ impl Play {
         } else {
             self.with(state.with_run(state.variant, plain, state.head.at))
         };
-        let next = play.after(Action::Edit(EditAction::Defend(0)));
+        let mut next = play.after(Action::Edit(EditAction::Defend(0)));
+        // A scenario repeats only what its beats tell.
+        let first_beat = next.stop_ahead().and_then(|stop| stop.beats.first());
+        if let Some(beat) = first_beat.filter(|_| self.asks_for_switch()) {
+            let at = next.state.show.time(beat.event);
+            next = next.playing(PlaybackAction::Seek(at)).playing(PlaybackAction::Play);
+        }
         Play { is_replay: next.state.head.at < state.head.at, ..next }
     }
 

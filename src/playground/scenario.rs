@@ -1,8 +1,10 @@
 //! A playground as the page gets it: its tabs, and their scenarios with the place of each stop.
 
-use lockscope_cluster::Act;
-use lockscope_core::sim::Micros;
-use lockscope_lesson::{self as lesson, Lesson};
+use lockscope_cluster::{Act, Caption};
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_lesson::{self as lesson, Lesson, NextLesson};
+use lockscope_narrate::Tone;
+use lockscope_player::StageBeat;
 use lockscope_state::State;
 use serde::{Deserialize, Serialize};
 
@@ -29,8 +31,10 @@ pub(crate) struct Scenario {
     pub joins: Vec<String>,
     /// The microsecond at which it opens.
     pub from: u64,
-    /// The caption up to the first stop.
-    pub opening: String,
+    /// Each client that starts at another time than in its tab, and that time.
+    pub starts: Vec<[String; 2]>,
+    /// The lesson that its last stop leads to.
+    pub then: Option<NextLesson>,
     /// Where only one picture fits, it is the sequence diagram.
     pub needs_diagram: bool,
     pub stops: Vec<Stop>,
@@ -51,6 +55,19 @@ pub(crate) struct Stop {
     pub ask: String,
     /// The text of an [`Act`], [`SWITCH`], or nothing.
     pub press: String,
+    /// The captions on the way here.
+    pub beats: Vec<Beat>,
+}
+
+/// A caption from one event on.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Beat {
+    pub event: u32,
+    pub title: String,
+    /// Only a scenario's `opening` has more than one sentence.
+    pub text: String,
+    pub millis: Option<u32>,
+    pub client: Option<u16>,
 }
 
 #[derive(Deserialize)]
@@ -79,12 +96,41 @@ impl Playground {
         own.map(|own| (own.variant.as_str(), own.title.as_str()))
     }
 
+    /// Gives each `then` its lesson's title. Drops those that the site lacks, and returns their ids.
+    pub fn link_lessons(&mut self, lessons: &[Lesson]) -> Vec<String> {
+        let mut unknown = Vec::new();
+        for scenario in &mut self.scenarios {
+            let Some(NextLesson { id, .. }) = scenario.then.take() else { continue };
+            match lessons.iter().find(|lesson| lesson.id == id) {
+                Some(lesson) => {
+                    scenario.then = Some(NextLesson { id, title: lesson.title.clone() })
+                }
+                None => unknown.push(id),
+            }
+        }
+        unknown
+    }
+
     pub(crate) fn scenario(&self, variant: &str) -> Option<&Scenario> {
         self.scenarios.iter().find(|own| own.variant == variant)
     }
 }
 
 impl Stop {
+    /// Each beat lasts until the next one, or until this stop.
+    pub fn stage_beats(&self) -> impl Iterator<Item = StageBeat> {
+        self.beats.iter().enumerate().map(|(index, beat)| StageBeat {
+            events: beat.event..self.beats.get(index + 1).map_or(self.event, |next| next.event),
+            caption: Caption {
+                tone: Tone::Calm,
+                title: beat.title.clone(),
+                text: beat.text.clone(),
+            },
+            millis: beat.millis,
+            client: beat.client.map(ProcId),
+        })
+    }
+
     pub fn act(&self) -> Option<Act> {
         Act::parse(&self.press)
     }

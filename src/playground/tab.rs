@@ -70,6 +70,10 @@ fn with_clients<'s>(
 pub fn of_scenario(lesson: &Lesson, scenario: &Scenario) -> Option<Variant> {
     let starts = scenario.joins.iter().map(String::as_str);
     let mut variant = with_clients(lesson, lesson.variants[0].clone(), starts)?;
+    for [id, start] in &scenario.starts {
+        variant.clients = lesson.scenario_of(&variant).clients;
+        variant.clients.get_mut(id)?.start = Some(start.clone());
+    }
     let edit = |text: &String| SourceText { text: text.clone(), ..SourceText::default() };
     variant.edits.extend(scenario.edits.iter().map(edit));
     Some(Variant { name: scenario.variant.clone(), ..variant })

@@ -13,6 +13,8 @@ const DEEPEST: usize = 8;
 
 /// The file of the start page's playground.
 pub const PLAYGROUND: &str = "playground.toml";
+/// The file of the terms that explain themselves.
+pub const TERMS: &str = "terms.toml";
 
 /// Lesson files, with the files that arrange them.
 #[derive(Debug)]
@@ -28,7 +30,7 @@ pub enum Folder {
 pub struct Listing {
     /// The lesson files.
     pub lessons: Vec<String>,
-    /// All others, except hidden files, the manual, the course and the playground.
+    /// All others, except hidden files, the manual, the course, the playground and the terms.
     pub others: Vec<String>,
 }
 
@@ -49,7 +51,7 @@ impl Folder {
             let file = name.rsplit('/').next().unwrap_or_default().to_lowercase();
             // The Windows editor appends `.txt`, and Windows hides that extension.
             match file.strip_suffix(".txt").unwrap_or(&file) {
-                "readme.md" | "course.toml" | PLAYGROUND => {}
+                "readme.md" | "course.toml" | PLAYGROUND | TERMS => {}
                 file if [".md", ".markdown"].iter().any(|end| file.ends_with(end)) => {
                     listing.lessons.push(name);
                 }

@@ -25,13 +25,14 @@ mod problems;
 mod program;
 mod scripts;
 mod style_sheet;
+mod terms;
 mod tools;
 mod unwritten;
 
 pub use assemble::Site;
 pub use base::{Base, Compiled, TRANSCRIPTS};
 pub use boot_tags::preview_file;
-pub use folder::{Folder, Listing};
+pub use folder::{Folder, Listing, PLAYGROUND};
 pub use index_page::course as read_course;
 pub use lessons::read as read_lessons;
 pub use offline::stays_online;
@@ -41,3 +42,4 @@ pub use preview::Preview;
 pub use program::{ChunkFiles, Program};
 #[allow(deprecated)]
 pub use scripts::IMPORTED;
+pub use terms::{Term, read as read_terms};

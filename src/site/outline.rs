@@ -6,6 +6,7 @@ use std::sync::Arc;
 use lockscope_lesson::Lesson;
 use lockscope_problem::Problem;
 
+use super::terms;
 use crate::base::Base;
 use crate::boot_tags::Release;
 use crate::files::Files;
@@ -77,12 +78,16 @@ impl Outline {
             &mut unwritten,
             &mut warnings,
         )?;
-        let play = playground::add(&folders, &mut files, &mut warnings)?;
+        let play = playground::add(&folders, built_in, &lessons, &mut files, &mut warnings)?;
         let place = folder.shown(index_page::COURSE);
         let unknown =
             |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.");
         warnings.extend(course.unknown_lessons(&lessons).into_iter().map(unknown));
         warnings.extend(homework::add(&problem_files, &lessons, &mut files, &mut unwritten));
+        warnings.extend(course.missing_tools(&tools.all).map(|tool| {
+            format!("{place}: this site has no {}, so `then` leads to the start page.", tool.page())
+        }));
+        terms::add(folder, built_in, &mut files)?;
         scripts::list_lessons(&lessons::stems(&files), &mut files);
         let imports = scripts::version_imports(&mut files);
         // The borrowed causes may name cases that this site lacks, which deserves no warning.

@@ -13,21 +13,43 @@ use super::lessons::complaint;
 pub const PACKED: &str = "playground.json";
 
 /// Reads a folder's playground, and plays its guided rounds and scenarios. `None` if it has none.
+/// A file with only scenarios adds to the playground of `built_in`.
 ///
 /// # Errors
 /// The mistakes of the file, one to a line.
-pub fn read(folder: &Folder) -> Result<Option<Playground>, String> {
+pub fn read(
+    folder: &Folder,
+    built_in: &Folder,
+    warnings: &mut Vec<String>,
+) -> Result<Option<Playground>, String> {
     if folder.text(PLAYGROUND)?.is_none() || is_unrelated(folder) {
         return Ok(None);
     }
-    let lesson = runnable(folder, PLAYGROUND)?;
-    check(&lesson).map_err(|why| format!("{}: {why}", folder.shown(PLAYGROUND)))?;
-    with_scenarios(folder, PLAYGROUND, lesson).map(Some)
+    let base = if is_addition(folder) { built_in } else { folder };
+    let mut file = Playground::of(runnable(base, PLAYGROUND)?);
+    check(&file.lesson).map_err(|why| format!("{}: {why}", base.shown(PLAYGROUND)))?;
+    if is_addition(folder) {
+        add_scenarios(&mut file, built_in, PLAYGROUND)?;
+    }
+    warnings.extend(add_scenarios(&mut file, folder, PLAYGROUND)?);
+    Ok(Some(file))
 }
 
-fn with_scenarios(folder: &Folder, name: &str, lesson: Lesson) -> Result<Playground, String> {
-    let text = folder.text(name)?.unwrap_or_default();
-    Playground::read(lesson, &text).map_err(|why| format!("{}: {why}", folder.shown(name)))
+fn is_addition(folder: &Folder) -> bool {
+    folder
+        .text(PLAYGROUND)
+        .is_ok_and(|text| text.is_some_and(|text| Playground::is_addition(&text)))
+}
+
+/// Returns the warnings.
+fn add_scenarios(
+    file: &mut Playground,
+    folder: &Folder,
+    name: &str,
+) -> Result<Vec<String>, String> {
+    let named = |message| format!("{}:{message}", folder.shown(name));
+    let warnings = file.add_scenarios(&folder.text(name)?.unwrap_or_default()).map_err(named)?;
+    Ok(warnings.into_iter().map(named).collect())
 }
 
 fn runnable(folder: &Folder, name: &str) -> Result<Lesson, String> {
@@ -39,11 +61,10 @@ fn add_earlier(folder: &Folder, newest: u32, files: &mut Files) -> Result<(), St
     for edition in 1..newest {
         let name = format!("earlier/playground-{edition}.toml");
         if folder.text(&name)?.is_some() {
-            let earlier = Lesson { edition, ..runnable(folder, &name)? };
-            files.insert(
-                format!("playground.{edition}.json"),
-                with_scenarios(folder, &name, earlier)?.pack().into(),
-            );
+            let mut earlier = Playground::of(Lesson { edition, ..runnable(folder, &name)? });
+            add_scenarios(&mut earlier, folder, &name)?;
+            earlier.link_lessons(&[]);
+            files.insert(format!("playground.{edition}.json"), earlier.pack().into());
         }
     }
     Ok(())
@@ -57,6 +78,8 @@ fn is_unrelated(folder: &Folder) -> bool {
 /// Packs the playground of the first folder that has one. Returns its first moment.
 pub fn add(
     folders: &[&Folder],
+    built_in: &Folder,
+    lessons: &[Lesson],
     files: &mut Files,
     warnings: &mut Vec<String>,
 ) -> Result<Option<Play>, String> {
@@ -64,9 +87,20 @@ pub fn add(
         let file = folder.shown(PLAYGROUND);
         format!("{file}: this has no `[scenario]`, so it is no playground. The site leaves it out.")
     }));
-    let found = folders.iter().find_map(|folder| Some((folder, read(folder).transpose()?)));
+    let found = folders
+        .iter()
+        .find_map(|folder| Some((folder, read(folder, built_in, warnings).transpose()?)));
     let Some((folder, file)) = found else { return Ok(None) };
-    let file = Rc::new(file?);
-    add_earlier(folder, file.lesson.edition, files)?;
+    let mut file = file?;
+    let text = folder.text(PLAYGROUND)?.unwrap_or_default();
+    // A built-in scenario may lead to a lesson that this site lacks, which deserves no warning.
+    for id in file.link_lessons(lessons).iter().filter(|id| text.contains(*id)) {
+        warnings.push(format!(
+            "{}: there is no lesson `{id}`, so no scenario leads to it.",
+            folder.shown(PLAYGROUND)
+        ));
+    }
+    let file = Rc::new(file);
+    add_earlier(if is_addition(folder) { built_in } else { folder }, file.lesson.edition, files)?;
     Ok(Play::open(&file, 0, false).inspect(|_| _ = files.insert(PACKED.into(), file.pack().into())))
 }

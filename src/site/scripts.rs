@@ -3,8 +3,16 @@
 use super::files::{Files, content_hash};
 
 /// The modules of `static/` that other scripts import.
-pub const MODULES: [&str; 7] =
-    ["site.js", "loader.js", "panic.js", "frame.js", "offline.js", "storage.js", "stage.js"];
+pub const MODULES: [&str; 8] = [
+    "site.js",
+    "loader.js",
+    "panic.js",
+    "frame.js",
+    "offline.js",
+    "storage.js",
+    "stage.js",
+    "terms.js",
+];
 
 /// The modules that a script imports only when it needs them.
 const ON_DEMAND: [&str; 1] = ["picture.js"];

@@ -38,13 +38,22 @@ impl State {
         words.flat_map(|words| [words, ". "]).collect()
     }
 
-    /// The words under the pictures: what a step's call was for, or else how things stand.
+    /// The words under the pictures: the beat, what a step's call was for, or else how things stand.
     #[doc(hidden)]
     pub fn caption(&self) -> Caption {
-        match self.stage.stepped && self.steps_by_call() {
-            true => self.row_caption(),
-            false => self.show.cluster().caption(self.head.moment()),
+        if let Some(beat) = self.stage_beat() {
+            return beat.caption;
         }
+        if self.stage.stepped && self.steps_by_call() {
+            return self.row_caption();
+        }
+        self.harmless_caption().unwrap_or_else(|| self.show.cluster().caption(self.head.moment()))
+    }
+
+    /// The words of the stop after a harmless fault, while time stands there.
+    #[doc(hidden)]
+    pub fn harmless_caption(&self) -> Option<Caption> {
+        self.conclusion().filter(|_| self.is_at_conclusion() && !self.playback.playing)?.caption
     }
 
     /// What the learner's last step has shown, until something else moves the playhead.

@@ -34,8 +34,7 @@ impl State {
         if act == Act::Deed {
             return;
         }
-        // A slide may stand between two events of one instant.
-        let head = if at > self.head.at { self.show.head_at(at) } else { self.head };
+        let head = self.moment_of(act, at);
         // The workbench lists the faults as a plan, which a press only adds to.
         let own = own_edits(&self.lesson, self.variant);
         let planned = if self.workbench { &self.edits } else { &own };
@@ -52,16 +51,33 @@ impl State {
         self.edit(self.variant, pressed.edits, Some(pressed.at), String::new());
         // A run by hand is the learner's own, even if it differs from the story's in one number.
         (self.story.run_id, self.story.fit) = (self.run_key().id(), Fit::Other);
-        let plays = plays && !self.at_end() && !self.is_at_wait();
+        // A task has its goal, and the workbench its verdict.
+        if self.tasks.level.is_none() && !self.workbench {
+            self.begin_experiment();
+        }
+        let plays = plays && !self.at_end() && !self.is_at_wait() && !self.is_at_conclusion();
         self.player().play_if(plays);
         self.done(self.remark().map(in_words).unwrap_or_default());
+    }
+
+    fn moment_of(&self, act: Act, now: Micros) -> Playhead {
+        match act {
+            Act::AtRow { fault, .. } if let Some(event) = fault.event(&self.show.run) => {
+                self.show.head_at(self.show.time(event.0))
+            }
+            // A slide may stand between two events of one instant.
+            _ if now <= self.head.at => self.head,
+            _ => self.show.head_at(now),
+        }
     }
 
     fn refuse(&mut self, refusal: Refusal) {
         let why = match refusal {
             Refusal::Full => strings::EDITS_FULL,
             Refusal::Over => strings::RUN_IS_OVER,
+            Refusal::Needless => return,
         };
+        self.player().stop();
         self.notices.notice = Some(why);
         self.done(why.into());
     }
@@ -186,9 +202,7 @@ impl State {
         if let Some(node) = player::sleeper(run, why) {
             return Some((Act::Wake(node), strings::wake(&cluster.name(node))));
         }
-        let scene = cluster.scene(self.head.moment());
-        let held = scene.flights.iter().find(|flight| flight.is_held)?;
-        Some((Act::Deliver(held.id), strings::DELIVER.into()))
+        Some((Act::Deliver(hand::held_message(run)?), strings::DELIVER.into()))
     }
 
     /// The client whose button the run waits for.
@@ -201,7 +215,9 @@ impl State {
 
     /// The last thing that has happened in the run on screen, in words.
     pub(super) fn remark(&self) -> Option<Remark> {
-        self.remarks().pop()
+        let is_news =
+            |remark: &&Remark| !remark.is_routine && Some(remark.event) <= self.head.event;
+        self.show.cluster().remarks().iter().rfind(is_news).cloned()
     }
 
     /// What has happened so far, without what every run has.
@@ -263,7 +279,12 @@ impl State {
 
     /// Why time has stopped, for a screen reader.
     pub(super) fn stop_in_words(&self) -> String {
-        let words = self.remark().map(in_words).into_iter().chain(self.hint_for_hand());
+        let harmless =
+            self.harmless_caption().map(|caption| format!("{} {}", caption.title, caption.text));
+        let words = harmless
+            .or_else(|| self.remark().map(in_words))
+            .into_iter()
+            .chain(self.hint_for_hand());
         Vec::from_iter(words).join(" ")
     }
 

@@ -125,6 +125,10 @@ impl State {
         Some(so_far.any(|slide| slide.content == Content::Part(beat)))
     }
 
+    pub(super) fn hides_deadlines(&self) -> bool {
+        self.shows_slide() && self.has_explained(Detail::Validity) == Some(false)
+    }
+
     /// What the page asks of the cluster now.
     #[doc(hidden)]
     pub fn cluster_options(&self) -> Options {
@@ -135,8 +139,7 @@ impl State {
             random_values: self
                 .has_explained(Detail::Value)
                 .unwrap_or(self.lesson.picture == PictureKind::History && self.shows_tokens()),
-            hides_deadlines: self.shows_slide()
-                && self.has_explained(Detail::Validity) == Some(false),
+            hides_deadlines: self.hides_deadlines(),
             more_faults: !self.presenter.present,
             marked: mark.and_then(|id| self.show.run.names().find(id)),
             invited: self.invited(),

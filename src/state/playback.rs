@@ -99,7 +99,11 @@ impl State {
             // The learner has done all that the task needs, so the run plays on until that shows.
             _ if self.will_reach_goal() => Vec::from_iter(self.hand_wait()),
             _ if self.takes_presses() => {
-                self.show.cluster().outcomes().iter().copied().chain(self.hand_wait()).collect()
+                let waits = self
+                    .hand_wait()
+                    .into_iter()
+                    .chain(self.conclusion().map(|answer| answer.event));
+                self.show.cluster().outcomes().iter().copied().chain(waits).collect()
             }
             _ => Vec::from_iter(first_harm(&self.show.run)),
         }

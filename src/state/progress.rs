@@ -40,17 +40,23 @@ impl Progress {
     ) -> Option<PlaybackAction> {
         let (show, goal) = (&state.show, self.halt.or(state.show.last())?);
         let (cluster, is_diagram) = (show.cluster(), state.selection.view == View::Diagram);
+        let beat = state.stage_beat();
+        let is_timed = beat.as_ref().is_some_and(|beat| beat.millis.is_some());
         let pace = match (state.is_travelling(), reduced_motion) {
             (true, true) => Pace::Jump,
             (true, false) if is_diagram => Pace::GlideLeg,
             (true, false) => Pace::TempoLeg(cluster.tempo()),
-            (false, true) if is_diagram => Pace::Steps(&show.decisions),
+            (false, true) if is_diagram && !is_timed => Pace::Steps(&show.decisions),
             (false, _) if state.takes_presses() => Pace::Tempo(cluster.tempo()),
             (false, _) => Pace::Glide,
         };
         let course = Course { run: &show.run, picture: &show.picture, goal, pace };
         self.clock.at = self.at;
-        let event = self.clock.advance(&course, millis * f64::from(state.playback.speed) / 4.0);
+        let millis = millis * f64::from(state.playback.speed) / 4.0;
+        let event = match &beat {
+            Some(beat) => self.clock.advance_in(beat, course, millis),
+            None => self.clock.advance(&course, millis),
+        };
         self.at = self.clock.at;
         let report =
             if event == self.halt { PlaybackAction::Arrived } else { PlaybackAction::Reached };

@@ -74,6 +74,11 @@ pub struct ShownRun {
     pub(crate) view: StoryView,
     /// The last stop at which time has waited.
     pub(crate) last_stop: Option<diagram::StoryStop>,
+    /// The beats that a scenario has for this run, and the event of its last stop there.
+    pub(crate) written_beats: Rc<[player::StageBeat]>,
+    pub(crate) guided_until: Option<u32>,
+    /// The learner has made this run on the stage.
+    pub(crate) is_experiment: bool,
     hash: OnceCell<u64>,
     cluster: Rc<OnceCell<Rc<Cluster>>>,
     wait: OnceCell<Option<(u32, Wait)>>,
@@ -143,6 +148,9 @@ impl ShownRun {
             story_rows: Rc::default(),
             view: StoryView::default(),
             last_stop: None,
+            written_beats: Rc::default(),
+            guided_until: None,
+            is_experiment: false,
             hash: OnceCell::new(),
             cluster: Rc::default(),
             wait: OnceCell::new(),
@@ -166,7 +174,8 @@ impl ShownRun {
 
     /// The event at which time waits for the learner's last fault to end.
     pub(crate) fn wait(&self) -> Option<(u32, Wait)> {
-        *self.wait.get_or_init(|| player::wait(&self.run))
+        let (event, why) = (*self.wait.get_or_init(|| player::wait(&self.run)))?;
+        Some((event.max(self.guided_until.unwrap_or(0)), why))
     }
 
     /// For each row of the story's diagram, the event that it is about and the one that completes it.

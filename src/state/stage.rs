@@ -71,10 +71,17 @@ impl State {
         };
         let (least, horizon) = self.horizons();
         let ShownRun { run, layout, view, last_stop, .. } = &*self.show;
-        if layout.as_ref() == Some(&wanted) && view.stop == *last_stop && least <= view.horizon {
+        let hides_deadlines = self.hides_deadlines();
+        let is_same_view = view.stop == *last_stop && view.hides_deadlines == hides_deadlines;
+        if layout.as_ref() == Some(&wanted) && is_same_view && least <= view.horizon {
             return;
         }
-        let view = StoryView { horizon, stop: last_stop.clone(), opened: view.opened.clone() };
+        let view = StoryView {
+            horizon,
+            stop: last_stop.clone(),
+            opened: view.opened.clone(),
+            hides_deadlines,
+        };
         let (picture, rows) = match (&wanted, self.logic) {
             (PictureLayout::Story(options), _) => diagram::layout_story_view(run, options, &view),
             (PictureLayout::Full { width }, Some(logic)) => {
@@ -198,7 +205,8 @@ impl State {
     pub fn resting_offset(&self, least: i32) -> i32 {
         let picture = &self.show.picture;
         let covered = self.covered_by_header(least);
-        let edge = picture.edge_between_words(least + covered);
+        let edge =
+            picture.edge_between_words(self.show.story_rows.edge_between_rows(least + covered));
         let near = Vec::from_iter(picture.marks_between(edge + 1, edge + ARROWS));
         let words = near.iter().filter(|mark| matches!(mark.shape, Shape::Words(_)));
         let label = words.map(|mark| mark.bounds.top).fold(edge + ARROWS, i32::min);

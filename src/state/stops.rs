@@ -41,6 +41,23 @@ impl State {
         }
     }
 
+    /// Makes an event the stop on screen. Unlike an action, this does not end the drag of a number.
+    #[doc(hidden)]
+    pub fn stop_at(&mut self, event: u32) {
+        self.jump(self.show.head(Some(event)));
+        let seen = self.playback.seen.max(self.head.at);
+        self.player().set_seen(seen);
+        self.stop_with_evidence(&[]);
+    }
+
+    /// Whether the learner has stopped time. Otherwise it runs, or waits by itself.
+    #[doc(hidden)]
+    pub fn is_stopped_by_learner(&self) -> bool {
+        let is_at_stop =
+            self.show.last_stop.as_ref().is_some_and(|stop| Some(stop.event.0) == self.head.event);
+        !self.playback.playing && !is_at_stop && !self.at_end()
+    }
+
     fn set_stop(&mut self, stop: Option<StoryStop>) {
         if self.show.last_stop != stop {
             Rc::make_mut(&mut self.show).last_stop = stop;

@@ -13,7 +13,7 @@ const scrollTop = (tab) => tab.locator(".stage-scroll").evaluate((box) => box.sc
 test("a screen reader gets the recipe's calls and replies, and Step says each", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW, "#/play?edition=3&run=zookeeper&time=1ms");
   const heard = [];
-  for (let step = 0; step < 13; step += 1) {
+  for (let step = 0; step < 10; step += 1) {
     await button(tab, "Step forward").click();
     heard.push(await playground(tab).locator(".caption [aria-live]").textContent());
   }

@@ -2,7 +2,7 @@
 
 import { test } from "node:test";
 import { button } from "./lesson_page.mjs";
-import { page } from "./lib.mjs";
+import { hurried, page } from "./lib.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
 import { openToday } from "./story.mjs";
 
@@ -12,7 +12,7 @@ const PATIENT = { timeout: 120_000 };
 test("a client that pauses loses money, until the storage rejects its stale write", { concurrency: true }, async (t) => {
   await Promise.all(["Lease", "ZooKeeper", "Redlock"].map((name) => t.test(name, page(async ({ open }) => {
     const tab = await openToday(open, "", { reducedMotion: "reduce" });
-    const says = (hasText) => tab.locator("#playground [aria-live] p:visible", { hasText }).waitFor(PATIENT);
+    const says = (hasText) => hurried(tab, () => tab.locator("#playground [aria-live] p:visible", { hasText }).waitFor(PATIENT));
     await tab.locator("#playground:not(:has([data-still]))").waitFor(PATIENT);
     await button(tab, name).click();
     await says("Now pause A");

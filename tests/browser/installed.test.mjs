@@ -145,6 +145,20 @@ test("a folder of 0.2.0 builds, whatever its ids and other files are", async (t)
   for (const id of ids) assert.match(await readFile(path(`site/lessons/${id}.html`), "utf8"), /<title>A slow deposit/, id);
 });
 
+test("a short file adds a scenario to the start page, and another one a term", async (t) => {
+  const { lockscope, change, path } = await installed(t);
+  await lockscope("new");
+  await lockscope("new", "my-lessons/playground.toml");
+  await writeFile(path("my-lessons/terms.toml"), "\ufeff[[terms]]\r\nwords = [“semaphore”]\r\nmeaning = “A lock for several holders.”");
+  assert.match((await lockscope("check", "my-lessons")).stdout, /playground\.toml: every scenario passed/);
+  await lockscope("build", "my-lessons");
+  const { scenarios } = JSON.parse(await readFile(path("site/playground.json"), "utf8"));
+  assert.deepEqual(scenarios.slice(2, 5).map(({ variant }) => variant), ["base.late-write", "base.holder-cut-off", "zookeeper"]);
+  assert.match(await readFile(path("site/terms.js"), "utf8"), /several holders.*znode/);
+  await change("my-lessons/playground.toml", "partition client-a", "partition A");
+  await assert.rejects(lockscope("check", "my-lessons"), { stderr: /playground\.toml:10:9: .*found the node `A`/ });
+});
+
 test("the manual's public repository publishes a site without its solutions", async (t) => {
   const { lockscope, path } = await installed(t);
   await lockscope("new");

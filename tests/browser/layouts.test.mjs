@@ -159,7 +159,7 @@ for (const size of [LAPTOP, PHONE]) {
     await go(tab, "");
     await live(tab);
     await toNextStop(tab, button(tab, "Lease"));
-    for (let stop = 1; !/^(Play on|Start)/.test(await tab.locator("#main").innerText()) || stop < 36; stop += 1) {
+    for (let stop = 1; await tab.locator("#main").innerText() !== "Next: Seven designs compared"; stop += 1) {
       await toNextStop(tab, tab.locator("#main"));
       await look(`stop ${stop}`);
     }
@@ -169,7 +169,7 @@ for (const size of [LAPTOP, PHONE]) {
     for (let seed = 0; seed < Number(process.env.CASES ?? 3); seed += 1) {
       let state = seed + 1;
       const draw = () => (state = state * 48_271 % 2_147_483_647) / 2_147_483_647;
-      await tab.goto(`${TODAY.url}index.html?${seed}#/play?edition=3&part=free&time=4s&run=${FREE_RUNS[seed % FREE_RUNS.length]}`);
+      await tab.goto(`${TODAY.url}index.html?${seed}#/play?edition=4&part=free&time=4s&run=${FREE_RUNS[seed % FREE_RUNS.length]}`);
       await live(tab);
       for (let press = 0; press < 20; press += 1) {
         do await tab.evaluate(pressAt, draw());

@@ -204,6 +204,27 @@ export const passes = (tab, milliseconds) => tab.evaluate((all) => new Promise((
 /** Waits for two frames, so that the page has drawn what it left to its next frame. */
 export const painted = (tab) => tab.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
 
+/** Lets each frame count eight times while a test only waits for the run to stop. Native tests check the pace. */
+export async function hurried(tab, wait) {
+  await tab.evaluate(() => {
+    if (!globalThis.frameClock) {
+      const [clock, request] = [{ real: 0, shown: 0 }, requestAnimationFrame];
+      globalThis.frameClock = clock;
+      globalThis.requestAnimationFrame = (draw) => request((now) => {
+        clock.shown += (now - clock.real) * clock.speed;
+        clock.real = now;
+        draw(clock.shown);
+      });
+    }
+    globalThis.frameClock.speed = 8;
+  }).catch(leftPage);
+  await wait();
+  await tab.evaluate(() => Object.assign(globalThis.frameClock ?? {}, { speed: 1 })).catch(leftPage);
+}
+
+/** A press may lead to another page, which then plays at its usual pace. */
+const leftPage = () => {};
+
 const waits = (act, tab) => async function (...args) {
   const result = await act.apply(this, args);
   if (waitingTabs.has(tab ?? this.page())) await drawn(tab ?? this.page());

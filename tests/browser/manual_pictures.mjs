@@ -41,7 +41,7 @@ await picture("stage", "", async (tab) => {
 await picture("recipe", "", async (tab) => {
   await plays(tab);
   await button(tab, /^ZooKeeper/).click();
-  await says(tab, "watch");
+  await says(tab, "each watch only");
   return tab.locator("#playground");
 });
 

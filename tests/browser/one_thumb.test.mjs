@@ -72,11 +72,8 @@ test("a write that has already arrived can be delayed, which solves the first ex
   await button(tab, "Sequence diagram").tap();
   await main(tab).tap();
   await tab.getByText("Not reached yet").waitFor({ timeout: 60_000 });
-  const write = tab.locator("#stage [data-event] text", { hasText: /100\s\+\s10/ }).first();
-  await write.scrollIntoViewIfNeeded();
-  const { x, y, width, height } = await write.boundingBox();
-  await tab.touchscreen.tap(x + width / 2, y + height / 2);
-  await button(tab, "Delay this message").tap();
+  await tab.getByRole("button", { name: /^A: write/ }).tap();
+  await button(tab, "Delay the request").tap();
   await main(tab).getByText("Deliver").tap({ timeout: 60_000 });
   await tab.getByText("Solved", { exact: true }).waitFor({ timeout: 60_000 });
 }));

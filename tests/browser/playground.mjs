@@ -1,5 +1,6 @@
 // Finds and presses the parts of the start page's playground.
 
+import { hurried } from "./lib.mjs";
 import { openToday } from "./story.mjs";
 
 export const WINDOW = { viewport: { width: 1280, height: 720 } };
@@ -8,7 +9,7 @@ export const playground = (tab) => tab.locator("#playground");
 /** A button other than the main one, which may have the same name. */
 export const button = (tab, name) => playground(tab).getByRole("button", { name, exact: true }).and(tab.locator(":not(#main)"));
 export const fix = (tab) => tab.getByRole("switch", { name: "Reject stale writes" });
-export const says = (tab, words) => playground(tab).locator("[aria-live] p:visible", { hasText: words }).waitFor({ timeout: 60_000 });
+export const says = (tab, words) => hurried(tab, () => playground(tab).locator("[aria-live] p:visible", { hasText: words }).waitFor({ timeout: 60_000 }));
 export const live = (tab) => tab.locator("#playground:not(:has([data-still])) > .play").waitFor();
 
 export async function openLive(open, options, address = "") {
@@ -17,8 +18,8 @@ export async function openLive(open, options, address = "") {
   return tab;
 }
 
-/** Waits until no box changes its size. Playwright scrolls the page when a button moves under its click. */
-const settled = (tab) => tab.waitForFunction(() => !document.getAnimations().some((own) => own instanceof CSSTransition));
+/** Waits until no box changes its size, and the main button takes presses. Playwright scrolls the page when a button moves under its click. */
+export const settled = (tab) => tab.waitForFunction(() => !document.getAnimations().some((own) => own instanceof CSSTransition));
 
 export async function loseMoney(tab) {
   await settled(tab);

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
 import { DIST, below, page, serveDist, shot } from "./lib.mjs";
-import { WINDOW, button, fix, live, loseMoney, openLive, playground, says } from "./playground.mjs";
+import { WINDOW, button, fix, live, loseMoney, openLive, playground, says, settled } from "./playground.mjs";
 import { openToday } from "./story.mjs";
 
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
@@ -131,6 +131,7 @@ test("a clicker does each press that is asked for, takes it back, and blanks the
   await button(tab, "Present").click();
   await says(tab, "Now pause A");
   for (const [key, words] of [["PageDown", "Now wake A"], ["Space", "$20 is gone"], ["PageUp", "Now wake A"], ["PageUp", "Now pause A"]]) {
+    await settled(tab);
     await tab.keyboard.press(key);
     await says(tab, words);
   }
@@ -171,7 +172,7 @@ test("a press before the program shows at once and counts, and the takeover move
   assert.equal(await button(tab, "Redlock").getAttribute("aria-pressed"), "true");
   await button(tab, "Lease").click();
   await fix(tab).click();
-  await button(tab, "Pause A").click();
+  await button(tab, "Pause A").dblclick();
   await says(tab, "Your press counts");
   release();
   await live(tab);
@@ -183,15 +184,18 @@ test("a press before the program shows at once and counts, and the takeover move
 test("a tab that is pressed before the program opens with it", page(async ({ open, t }) => {
   const { url, release } = await held(t, /\.wasm/);
   const tab = await open("", { url });
+  await says(tab, "is loading");
   await button(tab, "ZooKeeper").click();
+  await button(tab, "Play freely").click();
   release();
   await button(tab, "Pause C").waitFor();
+  await button(tab, "Add a client").waitFor();
 }));
 
 test("the keyboard plays the guided round", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW);
   const tabTo = async (key, target) => {
-    for (let left = 7; left > 0 && !await hasFocus(target); left -= 1) await tab.keyboard.press(key);
+    for (let left = 9; left > 0 && !await hasFocus(target); left -= 1) await tab.keyboard.press(key);
     assert.ok(await hasFocus(target));
   };
   await says(tab, "Now pause A");
@@ -204,6 +208,23 @@ test("the keyboard plays the guided round", page(async ({ open }) => {
   await tabTo("Shift+Tab", fix(tab));
   await tab.keyboard.press("Space");
   await says(tab, "stale write is rejected");
+}));
+
+test("the main button skips the beats, and a late key does not do the stop's press", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW);
+  await button(tab, "Present").click();
+  await button(tab, "ZooKeeper").click();
+  await button(tab, "Skip").waitFor();
+  const before = await hash(tab);
+  await tab.evaluate(async () => {
+    for (let presses = 0; presses < 2; presses += 1) {
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+      await Promise.resolve();
+      dispatchEvent(new PointerEvent("pointerdown"));
+    }
+  });
+  await says(tab, "Now pause A");
+  assert.equal(await hash(tab), before);
 }));
 
 test("a link opens the same moment, with its pause unfinished", page(async ({ open }) => {

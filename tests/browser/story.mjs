@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after } from "node:test";
 import { PHONE } from "./lesson_page.mjs";
-import { DIST, ROOT, serveDist } from "./lib.mjs";
+import { DIST, ROOT, hurried, serveDist } from "./lib.mjs";
 
 /** Options of `open`. A window of 1280 by 720 at 200 % zoom has 640 by 360 CSS pixels. */
 export const SIZES = { window: {}, phone: PHONE, zoomed: { viewport: { width: 640, height: 360 } } };
@@ -30,7 +30,7 @@ export const words = (tab) => tab.locator("#words");
 export const slide = (tab) => tab.locator("#lesson").getAttribute("data-slide");
 
 /** Waits until the story shows this slide. It may have to be read up to there. */
-export const reaches = (tab, id) => tab.locator(`#lesson[data-slide="${id}"]:not([data-playing])`).waitFor({ timeout: 60_000 });
+export const reaches = (tab, id) => hurried(tab, () => tab.locator(`#lesson[data-slide="${id}"]:not([data-playing])`).waitFor({ timeout: 60_000 }));
 
 /**
  * Presses Page Down until the next slide is there. A second press skips the playback.

@@ -181,7 +181,9 @@ mod playground {
     mod guided_round;
     pub mod learner;
     mod links;
+    mod pace;
     mod random_presses;
+    mod row_faults;
     mod scenarios;
     mod steps;
     mod surfaces;

@@ -34,8 +34,9 @@ impl Stamps {
 fn files_of(place: &Path) -> Vec<PathBuf> {
     let folder = Folder::Disk(place.into());
     let Ok(listing) = folder.list() else { return vec![place.into()] };
-    let unlisted =
-        ["course.toml", "playground.toml"].into_iter().filter_map(|n| folder.spelling(n));
+    let unlisted = ["course.toml", "playground.toml", "terms.toml"]
+        .into_iter()
+        .filter_map(|n| folder.spelling(n));
     let used = listing.others.into_iter().filter(|name| USED.iter().any(|end| name.contains(end)));
     let names = listing.lessons.into_iter().chain(used).chain(unlisted);
     names.map(|name| place.join(name)).collect()

@@ -74,6 +74,17 @@ impl<'r> Teller<'r> {
         }
     }
 
+    /// A delayed request will have an outcome of its own, but after a lost one this is all that happens.
+    pub fn misses_reply(&mut self, node: ProcId) {
+        let edits = self.run.compiled.edits.iter().zip(&self.run.edit_events);
+        let begun = edits.filter(|(_, began)| began.is_some_and(|began| began < self.id));
+        if begun.max_by_key(|(_, began)| **began).is_some_and(|(edit, _)| edit.fault.word == "drop")
+        {
+            let text = "It cannot know whether its request arrived.";
+            self.surprise(format!("{} got no reply, and gave up.", self.name(node)), text.into());
+        }
+    }
+
     pub fn leads(&mut self, server: ProcId) {
         if self.account.has_changed_leader() {
             self.say(

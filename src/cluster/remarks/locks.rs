@@ -1,7 +1,8 @@
 //! Remarks on getting and losing a lock.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Finding, Grant, Testimony};
-use lockscope_core::sim::{EventId, ProcId, What};
+use lockscope_core::sim::{EventId, Micros, ProcId, What};
 use lockscope_core::systems::Fact;
 use lockscope_narrate::account::{Belief, Progress, is_regained, is_suspension};
 use lockscope_narrate::{self as narrate, Loss, LossKind, Tone};
@@ -95,6 +96,19 @@ impl Teller<'_> {
             }
         }
         None
+    }
+
+    pub fn counts_too_late(&mut self, node: ProcId, spent: Micros) {
+        let (who, spent) = (self.name(node), narrate::span(spent));
+        let text = format!("{spent} had passed, so no validity time was left.");
+        self.surprise(format!("{who} got a quorum, but too late."), text);
+    }
+
+    pub fn finds_entry(&mut self, node: ProcId) {
+        let Mechanism::Queue(entry) = self.run.mechanism() else { return };
+        let who = self.name(node);
+        let text = "It had missed a reply, so it listed the queue and looked for its own ID.";
+        self.surprise(format!("{who} found its own {entry} again."), text.into());
     }
 
     /// A waiter whose predecessor has gone is not always the next holder.

@@ -15,9 +15,9 @@ mod words;
 pub use teller::Remark;
 pub(crate) use words::{capital, listed};
 
-use lockscope_core::judge::{ServerRole, Testimony};
+use lockscope_core::judge::{Ask, ServerRole, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, What};
+use lockscope_core::sim::{EventId, Outcome, What};
 use lockscope_narrate::Ledger;
 
 use crate::tiers::Tiers;
@@ -37,6 +37,15 @@ pub(crate) fn tell(run: &Run, tiers: &Tiers, ledger: &Ledger) -> Vec<Remark> {
             (_, Some(Testimony::Free(grant, why))) if !why.is_routine() => teller.frees(*grant),
             (_, Some(Testimony::Watched { watcher, of: Some(of), .. })) => {
                 teller.watches(*watcher, *of)
+            }
+            (_, Some(Testimony::Count(_, Ask::Acquire, ballot, spent, None)))
+                if ballot.carried() =>
+            {
+                teller.counts_too_late(node, *spent)
+            }
+            (_, Some(Testimony::Answer(_, Ask::Find, Outcome::Ok))) => teller.finds_entry(node),
+            (_, Some(Testimony::Told(_, outcome))) if outcome.unknown() => {
+                teller.misses_reply(node)
             }
             (_, Some(Testimony::Accept(op, write, ..))) => teller.accepts(op, write),
             (_, Some(Testimony::Reject(op, write, why))) => {

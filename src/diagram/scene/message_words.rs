@@ -68,3 +68,11 @@ pub fn server_command(run: &Run, id: MsgId) -> Option<String> {
     };
     Some(if locks.len() > 1 { format!("{command} {}", run.names().lock(*lock)) } else { command })
 }
+
+/// Whether a message opens a client's first session with a group of servers. That is no step of a lock's algorithm.
+pub fn is_first_connect(run: &Run, id: MsgId) -> bool {
+    let (message, earlier) = (run.record.message(id), &run.record.messages[..id.0 as usize]);
+    message.body.name == "connect"
+        && run.names().deployment.is_consensus()
+        && earlier.iter().all(|other| other.from != message.from)
+}

@@ -108,8 +108,11 @@ impl Canvas<'_> {
         let when = (outcome.event, outcome.known.at);
         let gap = size / 3;
         let left = call.area.left + call.label.end;
-        let right =
-            if call.is_across { self.picture.width - 2 * MARGIN } else { self.gutters[side].right };
+        let right = if call.is_across {
+            self.picture.width - 2 * MARGIN
+        } else {
+            self.gutters[side].right + MARGIN / 2
+        };
         // A remark, such as that on a server's lag, has a line of its own.
         let lines = outcome.words.partition_point(|piece| !piece.text.starts_with('\n'));
         let (words, remarks) = outcome.words.split_at(lines);
@@ -145,5 +148,6 @@ impl Canvas<'_> {
             area.left = area.left.min(start.left - 4);
         }
         self.newest.push((from, Some(area)));
+        self.areas[self.tops.len()] = Some(area);
     }
 }

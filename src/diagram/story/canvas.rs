@@ -63,6 +63,7 @@ pub(super) struct Canvas<'p> {
     pub delays: Vec<Delay>,
     pub folds: Vec<Fold>,
     pub tops: Vec<i32>,
+    pub areas: Vec<Option<Area>>,
     /// Which row is the newest from an instant on. A note stands out by itself.
     pub newest: Vec<(Instant, Option<Area>)>,
 }
@@ -95,6 +96,7 @@ impl<'p> Canvas<'p> {
             delays: Vec::new(),
             folds: Vec::new(),
             tops: Vec::new(),
+            areas: vec![None; plot.rows.len()],
             newest: Vec::new(),
         }
     }

@@ -82,7 +82,7 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
         (true, _) => 0,
         (_, true) => 100,
         // The sum behind a validity time needs a line of its own.
-        _ if plot.run.names().deployment.is_independent() => 72,
+        _ if plot.run.names().deployment.is_independent() => 76,
         // Beside the cluster, a command and its reply need this much to share a line.
         _ if has_commands(plot.run) && (WIDE..600).contains(&room) => 73,
         // Commands are longer than reads and writes.
@@ -117,7 +117,9 @@ fn client_pitch(plot: &Plot, room: i32, count: i32, size: i32) -> i32 {
     // Commands need the room more than the line under a name does.
     let share = if room < LARGE && has_commands(plot.run) { 16 } else { 23 };
     let has_sums = room >= WIDE && plot.run.names().deployment.is_independent();
-    let all = if has_sums && room < LARGE { 84 } else { (room * share / 100).max(96) };
+    let is_tight =
+        has_sums && room < LARGE || has_commands(plot.run) && (WIDE..540).contains(&room);
+    let all = if is_tight { 84 } else { (room * share / 100).max(96) };
     (all / count).min(120).max((longest + 20).min(room * 2 / 5 / count))
 }
 

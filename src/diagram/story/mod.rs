@@ -30,7 +30,7 @@ use plot::Plot;
 use plot::evidence::Relevance;
 pub use plot::evidence::StoryStop;
 use plot::model::{FoldKind, Row};
-pub use result::{Fold, FoldedRows, RowText, StoryRows};
+pub use result::{Exchange, Fold, FoldedRows, RowText, StoryRows};
 pub use steps::story_steps;
 use wording::Wording;
 
@@ -59,6 +59,8 @@ pub struct StoryView {
     pub stop: Option<StoryStop>,
     /// The folds that the learner has opened.
     pub opened: Vec<FoldedRows>,
+    /// A quorum does not name its validity time, because a lesson is about to ask for it.
+    pub hides_deadlines: bool,
 }
 
 /// Lays out a run for the story.
@@ -74,6 +76,9 @@ pub fn layout_story_view(
     view: &StoryView,
 ) -> (Picture, StoryRows) {
     let mut plot = plot::plot(run, &options.told, view.horizon);
+    if view.hides_deadlines {
+        plot.hide_deadlines();
+    }
     let frame = lanes::frame(&plot, options.width);
     // A crowd's turns are already scaled to the height.
     let stop = view.stop.as_ref().filter(|_| !plot.crowd);
@@ -127,14 +132,14 @@ fn draw(
     canvas.bars();
     canvas.cuts();
     canvas.crowd_dots();
-    let Canvas { mut picture, folds, tops, delays, levels, .. } = canvas;
+    let Canvas { mut picture, folds, tops, areas, delays, levels, .. } = canvas;
     sort_by_key(&mut picture.marks, |mark| match mark.shape {
         // A label's own line also interrupts a crowd's dots.
         Shape::Dots { .. } => (4, true),
         _ => (mark.shape.behaviour().layer, !mark.grows()),
     });
     sort_by_key(&mut picture.durations, |slot| slot.edit);
-    (picture, StoryRows { texts: Vec::new(), folds, tops, delays, levels })
+    (picture, StoryRows { texts: Vec::new(), folds, tops, areas, delays, levels })
 }
 
 /// An arrival is shown by its message's arrow, which may in turn be that of a twin.

@@ -45,6 +45,7 @@ impl Canvas<'_> {
         let y = self.put_note(note, &placed, !explains && message.is_none());
         if !explains {
             self.newest.push((note.instant(), None));
+            self.areas[self.tops.len()] = Some(placed.area);
         }
         // A bar changes beside the sign of its cause, not beside the words that explain it.
         if !explains || self.levels.last().when.at < note.at {

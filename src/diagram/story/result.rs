@@ -2,12 +2,15 @@
 
 use std::ops::Range;
 
-use lockscope_core::sim::{EventId, Micros};
+use lockscope_core::sim::{EventId, Micros, MsgId};
 use lockscope_narrate as narrate;
 
 use super::levels::Levels;
 use super::plot::model::{Bar, FoldKind, Instant};
 use crate::picture::Area;
+
+/// A row's place reaches this far beyond its marks.
+const ROW_PADDING: i32 = 3;
 
 /// The rows of a diagram: as text, and with their places.
 #[derive(Clone, Default, Debug)]
@@ -18,6 +21,8 @@ pub struct StoryRows {
     pub folds: Vec<Fold>,
     /// The top of each row. Those of a fold have its top.
     pub(super) tops: Vec<i32>,
+    /// The place of each row that is not folded, by its index.
+    pub(super) areas: Vec<Option<Area>>,
     pub(super) delays: Vec<Delay>,
     pub(super) levels: Levels,
 }
@@ -36,6 +41,18 @@ pub struct RowText {
     pub completed: EventId,
     /// The words grow with what is known. Each entry replaces the one before it.
     pub(super) versions: Vec<(Instant, String)>,
+    /// The messages of its call, for each server that the call goes to. A note has none.
+    pub exchanges: Vec<Exchange>,
+    pub(super) row: usize,
+}
+
+/// A request with its reply, or a notification.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Exchange {
+    /// A notification has none.
+    pub request: Option<MsgId>,
+    /// What the server sends, if anything.
+    pub reply: Option<MsgId>,
 }
 
 /// The rows of one fold.
@@ -59,6 +76,17 @@ pub struct Fold {
 }
 
 impl StoryRows {
+    /// The place of a row, unless it is folded.
+    pub fn area_of(&self, text: &RowText) -> Option<Area> {
+        *self.areas.get(text.row)?
+    }
+
+    /// The first height from `y` on that parts no reply from its call.
+    pub fn edge_between_rows(&self, y: i32) -> i32 {
+        let cut = self.areas.iter().flatten().filter(|area| area.top + ROW_PADDING < y);
+        cut.map(|area| area.bottom - ROW_PADDING).fold(y, i32::max)
+    }
+
     /// How many rows lie above a height.
     pub fn count_above(&self, y: i32) -> usize {
         self.tops.partition_point(|top| *top < y)

@@ -24,6 +24,8 @@ const USUAL_RUN: (i32, i32) = (16, 290);
 const MOST_SPARE: i32 = 8;
 /// The room above each call to a group of servers.
 const GROUP_SPARE: i32 = 7;
+/// A tall stage doubles that, so that this many calls fill it.
+const GROUP_CALLS: i32 = 10;
 /// The room for the end of a bar that no row shows.
 const BAR_END: i32 = 4;
 /// The room under the last row.
@@ -91,7 +93,11 @@ impl Canvas<'_> {
     fn wait(&mut self, row: &Row, gap: Micros, is_close: bool) {
         let spare = ((self.visible - USUAL_RUN.1) / USUAL_RUN.0).clamp(0, MOST_SPARE);
         // The calls to a group never fit at once, so they need not stand close.
-        let spare = if self.plot.run.names().group.is_some() { GROUP_SPARE } else { spare };
+        let names = self.plot.run.names();
+        let of_group =
+            ((self.visible - USUAL_RUN.1) / GROUP_CALLS).clamp(GROUP_SPARE, 2 * GROUP_SPARE);
+        let spare =
+            if names.group.is_some() || names.deployment.is_consensus() { of_group } else { spare };
         let room = spare + if gap >= NOTABLE { 3 } else { 0 };
         if !is_close && (gap > Micros::ZERO || row.call().is_some()) {
             self.line += room;

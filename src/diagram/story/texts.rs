@@ -3,10 +3,12 @@
 use lockscope_core::sim::sort_by_key;
 use lockscope_narrate as narrate;
 
+use super::plot::Plot;
+
 use super::folds::counts;
 use super::labels::Piece;
 use super::plot::model::{Call, Instant, Note, Row};
-use super::result::RowText;
+use super::result::{Exchange, RowText};
 use super::steps::completion;
 use super::wording::{GIVES, Wording};
 
@@ -15,17 +17,36 @@ type Addition = (Instant, String);
 
 pub(super) fn texts(wording: Wording) -> Vec<RowText> {
     let plot = wording.plot;
+    let mut next_row = 0;
     let text = |rows: &[Row]| {
+        let row = next_row;
+        next_row += rows.len();
         let versions = if rows[0].fold.is_some() {
             let counts = counts(plot, rows).into_iter();
             counts.map(|count| (count.from, count.wordings[0].clone())).collect()
         } else {
             versions(wording, &rows[0])
         };
-        RowText { completed: completion(plot, &rows[rows.len() - 1]), versions }
+        let exchanges = rows[0].call().map(|call| exchanges(plot, call)).unwrap_or_default();
+        RowText { completed: completion(plot, &rows[rows.len() - 1]), versions, exchanges, row }
     };
     let texts = plot.rows.chunk_by(Row::folds_with).map(text);
     texts.filter(|text| !text.versions.is_empty()).collect()
+}
+
+fn exchanges(plot: &Plot, call: &Call) -> Vec<Exchange> {
+    let first = plot.pairs.call(call.messages[0]);
+    if !plot.is_request(first) {
+        return vec![Exchange { request: None, reply: Some(first) }];
+    }
+    // A queued `acquire` has two replies, and the later one has a row of its own.
+    let on_row =
+        |request| call.messages.iter().copied().find(|id| plot.pairs.request(*id) == Some(request));
+    let exchange = |request| Exchange {
+        request: Some(request),
+        reply: on_row(request).or(plot.pairs.reply(request)),
+    };
+    plot.pairs.broadcast(first).map(exchange).collect()
 }
 
 fn versions(wording: Wording, row: &Row) -> Vec<(Instant, String)> {

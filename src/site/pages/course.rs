@@ -217,6 +217,11 @@ impl Course {
         self.groups_ending_with(id).any(|group| group.stops || group.then.is_some())
     }
 
+    /// The tools that a group leads to, and that are not among these.
+    pub(crate) fn missing_tools(&self, tools: &[Tool]) -> impl Iterator<Item = Tool> {
+        self.groups.iter().filter_map(|group| group.then).filter(|tool| !tools.contains(tool))
+    }
+
     /// The tool that follows this lesson.
     pub(crate) fn tool_after(&self, id: &str) -> Option<Tool> {
         self.groups_ending_with(id).find_map(|group| group.then)

@@ -4,6 +4,7 @@ use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_documents::handout::patterns;
 use lockscope_narrate::isolated;
 use lockscope_playground::{Play, markup, words};
+use lockscope_state::caption_markup::caption_markup;
 use lockscope_state::strings::playground as strings;
 
 use super::still_frame::{StillFrame, still_pictures};
@@ -43,7 +44,7 @@ fn caption(play: &Play) -> Element {
         tag("p", class, [text_tag("strong", "", title), text_tag("span", "", text)])
     };
     let lines = [
-        markup::caption(&play.state, &words(play)),
+        caption_markup(&play.state, &words(play).caption, "The simulation is loading…"),
         note("play-early", "Your press counts.", "The simulation is still loading."),
         note("play-failed", "The simulation has not loaded.", "You can still read the lessons."),
         note(

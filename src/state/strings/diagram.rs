@@ -5,7 +5,6 @@ pub const ROWS: &str = "Rows of the sequence diagram";
 pub const ROWS_BELOW: &str = "↓ Newer rows";
 pub const AT_START: &str = "The run has not started yet.";
 pub const ONE_EVENT_BACK: &str = "One event back";
-pub const ONE_EVENT_FORWARD: &str = "One event forward";
 pub const VERDICT_DETAILS: &str = "The verdict in full";
 pub const SELECTED: &str = "selected";
 pub const DIAGRAM: &str = "Diagram";

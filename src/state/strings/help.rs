@@ -4,6 +4,11 @@ pub const HELP: &str = "Keys and help";
 pub const PRESSES_TITLE: &str = "On the stage, press";
 pub const PRESSES: &[(&str, &str)] = &[
     ("Pause or Wake", "on a client’s card, or its head in the sequence diagram"),
+    (
+        "A row of the sequence diagram",
+        "to pause its client there, or to delay or lose its request or reply",
+    ),
+    ("A word with a dotted line", "to see what it means"),
     ("A node’s name", "to crash it, cut its links, or let its clock jump"),
     ("Partition", "to cut some nodes off, or to cut one wire"),
     ("A message", "to hold it back, and then deliver or lose it"),
@@ -17,6 +22,7 @@ pub const KEYS: &[(&str, &str)] = &[
     ("Ctrl (⌥ on a Mac) with → or ←", "next and previous part of the story"),
     ("Home and End", "start and end of the run"),
     ("In the cluster: the arrow keys", "move between its clients, servers, wires and messages"),
+    ("In the sequence diagram: ↑ and ↓", "move between its rows; Enter offers a row’s faults"),
     ("On an edge of a pause: ↓ and ↑", "0.1 s later or earlier; with Shift 1 s, with Alt 1 ms"),
     ("Ctrl or ⌘ with Z, and with Shift", "undo and redo your changes to the run"),
     ("Esc", "close a dialog, clear the selection, or see everything again"),

@@ -8,6 +8,11 @@ use super::diagram::{CLUSTER, SEQUENCE_DIAGRAM};
 use super::story::{ALL_PARTS, part_number};
 
 pub const HISTORY: &str = SEQUENCE_DIAGRAM;
+pub const INCIDENT_OFFER: &str = "Answer five questions, or build a run below.";
+pub const SETUP: &str = "Lock service and clients";
+pub const MAIN_KEY: &str = "Space";
+pub const PART_BACK: &str = "Back";
+pub const ONE_EVENT_FORWARD: &str = "One event forward";
 pub const NOT_KEPT: &str = "This browser stores nothing. To keep your program, copy its link.";
 pub const UNDO_MY_FAULTS: &str = "Undo my faults";
 pub const RACE_LEGEND: &str = "What the columns mean";

@@ -3,7 +3,6 @@
 use lockscope_core::run::Edit;
 use lockscope_lesson::sandbox::{Client, Job, LONGEST_STEP, ProgramSetup, Trouble};
 
-pub const SETUP: &str = "Lock service and clients";
 pub const DESIGN: &str = "Design";
 pub const LOCK_SERVICE: &str = "Lock service";
 pub const STARTS_AT: &str = "starts at";
@@ -16,7 +15,6 @@ pub const RUN_SAVED: &str = "Saved in this browser. The sandbox lists it below t
 pub const SAVED_RUNS: &str = "Saved in this browser";
 pub const SAVE_LESSON_FILE: &str = "Download as a lesson file";
 pub const MY_INCIDENT: &str = "My incident";
-pub const INCIDENT_OFFER: &str = "Answer five questions, or build a run below.";
 pub const WHICH_SERVICE: &str = "1. Which lock service did you use?";
 pub const WHICH_JOB: &str = "2. What did the lock protect?";
 pub const WHICH_TTL: &str = "3. What was the TTL or session timeout, in seconds?";

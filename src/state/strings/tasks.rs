@@ -12,7 +12,7 @@ pub const BACK_TO_OWN_RUN: &str = "Back to my run";
 pub const GOAL_TITLE: &str = "Goal";
 pub const SOLVED: &str = "Solved";
 pub const USE_YOUR_HAND: &str =
-    "Play the run, and press a button, a name or a message in the picture.";
+    "Play the run. Then press a row of the sequence diagram to add a fault there.";
 pub const START_TASK_AGAIN: &str = "Start again";
 pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";
 pub const TASKS: &str = "Tasks";

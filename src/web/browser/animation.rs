@@ -374,7 +374,8 @@ impl Animation {
         }
         self.draw_timeline(&inner.state, Micros(inner.progress.at as u64));
         if let Some(haste) = self.nodes.haste.cast::<Element>() {
-            let runs = inner.state.playback.playing && inner.state.takes_presses();
+            let is_timed = inner.state.stage_beat().is_some_and(|beat| beat.millis.is_some());
+            let runs = !is_timed && inner.state.playback.playing && inner.state.takes_presses();
             let times =
                 runs.then(|| show.cluster().tempo().fast_forward(Micros(at as u64))).flatten();
             let times = times.map_or_else(String::new, |times| format!("{times}×"));

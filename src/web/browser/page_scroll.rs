@@ -49,7 +49,10 @@ pub fn reveal_log_entry(selector: &'static str) {
 /// Scrolls the element with this id into view whenever `cause` changes to some value. Only a phone
 /// and a low window scroll their frame. An iframe leaves the page around it alone.
 #[hook]
-pub fn use_reveal(id: &'static str, cause: Option<usize>) {
+pub fn use_reveal<Cause>(id: &'static str, cause: Option<Cause>)
+where
+    Cause: Copy + PartialEq + 'static,
+{
     let last = use_mut_ref(|| cause);
     use_effect_with(cause, move |cause| {
         let is_new = last.replace(*cause) != *cause && cause.is_some();

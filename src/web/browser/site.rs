@@ -52,6 +52,24 @@ extern "C" {
     #[wasm_bindgen(js_name = printStatic)]
     pub fn print_static(on: bool);
 
+    /// A term in a text.
+    pub type FoundTerm;
+
+    /// All of the text before it.
+    #[wasm_bindgen(method, getter)]
+    pub fn before(this: &FoundTerm) -> String;
+
+    #[wasm_bindgen(method, getter)]
+    pub fn word(this: &FoundTerm) -> String;
+
+    /// Its index, which is the same for all its spellings.
+    #[wasm_bindgen(method, getter)]
+    pub fn term(this: &FoundTerm) -> u32;
+
+    /// Each [`FoundTerm`] of a text about this system.
+    #[wasm_bindgen(js_name = findTerms)]
+    pub fn find_terms(text: &str, system: &str) -> js_sys::Array;
+
     /// Shows the report of a crash.
     #[wasm_bindgen(js_name = showPanic)]
     pub fn show_panic(message: &str);

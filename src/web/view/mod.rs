@@ -29,6 +29,7 @@ mod stage;
 mod story;
 mod story_chunk;
 mod sweep;
+mod terms;
 mod translation;
 mod widgets;
 mod workbench;

@@ -8,6 +8,7 @@ use lockscope_core::sim::Micros;
 use lockscope_narrate::{Tone, isolated};
 use lockscope_playground::{Play, Press, ROUTE, Words, markup, words};
 use lockscope_state::action::PlaybackAction;
+use lockscope_state::caption_markup::caption_markup;
 use lockscope_state::layout::Layout;
 use lockscope_state::model::Field;
 use lockscope_state::{Action, strings};
@@ -20,6 +21,7 @@ use super::playground_opening::{Opening, tab_of};
 use super::playground_tabs::{Change, Tabs, open_tab};
 use super::stage::classroom::Classroom;
 use super::stage::steps::steps;
+use super::terms::with_terms;
 use super::translation::translatable;
 use super::widgets::Choice;
 use crate::browser::animation::{Animation, use_animation};
@@ -86,7 +88,7 @@ fn PlayStage(props: &StageProps) -> Html {
     use_address(play, tabs.shown, is_in_sight);
     let is_phone = browser::use_layout(Layout::Phone);
     let words = loading_words(tabs).unwrap_or_else(|| words(play));
-    let (linked, options) = (play.clone(), play.options());
+    let (linked, printed, options) = (play.clone(), play.clone(), play.options());
     let pressing = |name: &'static str| {
         let host = host.clone();
         on_press.reform(move |_| (name.into(), host.clone()))
@@ -117,6 +119,7 @@ fn PlayStage(props: &StageProps) -> Html {
                 title={file.lesson.title.clone()}
                 link_words={strings::COPY_MOMENT}
                 route={move |()| linked.link()}
+                slides={move |()| printed.slides()}
                 on_open={to.0.reform(|()| Action::Playback(PlaybackAction::Pause))}
             />
         },
@@ -160,7 +163,7 @@ fn caption(play: &Play, words: &Words) -> Html {
             if play.state.stage.stepped {
                 <span class="aloud">{ isolated(&play.state.stepped_rows()) }</span>
             }
-            { node(&markup::caption(&play.state, words)) }
+            { with_terms(&play.state, node(&caption_markup(&play.state, &words.caption, &words.prompt))) }
         </div>
     }
 }
@@ -203,6 +206,9 @@ fn press(name: &str, button: &Element, StageProps { tabs, change, .. }: &StagePr
         ("forward" | "main", Some((tab, ..))) if tab != tabs.shown => return open(tab),
         ("forward" | "main", Some((_, next, _))) => {
             return change.dispatch(Change::Scenario(next.into()));
+        }
+        ("main", None) if let Some(lesson) = play.next_lesson() => {
+            return browser::visit(&format!("#/lesson/{}", lesson.id));
         }
         ("forward", None) => Press::Forward,
         ("main", None) => Press::Main,

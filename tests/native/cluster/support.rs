@@ -7,7 +7,7 @@ use lockscope::run::Run;
 use lockscope::sim::Micros;
 use lockscope_cluster::{Act, Cluster, Moment, Options};
 
-use crate::playground::learner::{FILE, parsed};
+use crate::playground::learner::parsed;
 use crate::support::lines;
 
 /// An element and all below it.
@@ -41,6 +41,9 @@ pub fn with_class<'e>(element: &'e Element, class: &str) -> Vec<&'e Element> {
     all.retain(|part| attribute(part, "class").is_some_and(has_class));
     all
 }
+
+/// The clients of this edition start together, so their calls overlap.
+const FILE: &str = include_str!("../../../lessons/earlier/playground-3.toml");
 
 /// A tab of the start page, with further edits.
 pub fn tab(variant: &str, edits: &str) -> Cluster {

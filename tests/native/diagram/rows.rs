@@ -77,6 +77,7 @@ fn requests_are_drawn_or_counted(run: &Run, picture: &Picture, name: &str) {
     for (id, message) in (0..).map(MsgId).zip(&record.messages).filter(|_| !is_crowd(run)) {
         let is_request = names.node(message.from).kind == NodeKind::Client
             && !names.deployment.beats().contains(&message.body.name)
+            && !lockscope_diagram::is_first_connect(run, id)
             && (message.body.request != 0 || record.event(message.sent).note().is_some());
         // A request to all nodes is one arrow.
         let has_twin = names.deployment.is_independent() && places.contains(&place(message.sent));

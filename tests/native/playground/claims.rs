@@ -29,7 +29,12 @@ pub struct Reality<'r> {
 }
 
 /// Questions and advice that claim nothing.
-const NO_CLAIM: [&str; 2] = ["Rewind it, or start again", "Now deliver the message"];
+const NO_CLAIM: [&str; 4] = [
+    "The run begins",
+    "It cannot know whether its request arrived",
+    "Rewind it, or start again",
+    "Now deliver the message",
+];
 
 const ON_LOCKS: &[Claim] = &[
     ("Nobody has the {}", |r, _| grants_at(r.past, r.now).is_empty()),
@@ -56,6 +61,30 @@ const ON_LOCKS: &[Claim] = &[
         let tokens = got.filter_map(|event| r.run.token(event));
         tokens.filter(|token| lockscope_narrate::figure(r.run.names(), *token) == w[3]).count() > 1
     }),
+    ("{} got the {}", |r, w| {
+        r.latest(|event| matches!(event.note(), Some(Testimony::Believe(..)))).1 == r.node(w[0])
+    }),
+    ("{} got a quorum, but too late", |r, w| r.latest(is_too_late).1 == r.node(w[0])),
+    ("{} had passed, so no validity time was left", |r, w| {
+        let count = r.past[r.latest(is_too_late).0].note();
+        matches!(count, Some(Testimony::Count(.., spent, _)) if lockscope_narrate::span(*spent) == w[0])
+    }),
+    ("{} found its own {} again", |r, w| {
+        r.latest(|event| matches!(event.note(), Some(Testimony::Answer(_, Ask::Find, _)))).1
+            == r.node(w[0])
+    }),
+    ("It had missed a reply, so it listed the queue and looked for its own ID", |r, _| {
+        let (_, client) =
+            r.latest(|event| matches!(event.note(), Some(Testimony::Ask { ask: Ask::Find, .. })));
+        r.has_reported(client, SessionState::Unsure) || r.has_reported(client, SessionState::Over)
+    }),
+    ("{} got no reply, and gave up", |r, w| {
+        let mut of_client = r.past.iter().filter(|event| event.node == r.node(w[0]));
+        of_client.any(
+            |event| matches!(event.note(), Some(Testimony::Told(_, outcome)) if outcome.unknown()),
+        )
+    }),
+    ("The {} has done no harm so far", |r, _| r.has_harmless_write()),
     ("Its earlier {} had not ended", |r, _| {
         let got = Vec::from_iter(r.past.iter().filter_map(|event| match event.note()? {
             Testimony::Believe(_, grant, _) => Some(grant),
@@ -307,7 +336,7 @@ const ON_WHAT_IS_NEXT: &[Claim] = &[
     }),
     ("Now wake {}", |r, w| r.is_stopped && r.is_paused(r.node(w[0]))),
     ("Press “Play” to go on", |r, _| r.is_stopped && !r.future().is_empty()),
-    ("This is the same run again, with the switch {}", |r, w| r.is_checking == (w[0] == "on")),
+    ("The same run, switched {}", |r, w| r.is_checking == (w[0] == "on")),
     ("Now switch on “Reject stale writes”", |r, _| !r.is_checking),
     ("No further deposit arrives unless you change something", |r, _| {
         !r.future().iter().any(|event| matches!(event.note(), Some(Testimony::Accept(..))))
@@ -544,7 +573,16 @@ impl<'r> Reality<'r> {
             ends.clone().count() > 0
                 && ends.into_iter().all(|end| r.world.is_cut(end, other) == (state == "cut"))
         };
-        self.all(others, is)
+        match others.strip_suffix(" nodes") {
+            // Other links may be so as well.
+            Some(count) => {
+                let all = (0..self.run.names().nodes.len() as u16).map(ProcId);
+                count
+                    .parse()
+                    .is_ok_and(|count: usize| count <= all.filter(|node| is(self, *node)).count())
+            }
+            None => self.all(others, is),
+        }
     }
 
     /// The cut links that have a client at one end, or a server of ZooKeeper or etcd at both.
@@ -688,6 +726,10 @@ fn filled<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>> {
     let sentence = sentence.strip_prefix(head)?;
     let mut ends = (1..=sentence.len()).filter(|end| sentence.is_char_boundary(*end));
     ends.find_map(|end| Some([vec![&sentence[..end]], filled(rest, &sentence[end..])?].concat()))
+}
+
+fn is_too_late(event: &Event<Testimony>) -> bool {
+    matches!(event.note(), Some(Testimony::Count(_, _, ballot, _, None)) if ballot.carried())
 }
 
 fn is_crash(event: &Event<Testimony>) -> bool {

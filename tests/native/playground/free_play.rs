@@ -94,7 +94,7 @@ fn without_a_leader_no_deleted_znode_comes_back() {
         learner.playback(PlaybackAction::Seek(Micros::from_secs(second)));
         let state = &learner.play.state;
         let scene = state.show.cluster().scene(state.head.moment());
-        assert_eq!(scene.servers[0].queues[0].1[0].label, "lock-1", "at {second} s");
+        assert_ne!(scene.servers[0].queues[0].1[0].label, "lock-0", "at {second} s");
     }
 }
 

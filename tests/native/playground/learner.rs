@@ -24,14 +24,16 @@ pub const ZOOKEEPER: usize = 1;
 pub const REDLOCK: usize = 2;
 pub const A: ProcId = ProcId(0);
 pub const B: ProcId = ProcId(1);
-const FRAME_MILLIS: f64 = 50.0;
+pub const FRAME_MILLIS: f64 = 50.0;
 
 pub fn parsed(text: &str) -> Lesson {
     lesson::draft_of_bytes("playground.toml", text.as_bytes()).runnable().unwrap()
 }
 
 pub fn read(text: &str) -> Result<Rc<Playground>, String> {
-    let packed = Playground::read(parsed(text), text)?.pack();
+    let mut file = Playground::of(parsed(text));
+    file.add_scenarios(text)?;
+    let packed = file.pack();
     Ok(Rc::new(Playground::unpack(&packed).expect("the page can read it")))
 }
 
@@ -46,11 +48,13 @@ pub struct Learner {
     pub play: Play,
     /// The time on screen. Between two events it is ahead of the playhead.
     pub now: Micros,
+    /// The clock, which knows how long the caption has stood. A press starts a new one.
+    progress: Option<Progress>,
 }
 
 impl Learner {
     pub fn of(play: Play) -> Learner {
-        Learner { now: play.state.head.at, play }
+        Learner { now: play.state.head.at, play, progress: None }
     }
 
     pub fn guided(tab: usize) -> Learner {
@@ -59,6 +63,19 @@ impl Learner {
 
     pub fn free(tab: usize) -> Learner {
         Learner::of(Play::open(&file(), tab, true).unwrap())
+    }
+
+    /// Each built-in scenario at its start.
+    pub fn in_each_scenario() -> Vec<Learner> {
+        let (file, mut learners) = (file(), Vec::new());
+        for tab in TABS {
+            let play = Learner::guided(tab).play;
+            learners.extend(
+                file.scenarios_of(tab)
+                    .map(|(name, _)| Learner::of(play.in_scenario(name).unwrap())),
+            );
+        }
+        learners
     }
 
     pub fn run(&self) -> Rc<Run> {
@@ -106,7 +123,7 @@ impl Learner {
             progress.at = progress.at.max(own.now.0 as f64);
             progress
         };
-        let (mut progress, mut millis) = (from_here(self), 0.0);
+        let (mut progress, mut millis) = (self.progress.unwrap_or_else(|| from_here(self)), 0.0);
         while self.is_playing() && millis < most {
             if let Some(action) = progress.advance(&self.play.state, FRAME_MILLIS, false) {
                 let stop = self.play.stop();
@@ -120,6 +137,7 @@ impl Learner {
             }
             millis += FRAME_MILLIS;
         }
+        self.progress = Some(progress);
         millis
     }
 

@@ -13,6 +13,7 @@ use super::claims::Reality;
 use super::free_play::type_ttl;
 use super::learner::{Learner, TABS, file};
 use super::links::opened;
+use super::row_faults::offered;
 use super::surfaces::{Seen, check_sentences, check_surfaces};
 use crate::cluster::scenes::{check_clients, check_server};
 use crate::cluster::support::buttons;
@@ -62,7 +63,7 @@ fn press_a_button(learner: &mut Learner, draw: Draw) -> String {
     name
 }
 
-fn press_at_random(learner: &mut Learner, draw: Draw) -> String {
+pub fn press_at_random(learner: &mut Learner, draw: Draw) -> String {
     let is_free = learner.play.is_free;
     if let Some(asked) = learner.play.asked_act().filter(|_| draw(1) == 0) {
         learner.act(asked);
@@ -80,6 +81,11 @@ fn press_at_random(learner: &mut Learner, draw: Draw) -> String {
             return format!("{act:?}");
         }
         15 => Press::Forward,
+        16 | 17 if let faults @ [_, ..] = &offered(&learner.play.state)[..] => {
+            let (name, act) = faults[draw(faults.len() as u64 - 1) as usize].clone();
+            learner.act(act);
+            return name;
+        }
         2 => Press::AddClient,
         3 if is_free => {
             let ttl = ["500ms", "2s", "4s", "7s", "30s"][draw(4) as usize];

@@ -2,6 +2,7 @@
 
 use lockscope::diagram::{Mark, Shape};
 use lockscope::sim::Micros;
+use lockscope_cluster::Act;
 use lockscope_playground::{Play, Press, words};
 use lockscope_state::Action;
 use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
@@ -10,10 +11,12 @@ use super::guided_round::{fence, follow_the_guide};
 use super::learner::{FILE, LEASE, Learner, REDLOCK, SECOND_EDITION, TABS, ZOOKEEPER, file, read};
 use super::links::opened;
 use super::random_presses::MOST_LETTERS;
+use crate::cluster::support::text;
 
 /// Does what the caption asks for, with a button that is in sight.
 fn obey(learner: &mut Learner) {
     match learner.play.asked_act() {
+        Some(Act::Partition(_) | Act::HealAll) => learner.press(Press::Main),
         Some(act) => {
             assert!(learner.buttons(None).iter().any(|button| button.1 == act), "{act:?}");
             learner.act(act);
@@ -32,7 +35,7 @@ fn each_stop_is_reached_by_buttons_by_clicker_and_by_link_and_the_clicker_takes_
         TABS.iter().flat_map(|tab| file.scenarios_of(*tab).map(|own| (*tab, own)))
     {
         let mut learner = Learner::of(Learner::guided(tab).play.in_scenario(name).unwrap());
-        learner.watch(8_000.0);
+        learner.watch(15_000.0);
         for left in (0..counts.next().unwrap()).rev() {
             let said = learner.words();
             assert!(!learner.is_playing() && words(&learner.play).is_written, "{name}: {said}");
@@ -72,7 +75,7 @@ fn diagram(learner: &Learner) -> String {
 fn at_stop(tab: usize, name: &str, stop: usize) -> Learner {
     let mut learner = Learner::of(Learner::guided(tab).play.in_scenario(name).unwrap());
     learner.send(Action::Page(PageAction::Resize { width: 555, height: 460 }));
-    learner.watch(8_000.0);
+    learner.watch(15_000.0);
     (1..stop).for_each(|_| obey(&mut learner));
     learner
 }
@@ -119,6 +122,25 @@ fn rows_fold_only_for_lack_of_room_and_open_on_a_press_or_on_going_back() {
 }
 
 #[test]
+fn a_scenario_prints_a_page_for_each_beat_and_stop_and_a_long_run_says_what_it_leaves_out() {
+    for (learner, written) in
+        Learner::in_each_scenario().iter().zip(FILE.split("[[scenarios]]").skip(1))
+    {
+        let (slides, mut pages) = (learner.play.slides(), written.matches(".stops]]").count());
+        for beat in written.split("says = \"").skip(1) {
+            let last_word = beat.split('"').next().unwrap().rsplit(' ').next().unwrap();
+            assert!(text(&slides).contains(last_word), "{beat}");
+            pages += 1;
+        }
+        assert!(slides.children.len() > pages, "{}", learner.play.scenario_name());
+    }
+    let mut learner = Learner::free(LEASE);
+    learner.press(Press::AddClient);
+    let slides = text(&learner.play.slides());
+    assert!(slides.contains("Left out: 0 earlier and") && slides.ends_with("30 of 30"));
+}
+
+#[test]
 fn a_file_without_scenarios_keeps_the_guided_round() {
     let file = read(SECOND_EDITION).unwrap();
     for tab in TABS {
@@ -134,17 +156,29 @@ fn a_teacher_adds_the_scenario_of_the_manual_and_each_mistake_in_it_is_named() {
     let manual = include_str!("../../../docs/playground.md").replace("\r\n", "\n");
     let own = manual.split("```toml").find(|block| block.contains("[[scenarios]]\n")).unwrap();
     let own = own.split("```").next().unwrap();
+    assert!(
+        include_str!("../../../src/cli/template/playground.toml")
+            .replace("\r\n", "\n")
+            .ends_with(own)
+    );
     let with = |own: &str| read(&format!("{SECOND_EDITION}{own}"));
     let file = with(&own.replace('\n', "\r\n")).unwrap();
     let titles = Vec::from_iter(file.scenarios_of(LEASE).map(|own| own.1));
-    assert_eq!(titles, ["The holder pauses", "The holder crashes"]);
+    assert_eq!(titles, ["The holder pauses", "The holder is cut off"]);
     for (from, to, words) in [
         ("\"base\"", "\"lease\"", "found the tab `lease`, expected one of: base"),
-        ("crash client-a", "crash A", "at stop 1: found the node `A`, expected one of: client-a"),
-        ("crash client-a", "break client-a", "found the press `break client-a`"),
-        ("crash client-a", "wake client-a", "changes nothing"),
-        ("expire client-a", "release client-a", "at stop 2: `release client-a before"),
+        (
+            "partition client-a",
+            "crash A",
+            "at stop 1: found the node `A`, expected one of: client-a",
+        ),
+        ("partition client-a", "break client-a", "found the press `break client-a`"),
+        ("partition client-a", "wake client-a", "changes nothing"),
+        ("[\"expire client-a", "[\"release client-a", "at stop 2: `release client-a before"),
         ("at = \"believe", "at = \"acquire", "expected one after the stop before it"),
+        ("lease expires.", "lease, of which it has so far been sure, now expires.", "12 words"),
+        ("at = \"expire", "at = \"read", "expected an event after the beat"),
+        ("title = \"The", "# ", "expected a `tab` and a `title`"),
         ("press =", "pres =", "unknown field `pres`"),
         ("name =", "joins = [\"soon\"]\nname =", "`joins` is wrong"),
     ] {

@@ -1,5 +1,6 @@
 //! The result of the compilation.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use super::processes::Actors;
@@ -63,6 +64,23 @@ impl Compiled {
             }
         }
         coming
+    }
+
+    /// Each `WORD#N` that a client's main program begins within these events.
+    #[doc(hidden)]
+    pub fn words_within(&self, client: ProcId, events: Range<u32>) -> Vec<(&'static str, u32)> {
+        let mut world = self.world();
+        world.log_executions();
+        while world.events() < events.end && world.step(&mut Discard) {}
+        let mut words = Vec::new();
+        for (&(node, word, number), (_, event)) in
+            world.executions().iter().zip(world.execution_places())
+        {
+            if node == client && events.contains(&event.0) {
+                words.push((word, number));
+            }
+        }
+        words
     }
 
     fn logged(&self) -> World<Locks> {

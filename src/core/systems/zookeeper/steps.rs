@@ -10,13 +10,13 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
             "Changed? List again",
         ),
         "lowest" => (
-            ["Else watch the holder", "with `exists`", "Each release then wakes every waiter."],
+            ["Else watch the holder", "", "Each release then wakes every waiter."],
             "Gone? List again",
         ),
         _ => (
             [
                 "Else watch the predecessor",
-                "with `exists`",
+                "",
                 "Each waiter watches only the znode before its own, so a release wakes one client.",
             ],
             "Gone? List again",
@@ -27,7 +27,7 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
             Activity::Ask,
             [
                 "`create`",
-                "ephemeral, sequential",
+                "ephemeral sequential znode",
                 "The znode’s number is its place in the queue. It goes when its session ends.",
             ],
         ),

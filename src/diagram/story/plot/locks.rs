@@ -220,6 +220,15 @@ impl Plot<'_> {
         }
     }
 
+    pub fn hide_deadlines(&mut self) {
+        for index in 0..self.notes.len() {
+            let event = self.run.record.event(self.notes[index].event);
+            if matches!(event.note(), Some(Testimony::Count(.., Some(_)))) {
+                self.notes[index].words = format!("{} has a quorum", self.name(event.node));
+            }
+        }
+    }
+
     /// The votes of one attempt, and the sum that gives the validity time.
     fn count(&mut self, id: EventId, ballot: Ballot, spent: Micros, left: Option<Micros>) {
         let (event, [yes, _, of]) = (self.run.record.event(id), ballot.counts());

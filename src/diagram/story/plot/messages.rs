@@ -4,6 +4,7 @@ use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::sim::MsgId;
 
 use super::draft::Plot;
+use crate::scene::message_words::is_first_connect;
 
 impl Plot<'_> {
     /// Whether a message is neither a reply nor a notification.
@@ -18,7 +19,7 @@ impl Plot<'_> {
             && self.is_service(message.from) != self.is_service(message.to)
     }
 
-    /// Pings, closed sockets and the talk among a group's servers stay out.
+    /// Pings, the first `connect`, closed sockets and the talk among a group's servers stay out.
     pub(super) fn shows(&self, id: MsgId) -> bool {
         let (record, names) = (&self.run.record, self.run.names());
         let message = record.message(id);
@@ -28,7 +29,10 @@ impl Plot<'_> {
         if let Some(request) = self.pairs.request(id) {
             return self.shows(request) && !self.only_confirms_a_release(request, id);
         }
-        if self.crowd || names.deployment.beats().contains(&message.body.name) {
+        if self.crowd
+            || is_first_connect(self.run, id)
+            || names.deployment.beats().contains(&message.body.name)
+        {
             return false;
         }
         if self.is_service(message.from) && self.is_service(message.to) {

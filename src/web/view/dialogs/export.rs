@@ -3,6 +3,7 @@
 use lockscope_diagram as diagram;
 use lockscope_narrate as narrate;
 use lockscope_state::address::Route;
+use lockscope_state::printed_slides;
 use lockscope_state::{State, strings};
 use yew::prelude::*;
 
@@ -12,6 +13,7 @@ use crate::browser::dispatch::Shared;
 use crate::browser::site;
 use crate::view::course_frame::{course_frame, stage_frame};
 use crate::view::stage::classroom::{link_to, picture_buttons, use_clipboard};
+use crate::view::stage::slides::PrintSlides;
 
 #[derive(Properties, PartialEq)]
 pub struct ExportProps {
@@ -23,7 +25,7 @@ pub struct ExportProps {
 #[component]
 pub fn ExportDialog(props: &ExportProps) -> Html {
     let state = &props.state;
-    let clipboard = use_clipboard();
+    let (clipboard, printed) = (use_clipboard(), state.clone());
     let copy = |text: fn(&State) -> (String, &'static str)| {
         let state = state.clone();
         clipboard.copy(move || text(&state))
@@ -68,6 +70,7 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
                 { strings::WHOLE_RUN }
             </h3>
             <div class="acts column">
+                <PrintSlides slides={move |()| printed_slides::of_run(&printed)} />
                 { save(strings::SAVE_SVG, "svg", "image/svg+xml", picture) }
                 { save(strings::SAVE_MARKDOWN, "md", "text/markdown", markdown) }
                 { save(strings::SAVE_JSON, "json", "application/json", json) }

@@ -2,9 +2,10 @@
 
 use lockscope_cluster::Caption;
 use lockscope_narrate::Tone;
-use lockscope_playground::{Words, markup};
 use lockscope_problem::RoleMark;
 use lockscope_state::action::PlaybackAction;
+use lockscope_state::caption_markup::caption_markup;
+use lockscope_state::printed_slides;
 use lockscope_state::problem::{PackedProblem, client_marks};
 use lockscope_state::strings::{PICTURE_IS_OLD, problem as strings};
 use lockscope_state::variables::{ClientVariables, client_variables};
@@ -19,6 +20,7 @@ use crate::view::dialogs::current::dialogs;
 use crate::view::frame::Stage;
 use crate::view::page_effects::use_live_region;
 use crate::view::stage::classroom::Classroom;
+use crate::view::terms::with_terms;
 use crate::view::translation::translatable;
 
 /// Where the clients are at the playhead, and what they know.
@@ -67,8 +69,8 @@ pub fn ProblemStage(
             to.dispatch(Action::Playback(PlaybackAction::Pause));
         }
     });
-    let route = route.clone();
-    let words = Words { caption: caption(state, is_old), prompt: String::new(), is_written: false };
+    let (route, printed) = (route.clone(), state.clone());
+    let words = with_terms(state, node(&caption_markup(state, &caption(state, is_old), "")));
     let stage = Stage {
         page: props,
         nodes: &nodes,
@@ -79,13 +81,14 @@ pub fn ProblemStage(
                 <section class="problem-aside" aria-label={strings::THE_PROBLEM} tabindex="0">{ rules(&packed.problem) }</section>
             }
         },
-        caption: html! { <div class="caption-words">{ node(&markup::caption(state, &words)) }</div> },
+        caption: html! { <div class="caption-words">{ words }</div> },
         tools: html! {
             <Classroom
                 id={packed.problem.id.clone()}
                 title={packed.problem.title.clone()}
                 link_words={strings::COPY_RUN_LINK}
                 route={move |()| route.to_string()}
+                slides={move |()| printed_slides::of_run(&printed)}
                 on_open={props.to.0.reform(|()| Action::Playback(PlaybackAction::Pause))}
             />
         },

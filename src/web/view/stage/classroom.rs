@@ -2,10 +2,12 @@
 //!
 //! `static/stage.js` presents the element with `data-stage`, and `static/picture.js` draws the file.
 
+use lockscope_diagram::Element;
 use lockscope_state::address::is_local;
 use lockscope_state::strings;
 use yew::prelude::*;
 
+use super::slides::PrintSlides;
 use crate::browser::{self, site};
 use crate::view::course_frame::stage_frame;
 use crate::view::translation::translatable;
@@ -97,12 +99,13 @@ pub struct ClassroomProps {
     pub route: Callback<(), String>,
     /// Stops time, so that link and picture are of the moment that the teacher has chosen.
     pub on_open: Callback<()>,
+    pub slides: Callback<(), Element>,
 }
 
 /// *Present* and *Share* for a stage outside a lesson.
 #[component]
 pub fn Classroom(
-    ClassroomProps { id, title, link_words, route, on_open }: &ClassroomProps,
+    ClassroomProps { id, title, link_words, route, on_open, slides }: &ClassroomProps,
 ) -> Html {
     let (clipboard, [linked, framed]) = (use_clipboard(), [route.clone(), route.clone()]);
     let (link, title) = (clipboard.copy(move || link_to(&linked.emit(()))), title.clone());
@@ -121,6 +124,7 @@ pub fn Classroom(
                 <button type="button" class="plain" onclick={link}>{ *link_words }</button>
                 <button type="button" class="plain" onclick={frame}>{ strings::COPY_STAGE_FRAME }</button>
                 { picture_buttons(id, &clipboard) }
+                <PrintSlides {slides} />
                 { clipboard.status() }
                 { close_popover(SHARE.into()) }
             </div>

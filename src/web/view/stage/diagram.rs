@@ -18,7 +18,7 @@ use web_sys::{HtmlElement, Node};
 use yew::prelude::*;
 
 use super::heads::{Heads, Pointed, client_buttons};
-use super::rows::{hint, row_list};
+use super::rows::{Rows, hint};
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::diagram_scroll::in_sight;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
@@ -28,9 +28,9 @@ use crate::browser::use_box;
 use crate::view::live_number::number_field;
 use crate::view::workbench_chunk::{self, WorkbenchChunk};
 
-/// The code that lets the learner select a mark. Without the workbench, only a message reacts.
+/// The code that lets the learner select a mark in the workbench.
 fn tools(state: &State) -> Option<&'static WorkbenchChunk> {
-    workbench_chunk::loaded().filter(|_| !state.presenter.present)
+    workbench_chunk::loaded().filter(|_| state.shows_tools())
 }
 
 /// Selects a node and opens the fault menu for it.
@@ -101,13 +101,13 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     }
                     { hint("is-above", above.as_deref()) }
                 </div>
+                <Rows page={&page} {stretch} />
                 <div class="durations">{ for fields }</div>
                 <div class="folds">{ fold_buttons(props, stretch, &is_unfolding) }</div>
                 if let Some(chunk) = tools(state).filter(|_| is_full) {
                     { (chunk.drag_handles)(&page, &props.animation, &open) }
                 }
                 { layers(props, stretch, news) }
-                { row_list(state) }
             </section>
             { hint("is-below", below.as_deref()) }
             if let Some(chunk) = tools(state) {

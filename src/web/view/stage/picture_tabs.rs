@@ -1,5 +1,6 @@
 //! The names of the two pictures: tabs where one is shown, and titles where both are.
 
+use crate::view::terms::with_terms_of;
 use lockscope_state::model::View;
 use lockscope_state::strings;
 use yew::prelude::*;
@@ -36,7 +37,10 @@ pub fn picture_tabs(shown: Shown, third: Option<Shown>, on_choice: &Callback<Sho
             <div class="picture-titles">
                 for (view, name) in PICTURES {
                     <p>
-                        { name }
+                        { with_terms_of("", name.into()) }
+                        if view == View::Diagram {
+                            { row_hint() }
+                        }
                         <button type="button" aria-label={strings::enlarge(name)} onclick={choose(Shown::One(view))}>
                             { strings::ENLARGE }
                         </button>
@@ -56,6 +60,13 @@ pub fn picture_tabs(shown: Shown, third: Option<Shown>, on_choice: &Callback<Sho
                     { name }
                 </button>
             }
+            if shown == Shown::One(View::Diagram) {
+                { row_hint() }
+            }
         </div>
     }
+}
+
+fn row_hint() -> Html {
+    html! { <span class="row-hint">{ strings::frame::PRESS_A_ROW }<span>{ strings::frame::TO_ADD_A_FAULT }</span></span> }
 }

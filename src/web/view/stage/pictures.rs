@@ -43,7 +43,7 @@ pub fn Pictures(props: &PicturesProps) -> Html {
         use_room(&stage, &ruler, state).then_some(Shown::Both).or(is_phone.then_some(Shown::Steps));
     let (shown, on_choice) = use_shown(page, third);
     // A button far below, such as the sandbox's, may have started time.
-    browser::use_reveal("stage", state.playback.playing.then_some(0));
+    browser::use_reveal("stage", state.playback.playing.then_some(()));
     let shows_both = shown == Shown::Both;
     let onpointerover = shows_both.then(|| {
         let (state, pointed) = (state.clone(), pointed.setter());
@@ -168,6 +168,11 @@ fn pointed_at(event: &PointerEvent, state: &State) -> Pointed {
         .filter(|id| (*id as usize) < record.messages.len());
     let mark =
         number("g[data-event]", "data-event").filter(|id| (*id as usize) < record.events.len());
+    let row =
+        number("[data-row]", "data-row").and_then(|row| state.story_rows().texts.get(row as usize));
+    let call =
+        row.and_then(|row| row.exchanges.first()).and_then(|call| call.request.or(call.reply));
+    let mark = mark.or(call.map(|id| record.sending(id).0));
     let node = number("[data-node]", "data-node").map(|node| ProcId(node as u16));
     Pointed {
         node: node.or(mark.map(|event| record.event(EventId(event)).node)),

@@ -1,14 +1,113 @@
-//! The rows of the sequence diagram as a list, and the hints at rows that are out of sight.
+//! The rows of the sequence diagram as buttons and as a list, and the hints at rows that are out of sight.
 
+use lockscope_diagram::Area;
 use lockscope_narrate::isolated;
-use lockscope_state::{State, strings};
+use lockscope_state::action::PlaybackAction;
+use lockscope_state::{Action, State, strings};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// A longer list would slow each frame. Going back in time gives the earlier rows.
+use super::row_menu::{PressedRow, RowMenu};
+use crate::browser::dispatch::{Shared, StateProps};
+use crate::browser::svg_nodes::placed;
+
+/// A longer list would slow each step. Going back in time gives the earlier rows.
 const MOST_LISTED: usize = 200;
+/// WCAG's least size of a target.
+const LEAST_HEIGHT: i32 = 24;
+
+#[derive(PartialEq, Properties)]
+pub struct RowsProps {
+    pub page: StateProps,
+    /// The vertical range that is drawn.
+    pub stretch: (i32, i32),
+}
+
+/// What a learner can do with the rows. The workbench selects events instead of opening a menu.
+#[component]
+pub fn Rows(RowsProps { page, stretch }: &RowsProps) -> Html {
+    let (state, pressed) = (&page.state, use_state(|| None::<PressedRow>));
+    // The list stays as it is while time runs, so that a screen reader keeps its place.
+    let at_rest = use_mut_ref(|| state.clone());
+    if !state.playback.playing {
+        at_rest.replace(state.clone());
+    }
+    let (shown, open, close) = (page.clone(), pressed.setter(), pressed.setter());
+    let onclick = move |event: MouseEvent| {
+        open.set(PressedRow::of(&shown.state, &event.target_unchecked_into()));
+        if shown.state.playback.playing {
+            shown.to.dispatch(Action::Playback(PlaybackAction::Pause));
+        }
+    };
+    let listed = at_rest.borrow().clone();
+    html! {
+        <>
+            if !state.shows_tools() {
+                <div class="row-buttons" role="toolbar" aria-orientation="vertical" aria-label={strings::frame::ROW_BUTTONS} {onclick} onkeydown={move_focus}>
+                    { buttons(state, *stretch) }
+                </div>
+            }
+            if let Some(row) = (*pressed).clone() {
+                <RowMenu {page} {row} on_close={move |()| close.set(None)} />
+            }
+            <RowList state={listed} />
+        </>
+    }
+}
+
+/// Tab reaches the newest one.
+fn buttons(state: &State, (top, bottom): (i32, i32)) -> Html {
+    let (rows, pending) = (state.story_rows(), state.pending_events());
+    let mut buttons = Vec::new();
+    for (index, text) in rows.texts.iter().enumerate().rev() {
+        let Some(area) = rows.area_of(text).filter(|area| (top..bottom).contains(&area.top)) else {
+            continue;
+        };
+        let Some(words) = text.words(state.head.at, &pending) else { continue };
+        let area = Area {
+            top: area.top.min(area.bottom - LEAST_HEIGHT),
+            left: area.left.max(0),
+            right: area.right.min(state.show.picture.width),
+            ..area
+        };
+        buttons.push(html! {
+            <button
+                type="button"
+                key={index}
+                style={placed(area, state.show.picture.header_height)}
+                tabindex={if buttons.is_empty() { "0" } else { "-1" }}
+                aria-label={isolated(words)}
+                aria-haspopup="dialog"
+                data-row={index.to_string()}
+            />
+        });
+    }
+    buttons.into_iter().rev().collect()
+}
+
+fn move_focus(event: KeyboardEvent) {
+    let button = event.target_unchecked_into::<Element>();
+    let next = match event.key().as_str() {
+        "ArrowUp" => button.previous_element_sibling(),
+        "ArrowDown" => button.next_element_sibling(),
+        _ => return,
+    };
+    // Past the last button the key scrolls, which draws further rows.
+    if let Some(next) = next {
+        event.prevent_default();
+        let _ = next.unchecked_into::<HtmlElement>().focus();
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ListProps {
+    state: Shared<State>,
+}
 
 /// The rows so far, for a screen reader.
-pub fn row_list(state: &State) -> Html {
+#[component]
+fn RowList(ListProps { state }: &ListProps) -> Html {
     let pending = state.pending_events();
     let texts = state.story_rows().texts.iter();
     let rows = Vec::from_iter(texts.filter_map(|text| text.words(state.head.at, &pending)));

@@ -1,6 +1,6 @@
 //! Selects an event: clicks on marks, the selection bar and the corner button.
 
-use lockscope_cluster::Act;
+use lockscope_cluster::{Act, RowFault};
 use lockscope_core::sim::{EventId, MsgId};
 use lockscope_diagram::{Mark, Point, hit};
 use lockscope_narrate::{self as narrate, isolated};
@@ -62,8 +62,7 @@ pub fn on_diagram(state: &Shared<State>, to: &Dispatcher, scale: i32) -> Callbac
         let Some(at) = place(&event, scale, picture.header_height) else { return };
         let (now, past) = (state.head.at, picture.y_of(state.head.at));
         let shown = picture.marks.iter().filter(|m| m.from <= now && m.bounds.top <= past);
-        let reacts = |event: &u32| state.shows_tools() || state.show.message_of(*event).is_some();
-        selects(&to, shown, at, |event| Some(event.0).filter(reacts));
+        selects(&to, shown, at, |event| Some(event.0));
     })
 }
 
@@ -87,22 +86,16 @@ pub fn corner(to: &Dispatcher) -> Html {
 
 /// Goes back to where the message leaves, holds it back there, and plays on.
 fn hold(state: &State, to: &Dispatcher, id: MsgId) -> Callback<MouseEvent> {
-    let sent = state.show.run.record.sending(id).0;
-    let (to, at) = (to.clone(), state.show.time(sent));
-    Callback::from(move |_| {
-        to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(sent))));
-        to.dispatch(Action::Hand(Act::Hold(id), at));
-        to.dispatch(Action::Select(SelectAction::Clear));
-        to.dispatch(Action::Playback(PlaybackAction::Play));
-        browser::keep_focus("stage");
-    })
+    act_and_keep_focus(
+        to,
+        Action::Hand(Act::AtRow { fault: RowFault::Delay(id), plays: true }, state.head.at),
+    )
 }
 
 /// The selection bar below the diagram.
 pub fn chosen(state: &State, to: &Dispatcher) -> Html {
     let message = state.chosen_message();
-    let chosen = state.selection.chosen.filter(|_| state.shows_tools() || message.is_some());
-    let Some(event) = chosen else { return html! {} };
+    let Some(event) = state.selection.chosen else { return html! {} };
     let words = state.event_told(event).unwrap_or_default();
     let at = state.show.time(event);
     let in_perspective = state.selection.perspective.is_some();

@@ -6,6 +6,7 @@ use lockscope_state::State;
 use yew::prelude::*;
 
 use crate::browser::svg_nodes::node;
+use crate::view::terms::with_terms_of;
 use crate::view::translation::translatable;
 
 /// The list, with the clients where they are now. It describes one whole run, so it stays away from
@@ -19,7 +20,7 @@ pub fn steps(state: &State, options: &Options) -> Html {
     }
     html! {
         if let Some(markup) = state.show.cluster().steps(state.head.moment(), options) {
-            <Steps {markup} />
+            <Steps {markup} system={state.show.run.compiled.scenario.system.clone()} />
         }
     }
 }
@@ -27,10 +28,11 @@ pub fn steps(state: &State, options: &Options) -> Html {
 #[derive(Properties, PartialEq)]
 struct StepsProps {
     markup: Element,
+    system: String,
 }
 
 /// Most events move no badge, and Yew then skips this component.
 #[component]
 fn Steps(props: &StepsProps) -> Html {
-    translatable(node(&props.markup))
+    translatable(with_terms_of(&props.system, node(&props.markup)))
 }

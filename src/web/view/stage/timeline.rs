@@ -95,15 +95,16 @@ pub fn Timeline(props: &TimelineProps) -> Html {
 }
 
 fn labels(scale: TimeScale) -> Html {
-    let every = if scale.ticks().count() > MOST_LABELS { 5 } else { 1 };
+    let every = if scale.ticks().count() > MOST_LABELS {
+        5
+    } else if scale.has_room_for_units() {
+        1
+    } else {
+        2
+    };
     let label = |at: Micros| {
-        let unit = if at == Micros::ZERO || every > 1 || scale.has_room_for_units() {
-            "\u{202f}s"
-        } else {
-            ""
-        };
         let style = format!("left:{}", percent(at, scale.end));
-        html! { <span class="timeline-label" {style}>{ in_seconds(at) + unit }</span> }
+        html! { <span class="timeline-label" {style}>{ in_seconds(at) + "\u{202f}s" }</span> }
     };
     scale.ticks().step_by(every).map(label).collect()
 }

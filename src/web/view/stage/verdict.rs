@@ -30,15 +30,24 @@ fn content(props: &StateProps, event: u32) -> Html {
         return sentence(state.perspective_summary());
     }
     let step = state.step_in_words();
+    if let Some(harmless) = state.harmless_caption().filter(|_| state.is_sandbox()) {
+        return sentence(format!("{} {}", harmless.title, harmless.text));
+    }
     let is_asking = state.open_question().is_some_and(|(asked, _)| asked <= event);
     // The cluster shows the present, so a near miss that is over waits for the end of the run.
     let is_over = |verdict: &Headline| {
-        verdict.tone == Tone::Near && state.cluster().is_some() && event < state.show.finished
+        verdict.tone == Tone::Near
+            && (state.cluster().is_some() || state.playback.playing)
+            && event < state.show.finished
     };
     match (state.verdict().filter(|verdict| !is_asking && !is_over(verdict)), step) {
         (Some(headline), step) => result(props, &headline, event, step),
         (None, Some(step)) => sentence(step),
-        (None, None) if is_asking => html! {},
+        // On the way to a story's next part, the holders change faster than anybody reads.
+        (None, None) if is_asking || state.is_travelling() => html! {},
+        (None, None) if let Some(beat) = state.stage_beat() => {
+            html! { <p>{ isolated(&beat.caption.title) }</p> }
+        }
         (None, None) => {
             let holders = narrate::holders(&state.show.run, EventId(event), state.head.at);
             // A run without a lock has no holders.

@@ -56,7 +56,8 @@ pub fn own_run(props: &StateProps) -> Html {
 fn told(props: &StateProps, remarks: &[Remark]) -> Html {
     let StateProps { state, to } = props;
     let cluster = state.show.cluster();
-    let now = cluster.caption(state.head.moment());
+    let now =
+        if state.stage.stepped { cluster.caption(state.head.moment()) } else { state.caption() };
     let in_hues = |words: &str| Html::from_iter(cluster.with_hues(words).iter().map(node));
     let earlier = match remarks.split_last() {
         Some((last, earlier)) if now.title == last.title => earlier,
@@ -75,7 +76,7 @@ fn told(props: &StateProps, remarks: &[Remark]) -> Html {
             <p class="own-title">{ strings::YOUR_OWN_RUN }</p>
             <h1 class={tone_class(now.tone)}>{ in_hues(now.title.trim_end_matches('.')) }</h1>
             <p class="prose">{ in_hues(&now.text) }</p>
-            if let Some(hint) = state.hint_for_hand() {
+            if let Some(hint) = state.hint_for_hand().filter(|_| !state.playback.playing) {
                 <p class="prose own-hint">{ isolated(&hint) }</p>
             }
             if state.has_own_numbers() {

@@ -20,6 +20,7 @@ use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::svg_nodes::node;
 use crate::view::dialogs::threshold::shortest_pause_button;
+use crate::view::terms::with_terms;
 use crate::view::workbench_chunk;
 
 /// The region of the words.
@@ -30,9 +31,9 @@ pub fn words(props: &StateProps) -> Html {
     let body = if let Some(chunk) = workbench_chunk::loaded().filter(|_| is_replaced) {
         (chunk.words)(props)
     } else if state.shows_slide() {
-        slide(props)
+        with_terms(state, slide(props))
     } else {
-        own_run(props)
+        with_terms(state, own_run(props))
     };
     let deed_plays = state.playing_deed().map(|_| "deed-plays");
     let class = classes!("slide", state.editing.tuning.then_some("tuning"), deed_plays);

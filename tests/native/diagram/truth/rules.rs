@@ -42,7 +42,7 @@ impl Drawn {
 
     pub fn unfolded(&self) -> Drawn {
         let opened = self.rows.folds.iter().map(|fold| fold.rows).collect();
-        Drawn::with(&self.run, &StoryView { horizon: self.run.end, stop: None, opened })
+        Drawn::with(&self.run, &StoryView { horizon: self.run.end, opened, ..StoryView::default() })
     }
 
     pub fn words(&self, at: Micros) -> Vec<&str> {

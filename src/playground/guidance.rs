@@ -1,0 +1,110 @@
+//! Where a play stands in its scenario, and what comes next.
+
+use std::rc::Rc;
+
+use lockscope_lesson::NextLesson;
+use lockscope_narrate::Tone;
+use lockscope_state::{State, own_edits};
+
+use crate::play::Play;
+use crate::scenario::{Scenario, Stop};
+use crate::tab;
+
+impl Play {
+    /// The name of the scenario that this play has begun with.
+    pub fn scenario_name(&self) -> &str {
+        tab::without_joins(&self.state.lesson.variants[self.state.variant].name)
+    }
+
+    /// The title of that scenario.
+    pub fn scenario_title(&self) -> Option<&str> {
+        self.scenario().map(|scenario| scenario.title.as_str())
+    }
+
+    pub(crate) fn scenario(&self) -> Option<&Scenario> {
+        self.file.scenario(self.scenario_name())
+    }
+
+    /// Whether the scenario asks for something that only the sequence diagram has.
+    pub fn needs_diagram(&self) -> bool {
+        self.scenario().is_some_and(|own| own.needs_diagram)
+    }
+
+    /// The scenario's stops in the run on screen.
+    pub(crate) fn stops(&self) -> impl DoubleEndedIterator<Item = &Stop> {
+        let all = self.scenario().into_iter().flat_map(|own| &own.stops);
+        all.filter(|stop| stop.run == self.state.show.hash())
+    }
+
+    /// The stop at which time stands. A link has only a time, so it opens at the end of that instant.
+    pub(crate) fn reached_stop(&self) -> Option<&Stop> {
+        let State { head, playback, .. } = &*self.state;
+        let is_here =
+            |stop: &&Stop| Some(stop.event) <= head.event && stop.at(&self.state) == head.at;
+        self.stops().find(is_here).filter(|_| !playback.playing)
+    }
+
+    /// The scenario's next stop in the run on screen.
+    pub(crate) fn stop_ahead(&self) -> Option<&Stop> {
+        self.stops().find(|stop| Some(stop.event) > self.state.head.event)
+    }
+
+    /// Tells the stage the scenario's beats, and what the words of its stop speak of.
+    pub(crate) fn with_guidance(mut self) -> Play {
+        let last_stop = self.stops().next_back().map(|stop| stop.event);
+        if let Some(last_stop) = last_stop.filter(|_| !self.state.is_guided()) {
+            let beats = self.stops().flat_map(Stop::stage_beats).collect();
+            Rc::make_mut(&mut self.state).guide(beats, last_stop);
+        }
+        if !self.state.is_experiment() {
+            Rc::make_mut(&mut self.state).begin_experiment();
+        }
+        if let Some(evidence) = self.reached_stop().map(|stop| stop.evidence.clone()) {
+            Rc::make_mut(&mut self.state).stop_with_evidence(&evidence);
+        }
+        self
+    }
+
+    /// What the last stop asks the learner to find out. It stays while they change only its numbers.
+    pub(crate) fn open_question(&self) -> Option<&str> {
+        let (scenario, state) = (self.scenario()?, &self.state);
+        let stop = scenario.stops.last().filter(|stop| !stop.ask.is_empty())?;
+        let is_retimed = scenario.stops.iter().all(|stop| stop.press.is_empty())
+            && !state.is_guided()
+            && state.edits.len() == own_edits(&state.lesson, state.variant).len();
+        (is_retimed && !state.playback.playing).then_some(&stop.ask)
+    }
+
+    pub(crate) fn is_scenario_over(&self) -> bool {
+        let last = self.scenario().and_then(|scenario| scenario.stops.last());
+        match self.reached_stop().zip(last) {
+            Some((stop, last)) => stop.press.is_empty() && std::ptr::eq(stop, last),
+            None => {
+                self.open_question().is_some()
+                    || !self.state.playback.playing && self.state.caption().tone == Tone::Fenced
+            }
+        }
+    }
+
+    /// Once a scenario is over: the tab, the name and the title of the next one.
+    pub fn next_scenario(&self) -> Option<(usize, &str, &str)> {
+        let mut rest = self
+            .file
+            .scenarios
+            .iter()
+            .skip_while(|scenario| scenario.variant != self.scenario_name());
+        let (this, next) = (rest.next()?, rest.next()?);
+        let title = if next.tab == this.tab {
+            &next.title
+        } else {
+            &self.file.lesson.variants[next.tab].title
+        };
+        self.is_scenario_over().then_some((next.tab, &next.variant, title))
+    }
+
+    /// The lesson that follows once the last scenario is over.
+    pub fn next_lesson(&self) -> Option<&NextLesson> {
+        let lesson = self.scenario()?.then.as_ref()?;
+        (self.is_scenario_over() && self.next_scenario().is_none()).then_some(lesson)
+    }
+}

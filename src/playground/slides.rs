@@ -1,0 +1,37 @@
+//! A play as slides for print.
+
+use lockscope_diagram::Element;
+use lockscope_state::printed_slides::{PrintedMoment, beats_until, deck, of_run, page};
+
+use crate::caption::words;
+use crate::play::Play;
+
+const MOST_PAGES: usize = 100;
+
+impl Play {
+    /// The whole scenario while the learner follows it, with all its presses. Otherwise their own run.
+    pub fn slides(&self) -> Element {
+        let start =
+            self.state.is_guided().then(|| self.in_scenario(self.scenario_name())).flatten();
+        let Some(mut play) = start else { return of_run(&self.state) };
+        let mut pages = Vec::new();
+        while play.reached_stop().or(play.stop_ahead()).is_some() {
+            let (state, next) = (&play.state, play.forward());
+            let moments = if state.playback.playing {
+                beats_until(state, next.state.head.event.unwrap_or(0))
+            } else {
+                vec![PrintedMoment { head: state.head, caption: words(&play).caption }]
+            };
+            pages.extend(moments.iter().map(|moment| page(state, moment)));
+            // A scenario that only turns the switch on and off would never end.
+            if play.is_scenario_over() || pages.len() >= MOST_PAGES {
+                break;
+            }
+            play = next;
+        }
+        let (tab, title) =
+            (&self.state.lesson.variants[0].title, self.scenario_title().unwrap_or_default());
+        let rest = if pages.len() >= MOST_PAGES { " · The rest is left out" } else { "" };
+        deck(&format!("{tab}: {title}{rest}"), pages)
+    }
+}

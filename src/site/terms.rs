@@ -1,0 +1,72 @@
+//! Reads the terms that explain themselves, and hands them to `static/terms.js`.
+
+use lockscope_core::systems::Registry;
+use lockscope_lesson::plain_toml;
+use serde::{Deserialize, Serialize};
+
+use super::files::Files;
+use super::folder::{Folder, TERMS};
+
+/// The script has this in the place of its data.
+const PLACEHOLDER: &str = "[/* {{terms}} */]";
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    terms: Vec<Term>,
+}
+
+/// A word of the field, with its meaning.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Term {
+    /// Its spellings. The first one is its name.
+    words: Vec<String>,
+    meaning: String,
+    /// The systems in whose runs it has this meaning. Empty for all.
+    #[serde(default)]
+    systems: Vec<String>,
+}
+
+/// The terms of a folder.
+///
+/// # Errors
+/// The first mistake of its file.
+pub fn read(folder: &Folder) -> Result<Vec<Term>, String> {
+    // A folder may be older than terms, and have a file of that name for another purpose.
+    let text =
+        folder.text(TERMS)?.filter(|text| text.contains("meaning") || text.contains("words"));
+    let Some(text) = text else { return Ok(Vec::new()) };
+    let place = folder.shown(TERMS);
+    let File { terms } =
+        toml::from_str(&plain_toml(&text)).map_err(|why| format!("{place}: {why}"))?;
+    for (number, Term { words, meaning, systems }) in (1..).zip(&terms) {
+        if words.is_empty() || words.iter().chain([meaning]).any(|text| text.trim().is_empty()) {
+            return Err(format!(
+                "{place}: term {number} has an empty text; expected `words` and a `meaning`"
+            ));
+        }
+        if let Some(name) = systems.iter().find(|name| Registry::standard().find(name).is_none()) {
+            return Err(format!(
+                "{place}: term {number} has the unknown system `{name}`; expected a lesson's `system`"
+            ));
+        }
+    }
+    Ok(terms)
+}
+
+/// Writes the terms into their script. The folder's own come first, and so win.
+pub fn add(folder: &Folder, built_in: &Folder, files: &mut Files) -> Result<(), String> {
+    let mut terms = read(folder)?;
+    for term in read(built_in)? {
+        if !terms.iter().any(|known| known.words == term.words && known.systems == term.systems) {
+            terms.push(term);
+        }
+    }
+    if let Some(script) = files.get_mut("terms.js") {
+        *script = String::from_utf8_lossy(script)
+            .replace(PLACEHOLDER, &serde_json::json!(terms).to_string())
+            .into();
+    }
+    Ok(())
+}

@@ -1,0 +1,70 @@
+//! The caption while time runs, and where an experiment gets its answer.
+
+use std::rc::Rc;
+
+use lockscope_cluster::Conclusion;
+use lockscope_diagram::is_crowd;
+use lockscope_player::StageBeat;
+
+use super::State;
+
+impl State {
+    /// Gives the run on screen a scenario's beats. Up to its last stop, the player adds only those of harm and rejection.
+    #[doc(hidden)]
+    pub fn guide(&mut self, beats: Vec<StageBeat>, last_stop: u32) {
+        let show = Rc::make_mut(&mut self.show);
+        (show.written_beats, show.guided_until) = (beats.into(), Some(last_stop));
+    }
+
+    /// Whether a scenario has given this run its beats.
+    #[doc(hidden)]
+    pub fn is_guided(&self) -> bool {
+        self.show.guided_until.is_some()
+    }
+
+    /// Makes the run on screen the learner's experiment, whose last fault gets a stop.
+    #[doc(hidden)]
+    pub fn begin_experiment(&mut self) {
+        Rc::make_mut(&mut self.show).is_experiment = true;
+    }
+
+    /// Whether [`State::begin_experiment`] has been called for this run.
+    #[doc(hidden)]
+    pub fn is_experiment(&self) -> bool {
+        self.show.is_experiment
+    }
+
+    /// The beat on screen. A story's words stand in the panel, and a crowd has too much news to wait for.
+    #[doc(hidden)]
+    pub fn stage_beat(&self) -> Option<StageBeat> {
+        let is_told = self.playback.playing
+            && !self.is_travelling()
+            && !self.shows_tools()
+            && self.takes_presses()
+            && !is_crowd(&self.show.run);
+        is_told.then(|| self.beat_at(self.head.event.unwrap_or(0)))
+    }
+
+    pub(super) fn beat_at(&self, event: u32) -> StageBeat {
+        let written = self.show.written_beats.iter().find(|beat| event < beat.events.end);
+        if let Some(beat) = written.filter(|beat| beat.events.contains(&event)) {
+            return beat.clone();
+        }
+        let mut beat = StageBeat::of_remarks(self.show.cluster().remarks(), event);
+        beat.events.end = beat.events.end.min(written.map_or(u32::MAX, |next| next.events.start));
+        beat
+    }
+
+    /// Whether the playhead stands at the [`State::conclusion`].
+    #[doc(hidden)]
+    pub fn is_at_conclusion(&self) -> bool {
+        self.conclusion().is_some_and(|answer| Some(answer.event) == self.head.event)
+    }
+
+    /// Where an experiment without harm or rejection has its answer.
+    #[doc(hidden)]
+    pub fn conclusion(&self) -> Option<Conclusion> {
+        let cluster = self.show.is_experiment.then(|| self.show.cluster())?;
+        cluster.conclusion().filter(|answer| Some(answer.event) > self.show.guided_until).cloned()
+    }
+}

@@ -1,0 +1,21 @@
+//! The caption as HTML, for the stage, its still picture and the slides.
+
+use lockscope_cluster::Caption;
+use lockscope_diagram::{Element, tag};
+use lockscope_narrate::Tone;
+
+use super::State;
+
+/// The caption, in which each client's letter has its hue.
+pub fn caption_markup(state: &State, caption: &Caption, prompt: &str) -> Element {
+    let (cluster, Caption { tone, title, text }) = (state.show.cluster(), caption);
+    let tone = match tone {
+        Tone::Calm => "calm",
+        Tone::Near => "near",
+        Tone::Harm => "harm",
+        Tone::Fenced => "fenced",
+    };
+    let line = |name, words: &str| tag(name, "", cluster.with_hues(words));
+    let lines = [line("strong", title), line("span", &format!("{text} ")), line("b", prompt)];
+    tag("p", "caption-text", lines).with("data-tone", tone)
+}

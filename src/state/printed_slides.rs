@@ -1,0 +1,143 @@
+//! A run as slides for print: a page for each beat or stop, with both pictures and the caption.
+//!
+//! `static/style/slides.css` has their look.
+
+use lockscope_cluster::{Caption, Options};
+use lockscope_core::sim::{Micros, sort_by_key};
+use lockscope_diagram::{Element, is_crowd, leave_only_names, tag, text_tag, uncovered};
+use lockscope_documents::patterns;
+use lockscope_lesson::Block;
+use lockscope_narrate::{self as narrate, Tone, isolated};
+
+use super::State;
+use super::caption_markup::caption_markup;
+use super::model::{Stage, View};
+use super::playhead::Playhead;
+
+/// A longer run prints the pages that lead up to the playhead, and a few after it.
+const MOST_PAGES: usize = 30;
+const PAGES_AHEAD: usize = 5;
+/// The diagram's box on a page.
+const DIAGRAM_WIDTH: i32 = 550;
+const DIAGRAM_HEIGHT: i32 = 520;
+
+/// A moment that gets a page.
+#[derive(Clone, Debug)]
+pub struct PrintedMoment {
+    /// Its place in the run.
+    pub head: Playhead,
+    /// The words under the pictures.
+    pub caption: Caption,
+}
+
+/// The slides of the run on screen: its remarks, and the parts of a lesson that tell it.
+pub fn of_run(state: &State) -> Element {
+    let show = &state.show;
+    let mut moments = Vec::new();
+    for index in &show.story {
+        let part = &state.lesson.beats[*index];
+        let text = part.blocks.first().map(Block::plain_text).unwrap_or_default();
+        let caption = Caption { tone: Tone::Calm, title: part.title.clone(), text };
+        moments.push(PrintedMoment { head: show.head(show.beats[*index].clone().ok()), caption });
+    }
+    let parts = moments.len();
+    for remark in show.cluster().remarks() {
+        let head = show.head(Some(remark.event));
+        if moments[..parts].iter().all(|part| part.head.at != head.at) {
+            let caption = Caption {
+                tone: remark.tone,
+                title: remark.title.clone(),
+                text: remark.text.clone(),
+            };
+            moments.push(PrintedMoment { head, caption });
+        }
+    }
+    if moments.is_empty() || state.harmless_caption().is_some() {
+        moments.push(PrintedMoment { head: state.head, caption: state.caption() });
+    }
+    sort_by_key(&mut moments, |moment| moment.head.event);
+    let seen = moments.partition_point(|moment| moment.head.event <= state.head.event);
+    let end = (seen + PAGES_AHEAD).max(MOST_PAGES).min(moments.len());
+    let printed = &moments[end.saturating_sub(MOST_PAGES)..end];
+    let mut title = state.lesson.title.clone();
+    if printed.len() < moments.len() {
+        let (earlier, later) = (end - printed.len(), moments.len() - end);
+        title += &format!(" · Left out: {earlier} earlier and {later} later pages of this run");
+    }
+    deck(&title, printed.iter().map(|moment| page(state, moment)).collect())
+}
+
+/// The beats from the playhead up to an event. A timed one is shown when its messages have arrived.
+pub fn beats_until(state: &State, end: u32) -> Vec<PrintedMoment> {
+    let (show, mut moments) = (&state.show, Vec::new());
+    let mut event = state.head.event.unwrap_or(0);
+    while event < end {
+        let beat = state.beat_at(event);
+        let last = show.time(beat.events.end.min(end)).since(Micros(1));
+        let has_moved = beat.millis.is_some() && last > show.time(event);
+        let head = if has_moved { show.head_at(last) } else { show.head(Some(event)) };
+        moments.push(PrintedMoment { head, caption: beat.caption });
+        event = beat.events.end;
+    }
+    moments
+}
+
+/// Numbers the pages.
+pub fn deck(title: &str, pages: Vec<Element>) -> Element {
+    let (count, mut deck) = (pages.len(), tag("div", "", [patterns()]));
+    for (number, page) in (1..).zip(pages) {
+        let footer = text_tag("footer", "", format!("{} · {number} of {count}", isolated(title)));
+        deck.children.push(page.holding([footer]));
+    }
+    deck
+}
+
+/// The page of one moment of the run on screen.
+pub fn page(state: &State, PrintedMoment { head, caption }: &PrintedMoment) -> Element {
+    let state = &stopped_at(state, *head);
+    let (run, cluster) = (&state.show.run, state.show.cluster());
+    let options = Options {
+        is_only_shown: true,
+        reduced_motion: true,
+        offer: None,
+        marked: None,
+        invited: None,
+        ..state.cluster_options()
+    };
+    let mut pictures = Vec::from_iter(cluster.steps(head.moment(), &options));
+    pictures.push(tag("div", "cluster-box", [cluster.picture(head.moment(), &options)]));
+    if !is_crowd(run) {
+        let mut picture = (*state.show.picture).clone();
+        leave_only_names(&mut picture);
+        let diagram =
+            uncovered(run, &picture, head.event.map(|_| head.at), &state.pending_events());
+        pictures.push(tag("div", "diagram-pane", [diagram]));
+    }
+    let time = narrate::moment(Micros(head.at.0.next_multiple_of(10_000)));
+    tag(
+        "section",
+        "printed-slide",
+        [
+            tag("div", "caption-words", [caption_markup(state, caption, "")]),
+            tag("div", "slide-pictures", pictures),
+            text_tag("time", "", time),
+        ],
+    )
+}
+
+/// Each page is a stop, so that earlier rows fold until the diagram fits.
+fn stopped_at(state: &State, head: Playhead) -> State {
+    let stop = state.show.last_stop.iter().filter(|stop| Some(stop.event.0) == head.event);
+    let evidence = Vec::from_iter(stop.flat_map(|stop| &stop.evidence).map(|event| event.0));
+    let stage = Stage {
+        width: DIAGRAM_WIDTH,
+        height: DIAGRAM_HEIGHT,
+        layout_height: DIAGRAM_HEIGHT,
+        ..Stage::default()
+    };
+    let mut state = State { stage, workbench: false, ..state.clone() };
+    state.selection.view = View::Cluster;
+    state.jump(head);
+    state.stop_with_evidence(&evidence);
+    state
+}

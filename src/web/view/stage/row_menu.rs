@@ -1,0 +1,103 @@
+//! The menu of a row in the sequence diagram: go there, or add a fault there.
+
+use lockscope_cluster::Act;
+use lockscope_diagram::Exchange;
+use lockscope_narrate::isolated;
+use lockscope_state::action::PlaybackAction;
+use lockscope_state::row_menu::{fault_groups, servers};
+use lockscope_state::{Action, State, strings};
+use web_sys::{Element, HtmlDialogElement};
+use yew::prelude::*;
+
+use crate::browser;
+use crate::browser::dispatch::StateProps;
+use crate::view::terms::with_terms;
+use crate::view::translation::translatable;
+use crate::view::widgets::Choice;
+
+/// A row at the moment of its press.
+#[derive(Clone, PartialEq)]
+pub struct PressedRow {
+    words: String,
+    exchanges: Vec<Exchange>,
+    completed: u32,
+    /// Time ran, or waited by itself, so it runs after a fault.
+    plays: bool,
+    /// The place of its button in the window, as a style.
+    place: String,
+}
+
+impl PressedRow {
+    pub fn of(state: &State, button: &Element) -> Option<PressedRow> {
+        let text = state
+            .story_rows()
+            .texts
+            .get(button.get_attribute("data-row")?.parse::<usize>().ok()?)?;
+        let area = button.get_bounding_client_rect();
+        Some(PressedRow {
+            words: text.words(state.head.at, &state.pending_events())?.into(),
+            exchanges: text.exchanges.clone(),
+            completed: text.completed.0,
+            plays: !state.is_stopped_by_learner(),
+            place: format!("--x:{}px;--y:{}px", area.left() as i32, area.bottom() as i32),
+        })
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct RowMenuProps {
+    pub page: StateProps,
+    pub row: PressedRow,
+    pub on_close: Callback<()>,
+}
+
+#[component]
+pub fn RowMenu(RowMenuProps { page, row, on_close }: &RowMenuProps) -> Html {
+    let (state, dialog, server) = (&page.state, use_node_ref(), use_state(|| 0));
+    use_effect_with(dialog.clone(), |dialog| {
+        let _ = dialog.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal());
+    });
+    let choose = |action: Option<Action>| {
+        let (dialog, to, on_close) = (dialog.clone(), page.to.clone(), on_close.clone());
+        Callback::from(move |_: MouseEvent| {
+            // Closing gives the focus back to the row, unless that goes with its run.
+            dialog.cast().iter().for_each(HtmlDialogElement::close);
+            on_close.emit(());
+            action.iter().for_each(|action| to.dispatch(action.clone()));
+            browser::keep_focus("main");
+        })
+    };
+    let with_fault =
+        |fault| choose(Some(Action::Hand(Act::AtRow { fault, plays: row.plays }, state.head.at)));
+    let go_there =
+        choose(Some(Action::Playback(PlaybackAction::Seek(state.show.time(row.completed)))));
+    let names = servers(&state.show.run, &row.exchanges).into_iter().enumerate();
+    let options = Vec::from_iter(names.map(|(index, name)| (index.to_string(), name)));
+    let chosen = server.setter();
+    let on_choice = move |index: String| chosen.set(index.parse().unwrap_or(0));
+    translatable(html! {
+        <dialog ref={&dialog} class="row-menu" style={row.place.clone()} aria-label={isolated(&row.words)} onclose={on_close.reform(|_| ())}>
+            <div class="row-menu-outside" onclick={choose(None)} />
+            <div class="row-menu-box">
+                { with_terms(state, html! { <p translate="no">{ isolated(&row.words) }</p> }) }
+                for group in fault_groups(&state.show.run, &row.exchanges, *server) {
+                    <div>
+                        <b aria-hidden="true">{ isolated(&group.verb) }</b>
+                        for (words, fault) in &group.choices {
+                            <button type="button" class="plain" aria-label={isolated(&format!("{} {words}", group.verb))} onclick={with_fault(*fault)}>
+                                { *words }
+                            </button>
+                        }
+                    </div>
+                }
+                if !options.is_empty() {
+                    <Choice label={strings::frame::AT_NODE} {options} value={server.to_string()} {on_choice} />
+                }
+                <footer>
+                    <button type="button" class="link" autofocus=true onclick={go_there}>{ strings::GO_THERE }</button>
+                    <button type="button" class="link" onclick={choose(None)}>{ strings::CLOSE }</button>
+                </footer>
+            </div>
+        </dialog>
+    })
+}

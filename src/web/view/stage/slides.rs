@@ -1,0 +1,60 @@
+//! The button that prints the run as slides. They are in the page only while the browser prints.
+
+use gloo_timers::callback::Timeout;
+use lockscope_diagram::Element;
+use lockscope_state::strings;
+use yew::prelude::*;
+
+use crate::browser::svg_nodes::node;
+use crate::browser::{self, listen};
+use crate::view::translation::translatable;
+
+#[derive(PartialEq, Properties)]
+pub struct SlidesProps {
+    /// Draws all pages.
+    pub slides: Callback<(), Element>,
+}
+
+#[component]
+pub fn PrintSlides(props: &SlidesProps) -> Html {
+    let (printing, slides) = (use_state(|| None::<Printing>), props.slides.clone());
+    let (begin, end) = (printing.setter(), printing.setter());
+    use_effect_with(printing.as_ref().map(|printing| printing.host.clone()), move |host| {
+        let is_printing = host.is_some();
+        let listener = browser::window()
+            .filter(|_| is_printing)
+            .map(|window| listen(&window, "afterprint", move |_| end.set(None)));
+        // Printing blocks, and must not begin within a render.
+        let (start, host) = (is_printing.then(|| Timeout::new(0, browser::print)), host.clone());
+        move || {
+            drop((listener, start));
+            host.iter().for_each(web_sys::Element::remove);
+        }
+    });
+    let onclick = move |_| begin.set(Printing::of(&slides.emit(())));
+    translatable(html! {
+        <>
+            <button type="button" class="plain" {onclick}>{ strings::frame::PRINT_SLIDES }</button>
+            if let Some(Printing { pages, host }) = &*printing {
+                { create_portal(pages.clone(), host.clone()) }
+            }
+        </>
+    })
+}
+
+struct Printing {
+    pages: Html,
+    host: web_sys::Element,
+}
+
+impl Printing {
+    /// The slides come first in the page, because the hidden stage has SVG patterns with the same ids.
+    fn of(slides: &Element) -> Option<Printing> {
+        let document = browser::document()?;
+        let host = document.create_element("div").ok()?;
+        host.set_attribute("class", "printed-slides").ok()?;
+        host.set_attribute("translate", "no").ok()?;
+        document.body()?.prepend_with_node_1(&host).ok()?;
+        Some(Printing { pages: node(slides), host })
+    }
+}

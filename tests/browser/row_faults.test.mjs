@@ -1,0 +1,51 @@
+// A row of the sequence diagram offers faults, a term explains itself, and a story prints as slides.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { PHONE } from "./lesson_page.mjs";
+import { page } from "./lib.mjs";
+import { WINDOW, button, openLive, says } from "./playground.mjs";
+
+const ZOOKEEPER = "#/play?edition=4&run=zookeeper&time=2300ms";
+
+test("by keys, a term gives its meaning, and a row loses the reply to a create", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW, ZOOKEEPER);
+  await tab.locator(".caption").getByRole("button", { name: "znode" }).press("Enter");
+  assert.match(await tab.getByRole("alert").innerText(), /znode\s+A small named entry/);
+  await tab.keyboard.press("Escape");
+  assert.equal(await tab.getByRole("alert").count(), 0);
+  await tab.getByRole("button", { name: /^C: exists/ }).focus();
+  for (const key of ["ArrowUp", "Enter", "Escape", "ArrowUp", "Enter"]) await tab.keyboard.press(key);
+  await tab.getByRole("dialog", { name: /^C: create/ }).waitFor();
+  await accessible(tab);
+  await button(tab, "Lose the reply").press("Enter");
+  await says(tab, "C found its own znode again");
+}));
+
+test("by finger, a Redlock client gets its quorum too late, and one node's request is lost", page(async ({ open }) => {
+  const tab = await openLive(open, PHONE, "#/play?edition=4&run=redlock&time=500ms");
+  await button(tab, "Sequence diagram").tap();
+  await tab.getByRole("button", { name: /^A: SET/ }).tap();
+  await button(tab, "Pause A before the reply").tap();
+  await says(tab, "Now wake A");
+  await tab.locator("#main").tap();
+  await says(tab, "A got a quorum, but too late");
+  await tab.getByRole("button", { name: /^B: SET/ }).last().tap();
+  await tab.getByRole("dialog").getByRole("combobox").selectOption("Redis 4");
+  await button(tab, "Lose the request").tap();
+  await says(tab, "from B to Redis 4 was lost");
+}));
+
+test("a scenario prints one landscape page for each beat and stop", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW, ZOOKEEPER);
+  await tab.evaluate(() => { globalThis.print = () => { globalThis.hasPrinted = true; }; });
+  await button(tab, "Share").click();
+  await button(tab, "Print as slides (PDF)").click();
+  await tab.waitForFunction(() => globalThis.hasPrinted);
+  const titles = await tab.locator(".printed-slide:has(.cluster):has(.diagram-pane) .caption-text > strong").allTextContents();
+  assert.match(titles.join("|"), /^A creates.*B deletes.*is gone.*is rejected\.$/);
+  const pdf = (await tab.pdf({ preferCSSPageSize: true })).toString("latin1");
+  assert.deepEqual(pdf.match(/MediaBox \[.*\]/g), titles.map(() => "MediaBox [0 0 960 540]"));
+  await tab.locator(".printed-slides").waitFor({ state: "detached" });
+}));

@@ -1,0 +1,145 @@
+//! A fault from a row strikes that row's call, and time stops where the caption names its outcome.
+
+use lockscope::sim::{Micros, What};
+use lockscope_cluster::{Act, RowFault};
+use lockscope_playground::Press;
+use lockscope_state::action::{DragAction, EditAction, PlaybackAction, TaskAction};
+use lockscope_state::model::{Field, Number};
+use lockscope_state::progress::Progress;
+use lockscope_state::row_menu::fault_groups;
+use lockscope_state::{Action, Destination, State};
+
+use super::learner::{LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
+use crate::support::{lessons, seeds, stream};
+
+/// Each button of each row so far, as `A: read gives 100 | Lose the reply`.
+pub fn offered(state: &State) -> Vec<(String, Act)> {
+    let (mut all, plays) = (Vec::new(), !state.is_stopped_by_learner());
+    for text in &state.story_rows().texts {
+        let Some(row) = text.words(state.head.at, &state.pending_events()) else { continue };
+        for group in fault_groups(&state.show.run, &text.exchanges, 0) {
+            for (words, fault) in group.choices {
+                all.push((format!("{row} | {} {words}", group.verb), Act::AtRow { fault, plays }));
+            }
+        }
+    }
+    all
+}
+
+fn find(state: &State, row: &str, choice: &str) -> Act {
+    let all = offered(state);
+    let found = all.iter().find(|(name, _)| name.starts_with(row) && name.ends_with(choice));
+    found.unwrap_or_else(|| panic!("no {row} | {choice} among {all:#?}")).1
+}
+
+fn at_first_stop(tab: usize) -> Learner {
+    let mut learner = Learner::guided(tab);
+    learner.press(Press::Forward);
+    learner
+}
+
+/// Plays on, and ends the fault when time waits for that.
+fn outcome(learner: &mut Learner, act: Act) -> String {
+    learner.act(act);
+    learner.watch(600_000.0);
+    if let Some(asked) = learner.play.asked_act() {
+        learner.act(asked);
+        learner.watch(600_000.0);
+    }
+    learner.words()
+}
+
+#[test]
+fn the_caption_says_what_has_come_of_a_fault() {
+    for (tab, row, choice, wanted) in [
+        (ZOOKEEPER, "A: create", "Lose the reply", "A found its own znode again."),
+        (ZOOKEEPER, "C: create", "Lose the reply", "C found its own znode again."),
+        (REDLOCK, "A: SET", "Pause A before the reply", "A got a quorum, but too late."),
+        (REDLOCK, "A: SET", "Lose the request", "The lost message has done no harm so far."),
+        (LEASE, "A: read", "Pause A after the reply", "B’s $20 is gone."),
+        (LEASE, "A: read", "Lose the reply", "A got no reply"),
+    ] {
+        let mut learner = at_first_stop(tab);
+        let act = find(&learner.play.state, row, choice);
+        let said = outcome(&mut learner, act);
+        assert!(said.starts_with(wanted), "{row}, {choice}: {said}");
+    }
+}
+
+#[test]
+fn any_fault_strikes_its_row_and_leads_to_a_stop() {
+    for seed in seeds(30) {
+        let (mut draw, mut learner) = (stream(seed, 4), at_first_stop(seed as usize % TABS.len()));
+        learner.playback(PlaybackAction::Seek(Micros::from_secs(1 + draw(20))));
+        let (mut faults, before) = (offered(&learner.play.state), learner.run());
+        let (name, act) = faults.swap_remove(draw(faults.len() as u64 - 1) as usize);
+        let Act::AtRow { fault, .. } = act else { unreachable!() };
+        let place = format!("SEED={seed}, {name}");
+        let said = outcome(&mut learner.clone(), Act::AtRow { fault, plays: true });
+        println!("{place}: {said}");
+        assert!(!said.contains("The run ends"), "{place}: {said}");
+        learner.act(act);
+        assert!(!learner.is_playing(), "{place} starts time that the learner has stopped");
+        let (run, aimed) = (learner.run(), before.record.event(fault.event(&before).unwrap()));
+        let struck = run.edit_events.last().unwrap().expect(&place);
+        let (past, effect) = (&run.record.events[..struck.0 as usize], run.record.event(struck));
+        let is_paused = matches!(effect.what, What::Halt(..)) && effect.node == aimed.node;
+        let holds = match fault {
+            RowFault::PauseBeforeCall(_) => is_paused && !past.contains(aimed),
+            RowFault::PauseBeforeReply(_) | RowFault::PauseAfterReply(_) => {
+                is_paused && past.contains(aimed)
+            }
+            RowFault::Delay(id) | RowFault::Lose(id) => effect.message() == Some(id),
+        };
+        assert!(
+            holds && effect.at >= aimed.at && effect.at.since(aimed.at) <= Micros::from_millis(10),
+            "{place}: {effect:?}"
+        );
+    }
+}
+
+#[test]
+fn each_length_of_the_shortest_pause_gets_its_answer_and_the_question_stays() {
+    let mut learner =
+        Learner::of(Learner::guided(LEASE).play.in_scenario("base.shortest-pause").unwrap());
+    let field = Field::Edit(Number { edit: 0, span: lockscope::run::EditNumber::Length });
+    for (length, wanted) in
+        [("8s", "The pause of 8 s has done no harm"), ("9s", "is gone"), ("2s", "no harm")]
+    {
+        learner.send(Action::Drag(DragAction::Type(field.clone(), length.into())));
+        learner.send(Action::Drag(DragAction::Enter(field.clone())));
+        let said = learner.words();
+        assert!(said.contains(wanted) && said.ends_with("How short can it be?"), "{said}");
+    }
+}
+
+#[test]
+fn a_row_and_the_main_button_solve_the_exercises_about_a_pause_or_a_delay() {
+    let all = lessons();
+    for (id, row, choice, needs_fix) in [
+        ("lease-expiration", "A: write", "Delay the request", false),
+        ("one-redis", "A: read", "Pause A after the reply", true),
+        ("zookeeper-recipe", "B: exists", "Pause B after the reply", false),
+        ("ask-the-resource", "A: read", "Pause A after the reply", true),
+    ] {
+        let lesson = all.iter().find(|lesson| lesson.id == id).unwrap();
+        let mut state = State::open(lesson.clone(), &Destination::default()).unwrap();
+        state = state.after(Action::Task(TaskAction::Level(Some(lesson.tasks[0].level))));
+        state = state.after(Action::Playback(PlaybackAction::End));
+        state = state.after(Action::Hand(find(&state, row, choice), state.head.at));
+        state = state
+            .after(Action::Playback(PlaybackAction::Arrived(Progress::new(&state).halt.unwrap())));
+        state = state.after(Action::Hand(state.asked_act().expect(id), state.head.at));
+        if needs_fix {
+            let fix = lesson.defences.iter().position(|fix| {
+                lesson.tasks[0].solution.iter().any(|edit| edit.text == fix.edit.text)
+            });
+            state = state.after(Action::Edit(EditAction::Defend(fix.unwrap())));
+        }
+        assert!(
+            state.after(Action::Playback(PlaybackAction::End)).has_solved(),
+            "{id}: {:?}",
+            state.edits
+        );
+    }
+}
