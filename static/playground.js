@@ -71,7 +71,7 @@ function reportClicker(event) {
   const { key, target } = event;
   const isTaken = key === " " ? target.closest("button, select, input") : key.startsWith("Arrow") && target.closest("select, input");
   const isPlain = !(event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey);
-  if (!CLICKER[key] || isTaken || !isPlain || !document.documentElement.classList.contains("stage-alone")) return;
+  if (!CLICKER[key] || isTaken || target.closest("dialog") || !isPlain || !document.documentElement.classList.contains("stage-alone")) return;
   event.preventDefault();
   if (CLICKER[key] === "back" || !isLateSkip()) host.dispatchEvent(new Event(CLICKER[key]));
 }

@@ -66,7 +66,7 @@ export function followStageButtons() {
     if (leave instanceof HTMLElement) leave.click();
   });
   addEventListener("keydown", (event) => {
-    if (event.key !== "Escape" || event.defaultPrevented || !classList.contains("presenting") || document.querySelector(":popover-open")) return;
+    if (event.key !== "Escape" || event.defaultPrevented || !classList.contains("presenting") || document.querySelector(":popover-open, dialog[open]")) return;
     present(false);
     fillScreen(false);
   });

@@ -4,7 +4,7 @@
  * The build fills this list in from `terms.toml`.
  * @type {{ words: string[], meaning: string, systems: string[] }[]}
  */
-const TERMS = [/* {{terms}} */];
+const TERMS = JSON.parse("{{terms}}");
 /** The room between the meaning and its term, or the window's edge. */
 const GAP = 6;
 const LETTER_AT_END = /[\p{L}\p{N}_-]$/u;

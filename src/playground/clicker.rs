@@ -29,9 +29,13 @@ impl Play {
         }
     }
 
+    /// The event at which running time will stop, if anything stops it.
+    pub fn halt(&self) -> Option<u32> {
+        Progress::with_stop(&self.state, self.stop()).halt
+    }
+
     /// Where running time will stop. If nothing stops it, that is now.
     pub(crate) fn at_next_stop(&self) -> Play {
-        let halt = Progress::with_stop(&self.state, self.stop()).halt;
-        self.playing(halt.map_or(PlaybackAction::Pause, PlaybackAction::Arrived))
+        self.playing(self.halt().map_or(PlaybackAction::Pause, PlaybackAction::Arrived))
     }
 }

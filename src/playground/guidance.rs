@@ -33,7 +33,8 @@ impl Play {
     /// The scenario's stops in the run on screen.
     pub(crate) fn stops(&self) -> impl DoubleEndedIterator<Item = &Stop> {
         let all = self.scenario().into_iter().flat_map(|own| &own.stops);
-        all.filter(|stop| stop.run == self.state.show.hash())
+        let ttl = self.state.ttl().map(|(_, ttl)| ttl.0).unwrap_or_default();
+        all.filter(move |stop| stop.run == self.state.show.hash() && stop.ttl == ttl)
     }
 
     /// The stop at which time stands. A link has only a time, so it opens at the end of that instant.

@@ -45,6 +45,8 @@ pub(crate) struct Scenario {
 pub(crate) struct Stop {
     /// The hash of its run. The words hold for no other, so any press of the learner's own ends them.
     pub run: u64,
+    /// The words may name the TTL, which the hash shows only if a lock expires.
+    pub ttl: u64,
     pub event: u32,
     /// The events that its assertions name. Their rows stay in view.
     #[serde(default)]

@@ -150,8 +150,11 @@ impl Playing {
             beats.push(placed);
         }
         let [title, text, ask] = [&written.title, &written.text, &written.ask].map(String::clone);
+        let settings = &run.compiled.settings;
+        let ttl = settings.ttl_key().map_or(0, |key| settings.duration(key).0);
         let mut stop = Stop {
             run: run.hash(),
+            ttl,
             event,
             evidence,
             title,

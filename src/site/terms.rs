@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 use super::files::Files;
 use super::folder::{Folder, TERMS};
 
-/// The script has this in the place of its data.
-const PLACEHOLDER: &str = "[/* {{terms}} */]";
+/// The script has this in the place of its JSON. Unlike a comment, a string outlasts minifying.
+const PLACEHOLDER: &str = "\"{{terms}}\"";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -64,9 +64,8 @@ pub fn add(folder: &Folder, built_in: &Folder, files: &mut Files) -> Result<(), 
         }
     }
     if let Some(script) = files.get_mut("terms.js") {
-        *script = String::from_utf8_lossy(script)
-            .replace(PLACEHOLDER, &serde_json::json!(terms).to_string())
-            .into();
+        let literal = serde_json::json!(serde_json::json!(terms).to_string()).to_string();
+        *script = String::from_utf8_lossy(script).replace(PLACEHOLDER, &literal).into();
     }
     Ok(())
 }

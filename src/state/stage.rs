@@ -27,6 +27,8 @@ const MOST_FIELDS: usize = 2;
 
 /// The diagram has its rows this far ahead, because the playhead moves towards the next one.
 const LOOKAHEAD: Micros = Micros::from_secs(10);
+/// A new run gets only this much more, so that its press shows sooner.
+const SPARE_AFTER_PRESS: Micros = Micros::from_secs(2);
 /// The first end of a time line that grows.
 const FIRST_END: Micros = Micros::from_secs(20);
 
@@ -72,7 +74,10 @@ impl State {
         let (least, horizon) = self.horizons();
         let ShownRun { run, layout, view, last_stop, .. } = &*self.show;
         let hides_deadlines = self.hides_deadlines();
-        let is_same_view = view.stop == *last_stop && view.hides_deadlines == hides_deadlines;
+        let omits_texts = self.playback.playing;
+        let is_same_view = (omits_texts || !view.omits_texts)
+            && view.stop == *last_stop
+            && view.hides_deadlines == hides_deadlines;
         if layout.as_ref() == Some(&wanted) && is_same_view && least <= view.horizon {
             return;
         }
@@ -81,6 +86,7 @@ impl State {
             stop: last_stop.clone(),
             opened: view.opened.clone(),
             hides_deadlines,
+            omits_texts,
         };
         let (picture, rows) = match (&wanted, self.logic) {
             (PictureLayout::Story(options), _) => diagram::layout_story_view(run, options, &view),
@@ -114,7 +120,8 @@ impl State {
         let end = self.show.run.end;
         let next = self.show.time(self.head.event.map_or(0, |event| event + 1));
         let least = if self.is_endless() { next.plus(LOOKAHEAD) } else { end };
-        (least.min(end), least.plus(LOOKAHEAD).min(end))
+        let spare = if self.show.layout.is_some() { LOOKAHEAD } else { SPARE_AFTER_PRESS };
+        (least.min(end), least.plus(spare).min(end))
     }
 
     /// Whether the learner plays freely with clients that go on for ever.

@@ -53,8 +53,11 @@ impl State {
     /// Whether the learner has stopped time. Otherwise it runs, or waits by itself.
     #[doc(hidden)]
     pub fn is_stopped_by_learner(&self) -> bool {
-        let is_at_stop =
-            self.show.last_stop.as_ref().is_some_and(|stop| Some(stop.event.0) == self.head.event);
+        let is_at_stop = self
+            .show
+            .last_stop
+            .as_ref()
+            .is_some_and(|stop| self.show.time(stop.event.0) == self.head.at);
         !self.playback.playing && !is_at_stop && !self.at_end()
     }
 

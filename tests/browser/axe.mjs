@@ -99,7 +99,8 @@ async function findings([within, options, exemptions]) {
   const exempt = ({ id, element, checks }) => id === "color-contrast" && readable(element) && exemptions.some(({ where, keys }) =>
     element.matches(where) && (!keys || checks.some(({ data }) => keys.includes(data?.messageKey))));
   // Fifty dots in a row cannot each be as large as a button, and a message may pass over a wire's scissors. A menu offers the same presses.
-  const isDot = ({ id, element }) => id === "target-size" && element.matches(".client-dot > button, .scissors");
+  // A row's button has to lie on its row, and at a stop two rows may stand closer than their buttons are high.
+  const isDot = ({ id, element }) => id === "target-size" && element.matches(".client-dot > button, .scissors, [data-row]");
   // It cannot tell whether a single letter is a word or an icon.
   const isLetter = ({ id, element }) => id === "label-content-name-mismatch" && element.matches(".node-title")
     && element.ariaLabel.endsWith(` ${element.textContent.trim()}`);

@@ -139,11 +139,9 @@ test("the sequence diagram stands beside the cluster, marks the same node, and i
 
 test("two presses lose the very arrow that the learner points at", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/break-it?edition=2&part=b-deposits&view=diagram");
-  await button(tab, "Share").click();
-  await tab.keyboard.press("Escape");
   const arrow = await tab.locator("#stage [data-event]", { hasText: /100\s\+\s20/ }).first().locator("text").first().boundingBox();
   await tab.mouse.click(arrow.x + arrow.width / 2, arrow.y + arrow.height / 2);
-  await button(tab, "Lose this message").click();
+  await button(tab, "Lose the request").click();
   await words(tab).getByText("One message from B to the storage was lost").first().waitFor(PLAYING);
 }));
 

@@ -9,7 +9,6 @@ export const playground = (tab) => tab.locator("#playground");
 /** A button other than the main one, which may have the same name. */
 export const button = (tab, name) => playground(tab).getByRole("button", { name, exact: true }).and(tab.locator(":not(#main)"));
 export const fix = (tab) => tab.getByRole("switch", { name: "Reject stale writes" });
-export const says = (tab, words) => hurried(tab, () => playground(tab).locator("[aria-live] p:visible", { hasText: words }).waitFor({ timeout: 60_000 }));
 export const live = (tab) => tab.locator("#playground:not(:has([data-still])) > .play").waitFor();
 
 export async function openLive(open, options, address = "") {
@@ -19,13 +18,16 @@ export async function openLive(open, options, address = "") {
 }
 
 /** Waits until no box changes its size, and the main button takes presses. Playwright scrolls the page when a button moves under its click. */
-export const settled = (tab) => tab.waitForFunction(() => !document.getAnimations().some((own) => own instanceof CSSTransition));
+const settled = (tab) => tab.waitForFunction(() => !document.getAnimations().some((own) => own instanceof CSSTransition));
+
+export async function says(tab, words) {
+  await hurried(tab, () => playground(tab).locator("[aria-live] p:visible", { hasText: words }).waitFor({ timeout: 60_000 }));
+  await settled(tab);
+}
 
 export async function loseMoney(tab) {
-  await settled(tab);
   await button(tab, "Pause A").click();
   await says(tab, "Now wake A");
-  await settled(tab);
   await button(tab, "Wake A").click();
   await says(tab, /\$20/);
 }

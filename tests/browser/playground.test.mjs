@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
 import { DIST, below, page, serveDist, shot } from "./lib.mjs";
-import { WINDOW, button, fix, live, loseMoney, openLive, playground, says, settled } from "./playground.mjs";
+import { WINDOW, button, fix, live, loseMoney, openLive, playground, says } from "./playground.mjs";
 import { openToday } from "./story.mjs";
 
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
@@ -131,7 +131,6 @@ test("a clicker does each press that is asked for, takes it back, and blanks the
   await button(tab, "Present").click();
   await says(tab, "Now pause A");
   for (const [key, words] of [["PageDown", "Now wake A"], ["Space", "$20 is gone"], ["PageUp", "Now wake A"], ["PageUp", "Now pause A"]]) {
-    await settled(tab);
     await tab.keyboard.press(key);
     await says(tab, words);
   }
@@ -148,6 +147,7 @@ test("the learner shortens the TTL, rewinds, acts differently, and takes that ba
   await playground(tab).getByLabel("TTL").fill("3s");
   await tab.keyboard.press("Enter");
   await button(tab, "Pause A").click();
+  await button(tab, "Play").click();
   await says(tab, "Now wake A");
   const [slider, before] = [playground(tab).getByRole("slider"), await hash(tab)];
   assert.match(await slider.getAttribute("aria-valuetext"), /^4\./);

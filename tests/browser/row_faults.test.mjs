@@ -31,10 +31,20 @@ test("by finger, a Redlock client gets its quorum too late, and one node's reque
   await says(tab, "Now wake A");
   await tab.locator("#main").tap();
   await says(tab, "A got a quorum, but too late");
-  await tab.getByRole("button", { name: /^B: SET/ }).last().tap();
+  for (let presses = 0; presses < 2; presses += 1) await button(tab, "Undo").tap();
+  await tab.getByRole("button", { name: /^B: SET/ }).first().tap();
   await tab.getByRole("dialog").getByRole("combobox").selectOption("Redis 4");
   await button(tab, "Lose the request").tap();
   await says(tab, "from B to Redis 4 was lost");
+}));
+
+test("a row takes a press while time runs, and the run goes on after its fault", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW, "#/play?edition=4&part=free&time=300ms");
+  const { x, y, width, height } = await tab.getByRole("button", { name: /^A: read/ }).boundingBox();
+  await button(tab, "Play").click();
+  await tab.mouse.click(x + width / 2, y + height / 2);
+  await button(tab, "Pause A after the reply").click();
+  await says(tab, "Now wake A");
 }));
 
 test("a scenario prints one landscape page for each beat and stop", page(async ({ open }) => {

@@ -104,11 +104,16 @@ impl Teller<'_> {
         self.surprise(format!("{who} got a quorum, but too late."), text);
     }
 
-    pub fn finds_entry(&mut self, node: ProcId) {
+    pub fn looks_for_entry(&mut self, node: ProcId, is_found: bool) {
         let Mechanism::Queue(entry) = self.run.mechanism() else { return };
         let who = self.name(node);
-        let text = "It had missed a reply, so it listed the queue and looked for its own ID.";
-        self.surprise(format!("{who} found its own {entry} again."), text.into());
+        let text = "It had got no reply, so it listed the queue and looked for its own ID.";
+        let title = if is_found {
+            format!("{who} found its own {entry} again.")
+        } else {
+            format!("{who} found no {entry} of its own.")
+        };
+        self.surprise(title, text.into());
     }
 
     /// A waiter whose predecessor has gone is not always the next holder.

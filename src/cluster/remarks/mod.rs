@@ -43,7 +43,10 @@ pub(crate) fn tell(run: &Run, tiers: &Tiers, ledger: &Ledger) -> Vec<Remark> {
             {
                 teller.counts_too_late(node, *spent)
             }
-            (_, Some(Testimony::Answer(_, Ask::Find, Outcome::Ok))) => teller.finds_entry(node),
+            (
+                _,
+                Some(Testimony::Answer(_, Ask::Find, outcome @ (Outcome::Ok | Outcome::Refused))),
+            ) => teller.looks_for_entry(node, *outcome == Outcome::Ok),
             (_, Some(Testimony::Told(_, outcome))) if outcome.unknown() => {
                 teller.misses_reply(node)
             }

@@ -15,6 +15,8 @@ use crate::text_width::line_height;
 const REPLY: i32 = 7;
 /// How far a label may begin above the last arrow of the other gutter.
 const OVERLAP: i32 = 7;
+/// A reply may reach this far beyond each gutter. The storage has no bar to spare.
+const OVERHANG: [i32; 2] = [10, 17];
 
 impl Canvas<'_> {
     pub(super) fn call(&mut self, row: &Row, call: &Call) {
@@ -111,7 +113,7 @@ impl Canvas<'_> {
         let right = if call.is_across {
             self.picture.width - 2 * MARGIN
         } else {
-            self.gutters[side].right + MARGIN / 2
+            self.gutters[side].right + OVERHANG[side]
         };
         // A remark, such as that on a server's lag, has a line of its own.
         let lines = outcome.words.partition_point(|piece| !piece.text.starts_with('\n'));

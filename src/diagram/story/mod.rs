@@ -61,6 +61,8 @@ pub struct StoryView {
     pub opened: Vec<FoldedRows>,
     /// A quorum does not name its validity time, because a lesson is about to ask for it.
     pub hides_deadlines: bool,
+    /// The rows get no texts. Nobody reads those while time runs, and they would slow each press.
+    pub omits_texts: bool,
 }
 
 /// Lays out a run for the story.
@@ -107,8 +109,8 @@ pub fn layout_story_view(
         row.fold = repeat.filter(|kind| !is_opened(row, *kind));
     }
     // A list has no lack of room.
-    let texts =
-        texts::texts(Wording { plot: &plot, shows_tokens: options.tokens, stands_alone: true });
+    let wording = Wording { plot: &plot, shows_tokens: options.tokens, stands_alone: true };
+    let texts = if view.omits_texts { Vec::new() } else { texts::texts(wording) };
     for index in for_room {
         plot.rows[index].fold = Some(FoldKind::ForRoom);
     }

@@ -11,6 +11,7 @@ use crate::picture::Area;
 
 /// A row's place reaches this far beyond its marks.
 const ROW_PADDING: i32 = 3;
+const MOST_PASSED: i32 = 30;
 
 /// The rows of a diagram: as text, and with their places.
 #[derive(Clone, Default, Debug)]
@@ -43,7 +44,8 @@ pub struct RowText {
     pub(super) versions: Vec<(Instant, String)>,
     /// The messages of its call, for each server that the call goes to. A note has none.
     pub exchanges: Vec<Exchange>,
-    pub(super) row: usize,
+    /// Its index among all rows.
+    pub row: usize,
 }
 
 /// A request with its reply, or a notification.
@@ -81,10 +83,29 @@ impl StoryRows {
         *self.areas.get(text.row)?
     }
 
+    /// The text of the row with this index.
+    pub fn text_of(&self, row: usize) -> Option<&RowText> {
+        self.texts.iter().find(|text| text.row == row)
+    }
+
+    /// The index of the row at a point. Of two that overlap, the later one lies on top.
+    pub fn row_at(&self, x: i32, y: i32) -> Option<usize> {
+        let has_point = |area: Area| {
+            (area.left..area.right).contains(&x) && (area.top..area.bottom).contains(&y)
+        };
+        self.areas.iter().rposition(|area| area.is_some_and(has_point))
+    }
+
     /// The first height from `y` on that parts no reply from its call.
     pub fn edge_between_rows(&self, y: i32) -> i32 {
-        let cut = self.areas.iter().flatten().filter(|area| area.top + ROW_PADDING < y);
-        cut.map(|area| area.bottom - ROW_PADDING).fold(y, i32::max)
+        let mut edge = y;
+        for area in self.areas.iter().flatten() {
+            // A row of the other gutter may begin beside this one. Passing each such row would empty the picture.
+            if area.top < y || area.top + ROW_PADDING < edge && edge < y + MOST_PASSED {
+                edge = edge.max(area.bottom - ROW_PADDING);
+            }
+        }
+        edge
     }
 
     /// How many rows lie above a height.

@@ -21,12 +21,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::playground_chunk::{self, PLAYGROUND_CHUNK, PlaygroundChunk};
-use super::playground_opening;
 use super::story::edition::newest_link;
 use super::story_chunk::{self, StoryChunk};
 use super::translation::translatable;
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
-use crate::browser::dispatch::Shared;
 use crate::browser::site::{self, show_panic};
 use crate::browser::{self, lessons, listen, own_file, tab_memory};
 
@@ -106,15 +104,8 @@ fn StartPage(props: &StartPageProps) -> Html {
     (*stage).clone().unwrap_or_default()
 }
 
-async fn playground(host: &Element, mut linked: Option<Linked>) -> Option<Html> {
-    loop {
-        let opening = playground_opening::open(host, linked.take()).await?;
-        let chunk = playground_chunk::load().await?;
-        // The learner may have pressed another tab during the downloads.
-        if opening.is_linked || opening.tab == playground_opening::tab_of(host) {
-            return Some((chunk.stage)(host.clone(), Shared(Rc::new(opening))));
-        }
-    }
+async fn playground(host: &Element, linked: Option<Linked>) -> Option<Html> {
+    (playground_chunk::load().await?.open)(host.clone(), linked).await
 }
 
 /// Why a lesson did not open.

@@ -97,7 +97,7 @@ fn PlayStage(props: &StageProps) -> Html {
         label: play.main_label(),
         is_way_out: false,
         on_press: pressing("main"),
-        on_skip: Some(pressing("forward")),
+        on_skip: play.halt().map(|_| pressing("forward")),
     };
     let panel = Panel {
         top: heading_and_choices(props, play),

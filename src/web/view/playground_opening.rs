@@ -1,5 +1,4 @@
-//! Opens the start page's play. This is in the main module, so that the run is simulated while the
-//! playground's chunk is on its way.
+//! Opens the start page's play.
 
 use std::rc::Rc;
 

@@ -9,8 +9,8 @@ use yew::virtual_dom::VNode;
 
 use crate::browser::site::{FoundTerm, find_terms};
 
-/// These react to a press themselves, or are no running text.
-const LEFT_ALONE: [&str; 8] = ["button", "a", "label", "summary", "legend", "h1", "h2", "pre"];
+/// These react to a press themselves, ask for one, or are no running text.
+const LEFT_ALONE: [&str; 9] = ["button", "b", "a", "label", "summary", "legend", "h1", "h2", "pre"];
 
 /// The view, with the first mention of each term marked. This does not reach into other components.
 pub fn with_terms(state: &State, view: Html) -> Html {

@@ -7,6 +7,7 @@ use lockscope::judge::{
     Ask, Operation, Rejection, ServerRole, SessionState, Testimony, TruthEnd, Write,
 };
 use lockscope::run::{NodeKind, Run};
+use lockscope::sim::Outcome;
 use lockscope::sim::{Event, EventId, Micros, ProcId, What, World};
 use lockscope::systems::{Fact, Locks};
 use lockscope_cluster::{Moment, short_name};
@@ -70,13 +71,29 @@ const ON_LOCKS: &[Claim] = &[
         matches!(count, Some(Testimony::Count(.., spent, _)) if lockscope_narrate::span(*spent) == w[0])
     }),
     ("{} found its own {} again", |r, w| {
-        r.latest(|event| matches!(event.note(), Some(Testimony::Answer(_, Ask::Find, _)))).1
+        r.latest(|event| matches!(event.note(), Some(Testimony::Answer(_, Ask::Find, Outcome::Ok))))
+            .1
             == r.node(w[0])
     }),
-    ("It had missed a reply, so it listed the queue and looked for its own ID", |r, _| {
-        let (_, client) =
+    ("{} found no {} of its own", |r, w| {
+        r.latest(|event| {
+            matches!(event.note(), Some(Testimony::Answer(_, Ask::Find, Outcome::Refused)))
+        })
+        .1 == r.node(w[0])
+    }),
+    ("It had got no reply, so it listed the queue and looked for its own ID", |r, _| {
+        let (asked, client) =
             r.latest(|event| matches!(event.note(), Some(Testimony::Ask { ask: Ask::Find, .. })));
-        r.has_reported(client, SessionState::Unsure) || r.has_reported(client, SessionState::Over)
+        let sent =
+            r.past[..asked].iter().filter_map(Event::message).map(|id| r.run.record.message(id));
+        sent.filter(|message| message.from == client && message.body.request != 0).any(|request| {
+            !r.run.record.messages.iter().any(|reply| {
+                reply.to == client
+                    && reply.conn == request.conn
+                    && reply.body.request == request.body.request
+                    && reply.delivered.is_some_and(|at| (at.0 as usize) < asked)
+            })
+        }) || r.has_reported(client, SessionState::Unsure)
     }),
     ("{} got no reply, and gave up", |r, w| {
         let mut of_client = r.past.iter().filter(|event| event.node == r.node(w[0]));

@@ -167,6 +167,15 @@ fn a_shorter_ttl_ends_the_lease_sooner_and_outlasts_a_new_start() {
 }
 
 #[test]
+fn another_ttl_ends_the_words_that_name_the_old_one() {
+    let mut learner = Learner::free(LEASE);
+    assert!(learner.words().contains("10 s"));
+    type_ttl(&mut learner, "9s");
+    learner.press(Press::Again);
+    assert!(!learner.words().contains("10 s"), "{}", learner.words());
+}
+
+#[test]
 fn a_client_joins_now_up_to_five_and_leaves_the_past_as_it_was() {
     for tab in TABS {
         let mut learner = at_first_harm(tab);

@@ -15,6 +15,7 @@ use crate::support::{lessons, seeds, stream};
 /// Each button of each row so far, as `A: read gives 100 | Lose the reply`.
 pub fn offered(state: &State) -> Vec<(String, Act)> {
     let (mut all, plays) = (Vec::new(), !state.is_stopped_by_learner());
+    let state = state.after(Action::Playback(PlaybackAction::Pause));
     for text in &state.story_rows().texts {
         let Some(row) = text.words(state.head.at, &state.pending_events()) else { continue };
         for group in fault_groups(&state.show.run, &text.exchanges, 0) {
@@ -54,6 +55,7 @@ fn the_caption_says_what_has_come_of_a_fault() {
     for (tab, row, choice, wanted) in [
         (ZOOKEEPER, "A: create", "Lose the reply", "A found its own znode again."),
         (ZOOKEEPER, "C: create", "Lose the reply", "C found its own znode again."),
+        (ZOOKEEPER, "A: create", "Lose the request", "A found no znode of its own."),
         (REDLOCK, "A: SET", "Pause A before the reply", "A got a quorum, but too late."),
         (REDLOCK, "A: SET", "Lose the request", "The lost message has done no harm so far."),
         (LEASE, "A: read", "Pause A after the reply", "B’s $20 is gone."),

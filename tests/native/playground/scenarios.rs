@@ -174,7 +174,7 @@ fn a_teacher_adds_the_scenario_of_the_manual_and_each_mistake_in_it_is_named() {
         ),
         ("partition client-a", "break client-a", "found the press `break client-a`"),
         ("partition client-a", "wake client-a", "changes nothing"),
-        ("[\"expire client-a", "[\"release client-a", "at stop 2: `release client-a before"),
+        ("[\"expire client-a", "[\"accept client-a", "at stop 2: `accept client-a before"),
         ("at = \"believe", "at = \"acquire", "expected one after the stop before it"),
         ("lease expires.", "lease, of which it has so far been sure, now expires.", "12 words"),
         ("at = \"expire", "at = \"read", "expected an event after the beat"),

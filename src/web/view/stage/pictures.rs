@@ -169,7 +169,7 @@ fn pointed_at(event: &PointerEvent, state: &State) -> Pointed {
     let mark =
         number("g[data-event]", "data-event").filter(|id| (*id as usize) < record.events.len());
     let row =
-        number("[data-row]", "data-row").and_then(|row| state.story_rows().texts.get(row as usize));
+        number("[data-row]", "data-row").and_then(|row| state.story_rows().text_of(row as usize));
     let call =
         row.and_then(|row| row.exchanges.first()).and_then(|call| call.request.or(call.reply));
     let mark = mark.or(call.map(|id| record.sending(id).0));

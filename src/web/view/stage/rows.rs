@@ -1,5 +1,7 @@
 //! The rows of the sequence diagram as buttons and as a list, and the hints at rows that are out of sight.
 
+use std::rc::Rc;
+
 use lockscope_diagram::Area;
 use lockscope_narrate::isolated;
 use lockscope_state::action::PlaybackAction;
@@ -30,12 +32,17 @@ pub fn Rows(RowsProps { page, stretch }: &RowsProps) -> Html {
     let (state, pressed) = (&page.state, use_state(|| None::<PressedRow>));
     // The list stays as it is while time runs, so that a screen reader keeps its place.
     let at_rest = use_mut_ref(|| state.clone());
-    if !state.playback.playing {
+    let has_gone_back = state.head.at < at_rest.borrow().head.at;
+    if !state.playback.playing
+        || has_gone_back
+        || !Rc::ptr_eq(&state.lesson, &at_rest.borrow().lesson)
+    {
         at_rest.replace(state.clone());
     }
     let (shown, open, close) = (page.clone(), pressed.setter(), pressed.setter());
     let onclick = move |event: MouseEvent| {
-        open.set(PressedRow::of(&shown.state, &event.target_unchecked_into()));
+        let Some(row) = PressedRow::of(&shown.state, &event) else { return };
+        open.set(Some(row));
         if shown.state.playback.playing {
             shown.to.dispatch(Action::Playback(PlaybackAction::Pause));
         }
@@ -45,10 +52,14 @@ pub fn Rows(RowsProps { page, stretch }: &RowsProps) -> Html {
         <>
             if !state.shows_tools() {
                 <div class="row-buttons" role="toolbar" aria-orientation="vertical" aria-label={strings::frame::ROW_BUTTONS} {onclick} onkeydown={move_focus}>
-                    { buttons(state, *stretch) }
+                    if state.playback.playing {
+                        { past_rows(state) }
+                    } else {
+                        { buttons(state, *stretch) }
+                    }
                 </div>
             }
-            if let Some(row) = (*pressed).clone() {
+            if let Some(row) = (*pressed).clone().filter(|_| !state.playback.playing) {
                 <RowMenu {page} {row} on_close={move |()| close.set(None)} />
             }
             <RowList state={listed} />
@@ -56,11 +67,18 @@ pub fn Rows(RowsProps { page, stretch }: &RowsProps) -> Html {
     }
 }
 
+/// While time runs, one surface over all rows so far takes the presses. Buttons would slow each frame.
+fn past_rows(state: &State) -> Html {
+    let picture = &state.show.picture;
+    let (top, bottom) = (picture.header_height, picture.y_of(state.head.at));
+    html! { <div style={placed(Area { left: 0, top, right: picture.width, bottom }, top)} /> }
+}
+
 /// Tab reaches the newest one.
 fn buttons(state: &State, (top, bottom): (i32, i32)) -> Html {
     let (rows, pending) = (state.story_rows(), state.pending_events());
     let mut buttons = Vec::new();
-    for (index, text) in rows.texts.iter().enumerate().rev() {
+    for text in rows.texts.iter().rev() {
         let Some(area) = rows.area_of(text).filter(|area| (top..bottom).contains(&area.top)) else {
             continue;
         };
@@ -74,12 +92,12 @@ fn buttons(state: &State, (top, bottom): (i32, i32)) -> Html {
         buttons.push(html! {
             <button
                 type="button"
-                key={index}
+                key={text.row}
                 style={placed(area, state.show.picture.header_height)}
                 tabindex={if buttons.is_empty() { "0" } else { "-1" }}
                 aria-label={isolated(words)}
                 aria-haspopup="dialog"
-                data-row={index.to_string()}
+                data-row={text.row.to_string()}
             />
         });
     }

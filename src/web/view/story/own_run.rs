@@ -60,7 +60,9 @@ fn told(props: &StateProps, remarks: &[Remark]) -> Html {
         if state.stage.stepped { cluster.caption(state.head.moment()) } else { state.caption() };
     let in_hues = |words: &str| Html::from_iter(cluster.with_hues(words).iter().map(node));
     let earlier = match remarks.split_last() {
-        Some((last, earlier)) if now.title == last.title => earlier,
+        Some((last, earlier)) if now.title == last.title || now.text.starts_with(&last.title) => {
+            earlier
+        }
         _ => remarks,
     };
     let time = |remark: &Remark| {
