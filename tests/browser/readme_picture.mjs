@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { DIST, ROOT, launch, serveDist } from "./lib.mjs";
 
-const FRAME_MS = 80;
+const FRAME_MS = 120;
 const READING_MS = 2000;
 
 const [server, browser] = [await serveDist({ site: DIST }), await launch()];
@@ -35,10 +35,10 @@ await tab.goto(server.url);
 await playground.locator("[aria-live] p:visible", { hasText: "Now pause A" }).waitFor();
 await tab.clock.pauseAt(await tab.evaluate(() => Date.now() + 1000));
 await filmFrame(READING_MS);
-await tab.getByRole("button", { name: "Pause A" }).click();
+await tab.getByRole("button", { name: "Pause A", exact: true }).click();
 await filmUntil("Now wake A");
 await tab.getByRole("button", { name: "Wake A" }).click();
-await filmUntil("$20");
+await filmUntil("$20 is gone");
 await tab.getByRole("switch", { name: "Reject stale writes" }).click();
 await filmUntil("stale write is rejected");
 writeFileSync(join(folder, "frames.txt"), frames.join(""));

@@ -23,7 +23,7 @@ test("by keys, a term gives its meaning, and a row loses the reply to a create",
   await says(tab, "C found its own znode again");
 }));
 
-test("by finger, a Redlock client gets its quorum too late, and one node's request is lost", page(async ({ open }) => {
+test("by finger, a Redlock client gets its quorum too late", page(async ({ open }) => {
   const tab = await openLive(open, PHONE, "#/play?edition=4&run=redlock&time=500ms");
   await button(tab, "Sequence diagram").tap();
   await tab.getByRole("button", { name: /^A: SET/ }).tap();
@@ -31,8 +31,11 @@ test("by finger, a Redlock client gets its quorum too late, and one node's reque
   await says(tab, "Now wake A");
   await tab.locator("#main").tap();
   await says(tab, "A got a quorum, but too late");
-  for (let presses = 0; presses < 2; presses += 1) await button(tab, "Undo").tap();
-  await tab.getByRole("button", { name: /^B: SET/ }).first().tap();
+}));
+
+test("a request to five nodes is lost at the chosen one", page(async ({ open }) => {
+  const tab = await openLive(open, { ...WINDOW, hasTouch: true }, "#/play?edition=4&run=redlock&time=500ms");
+  await tab.getByRole("button", { name: /^B: SET/ }).tap();
   await tab.getByRole("dialog").getByRole("combobox").selectOption("Redis 4");
   await button(tab, "Lose the request").tap();
   await says(tab, "from B to Redis 4 was lost");

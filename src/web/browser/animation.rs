@@ -369,7 +369,7 @@ impl Animation {
         let moment = narrate::moment(Micros(inner.progress.at as u64 / grain * grain));
         for node in [&self.nodes.label, &self.nodes.clock] {
             if let Some(node) = node.cast::<Element>() {
-                node.set_text_content(Some(&moment));
+                write_text(&node, &moment);
             }
         }
         self.draw_timeline(&inner.state, Micros(inner.progress.at as u64));
@@ -379,9 +379,7 @@ impl Animation {
             let times =
                 runs.then(|| show.cluster().tempo().fast_forward(Micros(at as u64))).flatten();
             let times = times.map_or_else(String::new, |times| format!("{times}×"));
-            if haste.text_content().unwrap_or_default() != times {
-                haste.set_text_content(Some(&times));
-            }
+            write_text(&haste, &times);
         }
         self.draw_dots(inner, at, y);
     }
@@ -430,6 +428,13 @@ impl Animation {
         if let Some(scroll) = self.nodes.scroll.cast() {
             viewport.scroll_to(&scroll, viewport.offset_for_playhead(&inner.state, y));
         }
+    }
+}
+
+/// Writing the same text again would cost a layout.
+fn write_text(element: &Element, text: &str) {
+    if element.text_content().unwrap_or_default() != text {
+        element.set_text_content(Some(text));
     }
 }
 

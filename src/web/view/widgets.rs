@@ -88,7 +88,9 @@ pub fn Choice(props: &ChoiceProps) -> Html {
     // Browsers ignore the `selected` attribute after the user has chosen, so set the value
     // directly.
     use_effect(move || {
-        if let Some(select) = shown.cast::<HtmlSelectElement>() {
+        if let Some(select) =
+            shown.cast::<HtmlSelectElement>().filter(|select| select.value() != value)
+        {
             select.set_value(&value);
         }
     });
