@@ -99,11 +99,9 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
         options: html! { <>{ variables(&replay.clients, &marks) }{ reminder(&programs, is_outdated) }</> },
         foot: attack_button(running, on_attack),
     };
-    let mode =
-        if shows_rules { Some("shows-rules") } else { (!is_outdated).then_some("shows-result") };
     let style = panel_width(programs.texts.iter());
     translatable(html! {
-        <main class={classes!("stage-frame", "has-editor", "problem", mode)} data-stage="" {style}>
+        <main class={classes!("stage-frame", "has-editor", "problem", shows_rules.then_some("shows-rules"))} data-stage="" {style}>
             { panel.view() }
             <>{ stage }</>
         </main>
