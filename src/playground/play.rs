@@ -182,7 +182,7 @@ impl Play {
     #[must_use]
     pub fn after(&self, action: Action) -> Play {
         match action {
-            // Elsewhere, the pause that the first stop is about to ask for would lose the scenario's words.
+            // An early pause counts as the first stop's. At its own time it would make a run without beats.
             Action::Hand(act, _) if let Some(stop) = self.stop_asking_for(act) => {
                 self.at_stop(stop).reduce(Action::Hand(act, stop.at(&self.state)))
             }
