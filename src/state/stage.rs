@@ -197,7 +197,8 @@ impl State {
     pub fn least_offset(&self, news: Area, height: i32) -> i32 {
         let (picture, pending) = (&self.show.picture, self.pending_events());
         // The story's playhead already stands below its row, and at rest no further row is coming.
-        let is_at_rest = !self.shows_full_picture() && !self.playback.playing;
+        let is_at_rest =
+            !self.shows_full_picture() && !self.playback.playing && !self.stage.stepped;
         let playhead = self.covered_from().unwrap_or_else(|| picture.y_of(self.head.at));
         let ahead = playhead + if is_at_rest { 0 } else { AHEAD };
         // A note of several lines reaches further down than its moment.

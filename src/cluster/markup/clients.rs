@@ -1,5 +1,6 @@
 //! The clients: a card for each, or a dot for each of a crowd.
 
+use lockscope_core::run::NodeKind;
 use lockscope_core::sim::Micros;
 use lockscope_diagram::{Element, tag};
 use lockscope_narrate::account::Attempt;
@@ -181,6 +182,7 @@ impl Painter<'_> {
         let is_counted = !client.votes.is_empty() && !self.options.hides_deadlines;
         let detail = match (client.deadline.filter(|_| is_counted), client.value_read, watch) {
             (Some(until), ..) => return self.validity(until, client.validity),
+            _ if let Some(node) = self.last_silent_node(client) => format!("from {node}"),
             (_, None, None) if self.tiers.algorithm.steps.is_empty() => {
                 return current_step(client);
             }
@@ -205,13 +207,33 @@ impl Painter<'_> {
                 let (verb, name) = watch.split_at(watch.find(' ').map_or(0, |end| end + 1));
                 return tag("p", "detail", [words("", verb), words("unbroken", name)]);
             }
-            _ if client.belief == Belief::Waits => String::new(),
+            _ if client.belief == Belief::Waits => self.awaited(client),
             _ if let Some((verb, span)) = client.timed_step => {
                 format!("{verb} for {}", span_words(span).replace(' ', "\u{a0}"))
             }
             _ => return current_step(client),
         };
         tag("p", "detail", [sentence("", &detail)])
+    }
+
+    /// Completes the state “Waits”.
+    fn awaited(&self, client: &Client) -> String {
+        let only_waits =
+            client.votes.is_empty() && client.attempt == Attempt::Current && !client.is_woken;
+        if only_waits { "for its turn".into() } else { String::new() }
+    }
+
+    /// The one node that a client with a quorum still waits for.
+    fn last_silent_node(&self, client: &Client) -> Option<&str> {
+        let has_quorum = yes_votes(client) > client.votes.len() / 2;
+        if client.belief != Belief::Waits || client.attempt != Attempt::Current || !has_quorum {
+            return None;
+        }
+        let names = self.run.names();
+        let mut silent =
+            names.of_kind(NodeKind::Service).zip(&client.votes).filter(|(_, vote)| vote.is_none());
+        let (node, _) = silent.next()?;
+        silent.next().is_none().then(|| names.node(node).label.as_str())
     }
 
     /// The time that a client gives itself, and the sum that it began with, as in the diagram.

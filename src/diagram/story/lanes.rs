@@ -16,7 +16,9 @@ use crate::text_width::{fit, width};
 /// From this width on, the servers of a consensus group can have lanes of their own.
 const WIDE: i32 = 480;
 /// Below this width, a command and its reply need the margins to share a line.
-const ROOMY: i32 = 540;
+const ROOMY: i32 = 520;
+/// Below this width, they need the clients' lanes to stand close.
+const SPACIOUS: i32 = 540;
 /// From this width on, text is larger.
 const LARGE: i32 = 720;
 /// The size of the text in a narrow picture, and in a wide one.
@@ -57,7 +59,7 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
     let (group, outer) = (services.first().map_or(0, lanes), (all.len() - clients.len()) as i32);
     let count = (clients.len() as i32).max(1);
     let whole = room.max(8 + 26 * count + 40 * outer + (group - 40).max(0));
-    let margin = if whole >= ROOMY { 10 } else { 4 } + (whole - WIDEST).max(0) / 2;
+    let margin = if whole >= ROOMY { 12 } else { 4 } + (whole - WIDEST).max(0) / 2;
     let inner = whole - 2 * margin;
     let spare = inner - 56 * outer - (group - 56).max(0);
     let pitch = client_pitch(plot, inner, count, size).min(spare / count).max(26);
@@ -86,7 +88,7 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
         // The sum behind a validity time needs a line of its own.
         _ if plot.run.names().deployment.is_independent() => 76,
         // Beside the cluster, a command and its reply need this much to share a line.
-        _ if has_commands(plot.run) && (WIDE..600).contains(&room) => 74,
+        _ if has_commands(plot.run) && (WIDE..600).contains(&room) => 75,
         // Commands are longer than reads and writes.
         _ if has_commands(plot.run) => 66,
         // A pause with its length stands on the left.
@@ -120,7 +122,7 @@ fn client_pitch(plot: &Plot, room: i32, count: i32, size: i32) -> i32 {
     let share = if room < LARGE && has_commands(plot.run) { 16 } else { 23 };
     let has_sums = room >= WIDE && plot.run.names().deployment.is_independent();
     let is_tight =
-        has_sums && room < LARGE || has_commands(plot.run) && (WIDE..ROOMY).contains(&room);
+        has_sums && room < LARGE || has_commands(plot.run) && (WIDE..SPACIOUS).contains(&room);
     let all = if is_tight { 84 } else { (room * share / 100).max(96) };
     (all / count).min(120).max((longest + 20).min(room * 2 / 5 / count))
 }

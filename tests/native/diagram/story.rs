@@ -346,7 +346,7 @@ fn the_recipe_can_be_read_from_the_rows() {
         "C: exists lock-0 with a watch → yes",
         "A: delete lock-0",
         "C: getChildren → lock-2",
-        "C sees no lower znode: it has the lock",
+        "C’s znode is lowest: it has the lock",
     ];
     assert_in_order(&story(&tab("zookeeper", &["at 3s kill client-b"]), SIZES[0], &[]), &rows);
 }

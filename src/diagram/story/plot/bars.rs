@@ -2,6 +2,7 @@
 
 use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Mode, Testimony};
+use lockscope_core::run::why::is_presumed;
 use lockscope_core::sim::{EventId, Set, Table};
 use lockscope_narrate::account::{Account, Hold, Tenure};
 
@@ -13,13 +14,16 @@ impl Plot<'_> {
     /// Ends and begins bars so that they match the account. `open` has the index of each that goes on.
     pub(super) fn update_bars(&mut self, account: &Account, open: &mut Vec<(Hold, usize)>) {
         let (run, moment) = (self.run, Instant::of_moment(account.moment()));
+        // A queue has entries and no holder, whether it stands on one server or on three.
+        let is_queue = matches!(run.mechanism(), Mechanism::Queue(_));
+        let servers_keep_holders = run.names().group.is_none() && !is_queue && !self.crowd;
         let mut now = Vec::new();
         for hold in account.held() {
             // A crowd has no arrows that would explain a gap between two turns.
             let is_used = hold.tenure == Tenure::Holding || self.crowd;
             now.push((hold, hold.client, if is_used { Standing::Holds } else { Standing::Unused }));
             let server = run.record.event(hold.grant.0).node;
-            if run.names().group.is_none() && self.is_service(server) && !self.crowd {
+            if servers_keep_holders && self.is_service(server) {
                 now.push((hold, server, Standing::Keeps(hold.client)));
             }
         }
@@ -60,10 +64,12 @@ impl Plot<'_> {
         };
         let words = match (bar.standing, believes, self.run.mechanism()) {
             (Standing::Stale, None, _) => format!("{who} still thinks it has {lock}"),
+            // The note on its assumption says that already.
+            (Standing::Stale, ..) if is_presumed(self.run, hold.grant.0) => return,
             (Standing::Stale, ..) => format!("{who} thinks it has {lock}"),
             (Standing::Holds, Some(Mode::Shared), _) => format!("{who} shares {lock}"),
             (Standing::Holds, Some(_), Mechanism::Queue(entry)) => {
-                format!("{who} sees no lower {entry}: it has {lock}")
+                format!("{who}’s {entry} is lowest: it has {lock}")
             }
             _ => return,
         };

@@ -5,6 +5,7 @@ use lockscope_core::judge::{
     Ask, Ballot, Grant, OwnEvent, Rejection, ServerRole, SessionState, Testimony, TruthEnd, Unmet,
 };
 use lockscope_core::run::event;
+use lockscope_core::run::why::is_presumed;
 use lockscope_core::run::why::{forgotten, is_deleted_by_hand};
 use lockscope_core::sim::{CrashKind, EventId, Micros, Outcome, Table, What};
 use lockscope_narrate as narrate;
@@ -39,7 +40,7 @@ impl Plot<'_> {
                 }
                 Some(Testimony::Free(grant, why)) => {
                     note.words = self.ending(sign.event, *grant, *why).unwrap_or(lines[0].clone());
-                    if note.message.is_none() {
+                    if note.message.is_none() && !is_presumed(run, grant.0) {
                         note.date();
                     }
                 }
@@ -165,6 +166,9 @@ impl Plot<'_> {
     fn ending(&self, id: EventId, grant: Grant, why: TruthEnd) -> Option<String> {
         let (run, names) = (self.run, self.run.names());
         let holder = self.name(event::grantee(&run.record, grant)?);
+        if is_presumed(run, grant.0) {
+            return Some(format!("{holder} only thinks it has the {}", names.wording.lock));
+        }
         Some(match why {
             TruthEnd::Removed(by) if self.is_client(by) => {
                 format!("{} {} {holder}’s lock", self.name(by), narrate::removed(run, id))
