@@ -2,7 +2,9 @@
 
 use std::ops::ControlFlow;
 
-use lockscope_adversary::{ANY_GOAL, Allowance, Brief, Target, conditions_of, search_on_all_cores};
+use lockscope_adversary::{
+    ANY_GOAL, Allowance, Brief, SearchOutcome, Target, conditions_of, search_on_all_cores,
+};
 use lockscope_core::run::Compiled;
 
 /// What the adversary has found.
@@ -31,9 +33,9 @@ pub fn attack(
         Target::new((*compiled.scenario).clone(), edits, conditions_of(ANY_GOAL, compiled));
     let brief = Brief::new(vec![target], Allowance::parse_list(faults)?, 1);
     let search = search_on_all_cores(&brief, |_| ControlFlow::Continue(()))?;
-    Ok(match search.attacks.first() {
-        Some(attack) => Attacked::Broken(attack.edits.clone()),
-        None if search.has_passed() && search.rounds_left_out.is_none() => Attacked::Withstood,
-        None => Attacked::Undecided,
+    Ok(match search.outcome() {
+        SearchOutcome::Broken => Attacked::Broken(search.attacks[0].edits.clone()),
+        SearchOutcome::Withstood => Attacked::Withstood,
+        SearchOutcome::Undecided(_) => Attacked::Undecided,
     })
 }

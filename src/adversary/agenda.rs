@@ -155,7 +155,7 @@ fn within(work: &[(usize, Lead)], events: u64) -> usize {
 
 fn samples(brief: &Brief) -> Vec<(usize, Lead)> {
     let of_task = |task: Task| {
-        (0..brief.targets.len()).map(move |target| (target, sampler::lead(brief, task.clone())))
+        brief.main_targets().map(move |target| (target, sampler::lead(brief, task.clone())))
     };
     let all = [Task::Random, Task::Unreduced].into_iter().flat_map(of_task);
     all.filter(|(_, lead)| lead.places > 0).collect()

@@ -74,6 +74,10 @@ impl Attacker {
             Task::Random => random(survey, range.start, findings),
             Task::Shrink(ref strikes) => reply.attack = shrunk(arena, job.target, strikes),
         }
+        if self.brief.targets[job.target].is_mirror {
+            reply.leads.retain(|lead| lead.task == Task::Open(Grain::Coarse));
+            reply.openings.clear();
+        }
         reply.findings = found.into_list();
         reply.work = arena.work.take();
         // A finding that does not happen again is a bug, and it must not end in a pass.

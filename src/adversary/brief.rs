@@ -56,12 +56,15 @@ pub struct Target {
     pub goals: Vec<String>,
     /// Further conditions. The search reports a run that meets one, but that run is no attack.
     pub watched: Vec<String>,
+    /// Another target is the same with the servers in other roles, such as another pair that is down.
+    /// This one then gets only single faults, with a few lengths each.
+    pub is_mirror: bool,
 }
 
 impl Target {
     /// A target that watches nothing else.
     pub fn new(scenario: Scenario, edits: Vec<String>, goals: Vec<String>) -> Target {
-        Target { scenario, edits, goals, watched: Vec::new() }
+        Target { scenario, edits, goals, watched: Vec::new(), is_mirror: false }
     }
 }
 
@@ -95,6 +98,11 @@ impl Brief {
     /// and several faults only in random attacks.
     pub(crate) fn depth(&self) -> usize {
         (self.most_faults + self.extras.len()).min(self.most_faults.max(2))
+    }
+
+    /// The indices of the targets that get the whole search.
+    pub(crate) fn main_targets(&self) -> impl Iterator<Item = usize> {
+        (0..self.targets.len()).filter(|index| !self.targets[*index].is_mirror)
     }
 
     /// The events for unreduced and random attacks with several faults.

@@ -3,6 +3,7 @@
 use lockscope_core::internal::Check;
 use lockscope_core::judge::{BeliefEnd, Grant, Testimony, TruthEnd};
 use lockscope_core::sim::{Event, Micros, ProcId, Record, Set, Table, What};
+use lockscope_core::systems::Registry;
 use serde::{Deserialize, Serialize};
 
 use crate::arena::Arena;
@@ -90,12 +91,20 @@ struct Loss {
     at: Micros,
     /// A late message to a server may be a renewal. A database also has the data.
     may_renew: bool,
+    /// No server has made the grant.
+    is_assumed: bool,
 }
 
 impl Loss {
     fn of(events: &[Event<Testimony>], expiry: &Expiry) -> Loss {
         let (granted, at) = (expiry.since, events[expiry.event].at);
-        Loss { granted, ttl: Some(at.since(granted)), at, may_renew: expiry.is_renewed }
+        Loss {
+            granted,
+            ttl: Some(at.since(granted)),
+            at,
+            may_renew: expiry.is_renewed,
+            is_assumed: false,
+        }
     }
 }
 
@@ -109,9 +118,20 @@ fn ignored_losses(events: &[Event<Testimony>], overlap: bool) -> Vec<Loss> {
             Some(Testimony::Free(grant, end)) => {
                 let made = &events[grant.0.0 as usize];
                 let is_by_client = end.is_routine() || matches!(end, TruthEnd::Removed(_));
-                if let (Some(Testimony::Grant { term, .. }), false) = (made.note(), is_by_client) {
+                if let (Some(Testimony::Grant { term, client, .. }), false) =
+                    (made.note(), is_by_client)
+                {
                     let (granted, at) = (made.at, event.at);
-                    lost.insert(*grant, Loss { granted, ttl: *term, at, may_renew: true });
+                    lost.insert(
+                        *grant,
+                        Loss {
+                            granted,
+                            ttl: *term,
+                            at,
+                            may_renew: true,
+                            is_assumed: made.node == *client,
+                        },
+                    );
                 }
             }
             Some(Testimony::Believe(lock, grant, _)) => {
@@ -159,6 +179,10 @@ fn has_abandoned_write(events: &[Event<Testimony>]) -> bool {
 /// Such a lock keeps a third of its TTL in reserve, and retries a renewal. So it survives a short
 /// fault, a lost or late renewal, and a fault that ends long before the lease does.
 fn is_unavoidable(arena: &Arena, strikes: &[Strike], loss: Loss) -> bool {
+    // Only votes from independent nodes can mislead a correct client, if a node forgets in between.
+    if loss.is_assumed && !arena.names().deployment.is_independent() {
+        return false;
+    }
     let is_server = |node: ProcId| arena.servers.contains(&node);
     let reserve = Micros(loss.ttl.unwrap_or(arena.ttl).0 / 3);
     let (mut held, mut lasts_to_the_end) = (Micros::ZERO, false);
@@ -179,7 +203,19 @@ fn is_unavoidable(arena: &Arena, strikes: &[Strike], loss: Loss) -> bool {
     }
     // A client that only assumes a lock has a grant that ends at once.
     let was_held = loss.at > loss.granted && held > Micros::ZERO;
-    was_held && held >= reserve && (lasts_to_the_end || !arena.compiled.setup.renews)
+    was_held && held >= reserve && (lasts_to_the_end || !renews_in_background(arena))
+}
+
+/// Whether a holder can make up for a fault while it works. A `renew` between two lines of its
+/// only task cannot.
+fn renews_in_background(arena: &Arena) -> bool {
+    let compiled = &arena.compiled;
+    let has_tasks = compiled.plan.procs.iter().any(|process| process.tasks.len() > 1);
+    let registry = Registry::standard();
+    let by_library = registry.iter().any(|system| {
+        system.name() == compiled.scenario.system && system.renews_itself(&compiled.settings)
+    });
+    by_library || has_tasks && compiled.setup.renews
 }
 
 /// The first client that writes although its read has failed.

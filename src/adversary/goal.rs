@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_core::judge::{Judge, Judgement, Testimony, Verdict};
+use lockscope_core::run::NodeKind;
 use lockscope_core::run::{Compiled, Names, event};
 use lockscope_core::sim::{
     Event, EventId, Expr, Limit, LineError, MessageInfo, Micros, ProcId, Scanner, Sink, Table,
@@ -11,6 +12,7 @@ use lockscope_core::sim::{
 use lockscope_core::systems::{Body, Locks};
 
 use crate::faults::Kind;
+use crate::keys::Keys;
 use crate::strike::Strike;
 
 /// A goal that has a word of its own.
@@ -79,6 +81,8 @@ enum Variable {
     Took(ProcId),
     /// An index into the counters of events.
     Events(usize),
+    UnlockedWrites(ProcId),
+    LeftKeys(ProcId),
     Faults,
     LateStarts,
 }
@@ -133,7 +137,11 @@ impl Goals {
     }
 
     pub fn referee(&self, compiled: &Compiled) -> Referee {
+        let needs_keys = self.variables.iter().any(|(.., variable)| {
+            matches!(variable, Variable::UnlockedWrites(_) | Variable::LeftKeys(_))
+        });
         Referee {
+            keys: needs_keys.then(|| Keys::new(compiled.names.of_kind(NodeKind::Service).count())),
             judge: Judge::new(compiled.setup.clone()),
             counts: vec![0; self.counters.len()],
             counters: self.counters.clone(),
@@ -151,7 +159,8 @@ impl Goals {
         (world, referee): (&World<Locks>, Referee),
         strikes: &[Strike],
     ) -> Option<Hit> {
-        let Referee { judge, counts, ends, .. } = referee;
+        let Referee { judge, counts, ends, keys, .. } = referee;
+        let keys = keys.unwrap_or_default();
         let needs_verdict = |what| matches!(what, Variable::Verdict(_) | Variable::Figure(_));
         let judgement = if self.variables.iter().any(|variable| needs_verdict(variable.2)) {
             compiled.finish(judge, world)
@@ -173,6 +182,8 @@ impl Goals {
                     signed(end.since(over.unwrap_or_default()).0 / 1000)
                 }
                 Variable::Events(index) => counts[index],
+                Variable::UnlockedWrites(client) => keys.unlocked_writes(client) as i64,
+                Variable::LeftKeys(client) => keys.left_keys(client, strikes) as i64,
                 Variable::Faults => strikes.len() as i64,
                 Variable::LateStarts => {
                     strikes.iter().filter(|strike| strike.kind == Kind::LateStart).count() as i64
@@ -218,14 +229,13 @@ fn named_variables(names: &Names) -> Vec<(String, Variable)> {
     all
 }
 
-/// Parses `crashed(NODE)`, `unfinished(CLIENT)`, `took_ms(CLIENT)`, `events(KIND NODE)` or a
-/// measure of rows.
+/// Parses a function of a node such as `crashed(NODE)`, `events(KIND NODE)`, or a measure of rows.
 fn call(
     s: &mut Scanner<'_>,
     compiled: &mut Compiled,
     counters: &mut Vec<Counter>,
 ) -> Result<Variable, LineError> {
-    let functions = ["crashed", "unfinished", "took_ms", "events"];
+    let functions = ["crashed", "unfinished", "took_ms", "events", "unlocked_writes", "left_keys"];
     let Some(function) = functions.into_iter().find(|f| s.accept(f)) else {
         return compiled.add_measure(s).map(Variable::Data);
     };
@@ -240,6 +250,12 @@ fn call(
     s.demand(")")?;
     match function {
         "unfinished" => return Ok(Variable::Unfinished(Some(node))),
+        "unlocked_writes" | "left_keys" if !names.deployment.is_independent() => {
+            let message = format!("`{function}` needs a lock on independent nodes");
+            return Err(LineError { at: 0, message });
+        }
+        "unlocked_writes" => return Ok(Variable::UnlockedWrites(node)),
+        "left_keys" => return Ok(Variable::LeftKeys(node)),
         "took_ms" => return Ok(Variable::Took(node)),
         _ => {}
     }
@@ -271,6 +287,8 @@ fn complaint(text: &str, error: &LineError) -> String {
 #[derive(Clone)]
 pub(crate) struct Referee {
     judge: Judge,
+    /// Only if a goal asks about them.
+    keys: Option<Keys>,
     counters: Rc<[Counter]>,
     counts: Vec<i64>,
     /// When each program has ended.
@@ -296,6 +314,9 @@ impl Referee {
         }
         for ((kind, node), count) in self.counters.iter().zip(&mut self.counts) {
             *count += i64::from(*node == event.node && *kind == event::kind(event));
+        }
+        if let Some(keys) = &mut self.keys {
+            keys.hear(event);
         }
         self.judge.hear(EventId(self.heard), event);
         self.heard += 1;

@@ -184,6 +184,19 @@ pub struct AttackFault {
 }
 
 impl Attack {
+    /// A run of the first target with these edits, and with no fault of the adversary's.
+    #[doc(hidden)]
+    pub fn undisturbed(edits: Vec<String>) -> Attack {
+        Attack {
+            target: 0,
+            edits,
+            faults: Vec::new(),
+            goal: None,
+            values: Vec::new(),
+            cause: Cause::Own,
+        }
+    }
+
     /// The kind of the first fault.
     pub fn kind(&self) -> Option<Kind> {
         self.faults.first().map(|fault| fault.kind)

@@ -3,6 +3,7 @@
 use crate::finding::Findings;
 use crate::job::{Job, Opening, Reply};
 use crate::lengths::lengths;
+use crate::longest_accepted::longest_accepted;
 use crate::places::places;
 use crate::schedule::{Probe, Schedule};
 use crate::shrink::attack;
@@ -10,7 +11,7 @@ use crate::strike::Grain;
 use crate::survey::{COARSE_LENGTHS, Survey};
 use crate::trace::Trace;
 
-/// Lists each place with each of its lengths, unless that fault is an attack by itsurvey.
+/// Lists each place with each of its lengths, unless that fault is an attack by itself.
 pub(crate) fn open(
     survey: &Survey,
     job: &Job,
@@ -25,7 +26,8 @@ pub(crate) fn open(
         let open = Schedule::default().with(&fork, arena.longest_at(place));
         // Only fingerprints from the start compare, so each continues that of the past.
         let longest = open.probe(arena, past.sequel());
-        let ends = lengths(arena, &longest, open.strikes[0], Grain::Coarse).into_iter();
+        let ends = lengths(arena, &longest, open.strikes[0], Grain::Coarse);
+        let ends = longest_accepted(arena, &fork, place).into_iter().chain(ends);
         let shorter =
             ends.map(|length| open.with_end(arena, 0, length).probe(arena, past.sequel()));
         let mut sample = (0, place);

@@ -36,7 +36,7 @@ pub(crate) fn sampling(brief: &Brief, task: &Task) -> (usize, u64) {
         Task::RandomSingle(_) => 64,
         _ => 2,
     };
-    let events = brief.sampled_events() / part / brief.targets.len().max(1) as u64;
+    let events = brief.sampled_events() / part / brief.main_targets().count().max(1) as u64;
     let jobs = events.div_ceil(SAMPLE_COST);
     (jobs as usize, events / jobs.max(1))
 }

@@ -12,6 +12,7 @@ use crate::cause::Cause;
 use crate::counted_loop::CountedLoop;
 use crate::faults::Kind;
 use crate::job::{Attack, Job, Lead, Rank, Reply, Task, Turn};
+use crate::outcome::{Gap, SearchOutcome};
 use crate::queue::Queue;
 use crate::work::Work;
 
@@ -122,10 +123,33 @@ impl Search {
         self.is_complete() || self.work.events > self.brief.budget && !self.queue.is_shrinking()
     }
 
+    /// The result so far.
+    #[doc(hidden)]
+    pub fn outcome(&self) -> SearchOutcome {
+        if !self.attacks.is_empty() {
+            return SearchOutcome::Broken;
+        }
+        self.gap().map_or(SearchOutcome::Withstood, SearchOutcome::Undecided)
+    }
+
+    /// Pairs of faults are never tried in all rounds of a loop, so leaving out more of them is no gap.
+    fn gap(&self) -> Option<Gap> {
+        if !self.is_over() {
+            Some(Gap::Stopped)
+        } else if let Some(counted) = self.counted_loop {
+            Some(Gap::CountedLoop(counted))
+        } else if !self.is_complete() {
+            Some(Gap::Budget)
+        } else if self.work.cut_short > 0 {
+            Some(Gap::RunsCutShort)
+        } else {
+            (self.rounds_left_out == Some(1)).then_some(Gap::LaterRounds)
+        }
+    }
+
     /// Whether the scenario has withstood everything that the brief allows.
     pub fn has_passed(&self) -> bool {
-        let has_seen_all = self.work.cut_short == 0 && self.counted_loop.is_none();
-        self.is_complete() && self.attacks.is_empty() && has_seen_all
+        matches!(self.outcome(), SearchOutcome::Withstood)
     }
 
     /// Whether an attack shows a flaw that a correct lock does not have.

@@ -116,7 +116,7 @@ pub(crate) fn advice(code: &str, mistake: &Mistake, words: &[Word]) -> Option<St
         {
             Some(format!("`{verb}` is SQL, and this program talks to another service"))
         }
-        [verb, _, ..] if !has(Group::Keys) && code.contains(verb) && Group::of_command(verb) == Some(Group::Keys) => {
+        [verb, _, ..] if !has(Group::Keys) && !has(Group::Nodes) && code.contains(verb) && Group::of_command(verb) == Some(Group::Keys) => {
             Some(format!("`{verb}` is a Redis command, and this program talks to another service"))
         }
         _ if has(Group::Keys) => named(&COMMANDS, "a Redis command"),

@@ -246,6 +246,8 @@ pub static CATALOGUE: &[Word] = &[
         "Lists the znodes for `pick`. `watch` after it also sets a watch on that list."),
     word(Group::Znodes, "pick", "pick", "pick lowest as first",
         "Takes the list’s `lowest` or `highest` number, also `below` or `above` a value."),
+    word(Group::Znodes, "pick-own", "pick own", "pick own as mine",
+        "Finds this client’s znode in the list, or else ends in `refused`."),
     word(Group::Znodes, "exists-watch", "exists", "exists lock/first watch",
         "Ends in `ok` if the znode with this number exists. `watch` also sets a watch."),
     word(Group::Znodes, "delete-znode", "delete", "delete lock/mine",

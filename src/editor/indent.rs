@@ -5,7 +5,7 @@
 
 use lockscope_core::sim::statements;
 
-use crate::catalogue::Word;
+use crate::catalogue::{CATALOGUE, Word};
 use crate::change::Change;
 use crate::tokens::{split_first, tokens};
 
@@ -29,6 +29,7 @@ impl Role {
             [_, ":" | "=", ..]
             | ["if", _, .., "break" | "continue" | "stop"]
             | ["if", _, .., "goto" | "stop", _] => Role::Step,
+            ["if", ref rest @ ..] if has_instruction(rest) => Role::Step,
             ["if" | "while" | "loop" | "repeat" | "spawn", ..] => Role::Opens,
             ["else", ..] => Role::Divides,
             ["end" | "until", ..] => Role::Closes,
@@ -55,6 +56,18 @@ impl Role {
     pub(crate) fn ends_lines(self) -> bool {
         matches!(self, Role::Divides | Role::Closes)
     }
+}
+
+/// Whether an instruction follows a condition, as in `if ok await`. That mistake opens no block.
+fn has_instruction(after_if: &[&str]) -> bool {
+    let ends_condition = |token: &str| {
+        token.starts_with(char::is_alphanumeric)
+            && !["and", "or", "not", "is", "in"].contains(&token)
+    };
+    let is_verb = |token: &str| {
+        token != "begin" && CATALOGUE.iter().any(|word| split_first(&word.lines).0 == token)
+    };
+    after_if.windows(2).any(|pair| ends_condition(pair[0]) && is_verb(pair[1]))
 }
 
 /// The width of a line's indentation.

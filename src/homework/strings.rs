@@ -354,3 +354,6 @@ pub(crate) const IS_NEWER: &str = "is newer";
 pub(crate) fn replaced(by: &str, why: &str) -> String {
     format!("Does not count: {by} {why}.")
 }
+
+pub(crate) const PAIRS_LEFT_OUT: &str =
+    "The search left out some pairs of faults in later rounds of a loop.";

@@ -134,6 +134,9 @@ impl Task {
             return Grade::Ungraded.because(strings::SEARCH_FAILED);
         };
         match Report::of(problem, answer, search).verdict {
+            Verdict::Passed(_) if search.rounds_left_out.is_some() => {
+                Grade::Passed.because(strings::PAIRS_LEFT_OUT)
+            }
             Verdict::Passed(_) => Grade::Passed.because(""),
             Verdict::Failed(found) => match overflow(problem, answer, &found) {
                 Some(why) => Grade::Refused.because(&strings::run_stopped(&why)),

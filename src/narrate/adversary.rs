@@ -1,8 +1,8 @@
 //! The adversary's results in words: an attack, a pass, and the bounds of the search.
 
 use lockscope_adversary::{
-    Allowance, Attack, AttackFault, Brief, Cause, Kind, NamedGoal, Scope, Search, blind_writer,
-    repeating_writer,
+    Allowance, Attack, AttackFault, Brief, Cause, Gap, Kind, NamedGoal, Scope, Search,
+    SearchOutcome, blind_writer, repeating_writer,
 };
 use lockscope_core::run::{Edit, EditTarget, Names, NodeKind, Run};
 use lockscope_core::sim::{MessageInfo, Micros};
@@ -14,6 +14,8 @@ pub use super::format::{and, capital};
 use super::format::{count, span, tally};
 use super::narrator::Narrator;
 use super::result::{Ending, result};
+use crate::account::Severity;
+use crate::articles::sentence_case;
 
 /// A kind of fault in the plural: `lost messages`.
 pub fn kind_name(kind: Kind) -> &'static str {
@@ -101,14 +103,13 @@ pub fn outcome(run: &Run, attack: &Attack) -> String {
     let verdict = result(run).word;
     let goal = match (attack.named_goal(), Ending::of(run)) {
         // Many attacks end so, and only their causes tell them apart.
-        (Some(NamedGoal::Stall), Ending::Stalled(_)) => {
-            let [kept, cause] = crate::narrator::Narrator::of(run).causes_of_stall();
-            return kept
-                .or(cause)
-                .map_or(verdict.clone(), |why| format!("{verdict} {}", capital(&why)));
+        (Some(NamedGoal::Stall), Ending::Stalled(_) | Ending::NoHolder(_)) => {
+            match Narrator::of(run).why_stalled() {
+                Some(why) => &sentence_case(run.names(), &why),
+                None => return verdict,
+            }
         }
-        (Some(NamedGoal::Stall), Ending::NoHolder(_))
-        | (Some(NamedGoal::Missed), Ending::Missed) => return verdict,
+        (Some(NamedGoal::Missed), Ending::Missed) => return verdict,
         (Some(NamedGoal::Overlap), _) => "The lock has two holders at once.",
         (Some(NamedGoal::Stall), _) => "A client is stalled.",
         (Some(NamedGoal::Missed), _) => "Work is missed too.",
@@ -129,7 +130,8 @@ pub fn outcome(run: &Run, attack: &Attack) -> String {
             return format!("At the end, {}.", and(&Vec::from_iter(values)));
         }
     };
-    format!("{verdict} {goal}")
+    // The data may be safe, but an attack must not read like a pass.
+    if Ending::of(run) == Ending::Safe { goal.into() } else { format!("{verdict} {goal}") }
 }
 
 /// Most short programs ignore a failed read. That flaw has nothing to do with their lock.
@@ -173,24 +175,33 @@ fn runs(search: &Search) -> String {
 
 /// The answer of a search that is over or stopped. A pass claims only what was tried.
 pub fn answer(search: &Search) -> String {
-    let runs = runs(search);
-    match search.attacks.first().map(|attack| attack.faults.len()) {
-        Some(0) => "This goes wrong without any fault.".into(),
-        Some(1) => "One fault breaks this.".into(),
-        Some(n) => format!("{} together break this.", capital(&fault_count(n))),
-        None if search.has_passed() => {
+    match search.outcome() {
+        SearchOutcome::Broken => match search.attacks[0].faults.len() {
+            0 => "This goes wrong without any fault.".into(),
+            1 => "One fault breaks this.".into(),
+            several => format!("{} together break this.", capital(&fault_count(several))),
+        },
+        SearchOutcome::Withstood => {
             format!("{} {}", pass_goal(search), pass_bounds(search, &Names::default()))
         }
-        None if search.is_complete() => format!(
-            "This answer is partial. No attack found in {runs}, but {} ran too long to judge.",
-            search.cut_short()
-        ),
-        None => format!(
-            "This answer is partial, because the search {}. No attack found in {runs}. {}",
-            if search.is_over() { "used up its budget" } else { "was stopped" },
-            coverage(search, search.percent())
-        ),
+        SearchOutcome::Undecided(gap) => partial_answer(search, gap),
     }
+}
+
+fn partial_answer(search: &Search, gap: Gap) -> String {
+    let found = format!("No attack found in {}", runs(search));
+    let ended_early = |how: &str| {
+        let coverage = coverage(search, search.percent());
+        format!("This answer is partial, because the search {how}. {found}. {coverage}")
+    };
+    let but = match gap {
+        Gap::Stopped => return ended_early("was stopped"),
+        Gap::Budget => return ended_early("used up its budget"),
+        Gap::RunsCutShort => &format!("{} ran too long to judge", search.cut_short()),
+        Gap::CountedLoop(_) => "a loop counts more tries than can be simulated",
+        Gap::LaterRounds => "the budget for loops ran out before all rounds had each single fault",
+    };
+    format!("This answer is partial. {found}, but {but}.")
 }
 
 /// The same as [`answer`].
@@ -232,7 +243,17 @@ pub fn extra_name(kind: Kind) -> &'static str {
 pub fn pass_goal(search: &Search) -> String {
     let goals = search.brief.targets.iter().take(1).flat_map(|target| &target.goals);
     let goals = Vec::from_iter(goals.map(|goal| goal_name(goal)));
-    format!("No attack found in {} that looked for {}.", runs(search), or(&goals))
+    let flaw = flaw_without_fault(search).unwrap_or_default();
+    format!("No attack found in {} that looked for {}.{flaw}", runs(search), or(&goals))
+}
+
+/// A further sentence, if the undisturbed run goes wrong in a way that was no goal.
+fn flaw_without_fault(search: &Search) -> Option<String> {
+    let run = search.run_of(&Attack::undisturbed(search.brief.targets.first()?.edits.clone()))?;
+    let verdict = result(&run).word;
+    (Ending::of(&run).severity() >= Severity::Risk).then(|| {
+        format!(" But even without a fault, the verdict is “{}”.", verdict.trim_end_matches('.'))
+    })
 }
 
 /// The rest of a pass: the faults of its runs, and those that the budget did not allow.
@@ -314,7 +335,14 @@ pub fn progress(search: &Search, spent_ms: u64) -> String {
         true => "No attack with fewer. ",
         false => "So far, each attack breaks a correct lock too. ",
     };
-    format!("Trying {}. {cleared}{} so far.{left}", fault_count(search.faults.max(1)), runs(search))
+    let Brief { most_faults, extras, .. } = &search.brief;
+    let mut tried = fault_count(search.faults.max(1).min(*most_faults));
+    if search.faults > *most_faults {
+        let extras =
+            Vec::from_iter(extras.iter().map(|extra| extra_name(extra.allowance.kind).into()));
+        tried += &format!(", with {}", or(&extras));
+    }
+    format!("Trying {tried}. {cleared}{} so far.{left}", runs(search))
 }
 
 /// Which faults the search may use, and which it leaves out.

@@ -228,9 +228,7 @@ impl Narrator<'_> {
     /// Says why a client could no longer rely on a grant when its operation arrived.
     pub fn outlived(&self, grant: Grant, event: EventId) -> String {
         let who = self.holder_name(grant);
-        if self.is_only_assumed(grant) {
-            return format!("{who} had never been the holder.");
-        }
+
         let at = self.run.record.event(event).at;
         let promise = self.interval(IntervalKind::Promise, grant);
         // A promise can end before its lease: the holder sent the release, or the service's clock

@@ -55,7 +55,7 @@ impl Narrator<'_> {
         let what = match ending {
             _ if ending.severity() >= Severity::Waste => self.harms(ending),
             Ending::NoHolder(_) | Ending::Stalled(_) => {
-                let [kept, cause] = self.causes_of_stall();
+                let (kept, cause) = (self.unused_until_now(), self.why_stalled());
                 let who = self.who_is_stalled(ending).map(|who| self.unharmed_but(&who));
                 paragraph(&[who, self.last_rejection(), kept, cause, self.unmade()])
             }
@@ -72,8 +72,11 @@ impl Narrator<'_> {
                 paragraph(&[self.fenced(), unharmed(), self.luck(), self.unmade()])
             }
             Ending::NeverApplied => {
-                let cause =
-                    self.judged.unmade.iter().find_map(|unmade| self.was_rejected(unmade.1));
+                let cause = self
+                    .judged
+                    .unmade
+                    .iter()
+                    .find_map(|&(client, event)| self.why_unmade(client, event));
                 paragraph(&[self.fenced().or(cause), self.unmade(), unharmed()])
             }
             Ending::NearMiss => self.near_miss(&self.judged.verdict),
@@ -176,7 +179,10 @@ impl Narrator<'_> {
             Ending::WrongData => self.stale_and_accepted(),
             Ending::Missed => {
                 let stalled = || Some(self.who_is_stalled(self.stall()?)? + ".");
-                self.fenced().or_else(|| self.kept()).or_else(stalled)
+                let clients = Vec::from_iter(self.account().clients());
+                let kept_out =
+                    paragraph(&[self.kept().or_else(stalled), self.why_waiting(&clients)]);
+                self.fenced().or((!kept_out.is_empty()).then_some(kept_out))
             }
             _ => None,
         };
@@ -204,6 +210,17 @@ impl Narrator<'_> {
         };
         let (resource, operation) = (self.actor(event), self.named(event));
         Some(format!("{resource} rejected {operation} because {}.", self.reason(op, *why)))
+    }
+
+    /// Why a client's write has failed in this event: by a check, or by the first error of its transaction.
+    fn why_unmade(&self, client: ProcId, failure: EventId) -> Option<String> {
+        self.was_rejected(failure).or_else(|| {
+let earlier = (0..=failure.0).rev().map(EventId);
+let notes = earlier.filter_map(|id| Some((id, self.run.record.event(id).note()?)));
+let mut in_section = notes.take_while(|(_, note)| !matches!(note, Testimony::Begin(section) if section.client == client));
+let (error, _) = in_section.find(|(_, note)| matches!(note, Testimony::Own(statement) if statement.is_failure_of(client)))?;
+Some(self.dated_sentence(error))
+})
     }
 
     /// Describes the last rejection of a client that retries in vain, unless a write followed it.
@@ -359,8 +376,7 @@ impl Narrator<'_> {
                 (false, _) => "are still waiting",
             };
             let what = self.unharmed_but(&format!("{} {wait}", and(&who)));
-            let [row, lock] = self.causes_of_stall();
-            return paragraph(&[Some(what), lock.or(row), self.checked()]);
+            return paragraph(&[Some(what), self.why_stalled(), self.checked()]);
         }
         if !self.uses_locks() {
             let unharmed = self.can_judge_harm().then(|| UNHARMED.into());

@@ -1,7 +1,8 @@
 //! Sentences that the headline adds: counts, the client's knowledge, and orphaned locks.
 
 use lockscope_core::judge::{
-    BeliefEnd, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony, TruthEnd, Unmet,
+    Ask, BeliefEnd, Grant, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony, TruthEnd,
+    Unmet,
 };
 use lockscope_core::run::Run;
 use lockscope_core::run::event::is_overwrite;
@@ -54,7 +55,7 @@ impl Narrator<'_> {
         })
     }
 
-    /// A grant that a client assumed by its own rule while another client held the lock.
+    /// A grant that a client assumed by its own rule, and acted on or had beside the true holder.
     pub(super) fn assumed_grant(&self) -> Option<&Interval> {
         let intervals = &self.judged.intervals;
         let truths = || intervals.iter().filter(|i| i.kind == IntervalKind::Truth);
@@ -66,7 +67,10 @@ impl Narrator<'_> {
                     && other.from <= own.from
                     && own.from < other.to
             };
-            self.is_only_assumed(own.grant) && truths().any(|o| beside(&o))
+            let mut operations = self.events.iter().filter_map(|event| event.note()?.operation());
+            self.is_only_assumed(own.grant)
+                && (truths().any(|o| beside(&o))
+                    || operations.any(|op| op.grant == Some(own.grant)))
         })
     }
 
@@ -118,7 +122,7 @@ impl Narrator<'_> {
         Some(self.kept_alive().map_or(unused.clone(), |cause| format!("{unused} {cause}")))
     }
 
-    fn unused(&self) -> Option<String> {
+    pub fn unused(&self) -> Option<String> {
         let orphaned = &self.judged.orphaned;
         let most = orphaned.iter().max_by_key(|o| o.us)?;
         if orphaned.iter().all(|o| o.us <= BRIEF.0 && o.waited.is_empty()) {
@@ -161,7 +165,13 @@ impl Narrator<'_> {
         };
         let ended = last.ended.map(|end| self.run.record.event(end));
         match ended.map(|e| (e.note(), &e.what)) {
-            Some((Some(Testimony::Doubt(_, BeliefEnd::Released)), _)) => "had asked to release it",
+            Some((Some(Testimony::Doubt(_, BeliefEnd::Released)), _)) => {
+                if self.has_asked_to_release(last.grant) {
+                    "had asked to release it"
+                } else {
+                    "had stopped using it"
+                }
+            }
             Some((Some(Testimony::Doubt(_, BeliefEnd::GivenUp)), _)) => "had abandoned it",
             Some((Some(Testimony::Doubt(_, BeliefEnd::Exited)), _)) => "had finished",
             Some((Some(Testimony::Doubt(_, BeliefEnd::Crashed)), _))
@@ -173,6 +183,16 @@ impl Narrator<'_> {
             }
             _ => "no longer thought it was the holder",
         }
+    }
+
+    /// Whether a grant's client has sent a release while that grant lasted. `unlocked` sends none.
+    pub fn has_asked_to_release(&self, grant: Grant) -> bool {
+        let Some(truth) = self.interval(IntervalKind::Truth, grant) else { return false };
+        let meanwhile =
+            self.events.iter().skip(grant.0.0 as usize).take_while(|event| event.at <= truth.to);
+        let mut notes =
+            meanwhile.filter(|event| event.node == truth.client).filter_map(|event| event.note());
+        notes.any(|note| matches!(note, Testimony::Ask { lock, ask: Ask::Release, .. } if *lock == truth.lock))
     }
 
     /// The largest number of clients with conflicting beliefs at one time.

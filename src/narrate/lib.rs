@@ -49,7 +49,9 @@ mod work;
 
 pub use account::Tone;
 pub use articles::with_article;
-pub use cause::{Loss, LossKind, losses_behind};
+pub use cause::{
+    Explanation, Loss, LossKind, Request, losses_behind, missed_release, why_unfinished,
+};
 pub use comparison::{differing, divergence};
 pub use edit::{edit_sentence, edit_text};
 pub use exhaustive::{bounds, without_pause};

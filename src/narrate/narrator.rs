@@ -1,6 +1,7 @@
 //! The narrator: shared lookups for all sentences, such as labels, holders, beliefs and
 //! descriptions of operations.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     Grant, Interval, IntervalKind, Judgement, LockId, Operation, Section, Testimony, Token, Write,
 };
@@ -44,6 +45,16 @@ impl<'r> Narrator<'r> {
     /// Whether any client asks for a lock or gets one, in the whole run.
     pub fn uses_locks(&self) -> bool {
         self.run.judgement.metrics.attempts > 0 || self.run.judgement.verdict.grants > 0
+    }
+
+    /// Whether a client's program has this instruction.
+    pub fn has_verb(&self, client: ProcId, verb: &str) -> bool {
+        self.run.names().verbs[usize::from(client.0)].iter().any(|verbs| verbs.contains(&verb))
+    }
+
+    /// What the system calls an entry in a lock's queue.
+    pub fn entry(&self) -> &'static str {
+        if let Mechanism::Queue(entry) = self.run.mechanism() { entry } else { "entry" }
     }
 
     /// A node's label, for tables and titles: `Lock service`.

@@ -201,8 +201,17 @@ impl Narrator<'_> {
             (Stall::Waits, has_failed),
             (Stall::Outage, has_failed),
         ]);
-        let is_held = judged.intervals.iter().any(|i| i.kind == IntervalKind::Belief);
-        let no_holder = tried.filter(|_| !is_held && self.uses_locks()).map(Ending::NoHolder);
+        // A program without a `locked` line shows only by its work that it has had the lock.
+        let has_worked = || {
+            let mut accesses = (0..)
+                .map(EventId)
+                .zip(self.events)
+                .filter_map(|(id, event)| Some((id, event.note()?.operation()?)));
+            accesses.any(|(id, op)| self.holds_at(op.section.client, op.lock, id))
+        };
+        let is_held =
+            || judged.intervals.iter().any(|i| i.kind == IntervalKind::Belief) || has_worked();
+        let no_holder = tried.filter(|_| !is_held() && self.uses_locks()).map(Ending::NoHolder);
         // An outage at the playhead may end with the next expiry.
         let is_over = self.tells_all();
         let stalled = first(&[

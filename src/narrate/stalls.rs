@@ -1,14 +1,12 @@
 //! Says who makes no progress, and why.
 
-use lockscope_core::judge::{Stall, Testimony, WaitFor};
-use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{Event, EventId, Micros, ProcId, What};
-use lockscope_core::systems::Fact;
+use lockscope_core::judge::Stall;
+use lockscope_core::sim::ProcId;
 
-use super::account::{Process, Tenure};
-use super::format::{and, moment, span};
-use super::narrator::Narrator;
-use super::result::Ending;
+use crate::account::{Hold, Tenure};
+use crate::format::and;
+use crate::narrator::Narrator;
+use crate::result::Ending;
 
 impl Narrator<'_> {
     /// A clause about the stalled clients, for a result that is a stall.
@@ -37,51 +35,24 @@ impl Narrator<'_> {
         })
     }
 
-    /// Why the stalled clients cannot go on.
-    pub fn causes_of_stall(&self) -> [Option<String>; 2] {
-        match self.judged.blockers.first() {
-            Some(&(client, blocker)) => [Some(self.blocked_by(client, blocker)), None],
-            None => {
-                let cause = self.coming_expiry().or_else(|| self.what_keeps());
-                [self.kept(), cause.or_else(|| self.stalled_holder())]
-            }
-        }
+    /// What the stalled clients wait for, or were refused by.
+    pub fn why_stalled(&self) -> Option<String> {
+        let stalled = Vec::from_iter(self.judged.stalled.iter().map(|(client, _)| *client));
+        self.why_waiting(&stalled).or_else(|| self.what_keeps()).or_else(|| self.stalled_holder())
     }
 
-    /// Says when a lock that nobody uses will expire. A run can end in the middle of a takeover.
-    fn coming_expiry(&self) -> Option<String> {
-        let (account, wording) = (self.account(), self.run.names().wording);
-        let is_gone = |client| account.node(client).process != Process::Started;
-        let hold = account.held().find(|hold| is_gone(hold.client))?;
-        let lease =
-            (0..).map(EventId).zip(self.events).filter_map(|(id, event)| match *event.note()? {
-                Testimony::Grant { expires, .. } if id == hold.grant.0 => Some(expires),
-                Testimony::Extend(of, _, expires, _) | Testimony::Expires(of, expires)
-                    if of == hold.grant =>
-                {
-                    Some(expires)
-                }
-                _ => None,
-            });
-        let (what, until) = match lease.last().flatten() {
-            Some(until) => (wording.timed_grant, until),
-            None => (wording.untimed_grant, self.session_end(hold.client)?),
+    pub fn why_waiting(&self, clients: &[ProcId]) -> Option<String> {
+        let chain = Vec::from_iter(self.chain_of_waits(clients).into_iter().map(|step| step.words));
+        (!chain.is_empty()).then(|| chain.join(" "))
+    }
+
+    /// How long the lock has gone unused, if it still is and keeps another client out.
+    pub fn unused_until_now(&self) -> Option<String> {
+        let keeps_out = |holder| self.judged.stalled.iter().any(|(client, _)| *client != holder);
+        let is_idle = |hold: Hold| {
+            matches!(hold.tenure, Tenure::Unused | Tenure::LeftBehind) && keeps_out(hold.client)
         };
-        let (whose, left) = (self.whose(hold.client), span(until.since(self.now)));
-        let at = moment(until);
-        (until > self.now).then(|| {
-            format!("{whose} {what} has {left} left, so another client can take over at {at}.")
-        })
-    }
-
-    fn session_end(&self, client: ProcId) -> Option<Micros> {
-        let world = self.run.world_at(self.last()?);
-        let servers =
-            self.run.names().of_kind(NodeKind::Service).filter(|own| !world.is_down(*own));
-        servers.flat_map(|server| world.facts(server)).find_map(|fact| match fact {
-            Fact::Session { client: of, until, .. } if of == client => until,
-            _ => None,
-        })
+        self.account().held().any(is_idle).then(|| self.unused())?
     }
 
     /// Describes a stalled client that waits for nothing, and has the lock itself.
@@ -93,30 +64,5 @@ impl Narrator<'_> {
             true => format!("{who} still holds {lock}, but has stopped working."),
             false => format!("{who} holds {lock}, but does not know it."),
         })
-    }
-
-    fn blocked_by(&self, client: ProcId, blocker: ProcId) -> String {
-        let mut own = self.events.iter().rev().filter_map(|event| event.note());
-        let wait = own.find_map(|note| match note {
-            Testimony::Own(own) => own.wait_of(client),
-            _ => None,
-        });
-        let what = if wait == Some(WaitFor::Pool) { "a session of the pool" } else { "a row" };
-        let (who, other) = (self.name(client), self.name(blocker));
-        let has_crashed = |event: &Event<Testimony>| {
-            event.node == blocker && matches!(event.what, What::Crash(_))
-        };
-        if blocker == client && self.events.iter().any(has_crashed) {
-            return format!("{who} needs {what} that it has kept since before its restart.");
-        } else if blocker == client {
-            return format!("{who} needs {what}, and another of its own tasks keeps it.");
-        }
-        let has_ended = !self.run.cut_off.contains(&blocker) && self.tells_all();
-        let state = match self.account().node(blocker).is_down() {
-            true => " although it is down",
-            false if has_ended => " although it has ended",
-            false => "",
-        };
-        format!("{who} needs {what}, and {other} keeps it{state}.")
     }
 }

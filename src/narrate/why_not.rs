@@ -253,6 +253,9 @@ impl Narrator<'_> {
             (_, false) if by_session => {
                 format!("becomes free when {release} or the holder's session ends")
             }
+            (_, false) if holders.iter().all(|truth| self.outlives_session(truth, last)) => {
+                "stays taken until it is deleted".into()
+            }
             (true, false) if holders.iter().all(has_session) => {
                 "becomes free when the holder's session ends".into()
             }
@@ -279,7 +282,7 @@ impl Narrator<'_> {
     }
 
     /// Explains the wait of a client that watches its predecessor in the queue.
-    fn in_line(&self, world: &World<Locks>, node: ProcId, last: EventId) -> Option<Missing> {
+    pub fn in_line(&self, world: &World<Locks>, node: ProcId, last: EventId) -> Option<Missing> {
         let facts = world.facts(node).into_iter();
         let mut of = facts.filter_map(|fact| match fact {
             Fact::Watch { watcher, of } if watcher == node => Some(of),

@@ -15,7 +15,7 @@ impl Narrator<'_> {
     }
 
     /// Clauses that name the servers that are down, stopped, or cut off from `from`.
-    fn silenced(&self, world: &World<Locks>, from: Option<ProcId>) -> Vec<String> {
+    pub fn silenced(&self, world: &World<Locks>, from: Option<ProcId>) -> Vec<String> {
         let (mut down, mut still, mut away) = (Vec::new(), Vec::new(), Vec::new());
         for server in self.servers() {
             let cut = |node| world.is_cut(node, server) || world.is_cut(server, node);
@@ -62,11 +62,18 @@ impl Narrator<'_> {
         last: EventId,
     ) -> Option<Missing> {
         let names = self.run.names();
-        let group = names.group.filter(|_| names.member(waiting.on).is_some())?;
+        names.member(waiting.on)?;
         // A release goes to each server separately and needs no majority.
         if names.deployment.is_independent() && waiting.verb == "release" {
             return None;
         }
+        self.no_quorum(world, node, last)
+    }
+
+    /// Says which servers a client lacks for a quorum, if it does.
+    pub fn no_quorum(&self, world: &World<Locks>, node: ProcId, last: EventId) -> Option<Missing> {
+        let names = self.run.names();
+        let group = names.group?;
         let servers = self.servers();
         let up = |server: &ProcId| !world.is_down(*server) && world.halt(*server).is_none();
         let meet = |a: ProcId, b: ProcId| a == b || !(world.is_cut(a, b) || world.is_cut(b, a));

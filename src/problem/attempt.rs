@@ -81,7 +81,7 @@ impl Problem {
         self.mistakes(&programs).is_empty()
     }
 
-    /// The adversary's task, with one target for each data set.
+    /// The adversary's task, with one target for each data set, and for each further choice of its dead servers.
     ///
     /// # Errors
     /// The programs have [mistakes](Self::mistakes).
@@ -90,14 +90,15 @@ impl Problem {
         if !mistakes.is_empty() {
             return Err(mistakes);
         }
-        let target = |(index, data_set): (usize, &DataSet)| {
-            Target::new(
-                self.scenario(programs, index),
-                data_set.edits.clone(),
-                self.goals(data_set),
-            )
-        };
-        let targets = self.data_sets.iter().enumerate().map(target).collect();
+        let mut targets = Vec::new();
+        for setup in self.setups() {
+            let data_set = &self.data_sets[setup.data_set];
+            let outage = setup.down.iter().map(|server| format!("at 0s kill {server}"));
+            let edits = outage.chain(data_set.edits.iter().cloned()).collect();
+            let target =
+                Target::new(self.scenario(programs, setup.data_set), edits, self.goals(data_set));
+            targets.push(Target { is_mirror: targets.len() >= self.data_sets.len(), ..target });
+        }
         Ok(Brief { targets, ..self.limits.clone() })
     }
 

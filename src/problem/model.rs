@@ -40,6 +40,8 @@ pub struct Problem {
     pub(crate) offers: Vec<Offer>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) beyond: Option<Beyond>,
+    #[serde(default)]
+    pub(crate) remarks: Remarks,
     /// The brief without its targets.
     pub(crate) limits: Brief,
 }
@@ -66,6 +68,9 @@ pub struct DataSet {
     pub(crate) scenario: Scenario,
     /// What happens in each of its runs, such as a slow request.
     pub(crate) edits: Vec<String>,
+    /// Each choice of the servers that are down from the start, by their ids.
+    #[serde(default)]
+    pub(crate) outages: Vec<Vec<String>>,
     pub(crate) requirements: Vec<Requirement>,
 }
 
@@ -81,7 +86,36 @@ pub(crate) struct Beyond {
     pub edits: Vec<String>,
 }
 
+/// What a pass says about a habit that the task allows, and a real system does not forgive.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Remarks {
+    pub same_value: Option<String>,
+    pub fixed_wait: Option<String>,
+    pub unchecked_release: Option<String>,
+    pub unchecked_renewal: Option<String>,
+}
+
+/// What one target of the adversary stands for.
+pub(crate) struct Setup<'p> {
+    pub data_set: usize,
+    /// The ids of the servers that are down.
+    pub down: &'p [String],
+}
+
 impl Problem {
+    /// In the order of the adversary's targets: each data set, and then their further outages.
+    pub(crate) fn setups(&self) -> Vec<Setup<'_>> {
+        let (mut first, mut further) = (Vec::new(), Vec::new());
+        for (data_set, set) in self.data_sets.iter().enumerate() {
+            let mut choices = set.outages.iter().map(|down| Setup { data_set, down });
+            first.push(choices.next().unwrap_or(Setup { data_set, down: &[] }));
+            further.extend(choices);
+        }
+        first.extend(further);
+        first
+    }
+
     /// The starter of each role.
     pub fn starters(&self) -> Vec<String> {
         self.roles.iter().map(|role| role.starter.clone()).collect()

@@ -95,7 +95,9 @@ mod homework {
 }
 mod problem {
     mod attempts;
+    mod mutants;
     mod page;
+    mod redlock;
 }
 mod search {
     mod crash_points;
@@ -108,10 +110,12 @@ mod narrate {
     mod exports;
     mod headline;
     mod live_verdict;
+    mod own_calls;
     mod phases;
     mod sentences;
     mod sessions;
     mod short_verdict;
+    mod stalls;
     mod why;
     mod why_not;
     mod why_sessions;

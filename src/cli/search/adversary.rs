@@ -24,6 +24,7 @@ struct SearchJson<'s> {
     faults: Vec<String>,
     max_faults: usize,
     answer: String,
+    outcome: &'static str,
     complete: bool,
     rounds_left_out: bool,
     bounds: Vec<String>,
@@ -64,6 +65,7 @@ pub(super) fn search(
         edits: [without_faults(own), args.edits.clone()].concat(),
         goals: conditions_of(&options.goal, &given),
         watched: outage::watched(options),
+        is_mirror: false,
     };
     let search = match watched_search(&Brief { targets: vec![target], ..limits.clone() }) {
         Ok(search) => search,
@@ -78,6 +80,7 @@ pub(super) fn search(
         faults: limits.faults.iter().map(ToString::to_string).collect(),
         max_faults: limits.most_faults,
         answer: words::answer(&search),
+        outcome: search.outcome().word(),
         complete: search.is_complete() && search.cut_short() == 0,
         rounds_left_out: search.rounds_left_out.is_some(),
         bounds: words::bounds(&search, &given.names),

@@ -41,6 +41,8 @@ pub(super) struct GrantState {
     /// Only a `locked` line stands for the grant. It lasts as long as the belief, and tells nothing
     /// about the order in which the database has served the clients.
     pub is_declared: bool,
+    /// Its client has only assumed it, so there is no lease to overrun.
+    pub is_assumed: bool,
 }
 
 impl GrantState {
@@ -142,6 +144,7 @@ impl Grants {
             forgotten: None,
             unnoticed: false,
             is_declared: false,
+            is_assumed: false,
         };
         let all = &self.all;
         self.promised.retain(|g| all.get(g).is_some_and(|g| g.promised_at(from)));

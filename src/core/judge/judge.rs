@@ -327,6 +327,7 @@ impl Judge {
                 if let Some(state) = self.grants.get_mut(Grant(id)) {
                     state.token = token.map(|t| (t, id));
                     (state.expires, state.is_declared) = (*expires, is_declared);
+                    state.is_assumed = node == *client && is_over;
                 }
             }
             Testimony::Mint(grant, token) => self.mint(id, *grant, *token),
@@ -499,6 +500,9 @@ impl Judge {
             self.answer(request.from, client, lock, Ask::Acquire, Outcome::Refused);
         }
         self.unattended.remove(&(lock, client));
+        if !self.beliefs.contains_key(&(lock, client)) {
+            self.progress.asks(client, lock, ask, request.from);
+        }
         match ask {
             Ask::Acquire => {
                 self.tries_again(lock, client, request.from);
@@ -575,6 +579,7 @@ impl Judge {
                 self.out.metrics.failed_attempts += 1;
             }
             if outcome == Outcome::Ok {
+                self.attempt_succeeds(client, lock, request.from);
                 let retry = self.retries.remove(&(lock, client));
                 self.waits.push(at.since(retry.map_or(request.from, |retry| retry.since)).0);
                 let trips = self.trips.get(&client).copied();

@@ -94,6 +94,15 @@ impl OwnEvent {
         }
     }
 
+    /// Whether a statement of this client fails in the event.
+    pub fn is_failure_of(&self, client: ProcId) -> bool {
+        match self.report.as_ref().map(|report| &*report.0) {
+            Some(Report::Fails(of) | Report::Sacrifices(of)) => *of == client,
+            Some(Report::Collides(..)) => self.client == Some(client),
+            _ => false,
+        }
+    }
+
     /// Whether the event appends a message to a queue.
     pub fn is_append(&self) -> bool {
         self.report.as_ref().is_some_and(|report| matches!(*report.0, Report::Appends(..)))

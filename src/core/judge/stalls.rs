@@ -2,6 +2,7 @@
 
 use super::ids::LockId;
 use super::report::WaitFor;
+use super::terms::Ask;
 use super::verdict::Stall;
 use crate::sim::{ConnId, Micros, ProcId, Set, Table};
 
@@ -39,6 +40,17 @@ pub(super) struct Rejections {
     pub last: Micros,
     /// The writes only failed their own condition.
     are_declined: bool,
+    /// How many of them have only got no answer.
+    pub unanswered: u32,
+}
+
+/// How a client has looked at a lock, as with `GET`, since it last asked for it or had an effect.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Looks {
+    pub lock: LockId,
+    pub count: u32,
+    pub first: Micros,
+    pub last: Micros,
 }
 
 /// The attempts and the work of a run so far.
@@ -49,8 +61,11 @@ pub(super) struct Progress {
     vain: Table<ProcId, (LockId, u32, Micros)>,
     /// Each lock and holder, and whether the holder got every other lock that it requested since.
     held: Vec<(LockId, ProcId, bool)>,
+    /// The successful attempts that their programs have not yet acted on, each with its start.
+    won: Table<(ProcId, LockId), Micros>,
     /// Whether any client has ever held a lock.
     any: bool,
+    pub looks: Table<ProcId, Looks>,
     pub row_waits: Vec<RowWait>,
     pub rejections: Vec<Rejections>,
     /// The clients whose last transaction was rolled back to end a deadlock.
@@ -69,9 +84,31 @@ impl Progress {
         self.held.iter_mut().filter(|h| h.1 == client).for_each(|h| h.2 = false);
     }
 
+    pub fn won(&mut self, client: ProcId, lock: LockId, since: Micros) {
+        self.won.insert((client, lock), since);
+    }
+
+    pub fn has_won(&self, client: ProcId, lock: LockId) -> bool {
+        self.won.contains_key(&(client, lock))
+    }
+
+    /// An attempt that a client has won, and has never used, has failed.
+    fn gives_back(&mut self, client: ProcId, lock: LockId) {
+        self.let_go(client, lock);
+        if let Some(since) = self.won.remove(&(client, lock)) {
+            self.failed(client, lock, since);
+        }
+    }
+
+    pub fn uses(&self, client: ProcId, lock: LockId) -> bool {
+        self.held.iter().any(|&(held, holder, _)| (held, holder) == (lock, client))
+    }
+
     /// Records that a client got a lock.
     pub fn got(&mut self, client: ProcId, lock: LockId) {
         self.any = true;
+        self.won.remove(&(client, lock));
+        self.looks.remove(&client);
         self.held.retain(|h| (h.0, h.1) != (lock, client));
         self.held.push((lock, client, true));
         if self.vain.get(&client).is_some_and(|v| v.0 == lock) {
@@ -108,6 +145,7 @@ impl Progress {
     pub fn worked(&mut self, client: ProcId, at: Micros) {
         self.row_waits.retain(|wait| wait.client != client || wait.conn.is_some());
         self.effects.insert(client, at);
+        self.looks.remove(&client);
         self.rejections.clear();
     }
 
@@ -123,7 +161,36 @@ impl Progress {
                 first: at,
                 last: at,
                 are_declined: is_declined,
+                unanswered: 0,
             });
+        }
+    }
+
+    /// A request to a storage that has got no answer counts like a rejection, until a read succeeds.
+    pub fn unanswered(&mut self, client: ProcId, at: Micros) {
+        self.rejected(client, at, true);
+        for series in self.rejections.iter_mut().filter(|series| series.client == client) {
+            series.unanswered += 1;
+        }
+    }
+
+    /// Records a request about a lock by a client that does not think it has that lock.
+    pub fn asks(&mut self, client: ProcId, lock: LockId, ask: Ask, at: Micros) {
+        match ask {
+            Ask::Acquire | Ask::Release => {
+                self.looks.remove(&client);
+                self.gives_back(client, lock);
+            }
+            Ask::Holder | Ask::List | Ask::Watch | Ask::WatchAll => {
+                let looks = self.looks.entry(client).or_insert(Looks {
+                    lock,
+                    count: 0,
+                    first: at,
+                    last: at,
+                });
+                (looks.lock, looks.count, looks.last) = (lock, looks.count + 1, at);
+            }
+            _ => {}
         }
     }
 

@@ -61,6 +61,10 @@ pub(crate) struct Ahead {
     pub serves: bool,
     /// The consumers that wait for their next message.
     pub idle: Vec<ProcId>,
+    /// The clients whose main task waits for a notification.
+    pub awaiting: Vec<ProcId>,
+    /// The clients that are in a loop with a command such as `EXISTS`, which the judge does not hear.
+    pub probing: Vec<ProcId>,
     /// The leaders whose locals keep them from all further work.
     pub silent: Vec<ProcId>,
 }

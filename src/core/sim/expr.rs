@@ -377,6 +377,9 @@ impl<'s, 'a> ExprParser<'s, 'a, '_> {
                 (span.0 / 1_000).cast_signed()
             }
             Some(_) => return Err(self.scanner.expected("whole milliseconds")),
+            None if token.text.contains('.') && !token.text.ends_with(char::is_alphabetic) => {
+                return Err(self.scanner.expected("a whole number; for `* 0.01`, write `/ 100`"));
+            }
             None => token.text.parse().map_err(|_| self.scanner.expected("a whole number"))?,
         };
         self.scanner.accept(token.text);

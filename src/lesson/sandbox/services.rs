@@ -38,6 +38,14 @@ pub fn service_for<'l>(sandbox: &'l Lesson, system: &str, line: &str) -> Option<
     // Several systems have these, each with a meaning of its own.
     let is_shared = ["begin", "commit", "insert", "locked", "unlocked", "watch"].contains(&verb);
     let group = Group::of_command(verb).filter(|_| !is_shared)?;
+    let present = services(sandbox).find(|service| service.name == system);
+    let names_nodes = line.split_whitespace().any(|word| word.eq_ignore_ascii_case("on"));
+    if group == Group::Keys
+        && names_nodes
+        && present.is_some_and(|service| has_group(sandbox, service, Group::Nodes))
+    {
+        return None;
+    }
     let compares = line.to_ascii_uppercase().contains("IFEQ");
     let has_it = |service: &&Variant| {
         has_group(sandbox, service, group)

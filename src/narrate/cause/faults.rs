@@ -68,8 +68,8 @@ impl<'r> Narrator<'r> {
         let next = |is: &dyn Fn(&What<Testimony>) -> bool| {
             since[1..]
                 .iter()
-                .find(|own| own.node == node && is(&own.what))
-                .map_or(FOR_EVER, |own| own.at)
+                .find(|event| event.node == node && is(&event.what))
+                .map_or(FOR_EVER, |event| event.at)
         };
         let ends = |id| [record.message(id).from, record.message(id).to];
         let kind = kind(self.run, edit, &since[0])?;
@@ -88,8 +88,8 @@ impl<'r> Narrator<'r> {
         };
         let hit = match kind {
             StrikeKind::Partition(ways) => {
-                let meanwhile = since.iter().take_while(|own| own.at <= until);
-                let held = meanwhile.filter(|own| matches!(own.what, What::Hold(_)));
+                let meanwhile = since.iter().take_while(|event| event.at <= until);
+                let held = meanwhile.filter(|event| matches!(event.what, What::Hold(_)));
                 let held = held.filter_map(Event::message).map(ends);
                 held.filter(|[from, to]| ways.contains(&(*from, *to))).flatten().collect()
             }
@@ -104,10 +104,10 @@ impl<'r> Narrator<'r> {
 /// `None` for an edit that is no fault, such as a restart.
 fn kind<'r>(run: &'r Run, edit: usize, first: &Event<Testimony>) -> Option<StrikeKind<'r>> {
     let plan = &run.compiled.plan;
-    if let Some((.., fault, _)) = plan.message_faults.iter().find(|own| own.4 == edit) {
+    if let Some((.., fault, _)) = plan.message_faults.iter().find(|(.., source)| *source == edit) {
         return Some(StrikeKind::Message(first.message()?, *fault));
     }
-    match plan.faults.iter().find(|own| own.2 == edit).map(|own| &own.1) {
+    match plan.faults.iter().find(|(.., source)| *source == edit).map(|(_, fault, _)| fault) {
         // A stop before an instruction has no time, so the plan keeps it apart.
         None | Some(Fault::Halt(..) | Fault::PauseTask(..) | Fault::Crash(..)) => {
             Some(StrikeKind::Stop)
@@ -124,9 +124,9 @@ fn kind<'r>(run: &'r Run, edit: usize, first: &Event<Testimony>) -> Option<Strik
 pub(super) fn without(run: &Run, strikes: &[Strike]) -> Run {
     let mut compiled = run.compiled.clone();
     let (plan, stays) =
-        (Rc::make_mut(&mut compiled.plan), |edit| strikes.iter().all(|own| own.edit != edit));
-    plan.faults.retain(|fault| stays(fault.2));
+        (Rc::make_mut(&mut compiled.plan), |edit| strikes.iter().all(|strike| strike.edit != edit));
+    plan.faults.retain(|&(.., edit)| stays(edit));
     plan.stops.retain(|stop| stays(stop.edit));
-    plan.message_faults.retain(|fault| stays(fault.4));
+    plan.message_faults.retain(|&(.., edit)| stays(edit));
     Run::of(compiled)
 }

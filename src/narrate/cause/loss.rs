@@ -1,6 +1,6 @@
 //! How a client lost a lock.
 
-use lockscope_core::judge::{Grant, Interval, IntervalKind, LockId, Testimony, TruthEnd};
+use lockscope_core::judge::{Ask, Grant, Interval, IntervalKind, LockId, Testimony, TruthEnd};
 use lockscope_core::run::Run;
 use lockscope_core::run::why::is_presumed;
 use lockscope_core::sim::{Event, EventId, Micros, ProcId, Set, What};
@@ -69,6 +69,22 @@ impl Loss {
             })?;
         let Interval { client, lock, to: at, .. } = *truth;
         Some(Loss { client, lock, grant, event, at, kind: kind(run, truth), renewed, ttl })
+    }
+
+    /// How the grant ends that the servers have given a client since it last asked before an event.
+    pub fn of_last_attempt(run: &Run, client: ProcId, before: EventId) -> Option<Loss> {
+        for (id, event) in between(run, EventId(0), before) {
+            match event.note() {
+                Some(Testimony::Ask { ask: Ask::Acquire, .. }) if event.node == client => break,
+                Some(Testimony::Grant { client: holder, .. })
+                    if *holder == client && event.node != client =>
+                {
+                    return Loss::of(run, Grant(id));
+                }
+                _ => {}
+            }
+        }
+        None
     }
 
     /// By how much the grant has ended before its TTL.

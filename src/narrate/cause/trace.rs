@@ -45,6 +45,32 @@ pub fn losses_behind(run: &Run, operations: &[EventId]) -> Vec<Loss> {
 
 impl<'r> Narrator<'r> {
     pub(crate) fn cause(&self, ending: Ending) -> Cause<'r> {
+        let mut cause = self.cause_of_finding(ending);
+        // An experiment compares whole runs, so it says nothing about an earlier moment.
+        let is_stall =
+            matches!(ending, Ending::NoHolder(_) | Ending::Stalled(_)) && self.tells_all();
+        if let Some(last) = self.last().filter(|_| is_stall) {
+            cause.strikes.extend(self.needed_for_stall(last));
+            cause.until = Some(last);
+        }
+        sort_by_key(&mut cause.strikes, |strike| strike.event);
+        cause.strikes.dedup_by_key(|strike| strike.edit);
+        cause
+    }
+
+    /// The faults without which one of the stalled clients would go on.
+    fn needed_for_stall(&self, last: EventId) -> Vec<Strike<'r>> {
+        let is_needed = |strikes: &[Strike]| {
+            let still_stalled = without(self.run, strikes).judgement.stalled;
+            let goes_on = |client| still_stalled.iter().all(|(other, _)| other != client);
+            self.judged.stalled.iter().any(|(client, _)| goes_on(client))
+        };
+        // A clock stays wrong after its jump.
+        let lasts = |strike: &Strike| strike.until >= self.now || strike.hurries().is_some();
+        by_experiment(&self.strikes(last), &lasts, &is_needed)
+    }
+
+    fn cause_of_finding(&self, ending: Ending) -> Cause<'r> {
         let finding = self.deciding_finding(ending);
         let symptom = finding.map(|finding| self.symptom(finding));
         let Some(symptom) = symptom.or_else(|| self.symptom_without_finding(ending)) else {
@@ -65,8 +91,7 @@ impl<'r> Narrator<'r> {
         if strikes.is_empty() && !is_explained {
             strikes = self.needed(&all, &symptom, finding);
         }
-        sort_by_key(&mut strikes, |strike| strike.event);
-        strikes.dedup_by_key(|strike| strike.edit);
+
         Cause { losses, strikes, until: Some(symptom.event) }
     }
 
@@ -87,7 +112,11 @@ impl<'r> Narrator<'r> {
             (Finding::LegitRejected { .. }, _) => Some(5),
             _ => None,
         };
-        self.judged.findings.iter().filter(|own| rank(own).is_some()).min_by_key(|own| rank(own))
+        self.judged
+            .findings
+            .iter()
+            .filter(|finding| rank(finding).is_some())
+            .min_by_key(|finding| rank(finding))
     }
 
     fn symptom(&self, finding: &Finding) -> Symptom {
@@ -104,7 +133,7 @@ impl<'r> Narrator<'r> {
             Finding::Broken { grant, .. } => vec![grant.0],
             Finding::Overlap { lock, .. } => {
                 let beliefs = self.open_at(IntervalKind::Belief, event);
-                beliefs.filter(|own| own.lock == lock).map(|own| own.began).collect()
+                beliefs.filter(|belief| belief.lock == lock).map(|belief| belief.began).collect()
             }
             Finding::StaleAccepted { .. }
             | Finding::StaleRejected { .. }
@@ -117,29 +146,26 @@ impl<'r> Narrator<'r> {
     fn symptom_without_finding(&self, ending: Ending) -> Option<Symptom> {
         let part = match ending {
             Ending::NeverApplied => self.unmade_writers().first().and_then(|client| {
-                let mut own =
-                    between(self.run, EventId(0), self.last()?).filter(|own| own.1.node == *client);
-                own.find(|own| matches!(own.1.note(), Some(Testimony::Begin(_)))).map(|own| own.0)
+                let mut notes = self.notes_of(*client, self.last()?);
+                notes.find_map(|(id, note)| matches!(note, Testimony::Begin(_)).then_some(id))
             }),
             _ => self.assumed_grant().map(|truth| truth.began),
         };
         Some(Symptom { event: self.last()?, parts: vec![part?] })
     }
 
-    /// Where the work that this event repeats was first begun.
+    /// Where the work that this event repeats was first begun. That client has lost its lock to the others.
     fn first_start(&self, work: Work, repeat: EventId) -> Vec<EventId> {
-        let starts = between(self.run, EventId(0), repeat).filter(|(_, event)| {
-matches!(event.note(), Some(&Testimony::Job { job, subject, .. }) if Work { job, subject } == work)
-});
-        // The client that began first has lost its lock to the others.
-        Vec::from_iter(starts.last().map(|own| own.0))
+        let begins_it = |id: &EventId| match self.run.record.event(*id).note() {
+            Some(&Testimony::Job { job, subject, .. }) => Work { job, subject } == work,
+            _ => false,
+        };
+        Vec::from_iter((0..=repeat.0).map(EventId).find(begins_it))
     }
 
     fn beginning(&self, section: Section, before: EventId) -> Option<EventId> {
-        let mut earlier = between(self.run, EventId(0), before);
-        earlier
-            .find(|own| matches!(own.1.note(), Some(Testimony::Begin(of)) if *of == section))
-            .map(|own| own.0)
+        let mut notes = self.notes_of(section.client, before);
+        notes.find_map(|(id, note)| (*note == Testimony::Begin(section)).then_some(id))
     }
 
     fn takes_part(&self, client: ProcId, symptom: &Symptom) -> bool {
@@ -173,14 +199,15 @@ matches!(event.note(), Some(&Testimony::Job { job, subject, .. }) if Work { job,
             (loss.event <= if is_operation { *part } else { symptom.event }).then_some(loss)
         });
         let loss = direct.min_by_key(|loss| loss.event).or_else(|| {
-            let loss = self.last_loss_in_use(symptom.event, &|own| self.takes_part(own, symptom));
+            let loss =
+                self.last_loss_in_use(symptom.event, &|client| self.takes_part(client, symptom));
             loss.filter(|loss| loss.at >= self.onset(symptom))
         });
         // A client that removes another's lock has mostly lost its own before.
         let chain = std::iter::successors(loss, |loss| {
             let LossKind::Removed(by) = loss.kind else { return None };
-            let own = Loss::of(self.run, self.last_grant(by, loss)?)?;
-            (own.event < loss.event && own.kind != LossKind::Released).then_some(own)
+            let earlier = Loss::of(self.run, self.last_grant(by, loss)?)?;
+            (earlier.event < loss.event && earlier.kind != LossKind::Released).then_some(earlier)
         });
         let mut chain = Vec::from_iter(chain.take(MOST_LOSSES));
         chain.reverse();
@@ -189,37 +216,40 @@ matches!(event.note(), Some(&Testimony::Job { job, subject, .. }) if Work { job,
 
     /// A client's latest grant of the same lock before somebody's loss.
     pub(super) fn last_grant(&self, client: ProcId, loss: &Loss) -> Option<Grant> {
-        let mut earlier = self.judged.intervals.iter().filter(|own| own.began < loss.event);
-        earlier.rfind(|own| (own.client, own.lock) == (client, loss.lock)).map(|own| own.grant)
+        let mut earlier = self.judged.intervals.iter().filter(|held| held.began < loss.event);
+        Some(earlier.rfind(|held| (held.client, held.lock) == (client, loss.lock))?.grant)
     }
 
     /// The latest grant that ended before its client had finished with it. One that let another
     /// client in comes first.
     fn last_loss_in_use(&self, by: EventId, is_one: &dyn Fn(ProcId) -> bool) -> Option<Loss> {
-        let beliefs = self.judged.intervals.iter().rev().filter(|own| {
-            own.kind == IntervalKind::Belief && own.began <= by && is_one(own.client)
+        let beliefs = self.judged.intervals.iter().rev().filter(|held| {
+            held.kind == IntervalKind::Belief && held.began <= by && is_one(held.client)
         });
         let mut losses = beliefs.filter_map(|belief| {
             let loss = Loss::of(self.run, belief.grant).filter(|loss| loss.event <= by)?;
-            let has_finished = belief.ended.filter(|end| *end <= loss.event).is_some_and(|end| {
-                !matches!(self.run.record.event(end).note(), Some(Testimony::Doubt(_, why)) if why.is_loss())
+            let earlier_end = belief.ended.filter(|end| *end <= loss.event);
+            let has_finished = earlier_end.is_some_and(|end| {
+                let note = self.run.record.event(end).note();
+                !matches!(note, Some(Testimony::Doubt(_, why)) if why.is_loss())
             });
             (!has_finished && loss.kind != LossKind::Released).then_some(loss)
-});
+        });
         let has_successor = |loss: &Loss| {
             let mut later = self.intervals_between(loss.grant, by).iter();
-            later.any(|own| own.lock == loss.lock && own.client != loss.client)
+            later.any(|held| held.lock == loss.lock && held.client != loss.client)
         };
         losses.clone().find(has_successor).or_else(|| losses.next())
     }
 
     /// When the service last heard from a holder. Nothing that was over by then has cost it its lock.
     fn last_heard(&self, loss: &Loss) -> Micros {
-        let lapse =
-            between(self.run, loss.grant.0, loss.event).find_map(|own| match *own.1.note()? {
-                Testimony::Lapse { client, heard, .. } if client == loss.client => Some(heard),
-                _ => None,
-            });
+        let lapse = between(self.run, loss.grant.0, loss.event).find_map(|(_, event)| match *event
+            .note(
+        )? {
+            Testimony::Lapse { client, heard, .. } if client == loss.client => Some(heard),
+            _ => None,
+        });
         lapse.unwrap_or(self.run.record.event(loss.renewed).at)
     }
 
@@ -261,7 +291,7 @@ matches!(event.note(), Some(&Testimony::Job { job, subject, .. }) if Work { job,
     }
 
     /// Where no fault lies on a direct way, only an experiment tells a cause from a coincidence:
-    /// the result must go away without the fault. The nearest faults are tried first.
+    /// the result must go away without the fault.
     fn needed(
         &self,
         all: &[Strike<'r>],
@@ -273,25 +303,34 @@ matches!(event.note(), Some(&Testimony::Job { job, subject, .. }) if Work { job,
             let other = without(self.run, strikes);
             let Some(finding) = finding else { return Ending::of(&other) != Ending::of(self.run) };
             let is_last = symptom.event.0 as usize + 1 == self.run.record.events.len();
-            !other.judgement.findings.iter().any(|own| {
-                let at = other.record.events.get(own.event().0 as usize).map(|event| event.at);
-                std::mem::discriminant(own) == std::mem::discriminant(finding)
+            !other.judgement.findings.iter().any(|found| {
+                let at = other.record.events.get(found.event().0 as usize).map(|event| event.at);
+                std::mem::discriminant(found) == std::mem::discriminant(finding)
                     && (is_last || at <= Some(until))
             })
         };
-        let is_near = |strike: &Strike| strike.meets(from, until);
-        let mut circles = [latest(all, &is_near), latest(all, &|own| !is_near(own))].into_iter();
-        let found = circles.find_map(|suspects| {
-            let mut each = suspects.clone();
-            each.retain(|strike| is_needed(std::slice::from_ref(strike)));
-            match each.is_empty() {
-                // Each of two faults may be enough alone.
-                true => (suspects.len() > 1 && is_needed(&suspects)).then_some(suspects),
-                false => Some(each),
-            }
-        });
-        found.unwrap_or_default()
+        by_experiment(all, &|strike| strike.meets(from, until), &is_needed)
     }
+}
+
+/// The faults that a result needs. Those that are near it are tried first.
+fn by_experiment<'r>(
+    all: &[Strike<'r>],
+    is_near: &dyn Fn(&Strike) -> bool,
+    is_needed: &dyn Fn(&[Strike]) -> bool,
+) -> Vec<Strike<'r>> {
+    for suspects in [latest(all, is_near), latest(all, &|strike| !is_near(strike))] {
+        let mut needed_alone = suspects.clone();
+        needed_alone.retain(|strike| is_needed(std::slice::from_ref(strike)));
+        if !needed_alone.is_empty() {
+            return needed_alone;
+        }
+        // Each of two faults may be enough alone.
+        if suspects.len() > 1 && is_needed(&suspects) {
+            return suspects;
+        }
+    }
+    Vec::new()
 }
 
 fn latest<'r>(all: &[Strike<'r>], is_one: &dyn Fn(&Strike) -> bool) -> Vec<Strike<'r>> {

@@ -43,7 +43,7 @@ impl Narrator<'_> {
         (!said.is_empty()).then(|| said.join(". ") + ".")
     }
 
-    fn names(&self, nodes: &Set<ProcId>) -> String {
+    pub(super) fn names(&self, nodes: &Set<ProcId>) -> String {
         and(&Vec::from_iter(nodes.iter().map(|node| self.name(*node))))
     }
 

@@ -37,6 +37,9 @@ impl Narrator<'_> {
             Testimony::Watched { lock, watcher, of } => {
                 let who = self.name(*watcher);
                 let what = match of {
+                    Some(of) if of == watcher && self.entries_of(*of, id) == 1 => {
+                        format!("its own {} is deleted", self.entry())
+                    }
                     // A client that does not recognise its own earlier entry waits for that entry
                     // too.
                     Some(of) if of == watcher => {
@@ -89,5 +92,14 @@ impl Narrator<'_> {
             return format!("{whose} {} session", ordinal(which));
         }
         format!("{whose} session")
+    }
+
+    /// How many entries a client has in the queue at an event.
+    pub fn entries_of(&self, client: ProcId, id: EventId) -> usize {
+        let seats = self.events_to(id).find_map(|event| match event.note()? {
+            Testimony::Line(_, seats) => Some(&seats[..]),
+            _ => None,
+        });
+        seats.unwrap_or_default().iter().filter(|seat| seat.client == client).count()
     }
 }

@@ -13,8 +13,10 @@ mod votes;
 
 pub(super) use client::request;
 use client::{close, session};
+use lockscope_core::judge::Ask;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
+use lockscope_core::sim::Outcome;
 use lockscope_core::sim::{EventId, ProcId};
 pub use own_event::fill;
 pub use program::overflowed;
@@ -74,6 +76,13 @@ impl Narrator<'_> {
             | Testimony::Line(..)
             | Testimony::Watched { .. }
             | Testimony::Lapse { .. } => self.consensus_sentence(id, node, note),
+            // A program that names the entry need not choose the one ahead of its own.
+            Testimony::Ask { ask: Ask::Watch, .. } if self.has_verb(node, "exists") => {
+                self.in_full(id, format!("{me} asks to watch a {}.", self.entry()))
+            }
+            Testimony::Answer(_, Ask::Watch, Outcome::Ok) if self.has_verb(node, "exists") => {
+                format!("{me} now watches that {}.", self.entry())
+            }
             Testimony::Ask { lock, ask, first, .. } => {
                 let asked = self.ask(&me, *lock, *ask, *first);
                 self.in_full(id, asked)

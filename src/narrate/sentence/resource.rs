@@ -61,7 +61,13 @@ impl Narrator<'_> {
             }
             Testimony::Serve(op, _, value) => {
                 let who = self.name(op.section.client);
-                format!("{me} returns {} to {who}.", self.assignment(op, *value))
+                let returns = format!("{me} returns {} to {who}.", self.assignment(op, *value));
+                let is_assumed = op.grant.is_some_and(|grant| self.is_only_assumed(grant));
+                if is_assumed && !self.holds_at(op.section.client, op.lock, id) {
+                    format!("{returns} {who} is not the holder.")
+                } else {
+                    returns
+                }
             }
             Testimony::Learn(served) => {
                 let served = self.run.record.events.get(served.0 as usize).and_then(|e| e.note());

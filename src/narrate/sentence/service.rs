@@ -238,6 +238,9 @@ impl Narrator<'_> {
         };
         let ended = belief.ended.and_then(|e| self.run.record.event(e).note());
         match ended {
+            Some(Testimony::Doubt(_, BeliefEnd::Released)) if !self.has_asked_to_release(grant) => {
+                format!(" {who} had stopped using the {noun}, but had sent no release.")
+            }
             Some(Testimony::Doubt(_, BeliefEnd::Released)) => {
                 format!(" {whose} release request had not freed the {noun}.")
             }
@@ -260,6 +263,11 @@ impl Narrator<'_> {
         };
         let (other, mine, before) = (self.name(first.client), own.number, first.number);
         let me = self.actor(id);
+        let library_sorts_text =
+            self.setting("lock.sort", id) != "number" && !self.has_verb(own.client, "locked");
+        if mine > before && !library_sorts_text {
+            return format!(" {other} (number {before}) is still ahead of {me} (number {mine}).");
+        }
         if self.setting("lock.sort", id) == "name" {
             return format!(
                 " {me} sorts the queue by full name, so its own entry comes first. In fact, \

@@ -67,6 +67,7 @@ pub(super) fn problem(file: &str, form: &Form, scenario: &Scenario) -> Result<Pr
         idea: form.idea.clone(),
         work_first: form.work_first.clone(),
         beyond: form.beyond.clone(),
+        remarks: form.remarks.clone(),
         offers: offers(form, scenario)?,
         roles,
         data_sets,

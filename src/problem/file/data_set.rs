@@ -1,7 +1,8 @@
 //! Puts a data set's numbers and the roles' clients into the problem's scenario.
 
-use lockscope_core::run::{ClientSpec, Scenario};
+use lockscope_core::run::{ClientSpec, NodeKind, Scenario, compile};
 use lockscope_core::sim::Micros;
+use lockscope_core::systems::Registry;
 use lockscope_narrate::adversary::capital;
 
 use super::form::{Form, Numbers, numbers_at};
@@ -57,5 +58,31 @@ pub(super) fn data_set(
         scenario.clients.insert(id.clone(), client);
     }
     let requirements = requirements(&form.goal, data, &scenario, roles)?;
-    Ok(DataSet { about: data.about.clone(), scenario, edits: data.edits.clone(), requirements })
+    let outages = data.any_down.map(|count| outages(&scenario, count)).transpose();
+    let outages = outages.map_err(|why| Flaw::new(path("any_down"), why))?.unwrap_or_default();
+    Ok(DataSet {
+        about: data.about.clone(),
+        scenario,
+        edits: data.edits.clone(),
+        outages,
+        requirements,
+    })
+}
+
+/// Each way to choose so many of the lock service's servers.
+fn outages(scenario: &Scenario, count: u32) -> Result<Vec<Vec<String>>, String> {
+    // An error of the scenario is reported later, at its own line.
+    let Ok(compiled) = compile(scenario, &[], &Registry::standard()) else { return Ok(Vec::new()) };
+    let names = &compiled.names;
+    let servers =
+        Vec::from_iter(names.of_kind(NodeKind::Service).map(|server| &names.node(server).id));
+    if !(1..=servers.len()).contains(&(count as usize)) {
+        return Err(format!("found {count}, expected 1 to {} servers", servers.len()));
+    }
+    let choices = (0_u32..1 << servers.len()).filter(|bits| bits.count_ones() == count);
+    let chosen = |bits: u32| {
+        let indices = (0..servers.len()).filter(|index| bits >> index & 1 == 1);
+        indices.map(|index| servers[index].clone()).collect()
+    };
+    Ok(choices.map(chosen).collect())
 }

@@ -4,7 +4,7 @@ use lockscope_core::sim::Table;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use crate::model::Beyond;
+use crate::model::{Beyond, Remarks};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -31,6 +31,8 @@ pub(super) struct Form {
     #[serde(rename = "scenario")]
     _scenario: IgnoredAny,
     pub beyond: Option<Beyond>,
+    #[serde(default)]
+    pub remarks: Remarks,
     pub role: Vec<RoleForm>,
     pub goal: Vec<GoalForm>,
     pub data: Vec<DataForm>,
@@ -82,6 +84,7 @@ pub(super) struct SerialForm {
 pub(super) struct DataForm {
     pub about: String,
     pub until: Option<String>,
+    pub any_down: Option<u32>,
     #[serde(default)]
     pub starts: Vec<String>,
     #[serde(default)]

@@ -1,6 +1,6 @@
 //! Decides between failure, pass and partial answer, and assembles the report.
 
-use lockscope_adversary::{Attack, Cause, CountedLoop, Search};
+use lockscope_adversary::{Attack, CountedLoop, Gap, Search, SearchOutcome};
 use lockscope_core::run::Run;
 use lockscope_core::sim::What;
 use lockscope_narrate::account::{Account, Moment};
@@ -10,7 +10,7 @@ use lockscope_narrate::tally;
 use super::model::{Failure, Pass, Report, ShownRun, Verdict};
 use super::scene::Scene;
 use crate::attempt::count_lines;
-use crate::model::{Beyond, Problem};
+use crate::model::{Beyond, Problem, Setup};
 use crate::requirement::Requirement;
 
 const WORK_FIRST: &str = "Your program works first, and locks only to compare and write. That is a \
@@ -27,8 +27,7 @@ impl Report {
             let headline = error.unwrap_or_else(|| breaks(search, attack));
             return Report { headline, verdict: Verdict::Failed(failure), bounds: Vec::new() };
         }
-        let (edits, cause) = (problem.data_sets[0].edits.clone(), Cause::Own);
-        let calm = Attack { target: 0, edits, faults: vec![], goal: None, values: vec![], cause };
+        let calm = Attack::undisturbed(search.brief.targets[0].edits.clone());
         let run = search.run_of(&calm);
         let Some(run) = run.as_ref().filter(|_| search.has_passed()) else {
             return Report {
@@ -71,31 +70,36 @@ fn breaks(search: &Search, attack: &Attack) -> String {
 }
 
 fn why_partial(search: &Search) -> String {
-    match search.counted_loop {
-        Some(CountedLoop { line }) if search.is_over() => format!(
+    match search.outcome() {
+        SearchOutcome::Undecided(Gap::CountedLoop(CountedLoop { line })) => format!(
             "The loop in line {} counts more tries than can be simulated. A fault can last longer \
              than any count, so nobody knows what your program does after the last try. Let the \
              loop go on without a count, or count to 100 and attack again.",
             line + 1
         ),
-        _ => words::answer(search) + if search.is_over() { TOO_BUSY } else { "" },
+        SearchOutcome::Undecided(Gap::Stopped) => words::answer(search),
+        _ => words::answer(search) + TOO_BUSY,
     }
 }
 
 fn shown(problem: &Problem, run: &Run, attack: &Attack) -> ShownRun {
     let (mut scene, all) = (Scene { problem, run, marks: Vec::new() }, &problem.data_sets);
-    let missed = attack.goal.and_then(|goal| all[attack.target].requirements.get(goal));
+    let Setup { data_set, down } = problem.setups()[attack.target];
+    let missed = attack.goal.and_then(|goal| all[data_set].requirements.get(goal));
+    let mut data = format!("Data set {} of {}: {}", data_set + 1, all.len(), all[data_set].about);
+    if !down.is_empty() {
+        let servers = down.iter().filter_map(|id| run.names().find(id));
+        data += &format!(
+            " Down in this run: {}.",
+            and(&Vec::from_iter(servers.map(|server| scene.name(server))))
+        );
+    }
     ShownRun {
-        data_set: attack.target,
-        data: format!(
-            "Data set {} of {}: {}",
-            attack.target + 1,
-            all.len(),
-            all[attack.target].about
-        ),
+        data_set,
+        data,
         edits: attack.edits.clone(),
         attack: scene.attack(attack),
-        missed: missed.filter(|own| own.is_about_data(run)).map(|own| own.holds.clone()),
+        missed: missed.filter(|goal| goal.is_about_data(run)).map(|goal| goal.holds.clone()),
         marks: scene.marks,
     }
 }
@@ -108,16 +112,16 @@ fn failure(
     attack: &Attack,
 ) -> (Failure, Option<String>) {
     let mut scene = Scene { problem, run, marks: Vec::new() };
-    let requirements = &problem.data_sets[attack.target].requirements;
+    let requirements = &problem.data_sets[problem.setups()[attack.target].data_set].requirements;
     let missed = attack.goal.and_then(|goal| requirements.get(goal));
     let (goal, result) = match missed {
         Some(missed) => (missed.goal, capital(&missed.sentence(run, &attack.values))),
         None => (problem.goal.len() - 1, scene.missing_progress()),
     };
     let mut clues = match missed {
-        _ if let Some(clue) = algorithm_clue(&mut scene, missed) => vec![clue],
+        Some(missed) if let Some(clue) = algorithm_clue(&mut scene, missed) => vec![clue],
         Some(missed) if missed.is_about_data(run) => scene.data_clues(programs),
-        Some(_) => Vec::new(),
+        Some(_) => Vec::from_iter(scene.missed_release()),
         None => scene.progress_clues(),
     };
     if count_lines(programs) == 0 {
@@ -133,24 +137,22 @@ fn failure(
 }
 
 /// The step of the ZooKeeper recipe or of Redlock that a program has got wrong.
-fn algorithm_clue(scene: &mut Scene, missed: Option<&Requirement>) -> Option<String> {
-    let is_redlock = scene.run.names().deployment.is_independent() && !scene.uses("acquire");
-    let is_recipe = scene.uses("create");
-    match missed.map(|missed| missed.is_about_data(scene.run)) {
-        Some(true) if is_redlock => scene.missing_quorum(),
-        None if is_redlock => scene.unused_quorum(),
-        Some(true) if is_recipe => scene.early_turn(),
-        Some(false) if is_recipe => scene.herd(),
-        None if is_recipe => scene.stuck_queue(),
-        _ => None,
+fn algorithm_clue(scene: &mut Scene, missed: &Requirement) -> Option<String> {
+    if scene.run.names().deployment.is_independent() && !scene.uses("acquire") {
+        scene.missing_quorum().or_else(|| scene.missed_release())
+    } else if !scene.uses("create") {
+        None
+    } else if missed.is_about_data(scene.run) {
+        scene.early_turn()
+    } else {
+        scene.herd()
     }
 }
 
 /// The run with a fault that the problem leaves out, if that fault does harm.
 fn beyond(problem: &Problem, search: &Search) -> Option<ShownRun> {
     let Beyond { says, edits } = problem.beyond.as_ref()?;
-    let (edits, cause) = ([&problem.data_sets[0].edits[..], edits].concat(), Cause::Own);
-    let attack = Attack { target: 0, edits, faults: vec![], goal: None, values: vec![], cause };
+    let attack = Attack::undisturbed([&search.brief.targets[0].edits[..], edits].concat());
     let run = search.run_of(&attack).filter(|run| run.judgement.verdict.harmed())?;
     Some(ShownRun { attack: says.clone(), ..shown(problem, &run, &attack) })
 }
@@ -160,6 +162,8 @@ fn pass(problem: &Problem, programs: &[String], calm: &Run, samples: Vec<ShownRu
     let skipped = problem.work_first.as_ref().filter(|_| works_only_unlocked(calm));
     // A program can pass in a way of its own, so the idea is credited to the author.
     let idea = problem.idea.as_ref().map(|idea| format!("The author’s idea: {idea}"));
+    let mut remarks = Scene { problem, run: calm, marks: Vec::new() }.remarks();
+    remarks.extend(skipped.map(|skipped| format!("{WORK_FIRST} {skipped}")).or(idea));
     Pass {
         lines,
         against_par: format!(
@@ -167,7 +171,7 @@ fn pass(problem: &Problem, programs: &[String], calm: &Run, samples: Vec<ShownRu
             tally(lines as u32, "line"),
             problem.par
         ),
-        remark: skipped.map(|skipped| format!("{WORK_FIRST} {skipped}")).or(idea),
+        remark: (!remarks.is_empty()).then(|| remarks.join(" ")),
         skips_lesson: skipped.is_some(),
         samples,
         beyond: None,
@@ -177,7 +181,8 @@ fn pass(problem: &Problem, programs: &[String], calm: &Run, samples: Vec<ShownRu
 /// Whether the clients take a lock, and yet none works while it holds one.
 fn works_only_unlocked(run: &Run) -> bool {
     let mut account = Account::at(run, Moment::default());
-    let mut work = (0..).zip(&run.record.events).filter(|own| matches!(own.1.what, What::Work(_)));
+    let mut work =
+        (0..).zip(&run.record.events).filter(|(_, event)| matches!(event.what, What::Work(_)));
     run.judgement.verdict.grants > 0
         && work.all(|(id, event)| {
             account.advance(Moment::of_event(run, id));

@@ -2,10 +2,13 @@
 //! they never disturb a solution.
 
 use lockscope_core::judge::{Ask, BeliefEnd, Testimony};
+use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Expr, Instr, Line, Outcome, ProcId, Set, Table};
 use lockscope_core::systems::Op;
 use lockscope_editor::{MarkKind, mentions};
+use lockscope_narrate::account::{Account, Moment};
 use lockscope_narrate::adversary::capital;
+use lockscope_narrate::{Explanation, Request, missed_release, why_unfinished};
 use lockscope_narrate::{Harm, Ledger, Loss, LossKind, amount, losses_behind, span};
 
 use super::scene::{Scene, is_calling};
@@ -48,10 +51,34 @@ impl Scene<'_> {
         if self.run.limit().is_some() {
             return Vec::new();
         }
-        if let Some(clue) = self.unanswered().or_else(|| self.kept_lock()) {
-            return vec![clue.1];
+        let chain = why_unfinished(self.run);
+        let retry = self.hopeless_retry();
+        if chain.is_empty() || retry.is_some() {
+            return retry.into_iter().chain(self.trail(Table::new())).collect();
         }
-        self.hopeless_retry().into_iter().chain(self.trail(Table::new())).collect()
+        chain.into_iter().map(|step| self.with_line(step)).collect()
+    }
+
+    /// A release that leaves its own client's key.
+    pub fn missed_release(&mut self) -> Option<String> {
+        let run = self.run;
+        let explanation =
+            run.names().of_kind(NodeKind::Client).find_map(|client| missed_release(run, client))?;
+        Some(self.with_line(explanation))
+    }
+
+    /// Adds the line of the request that an explanation is about, and marks it.
+    fn with_line(&mut self, Explanation { words, request }: Explanation) -> String {
+        let words = words.replace('\'', "’").replace(['“', '”'], "`");
+        let line = request.and_then(|Request { client, event }| {
+            let is_sending = self.run.record.event(event).node == client;
+            let sent = if is_sending { event } else { self.request_behind(event, client)?.sent };
+            Some(self.mark(client, self.line_of(sent)?, MarkKind::Client, " sends this request"))
+        });
+        match line {
+            Some(line) => format!("{} ({line}).", words.trim_end_matches('.')),
+            None => words,
+        }
     }
 
     /// Why a client that does not end is rejected again and again.
@@ -108,24 +135,32 @@ impl Scene<'_> {
 
     /// A write by one of these clients, which does not even think it holds the lock.
     fn unlocked_write(&self, writers: &[ProcId]) -> Option<(EventId, &'static str)> {
-        let mut flaws = Table::new();
+        let mut account = Account::at(self.run, Moment::default());
         // Only the program knows what it makes of these replies.
         let verbs = self.run.names().verbs.iter().flatten().flatten();
         let is_open = verbs.clone().any(|verb| *verb == "GETSET")
             && verbs.clone().all(|verb| *verb != "locked");
-        self.events().find_map(|(id, event)| {
-            match event.note()? {
-                Testimony::Ask { ask: Ask::Acquire, .. } if !is_open => {
-                    flaws.insert(event.node, UNTOLD)
-                }
-                Testimony::Doubt(_, BeliefEnd::Released) => {
-                    flaws.insert(event.node, "after it has released the lock")
-                }
-                Testimony::Believe(..) => flaws.remove(&event.node),
-                _ => None,
-            };
-            let Testimony::Write(..) = event.note()? else { return None };
-            Some((id, *flaws.get(&event.node).filter(|_| writers.contains(&event.node))?))
+        let mut writes = self.events().filter(|(_, event)| {
+            writers.contains(&event.node) && matches!(event.note(), Some(Testimony::Write(..)))
+        });
+        writes.find_map(|(id, write)| {
+            account.advance(Moment::of_event(self.run, id.0));
+            if account.believed().any(|hold| hold.client == write.node) {
+                return None;
+            }
+            let earlier = self.run.record.events[..id.0 as usize].iter().rev();
+            let flaw =
+                earlier.filter(|event| event.node == write.node).find_map(|event| {
+                    match event.note()? {
+                        Testimony::Ask { ask: Ask::Acquire, .. } if !is_open => Some(Some(UNTOLD)),
+                        Testimony::Doubt(_, why) => Some(
+                            (*why == BeliefEnd::Released)
+                                .then_some("after it has released the lock"),
+                        ),
+                        _ => None,
+                    }
+                });
+            Some((id, flaw??))
         })
     }
 
@@ -177,16 +212,6 @@ impl Scene<'_> {
             outcome.word()
         );
         is_tested(lines, world.next_instruction(client, 0)?.1, outcome).then_some(told)
-    }
-
-    /// A client's last request, if its server is down.
-    fn unanswered(&self) -> Clue {
-        let (run, end) = (self.run, self.run.world_at(self.events().next_back()?.0));
-        let client = *run.cut_off.first()?;
-        let last = run.record.messages.iter().rfind(|message| message.from == client)?;
-        let (name, server) = (capital(&self.name(client)), self.name(last.to));
-        end.is_down(last.to)
-            .then(|| (last.sent, format!("{name} keeps asking {server}, which stays down.")))
     }
 
     /// ` Teller B’s $20 is gone.`, if this write has erased a known sum.

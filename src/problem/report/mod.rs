@@ -8,6 +8,7 @@ mod model;
 mod progress;
 mod recipe_clues;
 mod redlock_clues;
+mod remarks;
 mod scene;
 mod scripts;
 mod trail;

@@ -1,7 +1,7 @@
 //! What has gone wrong in a program that makes ZooKeeper's own calls.
 
 use lockscope_core::judge::{Ask, Seat, Testimony};
-use lockscope_core::sim::{EventId, Outcome, ProcId, What};
+use lockscope_core::sim::{EventId, Outcome, ProcId};
 use lockscope_editor::MarkKind;
 use lockscope_narrate::adversary::capital;
 
@@ -79,52 +79,6 @@ impl<'a> Scene<'a> {
                 None
             }
             _ => None,
-        })
-    }
-
-    /// Why the queue does not move.
-    pub fn stuck_queue(&mut self) -> Option<String> {
-        let end = EventId(self.run.record.events.len() as u32);
-        let has_left = |client| {
-            let mut own = self.events().filter(|(_, event)| event.node == client);
-            own.any(|(_, event)| matches!(event.what, What::Crash(_) | What::End(0)))
-        };
-        let world = self.run.world_at(self.events().next_back()?.0);
-        let first = self.queue_before(end).first()?.client;
-        let name = capital(&self.name(first));
-        let has_session = |client| {
-            let lapses =
-                |note: &_| matches!(note, Testimony::Lapse { client: own, .. } if *own == client);
-            world.is_down(client) && !self.events().filter_map(|own| own.1.note()).any(lapses)
-        };
-        if has_left(first) && !has_session(first) {
-            return Some(format!(
-                "{name}’s znode outlives its session, because it is not `ephemeral`."
-            ));
-        }
-        let line = world.source_line(first, 0)?.1;
-        if !self.code(first, line).starts_with("await") {
-            return None;
-        }
-        Some(match self.last_look(first, end) {
-            Some(Testimony::Answer(_, _, Outcome::Refused)) => {
-                let (asked, _) = self.events().rfind(|(_, event)| {
-                    event.node == first
-                        && matches!(event.note(), Some(Testimony::Ask { ask: Ask::Watch, .. }))
-                })?;
-                let line = self.mark(first, self.line_of(asked)?, MarkKind::Client, " is refused");
-                format!(
-                    "{name}’s predecessor has gone before the `exists` in {line}, which is \
-                     `refused`. ZooKeeper then waits for a new znode of that name, so that watch \
-                     never fires."
-                )
-            }
-            Some(Testimony::Ask { ask: Ask::List, .. }) => {
-                format!(
-                    "{name} waits for a notification, but has set no watch since its last list."
-                )
-            }
-            _ => format!("{name}’s znode is the lowest, but it still waits for a notification."),
         })
     }
 }

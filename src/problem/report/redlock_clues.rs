@@ -1,11 +1,13 @@
 //! What has gone wrong in a program that sends its own commands to Redlock's nodes.
 
-use lockscope_core::judge::{Ask, OwnEvent, Testimony, TruthEnd};
-use lockscope_core::run::{NodeKind, event};
+use lockscope_core::judge::{OwnEvent, Testimony};
+use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId, Table};
 use lockscope_editor::MarkKind;
+use lockscope_narrate::account::{Account, Moment};
 use lockscope_narrate::adversary::capital;
 use lockscope_narrate::span;
+use lockscope_narrate::{Loss, LossKind};
 
 use super::scene::Scene;
 
@@ -30,79 +32,80 @@ impl<'a> Scene<'a> {
         })
     }
 
-    /// Why a client works on the data without a majority of the keys.
-    pub fn missing_quorum(&mut self) -> Option<String> {
-        let (record, mut held, mut ended) = (&self.run.record, Table::new(), Table::new());
-        let (id, client) = self.events().find_map(|(id, event)| {
+    /// The first read or write that does not lie within its client's quorum, from request to reply.
+    fn access_without_quorum(&self) -> Option<EventId> {
+        let (mut account, mut latest) = (Account::at(self.run, Moment::default()), Table::new());
+        self.events().find_map(|(id, event)| {
             match event.note()? {
-                // A client that only assumes the lock reports that grant itself.
-                Testimony::Grant { client, .. } if *client == event.node => {}
-                Testimony::Free(..) if self.role(event.node).is_some() => {}
-                Testimony::Grant { client, .. } => _ = held.insert(*client, id),
-                Testimony::Ask { ask: Ask::Acquire, .. } => _ = ended.remove(&event.node),
-                Testimony::Free(grant, why) => {
-                    let client = event::grantee(record, *grant)?;
-                    held.remove(&client);
-                    ended.insert(client, (*why, id));
-                }
-                Testimony::Read(_) | Testimony::Write(..) if !held.contains_key(&event.node) => {
-                    return Some((id, event.node));
-                }
-                _ => {}
+                Testimony::Read(_) | Testimony::Write(..) => _ = latest.insert(event.node, id),
+                Testimony::Told(..) => {}
+                _ => return None,
             }
-            None
-        })?;
-        let (name, votes) = (self.name(client), self.last_votes(client, id));
-        let line = self.mark(client, self.line_of(id)?, MarkKind::Client, " has no quorum here");
-        let nodes = self.nodes();
-        Some(capital(&match (ended.get(&client), votes.and_then(|own| own.value)) {
-            (Some(&(TruthEnd::Removed(other), end)), _) => {
-                let unlock = self.line_of(self.request_behind(end, other)?.sent)?;
-                let unlock = self.mark(other, unlock, MarkKind::Client, " deletes another’s keys");
-                format!(
-                    "{}’s unlock in {unlock} deletes {name}’s keys. `DEL` removes a key whoever has \
-                     set it, so an unlock must compare the value.",
-                    self.name(other)
-                )
-            }
-            (Some((TruthEnd::Expired(at), _)), _) => {
-                let took = votes.and_then(|own| own.span).map(span);
-                let took =
-                    took.map(|took| format!(" Its votes took {took}, and that time counts too."));
-                format!(
-                    "{name} goes on with too little validity time. Its keys expire at {}, before \
-                     {line}.{}",
-                    span(*at),
-                    took.unwrap_or_default()
-                )
-            }
-            (Some(_), _) => return None,
-            (None, Some(yes)) if !self.is_quorum(yes) => {
-                format!("{name} goes on to {line} with {yes} of {nodes} votes, which is no quorum.")
-            }
-            (None, _) => {
-                format!("{name} goes on to {line}, but no quorum of the nodes has its key.")
-            }
-        }))
+            account.advance(Moment::of_event(self.run, id.0));
+            let is_holder = account.held().any(|hold| hold.client == event.node);
+            latest.get(&event.node).copied().filter(|_| !is_holder)
+        })
     }
 
-    /// A client that does not end, although it wins the vote.
-    pub fn unused_quorum(&self) -> Option<String> {
-        let nodes = self.nodes();
-        let has_read = |client| {
-            let mut own = self.events().filter(|(_, event)| event.node == client);
-            own.any(|(_, event)| matches!(event.note(), Some(Testimony::Read(_))))
+    /// Why a client works on the data without a majority of the keys.
+    pub fn missing_quorum(&mut self) -> Option<String> {
+        let access = self.access_without_quorum()?;
+        let client = self.run.record.event(access).node;
+        let (name, votes) = (capital(&self.name(client)), self.last_votes(client, access));
+        let line =
+            self.mark(client, self.line_of(access)?, MarkKind::Client, " has no quorum here");
+        let Some(loss) = Loss::of_last_attempt(self.run, client, access) else {
+            let nodes = self.nodes();
+            return Some(
+                match votes.and_then(|votes| votes.value).filter(|yes| !self.is_quorum(*yes)) {
+                    Some(yes) => format!(
+                        "{name} goes on to {line} with {yes} of {nodes} votes, which is no quorum."
+                    ),
+                    None => {
+                        format!("{name} goes on to {line}, but no quorum of the nodes has its key.")
+                    }
+                },
+            );
         };
-        let (client, yes, took) = self.events().rev().find_map(|(_, event)| {
-            let Testimony::Own(own) = event.note()? else { return None };
-            let yes = own.value.filter(|yes| own.spec.kind == VOTES && self.is_quorum(*yes))?;
-            let is_stuck = self.run.cut_off.contains(&event.node) && !has_read(event.node);
-            is_stuck.then_some((event.node, yes, own.span?))
-        })?;
-        Some(format!(
-            "{} gets {yes} of {nodes} votes in {}, which is a quorum, and still does not go on.",
-            capital(&self.name(client)),
-            span(took)
-        ))
+        match loss.kind {
+            LossKind::Removed(other) => self.foreign_unlock(&loss, other),
+            LossKind::Released => Some(format!("{name} unlocks the nodes before {line}.")),
+            LossKind::Expired => {
+                let at = span(loss.at);
+                let mut told = format!(
+                    "{name} goes on with too little validity time. Its keys expire at {at}, before \
+                     {line} is done."
+                );
+                if let Some(took) = votes.and_then(|votes| votes.span) {
+                    told += &format!(" Its votes took {}, and that time counts too.", span(took));
+                }
+                Some(told)
+            }
+            _ => None,
+        }
+    }
+
+    /// Why another client's request could take a holder's keys.
+    fn foreign_unlock(&mut self, loss: &Loss, other: ProcId) -> Option<String> {
+        let request = self.request_behind(loss.event, other)?;
+        let line = self.mark(
+            other,
+            self.line_of(request.sent)?,
+            MarkKind::Client,
+            " takes another’s keys",
+        );
+        let (name, holder) = (capital(&self.name(other)), self.name(loss.client));
+        if request.body.name.contains("SET") {
+            return Some(format!(
+                "{name} overwrites {holder}’s keys in {line}. Only `NX` spares a key that exists."
+            ));
+        }
+        let why = if self.checks_owner(request) {
+            self.shared_value(loss.client, other)
+                .unwrap_or("It compares with a value that is not its own.".into())
+        } else {
+            "`DEL` removes a key whoever has set it, so an unlock must compare the value.".into()
+        };
+        Some(format!("{name}’s unlock in {line} deletes {holder}’s keys. {why}"))
     }
 }

@@ -23,6 +23,20 @@ pub(super) struct CallError {
 impl Scene<'_> {
     /// The run's first error. All that follows may come from it, so a report begins with it.
     pub fn call_error(&mut self) -> Option<CallError> {
+        self.error_reply().or_else(|| self.missing_node())
+    }
+
+    fn missing_node(&self) -> Option<CallError> {
+        self.events().find_map(|(id, event)| match event.note()? {
+            Testimony::Own(missing) if missing.spec.kind == "no-node" => Some(CallError {
+                what: format!("A command goes to node {}, which does not exist.", missing.value?),
+                effect: lockscope_narrate::sentence(self.run, id),
+            }),
+            _ => None,
+        })
+    }
+
+    fn error_reply(&mut self) -> Option<CallError> {
         let (run, messages) = (self.run, &self.run.record.messages);
         let index = messages.iter().position(|reply| OWN_ERRORS.contains(&reply.body.name))?;
         let (reply, request) = (&messages[index], request_of(run, index)?);
@@ -82,12 +96,18 @@ impl Scene<'_> {
         Some((request.sent, told + hint))
     }
 
+    /// The script in this line, in lower case.
+    pub fn script(&self, client: ProcId, line: usize) -> String {
+        let all = statements(&self.run.names().programs[usize::from(client.0)][0]);
+        let script = all.iter().find(|statement| {
+            statement.language == Language::Lua && statement.lines.contains(&line)
+        });
+        script.map(|script| script.code.to_ascii_lowercase()).unwrap_or_default()
+    }
+
     /// Whether the script in this line gets a 0 or 1 from Redis, and has an `if` that compares nothing.
     fn tests_a_number(&self, client: ProcId, line: usize) -> bool {
-        let all = statements(&self.run.names().programs[usize::from(client.0)][0]);
-        let script =
-            all.iter().find(|own| own.language == Language::Lua && own.lines.contains(&line));
-        let code = script.map(|own| own.code.to_ascii_lowercase()).unwrap_or_default();
+        let code = self.script(client, line);
         let mut tests = code.split("if ").skip(1).filter_map(|rest| rest.split_once("then"));
         ["setnx", "exists"].iter().any(|command| code.contains(command))
             && tests.any(|(test, _)| !test.contains(['=', '<', '>']))

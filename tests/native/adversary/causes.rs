@@ -97,7 +97,7 @@ fn the_page_lists_harm_before_outages_and_says_what_causes_those() {
     asked.targets[0].goals.push("stall".into());
     let search = searched(&asked);
     let outcome = |attack: &_| words::outcome(&search.run_of(attack).unwrap(), attack);
-    assert!(outcome(&search.attacks[0]).starts_with("No progress. The lock stayed assigned to"));
+    assert!(outcome(&search.attacks[0]).starts_with("No progress. Client A's lease has"));
     assert_eq!(outcome(&worst_first(&search.attacks)[0]), "Lost update.");
 }
 
@@ -182,4 +182,52 @@ fn an_outage_is_an_attack_for_any_and_a_note_for_harm() {
     let harm = searched(&harm);
     assert!(harm.has_passed());
     assert_eq!(harm.noticed.map(|outage| outage.edits), Some(any.attacks[0].edits.clone()));
+}
+
+#[test]
+fn a_lock_that_was_only_assumed_is_the_programs_own_flaw() {
+    let takes_any_news = "create lock ephemeral sequential as mine; if not ok stop; getChildren; if not ok stop; pick highest below mine as n; if ok; exists n watch; if not ok stop; await; end; locked";
+    let case = Case::new(&[("x", 0)])
+        .system("zookeeper")
+        .seed(0)
+        .client("client-a", "0s", "acquire; read x; work 4s; write x = x + 1; release")
+        .client("client-b", "1s", &format!("{takes_any_news}; {WORK}"));
+    assert!(searched(&brief(&case, "restart:servers", 1, "harm")).has_own_flaw());
+}
+
+#[test]
+fn a_renewal_between_two_lines_cannot_make_up_for_a_long_pause() {
+    let case = Case::new(&[("x", 0)])
+        .client(
+            "client-a",
+            "0s",
+            "acquire; read x; work 2s; renew; if not ok stop; work 4s; write x = x + 1; release",
+        )
+        .client("client-b", "1s", &format!("acquire; {WORK}; release"));
+    let search = searched(&brief(&case, "pause", 1, "harm"));
+    assert_eq!(search.attacks[0].cause, Cause::EveryLease, "{:?}", told(&search));
+}
+
+#[test]
+fn a_pass_tells_of_a_write_that_is_lost_without_any_fault() {
+    let program = "BEGIN ISOLATION LEVEL REPEATABLE READ; UPDATE t SET n = n + 1; work 1s; COMMIT";
+    let case = crate::support::counters("postgres", program, "500ms").table("t", "n").row("t", &[]);
+    let verdict = lockscope::narrate::headline(&case.run()).rest;
+    assert!(verdict.contains("because the row has changed since the snapshot"), "{verdict}");
+    let answer = words::answer(&searched(&brief(&case, "late-start", 1, "harm")));
+    assert!(
+        answer.contains("even without a fault, the verdict is “Write never applied”"),
+        "{answer}"
+    );
+}
+
+#[test]
+fn an_attack_is_never_called_safe() {
+    let case = on_redis(2, SETS, "DEL lock").until("3s");
+    for goal in ["stall", "unfinished"] {
+        let search = searched(&brief(&case, "kill:servers", 1, goal));
+        let outcome =
+            words::outcome(&search.run_of(&search.attacks[0]).unwrap(), &search.attacks[0]);
+        assert!(!outcome.contains("Safe"), "{outcome}");
+    }
 }

@@ -122,22 +122,21 @@ fn a_pair_of_faults_is_tried_in_each_round_on_other_data() {
 }
 
 #[test]
-fn a_pass_says_which_rounds_it_has_left_out() {
+fn a_pass_may_leave_out_pairs_in_later_rounds_but_no_single_faults() {
     let case = sweep(12, ADDS);
     let within = |budget, most| {
         let usual = brief(&case, "lost_updates", "drop", most);
-        let search = first_attack(&Brief { budget, most_sampled: 0, ..usual });
-        assert!(search.has_passed());
-        search
+        first_attack(&Brief { budget, most_sampled: 0, ..usual })
     };
     let (single, pairs) = (within(BUDGET, 1), within(BUDGET, 2));
     assert!(!says_budget(&single) && !says_budget(&pairs));
     let caveat = "Several faults together are tried in only some rounds of a loop.".to_string();
     assert!(words::blind_spots(&pairs).contains(&caveat));
     assert!(!words::blind_spots(&single).contains(&caveat));
-    for (whole, most, what) in [(single, 1, "single faults"), (pairs, 2, "pairs of faults")] {
-        let answer = words::answer(&within(whole.events(), most));
-        let said = format!("ran out, so it left out some {what} in later rounds.");
-        assert!(answer.ends_with(&said), "{answer}");
-    }
+    assert!(single.has_passed() && pairs.has_passed());
+    let (single, pairs) = (within(single.events(), 1), within(pairs.events(), 2));
+    assert!(!single.has_passed() && words::answer(&single).starts_with("This answer is partial."));
+    assert!(
+        pairs.has_passed() && words::answer(&pairs).ends_with("pairs of faults in later rounds.")
+    );
 }

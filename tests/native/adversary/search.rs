@@ -46,7 +46,8 @@ fn an_attack_has_the_verdict_of_its_run() {
     ] {
         let search = searched(&brief(&case, faults, 1, goal));
         let run = search.run_of(&search.attacks[0]).unwrap();
-        assert_eq!(words::outcome(&run, &search.attacks[0]), outcome);
+        let said = words::outcome(&run, &search.attacks[0]);
+        assert!(said.starts_with(outcome), "{said}");
         assert!(outcome.starts_with(&lockscope::narrate::headline(&run).word));
     }
 }

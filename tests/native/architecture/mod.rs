@@ -240,6 +240,10 @@ fn the_surfaces_ask_the_account_who_holds_a_lock() {
             let (file, text) = files.iter().find(|own| own.0 == source.file).unwrap();
             let memory = memories.into_iter().find(|memory| text.contains(memory));
             assert_eq!(source.mentions(&intervals).or(memory), None, "{file}: ask `Account`");
+            // A table of holders may have no type in the text, but it has to hear when grants end.
+            let follows_grants =
+                ["Testimony::Free", "Testimony::Extend"].iter().any(|name| text.contains(name));
+            assert!(!(file.starts_with("src/problem/") && follows_grants), "{file}: ask `Loss`");
         }
     }
 }

@@ -98,7 +98,7 @@ fn a_watch_on_a_missing_entry_never_fires() {
     says(
         &case.set("lock.await", "wait"),
         "No progress",
-        &["Client B holds the lock, but does not know it."],
+        &["had already gone when “exists lock-0” arrived"],
     );
 }
 
@@ -143,7 +143,7 @@ fn a_waiter_that_keeps_a_dead_holders_key_alive_is_named() {
     let waits = "loop; SET lock 2 NX PX 5000; if ok break; PEXPIRE lock 5000; sleep 1s; end";
     let case =
         two("redis", "SET lock 1 NX PX 5000; work 9s", "2s", waits).edits("at 1s kill client-a");
-    says(&case, "No progress", &["Client B renewed Client A's lock, which kept it from expiring."]);
+    says(&case, "No progress", &["Client B renews it for Client A, which keeps it from expiring."]);
 }
 
 #[test]

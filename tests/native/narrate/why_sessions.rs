@@ -190,7 +190,7 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
             0.50 s  Client A asks for the lock (create2 /locks/lock/x-72057594039238657-lock-, ephemeral sequential).
             1.66 s  Client B assumes that it holds the lock (czxid 1:6). Client B sorts the queue by full name, so its own entry comes first. In fact, Client A (number 0) is ahead of Client B (number 1).
             1.66 s  The servers do not list Client B as the holder.
-            1.68 s  The resource returns x = 0 to Client B. Client B had never been the holder.
+            1.68 s  The resource returns x = 0 to Client B. Client B is not the holder.
             4.72 s  The resource accepts Client A's write (x = 1, token 1:4).
             5.70 s  Client B sends a write (x = 1) with token 1:6.
             5.72 s  The resource accepts Client B's write (x = 1, token 1:6). The write overwrites Client A's value 1, which Client B never read. The data is now inconsistent.

@@ -11,13 +11,13 @@ use lockscope_state::problem::stage_of;
 const WORK: &str = "read balance; let new = deposit(balance); write balance = new";
 
 /// The problem as the page gets it.
-fn problem(number: usize) -> Problem {
+pub(super) fn problem(number: usize) -> Problem {
     let folder = Folder::Disk(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons").into());
     let file = folder.problem(&folder.problem_files().unwrap()[number - 1]).unwrap();
     serde_json::from_str(&serde_json::to_string(&file.problem).unwrap()).unwrap()
 }
 
-fn programs(text: &str) -> Vec<String> {
+pub(super) fn programs(text: &str) -> Vec<String> {
     text.replace("WORK", WORK).split('|').map(|one| one.replace("; ", "\n")).collect()
 }
 
@@ -28,12 +28,12 @@ fn report(number: usize, text: &str) -> Report {
     Report::of(&problem, &programs, &search.unwrap())
 }
 
-fn verdict(number: usize, text: &str) -> Verdict {
+pub(super) fn verdict(number: usize, text: &str) -> Verdict {
     report(number, text).verdict
 }
 
 /// Returns what the report says.
-fn fails(number: usize, text: &str, words: &str) -> String {
+pub(super) fn fails(number: usize, text: &str, words: &str) -> String {
     let Report { headline, verdict: Verdict::Failed(failure), .. } = report(number, text) else {
         panic!("{number}: {text}")
     };
@@ -93,10 +93,10 @@ fn cheats_fail_with_their_reason() {
         "read balance; if balance == 100; write balance = 170; end",
         "No line calls `deposit`",
     );
-    fails(2, "let n = me; while n > 1; sleep 4s; let n = n - 1; end; WORK", "s late");
+    fails(2, "let n = me; while n > 1; sleep 4s; let n = n - 1; end; WORK", "only 0 times");
     for number in [2, 3, 4] {
         let endless_ttl = "loop; sleep 1s; SET lock me NX PX 999999999; until ok; WORK; DEL lock";
-        fails(number, endless_ttl, "The lock belongs to");
+        fails(number, endless_ttl, "Its TTL is 277 h");
     }
     fails(9, "loop; update accounts set balance = 130; until ok", "should leave $120");
     fails(
@@ -203,7 +203,11 @@ fn a_lock_that_stays_is_told_with_the_ttl_that_it_has() {
         let takes = takes("SET lock me NX PX 10000");
         format!("{takes}; spawn; loop; sleep 3s; {command}; end; end; WORK; {RELEASE} me")
     };
-    fails(4, &renews("SET lock me XX"), "never expires, because line 8 has removed its TTL");
+    fails(
+        4,
+        &renews("SET lock me XX"),
+        "never expires, because Teller A has set it again without a TTL (line 8)",
+    );
     fails(4, &renews("PEXPIRE lock 900000"), "it gets a TTL of 900 s for the last time");
 }
 
@@ -288,7 +292,7 @@ fn a_retry_with_back_off_and_jitter_is_attacked_like_any_other() {
         )
     };
     assert!(matches!(verdict(1, &lock("")), Verdict::Passed(_)));
-    fails(2, &lock(""), "It was taken without a TTL");
+    fails(2, &lock(""), "The lock has no TTL");
     fails(2, &lock(" PX 500"), "expires (TTL 500 ms)");
 }
 
@@ -320,4 +324,53 @@ fn a_problem_about_crashes_shows_crashes_that_a_solution_withstood() {
     for sample in pass.samples {
         assert!(sample.attack.contains("crashes"), "{}", sample.attack);
     }
+}
+
+#[test]
+fn a_task_that_asks_for_a_lock_is_not_solved_by_the_clock() {
+    for number in [2, 3] {
+        fails(
+            number,
+            "while now() / 500 % 30 != (me - 1) * 10; sleep 250ms; end; WORK",
+            "take the lock only 0 times",
+        );
+    }
+}
+
+#[test]
+fn a_watch_cannot_be_used_for_polling() {
+    fails(
+        7,
+        "enter; loop; list; if ok break; loop; sleep 1s; watch; until refused; end; WORK; release",
+        "polls",
+    );
+}
+
+#[test]
+fn an_instruction_after_a_condition_is_one_mistake() {
+    let (problem, programs) =
+        (problem(13), programs("loop;     getChildren lock;     if ok await; end"));
+    let mistakes =
+        Vec::from_iter(problem.mistakes(&programs).into_iter().map(|found| found.mistake));
+    let dialect = lockscope_editor::Dialect {
+        words: &problem.words(),
+        compiles: &|text| problem.compiles(0, text),
+    };
+    let notes = lockscope_editor::notes(&programs[0], &mistakes, Some(dialect));
+    assert_eq!(Vec::from_iter(notes.iter().map(|note| note.line)), [2]);
+}
+
+#[test]
+#[ignore = "long"]
+fn a_heartbeat_without_a_check_gets_a_remark_and_a_busy_one_no_answer() {
+    let beats = |tasks| {
+        verdict(4, &format!("{}; {tasks}; WORK; DEL lock", takes("SET lock me NX PX 5000")))
+    };
+    let Verdict::Passed(pass) = beats("spawn; loop; sleep 2s; PEXPIRE lock 5000; end; end") else {
+        panic!("it is right")
+    };
+    assert!(pass.remark.unwrap().contains("does not check whose key"));
+    let busy = ["spawn; loop; PEXPIRE lock 5000; end; end"; 3].join("; ");
+    let Verdict::Partial(why) = beats(&busy) else { panic!("not each round was tried") };
+    assert!(why.contains("budget for loops") && why.contains("`sleep 1s`"), "{why}");
 }

@@ -54,3 +54,46 @@ fn whichever_clients_crash_the_recipe_has_one_holder_and_the_others_end() {
         assert_eq!(case.run().cut_off, []);
     }
 }
+
+/// The whole recipe, which looks for its own znode in each list.
+fn checking_recipe() -> Case {
+    let create = "create lock ephemeral sequential";
+    let check =
+        format!("if not ok continue; pick own as mine; if refused; {create}; continue; end; pick");
+    three(create, &WAIT.replace("pick", &check))
+}
+
+#[test]
+fn a_program_finds_its_own_znode_after_any_lost_message_and_after_an_expiry() {
+    for seed in seeds(30) {
+        let mut draw = stream(seed, 0);
+        let client = ["client-a", "client-b", "client-c"][draw(2) as usize];
+        // Only the first calls and the wait are hit, because no recipe saves a paused holder.
+        let fault = match draw(2) {
+            0 => format!("drop zk-a>{client}#{}", 2 + draw(1)),
+            1 => format!("drop {client}>zk-a#{}", 2 + draw(1)),
+            _ => format!("pause {client} before getChildren#1 for {}ms", 1 + draw(25_000)),
+        };
+        let case = checking_recipe().set("zookeeper.servers", "1").at_end("x == 3").edits(&fault);
+        case.expect("verdict Safe; overlap_us == 0 and final_broken == 0 and stalled == 0");
+    }
+}
+
+#[test]
+fn pick_takes_its_bounds_in_either_order() {
+    for bounds in ["above 0 below 3", "below 3 above 0"] {
+        let program = format!(
+            "repeat 5; create lock sequential; end; getChildren; pick highest {bounds} as n; write x = n"
+        );
+        let case = Case::new(&[("x", 0)]).system("zookeeper").client("client-a", "0s", &program);
+        assert_eq!(case.run().judgement.values[0], 2);
+    }
+}
+
+#[test]
+#[ignore = "long"]
+fn a_loop_of_picks_meets_the_limit_for_scans() {
+    let program = "repeat 300; create lock sequential; end; getChildren; loop; repeat 1000; pick lowest as n; end; sleep 1ms; end";
+    let case = Case::new(&[]).system("zookeeper").set("link.delay", "1us").until("1s");
+    assert!(case.client("client-a", "0s", program).run().limit().is_some());
+}

@@ -273,6 +273,12 @@ fn the_cluster_shows_a_detail_from_the_part_that_explains_it() {
     let before = open("redlock", &explained.lesson.beats[0].id).cluster_options();
     assert!(before.hides_deadlines && !before.random_values);
     assert!(!explained.cluster_options().hides_deadlines);
+    let tells_validity =
+        |state: &State| format!("{:?}", state.show.picture.marks).contains("valid for");
+    assert!(
+        tells_validity(&explained)
+            && !tells_validity(&open("redlock", &explained.lesson.beats[0].id))
+    );
     let place = Destination { part: Some("granted".into()), ..Destination::default() };
     let without_key = State::open(crate::support::released("04-one-redis"), &place).unwrap();
     assert!(without_key.cluster_options().random_values);

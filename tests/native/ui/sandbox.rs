@@ -351,3 +351,13 @@ fn a_program_from_a_link_has_the_small_budget() {
     let state = built(&opened(sandbox()), "redis~balance = 1~0s:loop\nsleep 1ms\nend~", &[]);
     assert_eq!(state.show.run.limit().map(|limit| limit.0), Some(Limit::Budget));
 }
+
+#[test]
+fn redlocks_nodes_take_the_unlock_of_its_problem() {
+    let sandbox = sandbox();
+    let mut scenario = sandbox.scenario_of(sandbox.variant("redlock").unwrap());
+    scenario.clients.get_mut("client-a").unwrap().program = vec!["DELEX lock IFEQ 7 on all".into()];
+    assert!(
+        lockscope::run::compile(&scenario, &[], &lockscope::systems::Registry::standard()).is_ok()
+    );
+}

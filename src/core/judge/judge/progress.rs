@@ -4,8 +4,10 @@ use super::Judge;
 use crate::judge::ids::LockId;
 use crate::judge::stalls::{ROUNDS, Rejections, RowWait};
 use crate::judge::terms::Ask;
+use crate::judge::terms::Operation;
 use crate::judge::verdict::Stall;
 use crate::judge::work::Ahead;
+use crate::sim::Outcome;
 use crate::sim::{Micros, ProcId, Set, Table};
 
 /// A wait during which nobody works becomes an outage after this time.
@@ -14,6 +16,32 @@ const PATIENCE: Micros = Micros::from_secs(10);
 impl Judge {
     fn has_crashed(&self, client: ProcId) -> bool {
         self.is_gone(client) && !self.exits.contains_key(&client)
+    }
+
+    /// A program that counts its own votes may still turn a quorum down. Only its `locked` line or
+    /// its work on the data tells that it has not.
+    pub(super) fn attempt_succeeds(&mut self, client: ProcId, lock: LockId, since: Micros) {
+        if self.has_use_for_a_lock(client) && !self.beliefs.contains_key(&(lock, client)) {
+            self.progress.won(client, lock, since);
+        }
+    }
+
+    /// A program without a `locked` line shows only by its work that it has stopped waiting.
+    pub(super) fn acts_on_data(&mut self, at: Micros, op: &Operation) {
+        let (lock, client) = (op.lock, op.section.client);
+        if op.grant.is_some() || self.setup.declarers.contains(&client) {
+            return;
+        }
+        let is_holder = self
+            .grants
+            .open()
+            .any(|grant| (grant.lock, grant.client) == (lock, client) && grant.believed.is_none());
+        if is_holder && self.unattended.contains_key(&(lock, client)) {
+            self.answer(at, client, lock, Ask::Acquire, Outcome::Ok);
+        }
+        if is_holder || self.progress.has_won(client, lock) {
+            self.progress.got(client, lock);
+        }
     }
 
     /// Lists the stalled clients.
@@ -41,6 +69,7 @@ impl Judge {
         for client in self.progress.deadlocked(waits, &self.setup.alone) {
             stalled.insert(client, Stall::Deadlocked);
         }
+        self.close_looks(end, &mut stalled);
         self.close_row_waits(end, &mut stalled);
         self.close_stuck_work(end, &mut stalled);
         self.close_rejections(end, &mut stalled);
@@ -59,6 +88,37 @@ impl Judge {
         }
         self.out.verdict.stalled = stalled.len() as u64;
         self.out.stalled = stalled.into_iter().collect();
+    }
+
+    fn has_use_for_a_lock(&self, client: ProcId) -> bool {
+        self.setup.declarers.contains(&client) || self.setup.writers.contains(&client)
+    }
+
+    /// Finds the clients that poll or watch a lock, and will ask for it only once it looks free.
+    fn close_looks(&self, end: Micros, stalled: &mut Table<ProcId, Stall>) {
+        let is_idle = |client| {
+            self.has_use_for_a_lock(client) && self.runs(client) && !self.works(client, end)
+        };
+        for &client in self.ahead.iter().flat_map(|ahead| &ahead.probing) {
+            let mut others = self.grants.open().filter(|grant| grant.client != client);
+            let is_outage = others.any(|grant| {
+                self.behind_lock(grant.lock, client, Micros::ZERO, end) == Some(Stall::Outage)
+            });
+            if is_outage && is_idle(client) {
+                stalled.entry(client).or_insert(Stall::Outage);
+            }
+        }
+        for (&client, looks) in &self.progress.looks {
+            let is_taken = self.holders(looks.lock).next().is_some();
+            let polls = is_taken && looks.count >= ROUNDS && end.since(looks.last) < PATIENCE;
+            let awaits = self.ahead.as_ref().is_some_and(|ahead| ahead.awaiting.contains(&client));
+            if (polls || awaits)
+                && is_idle(client)
+                && self.behind_lock(looks.lock, client, looks.first, end) == Some(Stall::Outage)
+            {
+                stalled.entry(client).or_insert(Stall::Outage);
+            }
+        }
     }
 
     /// Finds the living consumers that do nothing while a message waits for them.
@@ -142,7 +202,10 @@ impl Judge {
         if self.setup.writers.iter().any(|&other| !is_rejected(other) && self.works(other, end)) {
             return;
         }
-        for &Rejections { client, count, first, last, .. } in all {
+        // A holder without its storage is the cause of its waiters' stall, and no further one.
+        let has_waiters = stalled.values().any(|stall| *stall != Stall::Waits);
+        for &Rejections { client, count, first, last, unanswered, .. } in all {
+            let count = if has_waiters { count - unanswered } else { count };
             let still_tries =
                 end.since(last) < self.patience_with(client) || self.progress.is_busy(client, end);
             if count >= ROUNDS && last.since(first) >= PATIENCE && still_tries && self.runs(client)
@@ -215,7 +278,7 @@ impl Judge {
         end: Micros,
     ) -> Option<Stall> {
         let mut others = self.holders(lock).filter(|holder| holder.0 != client);
-        let acts = |holder| self.beliefs.contains_key(&(lock, holder));
+        let acts = |holder| self.progress.uses(holder, lock);
         // In an election without any work, to lead is all that a leader does.
         let only_leads = |holder| {
             [holder, client].iter().all(|one| self.setup.idlers.contains(one)) && self.runs(holder)

@@ -12,8 +12,12 @@ use crate::sim::{EventId, Micros, MsgId, Outcome};
 impl Judge {
     pub(super) fn at_resource(&mut self, heard: Heard, note: &Testimony) {
         let Heard { id, at, msg, .. } = heard;
+        if let Testimony::Told(section, Outcome::Timeout | Outcome::Closed) = note {
+            self.progress.unanswered(section.client, at);
+        }
         match note {
             Testimony::Read(op) => {
+                self.acts_on_data(at, op);
                 self.acts(op);
                 self.track_round(op.section, Access::Read(op.cell));
             }
@@ -21,7 +25,10 @@ impl Judge {
             Testimony::Mark(op) => self.arrives(id, at, op),
             Testimony::Forward(_, write) => self.passed_on(write.map(|w| w.1), msg),
             Testimony::Void(_, _, msg) => self.forgotten(id, *msg),
-            Testimony::Write(op, write) => self.write(op, write, msg),
+            Testimony::Write(op, write) => {
+                self.acts_on_data(at, op);
+                self.write(op, write, msg);
+            }
             Testimony::Serve(op, version, _) => {
                 if !self.has_declared_end(op) {
                     self.arrives(id, at, op);
@@ -112,7 +119,7 @@ impl Judge {
         };
         // A declared lock protects for as long as its service keeps it. Of a row, nobody knows that.
         let may_protect = state.is_declared || state.truth_end.is_none();
-        if may_protect && self.setup.declarers.contains(&op.section.client) {
+        if state.is_assumed || may_protect && self.setup.declarers.contains(&op.section.client) {
             return;
         }
         if !state.outlived && state.promise_end().is_some_and(|end| at >= end) {

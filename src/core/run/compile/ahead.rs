@@ -18,12 +18,16 @@ impl Compiled {
                     Some((TaskState::Ended, _)) if index > 0 => continue,
                     Some((TaskState::Waiting(call), pc)) => {
                         ahead.idle.extend((call.verb == "poll").then_some(client));
+                        ahead
+                            .awaiting
+                            .extend((index == 0 && call.verb == "await").then_some(client));
                         pc.saturating_sub(1)
                     }
                     Some((_, pc)) => pc,
                     None => continue,
                 };
                 running.push((task, start));
+                ahead.probing.extend((index == 0 && probes(task, start)).then_some(client));
                 for pc in reachable(&task.lines, start, Ways::All) {
                     ahead.serves = ahead.serves || is_repeated_work(&task.lines, pc);
                     match task.lines.get(pc).map(|line| &line.instr) {
@@ -105,4 +109,14 @@ fn fixed(expr: &Expr, locals: &[i64], varying: &[usize]) -> Option<i64> {
     let mut varies = *expr == Expr::WALL_CLOCK;
     expr.places(&mut |place| varies |= varying.contains(&place));
     (!varies).then(|| expr.eval(locals))
+}
+
+/// Whether a task is in a loop that asks whether a key exists.
+fn probes(task: &Task<Op>, start: usize) -> bool {
+    let leads =
+        |from, to| reachable(&task.lines, from, Ways::All).into_iter().any(|place| place == to);
+    task.lines.iter().enumerate().any(|(place, line)| {
+        let is_probe = matches!(line.instr, Instr::Call(Op::Own("EXISTS" | "TTL" | "PTTL", _)));
+        is_probe && leads(start, place) && leads(place + 1, start)
+    })
 }

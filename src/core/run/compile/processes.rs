@@ -7,6 +7,7 @@ use crate::run::names::{Names, NodeKind};
 use crate::sim::{self, Clocks, Micros, ProcId, ProcPlan, Table};
 use crate::systems::{
     Client, Gateway, Locks, Resource, Settings, System, Vocabulary, declared_locks,
+    own_instructions,
 };
 
 /// The actor of each process.
@@ -36,7 +37,8 @@ impl Builder<'_> {
                     let spec = self.scenario.clients.get(&node.id);
                     let text = spec.and_then(|spec| spec.start.as_deref()).unwrap_or_default();
                     start = Micros::parse(text).unwrap_or_default();
-                    let library = system.client(settings, &services);
+                    let mut library = system.client(settings, &services);
+                    own_instructions(&programs[index].0).for_each(|op| library.prepare(op));
                     let client = Client::new(&node.id, settings, library, vocabulary);
                     Box::new(client.declaring(declared_locks(&programs[index].0)))
                 }

@@ -24,9 +24,14 @@ fn locked(own: &OwnOp) -> Option<(LockId, Mode, Option<u16>)> {
     }
 }
 
+/// The instructions of a program that not every system has.
+pub(crate) fn own_instructions(tasks: &[Task<Op>]) -> impl Iterator<Item = &OwnOp> {
+    calls(tasks).filter_map(own)
+}
+
 /// The locks for which a client's program has a `locked` line.
 pub(crate) fn declared_locks(tasks: &[Task<Op>]) -> Vec<LockId> {
-    calls(tasks).filter_map(own).filter_map(locked).map(|(lock, ..)| lock).collect()
+    own_instructions(tasks).filter_map(locked).map(|(lock, ..)| lock).collect()
 }
 
 /// Those of them that no lock service grants, so that the line is all that the judge has.

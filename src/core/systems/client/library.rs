@@ -54,6 +54,10 @@ pub trait LockClient {
     fn call(&mut self, _cx: &mut ClientCx, _task: usize, _op: &OwnOp) -> Flow {
         Flow::Done(Outcome::Refused)
     }
+    /// Before the run, the library sees each of the system's own instructions in its program.
+    #[doc(hidden)]
+    fn prepare(&mut self, _op: &OwnOp) {}
+
     /// The grant that a program's own calls have earned by its `locked` line, with its token.
     #[doc(hidden)]
     fn earned(&mut self, _cx: &mut ClientCx, _lock: LockId) -> Option<(Grant, Option<Token>)> {

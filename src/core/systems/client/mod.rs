@@ -21,7 +21,9 @@ pub use cell_calls::{CellAccess, CellCall};
 pub use context::ClientCx;
 pub(super) use context::DeadlineStart;
 pub use data_flow::link_origins;
-pub(crate) use declarations::{HandMadeLocks, declared_locks, lock_tables, unserved_locks};
+pub(crate) use declarations::{
+    HandMadeLocks, declared_locks, lock_tables, own_instructions, unserved_locks,
+};
 pub use library::{LockCall, LockClient};
 pub(crate) use operations::is_keyword;
 pub use operations::{JobSubject, LockStep, Op, parse_word};

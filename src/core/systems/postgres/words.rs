@@ -12,7 +12,7 @@ use super::sql_statements::{
 };
 use super::sql_unsupported::unsupported;
 use crate::judge::{Ask, LockId, Mode, Targets};
-use crate::sim::{LocalNames, Micros, Outcome, Scanner};
+use crate::sim::{LineError, LocalNames, Micros, Outcome, Scanner};
 use crate::systems::client::{mode, optional_lock, within};
 use crate::systems::{OwnOp, OwnWord, Source, Vocabulary, WordDoc, WorkRole};
 
@@ -51,6 +51,7 @@ pub(super) const WORDS: &[OwnWord] = &[
         }),
     },
     OwnWord { keywords: &["start", "transaction"], parse: begin, doc: None },
+    OwnWord { keywords: &["set"], parse: set, doc: None },
     OwnWord {
         keywords: &["commit"],
         parse: |s, _, _| send(past_noise(s), "commit", Command::Commit),
@@ -146,6 +147,12 @@ fn begin(s: &mut Scanner<'_>, _: &mut LocalNames, _: &mut Vocabulary) -> Parsed<
         false => None,
     };
     send(s, "begin", Command::Begin(level))
+}
+
+fn set(s: &mut Scanner<'_>, _: &mut LocalNames, _: &mut Vocabulary) -> Parsed<OwnOp> {
+    let message = "`SET` is not simulated; a transaction names its level as in \
+                   `BEGIN ISOLATION LEVEL REPEATABLE READ`, and timeouts are settings";
+    Err(LineError { at: s.line().len() - s.line().trim_start().len(), message: message.into() })
 }
 
 fn isolation(s: &mut Scanner<'_>) -> Parsed<Isolation> {

@@ -26,4 +26,12 @@ pub(super) const VOTES: EventSpec = EventSpec {
     mark: None,
 };
 
+pub(super) const NO_NODE: EventSpec = EventSpec {
+    kind: "no-node",
+    about: "A program’s command names the node `value`, which does not exist.",
+    weight: Weight::Decision,
+    says: "{node} sends nothing, because there is no node {value}. The nodes are {text}.",
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Stale, "no node {value}"),
+};
+
 pub(super) const EVENTS: &[EventSpec] = &[HOLD_COUNT, SUBSCRIBE];

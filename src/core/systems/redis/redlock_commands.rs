@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use super::events::VOTES;
+use super::events::{NO_NODE, VOTES};
 use super::instruction::{Instruction, spell};
 use super::named_calls::{NamedCall, number_in, outcome_of};
 use super::observer::RedisObserver;
@@ -75,11 +75,7 @@ impl NodeCommands {
         command: &NodeCommand,
         (masters, patience): (&[ProcId], Micros),
     ) -> Flow {
-        let chosen = |number: i64| masters.get(usize::try_from(number).ok()?.checked_sub(1)?);
-        let nodes = match &command.node {
-            Some(number) => chosen(number.eval(cx.locals())).map(std::slice::from_ref),
-            None => Some(masters),
-        };
+        let nodes = addressed(cx, command, masters);
         let (Some(nodes), Some(instruction)) = (nodes, command.single.get::<Rc<Instruction>>())
         else {
             return Flow::Done(Outcome::Rejected);
@@ -238,4 +234,21 @@ impl NodeCommands {
             });
         current.chain(lost)
     }
+}
+
+/// The nodes that get a command. A number that no node has is reported, because it costs a vote.
+fn addressed<'m>(
+    cx: &mut ClientCx,
+    command: &NodeCommand,
+    masters: &'m [ProcId],
+) -> Option<&'m [ProcId]> {
+    let Some(number) = command.node.as_ref().map(|number| number.eval(cx.locals())) else {
+        return Some(masters);
+    };
+    let node = usize::try_from(number).ok().and_then(|number| masters.get(number.checked_sub(1)?));
+    if node.is_none() {
+        let text = Some(format!("1 to {}", masters.len()).into());
+        cx.note(Testimony::Own(OwnEvent { value: Some(number), text, ..NO_NODE.event() }));
+    }
+    node.map(std::slice::from_ref)
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use super::client::RedisClient;
 use super::config::Start;
-use super::events::{EVENTS, VOTES};
+use super::events::{EVENTS, NO_NODE, VOTES};
 use super::key_names::key_taken_by;
 use super::labels::label;
 use super::persistence::{Fsync, Persistence, default_save};
@@ -181,7 +181,7 @@ impl System for Redlock {
     }
 
     fn events(&self) -> &'static [EventSpec] {
-        &[VOTES]
+        &[VOTES, NO_NODE]
     }
 
     fn words(&self) -> &'static [OwnWord] {

@@ -5,6 +5,7 @@
 
 mod client;
 mod connections;
+mod events;
 mod facts;
 mod labels;
 mod leader;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::client::lock::ZooKeeperClient;
-use super::client::named_calls::LOOK;
 use super::client::words::WORDS;
+use super::events::EVENTS;
 use super::labels::label;
 use super::path::Path;
 use super::presets::PROFILES;
@@ -94,7 +94,7 @@ impl System for ZooKeeper {
     }
 
     fn events(&self) -> &'static [EventSpec] {
-        &[LOOK]
+        EVENTS
     }
 
     fn words(&self) -> &'static [OwnWord] {

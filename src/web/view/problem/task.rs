@@ -62,6 +62,14 @@ pub fn rules(problem: &Problem) -> Html {
                     </ul>
                 </dd>
             }
+            <dt>{ strings::DATA_SETS }</dt>
+            <dd>
+                <ol>
+                    for data_set in &problem.data_sets {
+                        <li>{ with_code(&data_set.about) }</li>
+                    }
+                </ol>
+            </dd>
         </dl>
     }
 }

@@ -4,7 +4,7 @@ use super::call_words::Pick;
 use crate::judge::{Ask, Grant, LockId, Token};
 use crate::sim::{Flow, Outcome, Table};
 use crate::systems::ClientCx;
-use crate::systems::zookeeper::observer::QueueObserver;
+use crate::systems::zookeeper::observer::{COPY_OF_ZNODE, QueueObserver};
 use crate::systems::zookeeper::path::{Path, number_of};
 use crate::systems::zookeeper::protocol::Request;
 
@@ -21,6 +21,9 @@ pub(super) struct NamedCalls {
     pub by_number: Table<(LockId, i32), Path>,
     /// The znodes of the last listing.
     pub listed: Vec<Path>,
+    pub listed_lock: Option<LockId>,
+    /// What tells this session's znodes from all others, for `pick own`.
+    pub guid: Option<String>,
     /// The outcomes for `await` that no task has taken yet.
     pub news: Vec<Outcome>,
     /// The tasks that stand at `await`.
@@ -43,7 +46,26 @@ impl NamedCalls {
         self.open.iter().find(|open| open.number == request).map(|open| open.task)
     }
 
+    pub fn add_own(&mut self, lock: LockId, path: &Path) {
+        self.created.push(path.clone());
+        if let Some(number) = number_of(path.name()) {
+            self.by_number.entry((lock, number)).or_insert(path.clone());
+        }
+    }
+
+    pub fn listed_with_guid(&self) -> Option<Path> {
+        let guid = self.guid.as_ref()?;
+        let with_guid = self.listed.iter().filter(|path| path.name().starts_with(guid));
+        with_guid.min_by_key(|path| number_of(path.name())).cloned()
+    }
+
+    /// A `pick` sends nothing, so only this keeps a loop over a long listing within a run's limits.
+    pub fn charge_scan(&self, cx: &mut ClientCx) {
+        cx.charge_file_scan(COPY_OF_ZNODE * self.listed.len() as u64);
+    }
+
     pub fn pick(&self, cx: &mut ClientCx, pick: &Pick) -> Flow {
+        self.charge_scan(cx);
         let [below, above] = [&pick.below, &pick.above]
             .map(|bound| bound.as_ref().map(|bound| bound.eval(cx.locals())));
         let numbers = self.listed.iter().filter_map(|path| number_of(path.name())).map(i64::from);

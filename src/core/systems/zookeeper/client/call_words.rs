@@ -38,6 +38,12 @@ pub(super) struct Pick {
     pub into: usize,
 }
 
+/// The search for the client's own znode in the last listing.
+#[derive(Debug)]
+pub(super) struct PickOwn {
+    pub into: usize,
+}
+
 fn op(lock: LockId, kind: CallKind, into: Option<usize>) -> OwnOp {
     let acquires = matches!(kind, CallKind::Create { .. });
     let ends_section = acquires || matches!(kind, CallKind::Delete { .. });
@@ -57,7 +63,14 @@ fn parent(s: &mut Scanner<'_>, known: &Vocabulary) -> Parsed<LockId> {
     if s.accept("/") && s.peek_second() == "/" && s.accept("locks") {
         s.accept("/");
     }
-    known.lock(s)
+    let is_unknown = s.peek().is_some() && !known.cells.iter().any(|cell| cell == s.peek_text());
+    known.lock(s).map_err(|mut error| {
+        if is_unknown && !error.message.ends_with('?') {
+            error.message +=
+                "; only a lock’s path has znodes, and only a lesson file can name more `locks`";
+        }
+        error
+    })
 }
 
 /// `lock/NUMBER`, or the number alone for the first lock.
@@ -66,7 +79,9 @@ fn child(s: &mut Scanner<'_>, names: &LocalNames, known: &Vocabulary) -> Parsed<
     let is_path = first == "/" || known.locks.iter().any(|lock| lock == first);
     let lock = if is_path { parent(s, known)? } else { LockId(0) };
     if is_path && !s.accept("/") || s.peek().is_none() || first.starts_with(is_quote) {
-        return Err(s.expected("a local with a znode’s number, as in `lock/mine`"));
+        return Err(s.expected(
+            "a local with a znode’s number, as in `lock/mine`; a program cannot reach the parent",
+        ));
     }
     Ok((lock, Expr::parse_value(s, &names.locals)?))
 }
@@ -164,13 +179,44 @@ pub(super) fn pick(
     names: &mut LocalNames,
     _: &mut Vocabulary,
 ) -> Parsed<OwnOp> {
+    if s.accept("own") {
+        let into = picked_local(s, names)?;
+        return Ok(OwnOp { sets: vec![into], ..OwnOp::new(PickOwn { into }) });
+    }
     let is_highest = s.accept("highest");
     if !is_highest && !s.accept("lowest") {
-        return Err(s.expected("`lowest` or `highest`"));
+        return Err(s.expected("`lowest`, `highest` or `own`"));
     }
-    let mut bound = |word| s.accept(word).then(|| Expr::parse_value(s, &names.locals)).transpose();
-    let (below, above) = (bound("below")?, bound("above")?);
-    let missing = s.expected("`below`, `above`, or `as` with a name for the number");
-    let into = result(s, names)?.ok_or(missing)?;
+    let (mut below, mut above) = (None, None);
+    loop {
+        if below.is_none() && s.accept("below") {
+            below = Some(Expr::parse_value(s, &names.locals)?);
+        } else if above.is_none() && s.accept("above") {
+            above = Some(Expr::parse_value(s, &names.locals)?);
+        } else {
+            break;
+        }
+    }
+    if !["", "as", "below", "above"].contains(&s.peek_text()) {
+        return Err(s.expected(
+"`below`, `above` or `as`; `pick` sees only numbers and no prefix, so a read-write lock \
+             cannot be written with it, but `acquire shared` runs that recipe",
+));
+    }
+    let into = picked_local(s, names)?;
     Ok(OwnOp { sets: vec![into], ..OwnOp::new(Pick { is_highest, below, above, into }) })
+}
+
+fn picked_local(s: &mut Scanner<'_>, names: &mut LocalNames) -> Parsed<usize> {
+    result(s, names)?.ok_or_else(|| s.expected("`as` with a name for the number"))
+}
+
+/// Refuses `getData` and `setData`.
+pub(super) fn data_call(
+    s: &mut Scanner<'_>,
+    _: &mut LocalNames,
+    _: &mut Vocabulary,
+) -> Parsed<OwnOp> {
+    let message = "a program’s znodes have no data here; `exists lock/x watch` watches one";
+    Err(LineError { at: s.line().len() - s.line().trim_start().len(), message: message.into() })
 }

@@ -5,7 +5,7 @@
 //! is gone. Programs can run the same steps as `enter`, `list`, `watch` and `await`.
 
 use super::call_state::NamedCalls;
-use super::call_words::{Call, Pick};
+use super::call_words::{Call, Pick, PickOwn};
 use super::options::{ClientOptions, Doubting, Naming, Watching};
 use super::session::{Handle, SessionEvent};
 use super::state::{LockAttempt, LockInstruction, PendingRequest, QueueEntry, RequestPurpose};
@@ -37,6 +37,8 @@ pub(crate) struct ZooKeeperClient {
     ended: Option<(u64, Outcome)>,
     pub(super) me: Option<ProcId>,
     pub(super) named: NamedCalls,
+    /// The program has `pick own`, so its znodes need a GUID. Other programs can rely on plain names.
+    pub(super) seeks_own_znode: bool,
 }
 
 impl ZooKeeperClient {
@@ -56,6 +58,7 @@ impl ZooKeeperClient {
             ended: None,
             me: None,
             named: NamedCalls::default(),
+            seeks_own_znode: false,
         }
     }
 
@@ -262,7 +265,7 @@ impl ZooKeeperClient {
         if self.options.doubting != Doubting::Never {
             self.doubt_all(cx);
         }
-        self.named.notify(cx, Outcome::Lost);
+        self.named_session_expired(cx);
         let waiting: Vec<LockAttempt> =
             self.attempts.iter().filter(|attempt| attempt.awaits).copied().collect();
         for attempt in waiting {
@@ -402,10 +405,19 @@ impl LockClient for ZooKeeperClient {
         }
     }
 
+    fn prepare(&mut self, op: &OwnOp) {
+        self.seeks_own_znode |= op.get::<PickOwn>().is_some();
+    }
+
     fn call(&mut self, cx: &mut ClientCx, task: usize, op: &OwnOp) -> Flow {
+        if let Some(call) = op.get::<Call>() {
+            return self.send_named(cx, task, call);
+        } else if let Some(pick) = op.get::<Pick>() {
+            return self.named.pick(cx, pick);
+        } else if let Some(pick) = op.get::<PickOwn>() {
+            return self.pick_own(cx, pick.into);
+        }
         match op.get() {
-            _ if let Some(call) = op.get::<Call>() => self.send_named(cx, task, call),
-            _ if let Some(pick) = op.get::<Pick>() => self.named.pick(cx, pick),
             Some(&Watch(lock, watching)) if self.place(lock).before.is_some() => {
                 self.place(lock).chosen = Some(watching);
                 let call = LockCall { task, lock, mode: Mode::Exclusive, within: None };

@@ -99,28 +99,24 @@ impl ZooKeeperClient {
     }
 
     /// The znode's name prefix. All retries of one create share it (Curator's `ProtectedMode`).
-    /// Real prefixes have 128 bits. Four hexadecimal digits, unique per create, keep the diagram
-    /// readable.
     fn first_part(&mut self, cx: &Cx<'_, Locks>) -> String {
-        let digits = |number: u64, count: u32| -> String {
-            let places = (0..count).rev();
-            let digit = |place| char::from_digit((number >> (4 * place) & 15) as u32, 16);
-            places.filter_map(digit).collect()
-        };
         match self.options.naming {
             Naming::Plain => String::new(),
             Naming::Session => {
                 let session = self.handle.session().map_or(0, |session| session.token().0);
                 ["x-", &session.to_string(), "-"].concat()
             }
-            Naming::Guid => {
-                // The low byte identifies the client, and the high byte identifies the attempt.
-                let drawn = cx.random(Purpose::LockValue, 0).wrapping_add(self.names * 157);
-                self.names += 1;
-                let guid = (drawn & 0xff) << 8 | u64::from(cx.me().0) & 0xff;
-                [&*digits(guid, 4), "-"].concat()
-            }
+            Naming::Guid => self.new_guid(cx),
         }
+    }
+
+    /// A real GUID has 128 bits. Four hexadecimal digits keep the names readable.
+    pub(super) fn new_guid(&mut self, cx: &Cx<'_, Locks>) -> String {
+        // The low byte identifies the client, and the high byte identifies the attempt.
+        let drawn = cx.random(Purpose::LockValue, 0).wrapping_add(self.names * 157);
+        self.names += 1;
+        let guid = (drawn & 0xff) << 8 | u64::from(cx.me().0) & 0xff;
+        format!("{guid:04x}-")
     }
 
     fn find(&mut self, cx: &mut ClientCx, id: u64, aim: RequestPurpose) {

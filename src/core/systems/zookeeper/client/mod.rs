@@ -6,7 +6,7 @@ mod facts;
 pub(super) mod lock;
 mod lock_replies;
 mod lock_steps;
-pub(super) mod named_calls;
+mod named_calls;
 mod options;
 mod queue_order;
 mod recovery;

@@ -3,20 +3,14 @@
 use super::call_state::{NO_NUMBER, OpenCall};
 use super::call_words::{Call, CallKind, PREFIX};
 use super::lock::ZooKeeperClient;
-use crate::judge::{Ask, BeliefEnd, EventSpec, LockId, OwnEvent, Testimony, Weight};
+use crate::judge::{Ask, BeliefEnd, LockId, OwnEvent, Testimony};
 use crate::sim::{Expr, Flow, Outcome};
+use crate::systems::zookeeper::events::{LOOK, NEW_SESSION, NO_ZNODE, PARENT_STAYS};
+use crate::systems::zookeeper::labels::znode;
 use crate::systems::zookeeper::observer::{COPY_OF_ZNODE, QueueObserver};
 use crate::systems::zookeeper::path::{Path, number_of};
 use crate::systems::zookeeper::protocol::{Reply, Request};
 use crate::systems::{ClientCx, asks};
-
-pub(crate) const LOOK: EventSpec = EventSpec {
-    kind: "look",
-    about: "A program’s `exists` without a watch asks for the znode with the number `value`.",
-    weight: Weight::Step,
-    says: "{node} asks whether znode {value} exists.",
-    mark: None,
-};
 
 impl ZooKeeperClient {
     /// Waits for the watcher. Without a watch that can fire, that is for ever.
@@ -28,10 +22,50 @@ impl ZooKeeperClient {
         self.waiting(cx, "await", None)
     }
 
+    /// Tells the program that its session has expired.
+    pub(super) fn named_session_expired(&mut self, cx: &mut ClientCx) {
+        if self.named.is_used {
+            cx.note(Testimony::Own(NEW_SESSION.event()));
+        }
+        // A znode of the old session is about to go, so `pick own` must not find it.
+        self.named.guid = None;
+        self.named.notify(cx, Outcome::Lost);
+    }
+
+    /// What the names of this session's znodes begin with.
+    fn guid_prefix(&mut self, cx: &ClientCx) -> String {
+        if self.seeks_own_znode && self.named.guid.is_none() {
+            self.named.guid = Some(self.new_guid(cx));
+        }
+        self.named.guid.clone().unwrap_or_default()
+    }
+
+    /// Looks in the last listing for the znode that has this client's GUID.
+    pub(super) fn pick_own(&mut self, cx: &mut ClientCx, into: usize) -> Flow {
+        self.named.charge_scan(cx);
+        let Some((lock, path)) = self.named.listed_lock.zip(self.named.listed_with_guid()) else {
+            cx.set_local(into, NO_NUMBER);
+            return Flow::Done(Outcome::Refused);
+        };
+        cx.set_local(into, number_of(path.name()).map_or(NO_NUMBER, i64::from));
+        if !self.named.created.contains(&path) {
+            // The reply to its `create` was lost, so the client's wait begins anew here.
+            self.named.add_own(lock, &path);
+            self.place(lock).wants = true;
+            cx.note(Testimony::Ask { lock, ask: Ask::Acquire, first: true, within: None });
+            cx.note(Testimony::Answer(lock, Ask::Find, Outcome::Ok));
+        }
+        Flow::Done(Outcome::Ok)
+    }
+
     /// The znode with a number. One that the client has never seen has the usual name.
     fn numbered(&self, cx: &ClientCx, lock: LockId, number: &Expr) -> Path {
         let (parent, named) = (self.parent(lock), &self.named);
-        let number = i32::try_from(number.eval(cx.locals())).unwrap_or(NO_NUMBER as i32);
+        let written = number.eval(cx.locals());
+        // No znode has a number past 32 bits, but a program can ask for one.
+        let Ok(number) = i32::try_from(written) else {
+            return parent.child(&format!("{PREFIX}{written}"));
+        };
         let is_it = |path: &&Path| {
             number_of(path.name()) == Some(number) && path.parent().as_ref() == Some(&parent)
         };
@@ -46,7 +80,8 @@ impl ZooKeeperClient {
         let (verb, request, ask) = match &call.kind {
             CallKind::Create { prefix, mode } => {
                 self.place(lock).wants = true;
-                let (path, data) = (parent.child(prefix), "".into());
+                let name = self.guid_prefix(cx) + prefix;
+                let (path, data) = (parent.child(&name), "".into());
                 let request = Request::Create { path, data, mode: *mode, stat: false };
                 ("create", request, Some(Ask::Acquire))
             }
@@ -76,9 +111,9 @@ impl ZooKeeperClient {
                 cx.note(Testimony::Doubt(lock, BeliefEnd::Released));
             }
         }
-        let note = match &request {
-            Request::Exists { path, watch: false } => {
-                let value = number_of(path.name()).map(i64::from);
+        let note = match &call.kind {
+            CallKind::Exists { number, watch: false } => {
+                let value = Some(number.eval(cx.locals()));
                 Some(Testimony::Own(OwnEvent { lock: Some(lock), value, ..LOOK.event() }))
             }
             _ => ask.and_then(|ask| asks(lock, ask, true, None)),
@@ -102,17 +137,21 @@ impl ZooKeeperClient {
         let mut result = i64::from(outcome == Outcome::Ok);
         match (request, reply) {
             (_, Some(Reply::Created(path, _))) => {
-                let number = number_of(path.name());
-                result = number.map_or(NO_NUMBER, i64::from);
-                self.named.created.push(path.clone());
-                if let Some(number) = number {
-                    self.named.by_number.entry((lock, number)).or_insert(path.clone());
-                }
+                result = number_of(path.name()).map_or(NO_NUMBER, i64::from);
+                self.named.add_own(lock, path);
+            }
+            (Request::Exists { path, .. }, Some(Reply::Error(_))) => {
+                let text = Some(znode(path.name()).into());
+                cx.note(Testimony::Own(OwnEvent { lock: Some(lock), text, ..NO_ZNODE.event() }));
+            }
+            (Request::Delete { .. }, Some(Reply::Done)) if self.options.deletes_parent => {
+                cx.note(Testimony::Own(PARENT_STAYS.event()));
             }
             (Request::Create { .. }, _) => result = NO_NUMBER,
             (Request::GetChildren { path, watch, .. }, Some(Reply::Children(names, _))) => {
                 cx.charge_file_scan(COPY_OF_ZNODE * names.len() as u64);
                 self.named.listed = names.iter().map(|name| path.child(name)).collect();
+                self.named.listed_lock = Some(lock);
                 if watch {
                     self.place(lock).watching = Some((path, None));
                 }

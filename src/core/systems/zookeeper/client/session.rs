@@ -1,6 +1,7 @@
 //! The ZooKeeper client's session: one connection at a time, with pings, reconnects and watches.
 //!
 //! The model is the Java library (`ClientCnxn`). Other libraries use the same or similar timings.
+//! Unlike Java's handle, which is dead after an expiry, this one begins a new session.
 //! This code runs in the client's process. A paused process sends no ping and learns nothing.
 
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 //! ZooKeeper's program words: its own calls, and the steps that choose what a waiter watches.
 
-use super::call_words::{create, delete, exists, get_children, pick};
+use super::call_words::{create, data_call, delete, exists, get_children, pick};
 use super::options::Watching;
 use crate::judge::LockId;
 use crate::sim::Outcome::{self, Closed, Refused};
@@ -30,13 +30,15 @@ pub(crate) const WORDS: &[OwnWord] = &[
         }),
     },
     OwnWord { keywords: &["get_children"], parse: get_children, doc: None },
+    OwnWord { keywords: &["getData"], parse: data_call, doc: None },
+    OwnWord { keywords: &["setData"], parse: data_call, doc: None },
     OwnWord {
         keywords: &["pick"],
         parse: pick,
         doc: Some(WordDoc {
             form: "pick lowest|highest [below VALUE] [above VALUE] as LOCAL",
             outcomes: &[Outcome::Ok, Refused],
-            about: "Takes a number from the last listing, and sends nothing. Refused: none fits, and the local is -1.",
+            about: "Takes a number from the last listing, and sends nothing. `pick own as LOCAL` takes that of the client’s own znode. Refused: none fits, and the local is -1.",
         }),
     },
     OwnWord {

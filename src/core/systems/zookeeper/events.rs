@@ -1,0 +1,42 @@
+//! The events of a program that makes ZooKeeper's calls itself.
+
+use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, Weight};
+
+pub(super) const LOOK: EventSpec = EventSpec {
+    kind: "look",
+    about: "A program’s `exists` without a watch asks for the znode with the number `value`.",
+    weight: Weight::Step,
+    says: "{node} asks whether znode {value} exists.",
+    mark: None,
+};
+
+pub(super) const NO_ZNODE: EventSpec = EventSpec {
+    kind: "no-znode",
+    about: "A program’s `exists` has found no znode.",
+    weight: Weight::Step,
+    says: "{node} learns that {text} does not exist (NoNode).",
+    mark: None,
+};
+
+pub(super) const NEW_SESSION: EventSpec = EventSpec {
+    kind: "new-session",
+    about: "After its session has expired, a program’s calls go on in a new one.",
+    weight: Weight::Decision,
+    says: "{node} begins a new session. Java's client would fail each further call with SessionExpired.",
+    mark: Some(EventMark {
+        icon: MarkIcon::LabelOnly,
+        tone: MarkTone::Neutral,
+        label: "new session",
+        long_label: Some("new session (in Java, its calls would fail)"),
+    }),
+};
+
+pub(super) const PARENT_STAYS: EventSpec = EventSpec {
+    kind: "parent-stays",
+    about: "A program’s `delete` leaves the lock’s parent, although `lock.parent` is `delete`.",
+    weight: Weight::Step,
+    says: "{node} leaves the parent znode, because lock.parent applies only to “release”.",
+    mark: None,
+};
+
+pub(super) const EVENTS: &[EventSpec] = &[LOOK, NO_ZNODE, NEW_SESSION, PARENT_STAYS];

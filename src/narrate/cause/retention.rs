@@ -1,0 +1,106 @@
+//! Why a grant lasts although nobody uses it, and when it will end.
+
+use lockscope_core::judge::{BeliefEnd, Interval, Testimony};
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::systems::Fact;
+
+use super::loss::between;
+use crate::account::{Account, Process};
+use crate::narrator::Narrator;
+
+/// A change of a grant's TTL.
+#[derive(Clone, Copy)]
+pub(super) struct Renewal {
+    pub event: EventId,
+    pub by: ProcId,
+    pub ttl: Option<Micros>,
+}
+
+pub(super) enum Retention {
+    /// Its queue entry belongs to no session.
+    Persistent,
+    RenewedByOther(Renewal),
+    /// Its holder's program has ended without a release.
+    NeverReleased,
+    TtlRemoved(Renewal),
+    /// Its last renewal has given it a longer TTL than its grant.
+    TtlRaised(Renewal),
+    Ttl(Micros),
+}
+
+impl Narrator<'_> {
+    pub(super) fn retention(&self, truth: &Interval) -> Option<Retention> {
+        let (holder, last) = (truth.client, self.last()?);
+        let renewals =
+            Vec::from_iter(between(self.run, truth.began, last).filter_map(|(event, stated)| {
+                match *stated.note()? {
+                    Testimony::Extend(grant, ttl, _, by) if grant == truth.grant => {
+                        Some(Renewal { event, by, ttl })
+                    }
+                    _ => None,
+                }
+            }));
+        if self.outlives_session(truth, last) {
+            return Some(Retention::Persistent);
+        }
+        if let Some(foreign) =
+            renewals.iter().find(|renewal| renewal.by != holder && renewal.ttl.is_some())
+        {
+            return Some(Retention::RenewedByOther(*foreign));
+        }
+        if self
+            .notes_of(holder, last)
+            .any(|(_, note)| *note == Testimony::Doubt(truth.lock, BeliefEnd::Exited))
+        {
+            return Some(Retention::NeverReleased);
+        }
+        let first_ttl = self.term(truth.grant);
+        let had_ttl = first_ttl.is_some() || renewals.iter().any(|renewal| renewal.ttl.is_some());
+        // The renewals go back in time, so this is the first of those that leave no TTL.
+        let removal = renewals.iter().take_while(|renewal| renewal.ttl.is_none()).last();
+        match (removal, renewals.first()) {
+            (Some(removal), _) => had_ttl.then_some(Retention::TtlRemoved(*removal)),
+            (None, Some(newest)) if newest.ttl > first_ttl => Some(Retention::TtlRaised(*newest)),
+            // A lease that is renewed does not last because of its TTL.
+            (None, Some(_)) => None,
+            (None, None) => first_ttl.map(Retention::Ttl),
+        }
+    }
+
+    /// Whether a program's own queue entry is still there after its client and its session have gone.
+    pub(crate) fn outlives_session(&self, truth: &Interval, last: EventId) -> bool {
+        let is_gone = || {
+            Account::at(self.run, self.after(last)).node(truth.client).process != Process::Started
+        };
+        truth.open
+            && self.has_verb(truth.client, "create")
+            && is_gone()
+            && self.session_end(truth.client).is_none()
+    }
+
+    /// When a grant with a TTL will expire, if nobody renews it.
+    pub(super) fn expiry_of(&self, truth: &Interval) -> Option<Micros> {
+        between(self.run, truth.began, self.last()?).find_map(|(id, event)| {
+            match *event.note()? {
+                Testimony::Grant { expires, .. } if id == truth.grant.0 => Some(expires),
+                Testimony::Extend(grant, _, expires, _) | Testimony::Expires(grant, expires)
+                    if grant == truth.grant =>
+                {
+                    Some(expires)
+                }
+                _ => None,
+            }
+        })?
+    }
+
+    pub(super) fn session_end(&self, client: ProcId) -> Option<Micros> {
+        let world = self.run.world_at(self.last()?);
+        let servers =
+            self.run.names().of_kind(NodeKind::Service).filter(|server| !world.is_down(*server));
+        servers.flat_map(|server| world.facts(server)).find_map(|fact| match fact {
+            Fact::Session { client: of, until, .. } if of == client => until,
+            _ => None,
+        })
+    }
+}

@@ -1,0 +1,103 @@
+//! How an attempt at a majority lock has gone, node by node.
+
+use lockscope_core::internal::Mechanism;
+use lockscope_core::judge::{Ask, LockId, Testimony};
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
+
+use crate::narrator::Narrator;
+
+/// Two clients that both turn a quorum down take turns at it, so the last attempt may not show that.
+const RECENT_ATTEMPTS: usize = 8;
+
+pub(super) struct Vote {
+    pub request: EventId,
+    pub yes: usize,
+    pub nodes: usize,
+    pub took: Micros,
+    /// The owner of each key that has refused it, with the nodes of those keys.
+    pub refusals: Table<ProcId, Set<ProcId>>,
+    /// The nodes that have neither set its key nor refused.
+    pub unanswered: Set<ProcId>,
+    /// The client's next request is a release.
+    pub is_given_back: bool,
+}
+
+impl Vote {
+    pub fn is_quorum(&self) -> bool {
+        2 * self.yes > self.nodes
+    }
+}
+
+impl Narrator<'_> {
+    /// A recent quorum that the client has not used, or else its last attempt.
+    pub(super) fn telling_vote(&self, client: ProcId, lock: LockId, last: EventId) -> Option<Vote> {
+        if self.run.mechanism() != Mechanism::Quorum {
+            return None;
+        }
+        let mut votes = Vec::new();
+        for (id, note) in self.notes_of(client, last) {
+            match note {
+                Testimony::Ask { lock: asked, ask: Ask::Acquire, .. } if *asked == lock => {
+                    votes.extend(self.vote(id, lock))
+                }
+                Testimony::Believe(..) | Testimony::Write(..) => break,
+                _ => {}
+            }
+            if votes.len() == RECENT_ATTEMPTS {
+                break;
+            }
+        }
+        votes.into_iter().min_by_key(|vote| !vote.is_quorum())
+    }
+
+    /// `None` for an attempt that is still under way.
+    fn vote(&self, request: EventId, lock: LockId) -> Option<Vote> {
+        let asked = self.run.record.event(request);
+        let (mut yes, mut refusals) = (0, Table::<ProcId, Set<ProcId>>::new());
+        let mut unanswered = Set::from_iter(self.run.names().of_kind(NodeKind::Service));
+        let nodes = unanswered.len();
+        let mut later = (0..).map(EventId).zip(self.events).skip(request.0 as usize + 1);
+        let counted = loop {
+            let (id, event) = later.next()?;
+            if event.note().and_then(Testimony::client) == Some(asked.node) {
+                unanswered.remove(&event.node);
+            }
+            match event.note() {
+                Some(Testimony::Keep { of: Some((owner, _)), .. }) if *owner == asked.node => {
+                    yes += 1
+                }
+                Some(Testimony::Decline(_, client, Ask::Acquire)) if *client == asked.node => {
+                    if let Some(owner) = self.kept_there(id, event.node, lock) {
+                        refusals.entry(owner).or_default().insert(event.node);
+                    }
+                }
+                _ if event.node != asked.node => {}
+                // A client's own count leaves out the replies that came too late.
+                Some(Testimony::Count(_, _, ballot, ..)) => {
+                    yes = ballot.counts()[0] as usize;
+                    break event.at;
+                }
+                Some(Testimony::Own(count)) if count.span.is_some() => {
+                    yes = count.value? as usize;
+                    break event.at;
+                }
+                Some(Testimony::Answer(_, Ask::Acquire, _)) => break event.at,
+                _ => {}
+            }
+        };
+        let next_request = later.find_map(|(_, event)| match event.note()? {
+            Testimony::Ask { ask, .. } if event.node == asked.node => Some(*ask),
+            _ => None,
+        });
+        Some(Vote {
+            request,
+            yes,
+            nodes,
+            unanswered,
+            took: counted.since(asked.at),
+            refusals,
+            is_given_back: next_request == Some(Ask::Release),
+        })
+    }
+}

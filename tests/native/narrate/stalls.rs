@@ -1,0 +1,206 @@
+//! A stall that lasts to the end is never "Safe", and its verdict names what the client waits for.
+
+use lockscope::narrate::headline;
+use lockscope::run::NodeKind;
+
+use crate::support::{Case, Draws, seeds};
+
+/// A way to take a lock and to give it back.
+#[derive(Clone, Copy, Debug)]
+struct Lock {
+    system: &'static str,
+    takes: &'static str,
+    frees: &'static str,
+}
+
+const fn library(system: &'static str) -> Lock {
+    Lock { system, takes: "loop; acquire; if ok break; sleep RETRY; end", frees: "release" }
+}
+
+const KEY: Lock = Lock {
+    system: "redis",
+    takes: "let id = random(); loop; SET lock id NX; if ok break; sleep RETRY; end; LOCKED",
+    frees: "DELEX lock IFEQ id",
+};
+const QUORUM: Lock = Lock {
+    system: "redlock",
+    takes: "loop; let id = random(); SET lock id NX PX 900000 on all as votes; if votes >= 3 break; \
+            DELEX lock IFEQ id on all; sleep RETRY; end; LOCKED",
+    frees: "DELEX lock IFEQ id on all",
+};
+const ZNODES: Lock = Lock {
+    system: "zookeeper",
+    takes: "loop; create lock ephemeral sequential as mine; until ok; loop; getChildren lock; \
+            if not ok continue; pick highest below mine as ahead; if refused break; \
+            exists lock/ahead watch; if ok; await; end; end; LOCKED",
+    frees: "delete lock/mine",
+};
+const ROW: Lock = Lock {
+    system: "postgres",
+    takes: "loop; insert into guard set id = 1; if ok break; sleep RETRY; end; locked in guard",
+    frees: "unlocked; delete from guard",
+};
+const LOCKS: [Lock; 12] = [
+    library("lease"),
+    library("redis"),
+    library("redlock"),
+    library("zookeeper"),
+    library("etcd"),
+    library("postgres"),
+    library("kubernetes"),
+    library("dynamodb"),
+    KEY,
+    QUORUM,
+    ZNODES,
+    ROW,
+];
+
+/// A is done after a few seconds, unless its program is changed. B comes after 8 s.
+fn two_clients(lock: Lock, draws: &mut Draws, change: impl Fn(String) -> String) -> Case {
+    let mut case = Case::new(&[("x", 0)]).system(lock.system).seed(draws.seed);
+    case = match lock.system {
+        "lease" => case.set("lease.ttl", "15m"),
+        "redis" | "redlock" => case.set("lock.ttl", "15m").set("redis.version", "redis-8.4"),
+        "postgres" => {
+            case.scenario.tables.insert("guard".into(), Vec::new());
+            case.set("postgres.cells", "outside")
+        }
+        _ => case,
+    };
+    let program = format!("{}; read x; work 1s; write x = x + 1; {}", lock.takes, lock.frees)
+        .replace("RETRY", &format!("{}ms", 100 + draws.up_to(3_000)))
+        .replace("LOCKED", draws.pick(&["locked", "sleep 1ms"]));
+    let start = format!("{}ms", 8_000 + draws.up_to(2_000));
+    let program = change(program);
+    case.until(&format!("{}ms", 70_000 + draws.up_to(20_000)))
+        .client("client-a", "10ms", &program)
+        .client("client-b", &start, &program)
+}
+
+/// What is wrong with the verdict. Each demand lists its wordings, parted by `|`.
+fn flaw(case: &Case, demands: &[&str]) -> Option<String> {
+    let run = case.run();
+    let verdict = headline(&run);
+    let is_met = |demand: &&str| demand.split('|').any(|words| verdict.rest.contains(words));
+    let is_right =
+        !run.cut_off.is_empty() && !verdict.word.starts_with("Safe") && demands.iter().all(is_met);
+    let said =
+        format!("{} {:?}: {} {}", case.scenario.system, case.edits, verdict.word, verdict.rest);
+    println!("{said}");
+    (!is_right).then(|| format!("{demands:?} in {said}"))
+}
+
+/// Plants a stall in each lock.
+fn check_all(plant: impl Fn(Lock, &mut Draws) -> Option<String>) {
+    for seed in seeds(3) {
+        let mut draws = Draws::new(seed);
+        let flaws = Vec::from_iter(LOCKS.into_iter().filter_map(|lock| plant(lock, &mut draws)));
+        assert!(flaws.is_empty(), "{flaws:#?}");
+    }
+}
+
+fn servers(case: &Case) -> Vec<String> {
+    let run = case.run();
+    run.names()
+        .of_kind(NodeKind::Service)
+        .map(|server| run.names().node(server).id.clone())
+        .collect()
+}
+
+const BEHIND_A: &str = "Client A holds|Client A (|Client A's key|Client A keeps it";
+
+#[test]
+fn a_holder_that_hangs_is_named() {
+    check_all(|lock, draws| {
+        let case = two_clients(lock, draws, |program| program.replace("work 1s", "sleep 10m"));
+        flaw(&case, &[BEHIND_A])
+    });
+}
+
+#[test]
+fn a_holder_that_cannot_reach_the_storage_is_named_with_that_storage() {
+    check_all(|lock, draws| {
+        let case = two_clients(lock, draws, |program| {
+            program.replace("read x", "loop; sleep 1s; read x; until ok")
+        });
+        flaw(&case.edits("at 0s kill resource"), &[BEHIND_A, "stays down", "crashed"])
+    });
+}
+
+#[test]
+fn dead_servers_are_named() {
+    check_all(|lock, draws| {
+        let mut case = two_clients(lock, draws, |program| program);
+        let (servers, at) = (servers(&case), draws.pick(&["0s", "7s"]));
+        let majority =
+            servers.iter().cycle().skip(draws.up_to(4) as usize).take(servers.len() / 2 + 1);
+        case.edits.extend(majority.map(|server| format!("at {at} kill {server}")));
+        flaw(&case, &["stays down|are down", "crashed"])
+    });
+}
+
+#[test]
+fn a_partition_is_named() {
+    check_all(|lock, draws| {
+        let mut case = two_clients(lock, draws, |program| program);
+        let cuts = servers(&case).into_iter().map(|server| format!("at 7s cut client-b {server}"));
+        case.edits.extend(cuts);
+        flaw(&case, &["unreachable", "A partition cut"])
+    });
+}
+
+#[test]
+fn a_slip_in_a_hand_written_lock_is_named() {
+    let dies = "kill client-a before write#1";
+    let slips = [
+        (KEY, "", "", dies, "has no TTL"),
+        (KEY, "IFEQ id", "IFEQ 0", "", "another value"),
+        (KEY, "; DELEX lock IFEQ id", "", "", "without a release"),
+        (KEY, "", "", "drop redis-a>client-b#1", "was lost&Client B's own"),
+        (
+            KEY,
+            "NX; if ok break",
+            "NX PX 15000; if ok break; PEXPIRE lock 9000",
+            dies,
+            "Client B renews it",
+        ),
+        (QUORUM, "", "", dies, "0 of 5 votes&Client A's key&crashed"),
+        (QUORUM, ">= 3", "== 5", "at 7s kill redis-c", "4 of 5 votes&Redis C is down"),
+        (QUORUM, "IFEQ id", "IFEQ 0", "", "another value"),
+        (ZNODES, "ephemeral ", "", dies, "is not “ephemeral”"),
+        (
+            ZNODES,
+            "if refused break; exists lock/ahead watch; if ok",
+            "if mine == 0 break; exists lock/0 watch; if true",
+            "",
+            "lock-0&never fires",
+        ),
+        (ZNODES, "if refused break", "await", "", "has set no watch"),
+        (ZNODES, "", "", "drop zk-a>client-a#2", "was lost&its own earlier"),
+        (ROW, "", "", dies, "Client A was the last to take it&crashed"),
+        (KEY, "SET lock id NX;", "GET lock; if ok continue; SET lock id NX;", dies, "has no TTL"),
+        (
+            KEY,
+            "SET lock id NX;",
+            "EXISTS lock; if ok continue; SET lock id NX;",
+            dies,
+            "has no TTL",
+        ),
+        (
+            ZNODES,
+            "loop; create",
+            "getChildren lock watch; await; loop; create",
+            "",
+            "waits for a notification",
+        ),
+    ];
+    for seed in seeds(4) {
+        let mut draws = Draws::new(seed);
+        let flaws =
+            Vec::from_iter(slips.iter().filter_map(|(lock, right, wrong, edits, words)| {
+                let case = two_clients(*lock, &mut draws, |program| program.replace(right, wrong));
+                flaw(&case.edits(edits), &Vec::from_iter(words.split('&')))
+            }));
+        assert!(flaws.is_empty(), "{flaws:#?}");
+    }
+}
