@@ -4,7 +4,7 @@
 //! that a crash or somebody else's request takes away still counts for its client.
 
 use lockscope_core::judge::{Ask, LockId, Testimony, TruthEnd};
-use lockscope_core::sim::{Event, Micros, ProcId, Table, What};
+use lockscope_core::sim::{Event, Micros, ProcId, Set, Table, What};
 
 use crate::strike::Strike;
 
@@ -64,7 +64,9 @@ impl Keys {
                 hits(strike, key.node) && (strike.peer().is_none() || hits(strike, client))
             })
         };
-        self.left.iter().filter(|key| key.client == client && !is_excused(key)).count()
+        let left = self.left.iter().filter(|key| key.client == client && !is_excused(key));
+        // A key is listed again for each attempt that it refuses.
+        Set::from_iter(left.map(|key| (key.node, key.set))).len()
     }
 
     pub fn hear(&mut self, event: &Event<Testimony>) {

@@ -206,7 +206,6 @@ impl Narrator<'_> {
         last: EventId,
         by_clock: Option<Micros>,
     ) -> Option<String> {
-        let noun = self.run.names().wording.lock;
         let holders = self.holders(lock, last);
         let others = holders.iter().filter(|i| i.client != client);
         let who: Vec<String> = others
@@ -230,6 +229,19 @@ impl Narrator<'_> {
                  that lock is freed{at}."
             ));
         }
+        Some(self.end_of_holders(&who, &holders, last, by_clock))
+    }
+
+    /// `who` names the holders that are in a client's way.
+    fn end_of_holders(
+        &self,
+        who: &[String],
+        holders: &[&Interval],
+        last: EventId,
+        by_clock: Option<Micros>,
+    ) -> String {
+        let (noun, name) = (self.run.names().wording.lock, self.lock(holders[0].lock));
+        let at = by_clock.map_or_else(String::new, |until| format!(" at {}", moment(until)));
         let (hold, is, release, expire) = match who.len() {
             1 => ("holds", "is", "the holder releases it", "the lease expires"),
             _ => ("hold", "are", "all holders release it", "their leases expire"),
@@ -262,10 +274,15 @@ impl Narrator<'_> {
             (true, true) => format!("becomes free when {expire}{at}"),
             (true, false) => "has no TTL, so it stays taken until it is deleted".into(),
             (false, true) => format!("becomes free when {release} or {expire}{at}"),
+            (false, false)
+                if holders.iter().all(|truth| has_exited(truth) && !has_session(truth)) =>
+            {
+                "has no TTL, so it stays taken until it is deleted".into()
+            }
             (false, false) => format!("becomes free when {release}"),
         };
         let but = if is_down { format!(" but {is} down") } else { String::new() };
-        Some(format!("{} {hold} {name}{but}. The {noun} {end}.", and(&who)))
+        format!("{} {hold} {name}{but}. The {noun} {end}.", and(who))
     }
 
     /// Explains the wait of a disconnected client, which must reconnect first.

@@ -4,7 +4,7 @@
 //! rows would cross and merge, so only a message that a fault delays gets one, beside its gutter.
 
 use lockscope_core::judge::Testimony;
-use lockscope_core::sim::{Micros, MsgId, ProcId};
+use lockscope_core::sim::{Micros, MsgId};
 
 use super::canvas::Canvas;
 use super::plot::model::{Call, Leg, Row};
@@ -145,15 +145,17 @@ impl Canvas<'_> {
         let (tail, head) = (self.x(message.from), self.x(message.to));
         let said = self.plot.run.record.event(message.sent).note();
         let is_read = matches!(said, Some(Testimony::Read(_)));
-        let reach = |node: ProcId| match self.plot.run.names().deployment.is_consensus() {
-            _ if self.plot.is_client(node) => self.half_bar(),
-            // The servers of a group have no bars.
-            true if self.plot.is_service(node) && self.plot.run.names().group.is_some() => 1,
-            // Nor does a read leave a sign.
-            _ if is_read => 1,
-            _ => AT_SERVER,
+        // The servers of a consensus group have no bars, and a read leaves no sign.
+        let is_consensus = self.plot.run.names().deployment.is_consensus();
+        let is_bare = is_read || is_consensus && self.plot.is_service(message.to);
+        let reach = if self.plot.is_client(message.to) {
+            self.half_bar()
+        } else if is_bare {
+            1
+        } else {
+            AT_SERVER
         };
-        [tail, head - (head - tail).signum() * reach(message.to)]
+        [tail, head - (head - tail).signum() * reach]
     }
 
     /// Where a message waits: at the end of the last gutter on its way.

@@ -18,6 +18,8 @@ use crate::text_width::line_height;
 const HALF_BAR: i32 = 5;
 /// The distance from a lifeline to the labels beside it. Bars, signs and late messages lie between.
 pub(super) const MARGIN: i32 = 20;
+/// The lane of a consensus group has no bar, so its calls get this much more room.
+const WITHOUT_BAR: i32 = 5;
 /// In a narrower gutter, a long label takes the picture's whole width instead of many lines.
 const NARROW: i32 = 170;
 
@@ -79,7 +81,10 @@ impl<'p> Canvas<'p> {
             right: lanes.get(index).map_or(frame.width - 4, |lane| lane.x - MARGIN),
             floor,
         };
-        let gutters = [before(first), before(after)];
+        let mut gutters = [before(first), before(after)];
+        if first > 0 && plot.run.names().deployment.is_consensus() {
+            gutters[LEFT].left -= WITHOUT_BAR;
+        }
         let mut endings = Vec::from_iter(&plot.bars);
         sort_by_key(&mut endings, |bar| Reverse(bar.to));
         Canvas {

@@ -18,7 +18,7 @@ const WIDE: i32 = 480;
 /// Below this width, a command and its reply need the margins to share a line.
 const ROOMY: i32 = 520;
 /// Below this width, they need the clients' lanes to stand close.
-const SPACIOUS: i32 = 540;
+const SPACIOUS: i32 = 560;
 /// From this width on, text is larger.
 const LARGE: i32 = 720;
 /// The size of the text in a narrow picture, and in a wide one.
@@ -59,7 +59,7 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
     let (group, outer) = (services.first().map_or(0, lanes), (all.len() - clients.len()) as i32);
     let count = (clients.len() as i32).max(1);
     let whole = room.max(8 + 26 * count + 40 * outer + (group - 40).max(0));
-    let margin = if whole >= ROOMY { 12 } else { 4 } + (whole - WIDEST).max(0) / 2;
+    let margin = if whole >= ROOMY { 10 } else { 4 } + (whole - WIDEST).max(0) / 2;
     let inner = whole - 2 * margin;
     let spare = inner - 56 * outer - (group - 56).max(0);
     let pitch = client_pitch(plot, inner, count, size).min(spare / count).max(26);

@@ -259,11 +259,21 @@ impl<'r> Narrator<'r> {
                     [client, holder] == [owner; 2]
                 }
                 Some(&Testimony::Decline(lock, client, Ask::Release)) => {
-                    client == owner && self.kept_there(*id, event.node, lock) == Some(owner)
+                    client == owner
+                        && self.kept_there(*id, event.node, lock) == Some(owner)
+                        && self.follows_its_key(*id)
                 }
                 _ => false,
             })?;
         Some(id)
+    }
+
+    /// Whether the client's previous request to this node has set its key. A release is not meant
+    /// for the key of an earlier attempt.
+    fn follows_its_key(&self, release: EventId) -> bool {
+        let mut earlier = self.notes_of(self.run.record.event(release).node, release).skip(1);
+        let previous = earlier.find(|(_, note)| note.client() == self.client(release));
+        matches!(previous, Some((_, Testimony::Keep { .. })))
     }
 
     /// The same, unless a later release has freed the client's lock.

@@ -275,6 +275,10 @@ impl Narrator<'_> {
                 "{} renews it for {holder}, which keeps it from expiring.",
                 self.name(renewal.by)
             ),
+            Retention::OuterHoldLeft => {
+                format!("{holder} has acquired it more often than it has released it.")
+            }
+            Retention::RenewedByHolder => format!("{holder} has been renewing it."),
             Retention::NeverReleased => format!("{holder} has ended without a release."),
             Retention::TtlRemoved(renewal) => format!(
                 "It never expires, because {} has set it again without a TTL.",

@@ -1,8 +1,8 @@
 //! Why a grant lasts although nobody uses it, and when it will end.
 
-use lockscope_core::judge::{BeliefEnd, Interval, Testimony};
+use lockscope_core::judge::{Ask, BeliefEnd, Interval, Testimony};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::sim::{EventId, Micros, Outcome, ProcId};
 use lockscope_core::systems::Fact;
 
 use super::loss::between;
@@ -23,6 +23,9 @@ pub(super) enum Retention {
     RenewedByOther(Renewal),
     /// Its holder's program has ended without a release.
     NeverReleased,
+    /// Its holder has acquired it again, and has released only the inner hold.
+    OuterHoldLeft,
+    RenewedByHolder,
     TtlRemoved(Renewal),
     /// Its last renewal has given it a longer TTL than its grant.
     TtlRaised(Renewal),
@@ -55,6 +58,9 @@ impl Narrator<'_> {
         {
             return Some(Retention::NeverReleased);
         }
+        if self.has_outer_hold(truth, last) {
+            return Some(Retention::OuterHoldLeft);
+        }
         let first_ttl = self.term(truth.grant);
         let had_ttl = first_ttl.is_some() || renewals.iter().any(|renewal| renewal.ttl.is_some());
         // The renewals go back in time, so this is the first of those that leave no TTL.
@@ -62,10 +68,21 @@ impl Narrator<'_> {
         match (removal, renewals.first()) {
             (Some(removal), _) => had_ttl.then_some(Retention::TtlRemoved(*removal)),
             (None, Some(newest)) if newest.ttl > first_ttl => Some(Retention::TtlRaised(*newest)),
-            // A lease that is renewed does not last because of its TTL.
-            (None, Some(_)) => None,
+            (None, Some(_)) => {
+                self.believes(truth.grant, last).then_some(Retention::RenewedByHolder)
+            }
             (None, None) => first_ttl.map(Retention::Ttl),
         }
+    }
+
+    fn has_outer_hold(&self, truth: &Interval, last: EventId) -> bool {
+        let [acquires, releases] = [Ask::Acquire, Ask::Release].map(|ask| {
+            let since = self.notes_of(truth.client, last).take_while(|(id, _)| *id > truth.began);
+            since
+                .filter(|(_, note)| **note == Testimony::Answer(truth.lock, ask, Outcome::Ok))
+                .count()
+        });
+        truth.open && releases > 0 && acquires > releases
     }
 
     /// Whether a program's own queue entry is still there after its client and its session have gone.

@@ -52,6 +52,12 @@ impl<'r> Narrator<'r> {
         if let Some(last) = self.last().filter(|_| is_stall) {
             cause.strikes.extend(self.needed_for_stall(last));
             cause.until = Some(last);
+            // A client that waits for nothing may lose its lock in each round.
+            if cause.losses.is_empty() && self.why_stalled().is_none() {
+                let is_stalled =
+                    |client| self.judged.stalled.iter().any(|(stalled, _)| *stalled == client);
+                cause.losses.extend(self.last_loss_in_use(last, &is_stalled));
+            }
         }
         sort_by_key(&mut cause.strikes, |strike| strike.event);
         cause.strikes.dedup_by_key(|strike| strike.edit);

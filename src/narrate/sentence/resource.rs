@@ -59,16 +59,7 @@ impl Narrator<'_> {
                 let token = self.figure(*token);
                 format!("{me} asks {} whether token {token} belongs to the holder.", self.service())
             }
-            Testimony::Serve(op, _, value) => {
-                let who = self.name(op.section.client);
-                let returns = format!("{me} returns {} to {who}.", self.assignment(op, *value));
-                let is_assumed = op.grant.is_some_and(|grant| self.is_only_assumed(grant));
-                if is_assumed && !self.holds_at(op.section.client, op.lock, id) {
-                    format!("{returns} {who} is not the holder.")
-                } else {
-                    returns
-                }
-            }
+            Testimony::Serve(op, _, value) => self.serves(id, me, op, *value),
             Testimony::Learn(served) => {
                 let served = self.run.record.events.get(served.0 as usize).and_then(|e| e.note());
                 match served {
@@ -87,6 +78,17 @@ impl Narrator<'_> {
             Testimony::Told(_, outcome) => self.told(id, me, *outcome),
             Testimony::Hand(_, token, why) => self.handed(id, me, *token, *why),
             _ => format!("{me} does something."),
+        }
+    }
+
+    fn serves(&self, id: EventId, me: &str, op: &Operation, value: i64) -> String {
+        let who = self.name(op.section.client);
+        let returns = format!("{me} returns {} to {who}.", self.assignment(op, value));
+        let is_assumed = op.grant.is_some_and(|grant| self.is_only_assumed(grant));
+        if is_assumed && !self.holds_at(op.section.client, op.lock, id) {
+            format!("{returns} {who} is not the holder.")
+        } else {
+            returns
         }
     }
 

@@ -1,6 +1,6 @@
 //! What has gone wrong in a program that sends its own commands to Redlock's nodes.
 
-use lockscope_core::judge::{OwnEvent, Testimony};
+use lockscope_core::judge::{Ask, OwnEvent, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId, Table};
 use lockscope_editor::MarkKind;
@@ -23,13 +23,17 @@ impl<'a> Scene<'a> {
         2 * yes > self.nodes() as i64
     }
 
-    /// A client's last count before an event.
+    /// The count of a client's last attempt before an event. That of a later `PEXPIRE` is no vote.
     fn last_votes(&self, client: ProcId, id: EventId) -> Option<&'a OwnEvent> {
-        let mut past = self.run.record.events[..id.0 as usize].iter().rev();
-        past.find_map(|event| match event.note()? {
-            Testimony::Own(own) if event.node == client && own.spec.kind == VOTES => Some(own),
+        let past = self.run.record.events[..id.0 as usize].iter().rev();
+        let notes = past.filter(|event| event.node == client).filter_map(|event| event.note());
+        let attempt =
+            notes.take_while(|note| !matches!(note, Testimony::Ask { ask: Ask::Acquire, .. }));
+        let counts = attempt.filter_map(|note| match note {
+            Testimony::Own(count) if count.spec.kind == VOTES => Some(count),
             _ => None,
-        })
+        });
+        counts.last()
     }
 
     /// The first read or write that does not lie within its client's quorum, from request to reply.

@@ -126,6 +126,15 @@ impl Scene<'_> {
         self.line_of(self.request_behind(deed.event, deed.client)?.sent)
     }
 
+    /// Whether a client has acted as the holder since it last asked for the lock.
+    fn has_used_lock(&self, client: ProcId, before: EventId) -> bool {
+        let earlier = self.run.record.events[..before.0 as usize].iter().rev();
+        let notes = earlier.filter(|event| event.node == client).filter_map(Event::note);
+        let mut attempt =
+            notes.take_while(|note| !matches!(note, Testimony::Ask { ask: Ask::Acquire, .. }));
+        attempt.any(|note| matches!(note, Testimony::Believe(..)) || note.operation().is_some())
+    }
+
     fn has_started(&self, node: ProcId, before: EventId) -> bool {
         let mut earlier = self.run.record.events[..before.0 as usize].iter();
         earlier.any(|event| event.node == node && matches!(event.what, What::Start))
@@ -141,6 +150,11 @@ impl Scene<'_> {
             }
             What::Halt(..) => (Sort::Fate, "is paused".into()),
             What::Note(Testimony::Own(own)) => row_deed(own)?,
+            What::Note(Testimony::Answer(_, Ask::Release, Outcome::Ok))
+                if !self.has_used_lock(event.node, id) =>
+            {
+                (Sort::Look, "cleans up after its attempt".into())
+            }
             What::Note(note) => self.cell_or_lock_deed(note)?,
             _ => return None,
         };

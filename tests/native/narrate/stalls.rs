@@ -204,3 +204,23 @@ fn a_slip_in_a_hand_written_lock_is_named() {
         assert!(flaws.is_empty(), "{flaws:#?}");
     }
 }
+
+#[test]
+fn a_stall_without_a_dead_holder_is_named() {
+    let alone =
+        |system, program| Case::new(&[("x", 0)]).system(system).client("client-a", "1s", program);
+    let producer = alone("kafka", "loop; produce 2; until ok")
+        .client("client-b", "0s", "loop; poll m; write x = m; commit; end")
+        .edits("at 0s kill broker");
+    let slow =
+        alone("kafka", "produce 1; loop; poll m; work 15s; commit; if ok; write x = m; end; end")
+            .set("consumer.max_poll_interval", "10s")
+            .until("120s");
+    let twice = alone("postgres", "acquire; acquire; release; sleep 10m")
+        .client("client-b", "2s", "acquire");
+    for (case, words) in
+        [(producer, "which stays down"), (slow, "did not poll in time"), (twice, "more often than")]
+    {
+        assert_eq!(flaw(&case, &[words]), None);
+    }
+}

@@ -49,6 +49,11 @@ fn an_unlock_counts_by_the_keys_that_it_deletes() {
 
 #[test]
 fn a_report_blames_the_line_that_is_wrong() {
+    fails(
+        14,
+        &changed(&[["sleep random(500ms, 1500ms)", "stop"]]),
+        "cleans up after its attempt (line 6)",
+    );
     let said = fails(14, &changed(&[["random();", "7;"]]), "both use the value 7");
     assert!(!said.contains("`DEL`"), "{said}");
     let said =

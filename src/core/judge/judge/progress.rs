@@ -199,7 +199,14 @@ impl Judge {
     fn close_rejections(&self, end: Micros, stalled: &mut Table<ProcId, Stall>) {
         let all = &self.progress.rejections;
         let is_rejected = |client| all.iter().any(|own| own.client == client);
-        if self.setup.writers.iter().any(|&other| !is_rejected(other) && self.works(other, end)) {
+        // A consumer that waits for messages does not make up for a producer that cannot send them.
+        let has_no_message = |client| {
+            let last_effect = self.progress.last_sign(client, true).unwrap_or_default();
+            self.setup.consumers.contains(&client)
+                && end.since(last_effect) >= self.patience_with(client)
+        };
+        let works = |other| !is_rejected(other) && self.works(other, end) && !has_no_message(other);
+        if self.setup.writers.iter().copied().any(works) {
             return;
         }
         // A holder without its storage is the cause of its waiters' stall, and no further one.

@@ -17,7 +17,11 @@ impl Hearing {
 impl Judge {
     fn hear_queue(&mut self, heard: Heard, report: &Report) {
         match *report {
-            Report::Sends(attempt) => self.sends(attempt, heard.msg),
+            Report::Sends(attempt) => {
+                // No event tells of a `produce` that fails. One that succeeds ends this count.
+                self.progress.unanswered(attempt.section.client, heard.at);
+                self.sends(attempt, heard.msg);
+            }
             Report::Appends(attempt, msg, partition, value) => {
                 self.append(heard, attempt, msg, (partition, value));
             }
