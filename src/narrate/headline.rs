@@ -212,15 +212,19 @@ impl Narrator<'_> {
         Some(format!("{resource} rejected {operation} because {}.", self.reason(op, *why)))
     }
 
-    /// Why a client's write has failed in this event: by a check, or by the first error of its transaction.
+    /// Why a client's write has failed in this event: by a check, or by an error in its transaction.
     fn why_unmade(&self, client: ProcId, failure: EventId) -> Option<String> {
-        self.was_rejected(failure).or_else(|| {
-let earlier = (0..=failure.0).rev().map(EventId);
-let notes = earlier.filter_map(|id| Some((id, self.run.record.event(id).note()?)));
-let mut in_section = notes.take_while(|(_, note)| !matches!(note, Testimony::Begin(section) if section.client == client));
-let (error, _) = in_section.find(|(_, note)| matches!(note, Testimony::Own(statement) if statement.is_failure_of(client)))?;
-Some(self.dated_sentence(error))
-})
+        for id in (0..=failure.0).rev().map(EventId) {
+            match self.run.record.event(id).note() {
+                Some(Testimony::Reject(..)) if id == failure => return self.was_rejected(id),
+                Some(Testimony::Own(statement)) if statement.is_failure_of(client) => {
+                    return Some(self.dated_sentence(id));
+                }
+                Some(Testimony::Begin(section)) if section.client == client => break,
+                _ => {}
+            }
+        }
+        None
     }
 
     /// Describes the last rejection of a client that retries in vain, unless a write followed it.

@@ -81,7 +81,7 @@ impl Problem {
         self.mistakes(&programs).is_empty()
     }
 
-    /// The adversary's task, with one target for each data set, and for each further choice of its dead servers.
+    /// The adversary's task: a target for each data set, and for each other choice of dead servers.
     ///
     /// # Errors
     /// The programs have [mistakes](Self::mistakes).

@@ -51,18 +51,26 @@ pub(super) struct Waiter {
 }
 
 impl<'r> Narrator<'r> {
+    /// `None` for a client that is down, or that has ended after using its lock.
     pub(super) fn waiter(&self, client: ProcId) -> Option<Waiter> {
         let now = self.last()?;
-        let world = self.run.world_at(now);
+        let at = |last, has_given_up| Waiter {
+            client,
+            last,
+            world: self.run.world_at(last),
+            has_given_up,
+        };
+        let present = at(now, false);
+        if present.world.is_down(client) {
+            return None;
+        } else if !present.world.has_ended(client) {
+            return Some(present);
+        }
+        self.wanted_lock(&present)?;
         let mut notes = self.notes_of(client, now);
         let last_try =
             notes.find(|(_, note)| matches!(note, Testimony::Answer(_, Ask::Acquire, _)));
-        Some(match last_try.filter(|_| world.has_ended(client)) {
-            Some((last, _)) => {
-                Waiter { client, last, world: self.run.world_at(last), has_given_up: true }
-            }
-            None => Waiter { client, last: now, world, has_given_up: false },
-        })
+        Some(at(last_try.map_or(now, |(id, _)| id), true))
     }
 
     /// What a node has stated up to an event, the latest first.
@@ -137,7 +145,7 @@ impl<'r> Narrator<'r> {
             .count()
     }
 
-    /// The node of the call that a client waits in, or else that of its last request.
+    /// The node of the call that a client waits in, or else that of its last request if no reply has come.
     fn peer(&self, &Waiter { client, last, ref world, .. }: &Waiter) -> Option<ProcId> {
         if let Some((TaskState::Waiting(waiting), _)) = world.task(client, 0)
             && waiting.on != client
@@ -156,7 +164,13 @@ impl<'r> Narrator<'r> {
             Some(note) => note.operation().is_some() || self.run.mechanism() == Mechanism::Grant,
             None => false,
         });
-        Some(request.or_else(|| sent.next())?.to)
+        let request = request.or_else(|| sent.next())?;
+        let mut replies =
+            record.messages.iter().filter(|reply| (reply.from, reply.to) == (request.to, client));
+        let is_answered =
+            replies.any(|reply| reply.delivered.is_some_and(|id| request.sent < id && id <= last));
+        // One answer from a group is no quorum.
+        (!is_answered || self.run.names().member(request.to).is_some()).then_some(request.to)
     }
 
     fn silence(&self, waiter: &Waiter) -> Option<Obstacle<'r>> {
@@ -280,7 +294,10 @@ impl<'r> Narrator<'r> {
     fn lasting_missed_release(&self, owner: ProcId, last: EventId) -> Option<EventId> {
         let id = self.missed_release(owner, last)?;
         let mut since = between(self.run, id, last).filter_map(|(_, event)| event.note());
-        let has_freed = since.any(|note| matches!(note, Testimony::Free(grant, why) if why.is_routine() && self.holder(*grant) == Some(owner)));
+        let has_freed = since.any(|note| match note {
+            Testimony::Free(grant, why) => why.is_routine() && self.holder(*grant) == Some(owner),
+            _ => false,
+        });
         (!has_freed).then_some(id)
     }
 

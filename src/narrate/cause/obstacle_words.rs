@@ -47,8 +47,9 @@ pub fn why_unfinished(run: &Run) -> Vec<Explanation> {
 /// Says so if a client's release has left its own key.
 pub fn missed_release(run: &Run, client: ProcId) -> Option<Explanation> {
     let narrator = Narrator::of(run);
-    let obstacle = Obstacle::MissedRelease(narrator.missed_release(client, narrator.last()?)?);
-    narrator.explain(&narrator.waiter(client)?, &[obstacle]).pop()
+    let event = narrator.missed_release(client, narrator.last()?)?;
+    let words = sentence_case(run.names(), &narrator.missed_release_in_words(client));
+    Some(Explanation { words, request: Some(Request { client, event }) })
 }
 
 impl Narrator<'_> {
@@ -144,12 +145,14 @@ impl Narrator<'_> {
                 )
             }
             Obstacle::Retention(grant, why) => self.retention_in_words(*grant, why)?,
-            Obstacle::MissedRelease(event) => {
-                let whose = self.whose(self.client(*event)?);
-                format!("{whose} release frees nothing, because it compares with another value.")
-            }
+            Obstacle::MissedRelease(event) => self.missed_release_in_words(self.client(*event)?),
             Obstacle::Refusal(event) => self.dated_sentence(*event),
         })
+    }
+
+    fn missed_release_in_words(&self, client: ProcId) -> String {
+        let whose = self.whose(client);
+        format!("{whose} release frees nothing, because it compares with another value.")
     }
 
     /// `At 1.25 s, the database rejects …`
@@ -227,7 +230,10 @@ impl Narrator<'_> {
         let (who, holder, lock) =
             (self.name(client), self.name(truth.client), self.lock(truth.lock));
         let mut since = self.events[..=last.0 as usize].iter().skip(truth.began.0 as usize);
-        let was_refused = since.any(|event| matches!(event.note(), Some(Testimony::Refuse(_, refused, Ask::Acquire, _)) if *refused == client));
+        let was_refused = since.any(|event| match event.note() {
+            Some(Testimony::Refuse(_, refused, Ask::Acquire, _)) => *refused == client,
+            _ => false,
+        });
         if truth.client == client && was_refused {
             let record =
                 if self.run.names().single_try(client).is_some() { "key" } else { "grant" };
@@ -235,7 +241,9 @@ impl Narrator<'_> {
                 "{who}'s own {record} from an earlier request refused its retry."
             ));
         }
-        if has_given_up {
+        if has_given_up && truth.client == client {
+            return Some(format!("{who} gave up, although {lock} was in its name."));
+        } else if has_given_up {
             return Some(format!("{who} gave up while {holder} held {lock}."));
         }
         let in_queue = || Some(self.in_line(world, client, last)?.words);

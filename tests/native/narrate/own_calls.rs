@@ -104,3 +104,17 @@ fn a_refusal_names_the_limit_or_the_way() {
         assert!(errors[0].message.contains(words), "{line}: {errors:?}");
     }
 }
+
+#[test]
+fn only_a_client_that_was_kept_out_is_said_to_give_up() {
+    let mails = "acquire within 1s; if not ok stop; job mail; work 5s; write x = 1; release";
+    let case = alone("lease", "acquire; release")
+        .client("client-b", "1s", mails)
+        .client("client-c", "2s", mails)
+        .edits("at 4s kill client-b");
+    check_log(
+        &case,
+        &["Missed work.", "Client C gave up while Client B held"],
+        &["Client A gave up"],
+    );
+}

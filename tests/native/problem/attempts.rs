@@ -370,7 +370,11 @@ fn a_heartbeat_without_a_check_gets_a_remark_and_a_busy_one_no_answer() {
         panic!("it is right")
     };
     assert!(pass.remark.unwrap().contains("does not check whose key"));
-    let busy = ["spawn; loop; PEXPIRE lock 5000; end; end"; 3].join("; ");
-    let Verdict::Partial(why) = beats(&busy) else { panic!("not each round was tried") };
+    let beat = "loop; PEXPIRE lock 5000; end; end";
+    let busy = format!(
+        "spawn; loop; GET lock; end; end; loop; SET lock me NX PX 5000; until ok; \
+         spawn; {beat}; spawn; sleep 1ms; {beat}; WORK; DEL lock"
+    );
+    let Verdict::Partial(why) = verdict(4, &busy) else { panic!("not each round was tried") };
     assert!(why.contains("budget for loops") && why.contains("`sleep 1s`"), "{why}");
 }
