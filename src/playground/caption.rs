@@ -2,6 +2,7 @@
 
 use lockscope_cluster::{Act, Caption, fix, short_name};
 use lockscope_core::run::NodeKind;
+use lockscope_core::run::link::RULES;
 use lockscope_core::systems::Fact;
 use lockscope_narrate::{self as narrate, Tone};
 use lockscope_state::strings;
@@ -20,10 +21,23 @@ pub struct Words {
     pub is_written: bool,
 }
 
+/// Whether a link's only note says that newer rules leave its run as it was.
+fn is_only_older(notes: &[String]) -> bool {
+    let [note] = notes else { return false };
+    (1..RULES).any(|then| *note == strings::other_rules(then, RULES, true))
+}
+
 /// The words of this moment.
 pub fn words(play: &Play) -> Words {
     let state = &play.state;
     let mut caption = state.caption();
+    // A teacher's link to a stop must still show the teacher's words.
+    if let Some(stop) = play.reached_stop().filter(|_| is_only_older(&state.notices.notes)) {
+        let mut words = of_stop(play, stop, caption);
+        words.caption.text +=
+            " (The rules have changed since this link was made, but not its run.)";
+        return words;
+    }
     if !state.notices.notes.is_empty() {
         let (title, text) = (strings::LINK_TITLE.into(), state.notices.notes.join(" "));
         return Words {

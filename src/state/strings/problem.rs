@@ -18,6 +18,7 @@ pub const LINK_CUT_OFF: &str = "The link is cut off or changed, so its program m
 
 pub const GOAL: &str = "Goal";
 pub const WORLD: &str = "What you have";
+#[doc(hidden)]
 pub const DATA_SETS: &str = "Data sets";
 pub const FAULTS: &str = "What the adversary may do";
 pub const START_AGAIN: &str = "Start again";
