@@ -153,15 +153,13 @@ impl Drawn {
                 _ => {}
             }
         }
-        // The servers of a consensus group have no bars.
+        // The servers of a consensus group have no bars, and neither have the entries of a queue.
         let servers = scene.servers.iter().filter(|server| server.members.len() <= 1);
         let is_voter = run.names().deployment.is_independent();
         for server in servers.filter(|server| !server.condition.is_down) {
             let keys =
                 server.keys.iter().filter(|key| key.holds && !is_voter || !key.has_run_out(at));
-            let entries = server.queues.iter().flat_map(|(_, entries)| entries);
-            let lowest = entries.filter(|entry| entry.holds).map(|entry| entry.client);
-            let holders = keys.filter_map(|key| key.holder).chain(lowest);
+            let holders = keys.filter_map(|key| key.holder);
             shown.extend(holders.map(|holder| (server.node, hue_class(run, holder))));
         }
         shown
