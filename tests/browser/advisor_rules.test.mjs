@@ -17,25 +17,25 @@ const JOBS = [
   ["charge once: stripe/stripe-java#389", "card twice key no", "key"],
   ["cache stampede: omegaup/omegaup#8962", "cache waste result redis seconds new", "redis", /poll for the new one/],
   ["commit on S3: delta-io/delta-rs#2843", "file overwrite no version rarely", "version"],
-  ["single-use token: neondatabase/mcp-server-neon#233", "own twice once", "refresh"],
+  ["single-use token: neondatabase/mcp-server-neon#233", "own twice once no", "refresh"],
   ["migration: flwrlabs/flower#7285", "migration steps session", "session"],
   ["cron on MongoDB: airqo-platform/AirQo-api#6125", "own waste work documents minute new", "lease", /"store":"documents"/],
-  ["standby: hashicorp/consul#9788", "leader steps takeover consul", "consul"],
+  ["standby: hashicorp/consul#9788", "leader steps takeover consul none", "consul"],
   ["flash sale: nopSolutions/nopCommerce#4184", "row overwrite yes yes", "guarded"],
   ["Terraform state: hashicorp/terraform#15429", "file overwrite steps person", "manual"],
-  ["leader on Kafka: eventuate-foundation/eventuate-cdc#54", "leader steps takeover kafka", "group"],
+  ["leader on Kafka: eventuate-foundation/eventuate-cdc#54", "leader steps takeover kafka none", "group"],
   ["rows in MySQL: redisson/redisson#2183", "row overwrite no transaction yes", "transaction", /request’s key/],
   ["seat hold: calcom/cal.diy#5386", "seat hold", "reservation"],
   ["invoice lines: useautumn/autumn#3473", "own twice key no", "key"],
   ["repeated webhook: stellarBank/StellarBank#39", "own twice table request", "constraint"],
   ["invoice number: Paymenter/Paymenter#1244", "own overwrite no version often no", "transaction"],
-  ["find or create: stripe/sync-engine-fork#45", "own twice no lookup", "refresh", /Look the result up/],
+  ["find or create: stripe/sync-engine-fork#45", "own twice no lookup no", "refresh", /Look the result up/],
   ["webhook queue: LepistaBioinformatics/mycelium#192", "own twice no again", "outbox"],
   ["coupon counter: MahoCommerce/maho#1378", "own overwrite yes yes", "guarded"],
   ["single coupon: macrozheng/mall#1003", "own twice table unit no", "guarded"],
   ["booking limit: calcom/cal.diy#29605", "own overwrite no transaction yes", "transaction"],
   ["overlapping bookings: jericho0521/reservation-app#77", "seat twice table rule yes", "transaction"],
-  ["scheduler: mlflow/mlflow#25200", "leader steps takeover sql long new", "lease"],
+  ["scheduler: mlflow/mlflow#25200", "leader steps takeover sql none long new", "lease"],
   ["clean-up jobs: BerriAI/litellm#36618", "own waste work redis long compare", "redis", /renews the lock every/],
   ["two runs on one host: certbot/certbot#933", "own steps takeover host", "host"],
   ["discount limit: shopperlabs/shopper#510", "own overwrite yes yes", "guarded"],
@@ -78,6 +78,41 @@ test("real jobs end in their designs", () => {
     const path = pressed(`${presses} no`);
     assert.deepEqual([path.open, path.design, path.steps.length], [undefined, design, presses.split(" ").length + 1], job);
     if (advice) assert.match(JSON.stringify([path.words, path.todos]), advice, job);
+  }
+});
+
+test("each design says above its pictures what stands for the user’s job and system", () => {
+  const captions = read(ROOT, "lessons/advisor.toml").match(/^shown = .*/gm);
+  assert.equal(captions.length, new Set(ways("job=own").map(({ design }) => design).filter(Boolean)).size);
+  for (const caption of captions) assert.match(caption, /says = "In both runs, [^.]+ stands for your job\. [^.]+ stands for /);
+});
+
+test("a job at a partner’s API is asked about a fencing token, and gets one if the partner can check it", () => {
+  for (const job of ["own twice once", "own twice no lookup"]) {
+    assert.equal(pressed(job).open, "partner");
+    for (const [answer, design] of [["sql", "lease"], ["documents", "lease"], ["etcd", "fenced"]]) {
+      const path = pressed(`${job} ${answer} seconds new no`);
+      assert.deepEqual([path.open, path.design], [undefined, design]);
+      assert.match(path.todos.join(), /Read the stored result again.*repeats the request/);
+    }
+  }
+  const tokens = { sql: /lease’s token/, documents: /lease’s token/, kafka: /offset/, kubernetes: /lease row/, consul: /LockIndex/ };
+  for (const [platform, token] of Object.entries(tokens)) {
+    assert.match(pressed(`own steps takeover ${platform} yes`).todos.at(-1), token);
+    assert.match(pressed(`own steps takeover ${platform} no`).todos.at(-1), /late request to the partner/);
+  }
+});
+
+test("a finished link without an answer about the partner keeps its design", () => {
+  for (const [answers, design] of [
+    ["damage=twice&repeat=once", "refresh"],
+    ["damage=twice&repeat=no&lesser=lookup", "refresh"],
+    ["damage=steps&span=takeover&platform=sql&duration=long&release=new", "lease"],
+    ["damage=steps&span=takeover&platform=kubernetes", "leader"],
+  ]) {
+    const path = pathOf(`job=own&${answers}&monitoring=no`);
+    assert.deepEqual([path.open, path.design], [undefined, design], answers);
+    assert.doesNotMatch(path.todos.join(), /partner/);
   }
 });
 
