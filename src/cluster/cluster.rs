@@ -18,6 +18,7 @@ use crate::markup::{self, Options};
 use crate::offer::Offer;
 use crate::remarks::{self, Remark};
 use crate::scene::{Belief, Reading, Scene};
+use crate::shapes;
 use crate::tempo::Tempo;
 use crate::tiers::Tiers;
 use crate::traffic::{self, Traffic};
@@ -94,14 +95,15 @@ impl Cluster {
 
     /// The picture of a moment: an HTML element that fills its parent.
     pub fn picture(&self, moment: Moment, options: &Options) -> Element {
-        markup::cluster(&self.run, &self.tiers, &self.scene(moment), moment.at, options)
+        let painters = shapes::loaded().map(|shapes| &shapes.painters);
+        markup::cluster(&self.run, &self.tiers, &self.scene(moment), moment.at, options, painters)
     }
 
-    /// The algorithm's steps with the clients on them, or else the programs' lines, if any.
+    /// The author's steps with the clients on them, or else the algorithm's, or else the programs' lines.
     pub fn steps(&self, moment: Moment, options: &Options) -> Option<Element> {
-        let (run, algorithm) = (&self.run, &self.tiers.algorithm);
+        let run = &self.run;
         let shows_tokens = options.tokens && run.has_ordered_tokens();
-        let steps = markup::steps(run, algorithm, &self.scene(moment).clients, shows_tokens);
+        let steps = markup::steps(run, &self.tiers, &self.scene(moment).clients, shows_tokens);
         (!steps.children.is_empty()).then_some(steps)
     }
 
@@ -135,8 +137,10 @@ impl Cluster {
 
         let mut cursor = self.world.borrow_mut();
         let world = self.seek(&mut cursor, self.settled(moment));
-        let scene =
-            Rc::new(Reading::new(run, tiers, traffic, ledger, world, moment).scene(&self.cost));
+        let readers = shapes::loaded().map(|shapes| &shapes.readers);
+        let scene = Rc::new(
+            Reading::new(run, tiers, traffic, ledger, world, moment, readers).scene(&self.cost),
+        );
         *kept = Some((moment, scene.clone()));
         scene
     }
@@ -197,6 +201,25 @@ impl Cluster {
     /// What has just happened, and how things stand at a moment.
     pub fn caption(&self, moment: Moment) -> Caption {
         caption(&Account::at(&self.run, moment), &self.scene(moment), self.remarks())
+    }
+
+    /// One sentence for a run without a holder: what a server has decided last, unless a remark is newer.
+    pub fn latest_news(&self, moment: Moment) -> String {
+        let told = self
+            .remarks()
+            .iter()
+            .rfind(|remark| !remark.is_routine && Some(remark.event) <= moment.event);
+        let since =
+            &self.run.record.events[told.map_or(0, |remark| remark.event as usize)..moment.count()];
+        let decision = since.iter().rev().find_map(|event| {
+            let Testimony::Own(reported) = event.note()? else { return None };
+            let is_news =
+                reported.spec.mark.is_some() && self.tiers.databases.contains(&event.node);
+            let first_sentence = reported.spec.says.split_inclusive(". ").next()?.trim_end();
+            is_news
+                .then(|| lockscope_narrate::fill(&self.run, event.node, reported, first_sentence))
+        });
+        decision.map_or_else(|| self.caption(moment).title, |words| remarks::capital(&words))
     }
 
     /// Words in which each client's letter has its hue.

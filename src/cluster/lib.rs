@@ -9,6 +9,7 @@
 //! | what a node or a message says | its file in `scene/` |
 //! | how it is drawn | its file in `markup/` |
 //! | the algorithm's steps | `markup/steps.rs`, with their words in each system's folder |
+//! | a system's sessions, rows and timers | its `insides.rs` in the core; `shapes.rs` loads what draws them |
 //! | what a press does | `hand.rs`, and `row_fault.rs` for a row of the sequence diagram |
 //! | where a harmless fault gets its stop | `conclusion.rs` |
 //! | the two sides of a partition | `partition.rs` |
@@ -30,6 +31,7 @@ mod released;
 mod remarks;
 mod row_fault;
 pub mod scene;
+mod shapes;
 mod tempo;
 mod tiers;
 mod traffic;
@@ -48,4 +50,5 @@ pub use partition::{Side, Sides};
 pub use released::{Spot, Topology, topology};
 pub use remarks::Remark;
 pub use row_fault::RowFault;
+pub use shapes::{has_shapes, load_shapes};
 pub use tempo::Tempo;

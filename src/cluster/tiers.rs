@@ -5,13 +5,16 @@ use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Instr, ProcId, Set};
 use lockscope_core::systems::{Condition, Fact, Op, Registry, System};
 use lockscope_diagram::{is_crowd, is_inbox};
-use lockscope_narrate::{Algorithm, short_name};
+use lockscope_narrate::{Algorithm, NamedSteps, short_name};
 
 use crate::program;
 
 /// The instructions that need a lock service, and those that need the data.
 const LOCK_WORDS: [&str; 6] = ["acquire", "enter", "list", "watch", "await", "create"];
 const DATA_WORDS: [&str; 3] = ["read", "write", "insert"];
+
+/// More sessions side by side would have no room for their words.
+const MOST_SESSIONS: usize = 4;
 
 /// The places of a run's nodes. Servers that agree on one log share the place of the first.
 pub(crate) struct Tiers {
@@ -37,6 +40,12 @@ pub(crate) struct Tiers {
     pub system: Option<&'static dyn System>,
     /// The steps that stand above the pictures.
     pub algorithm: Algorithm,
+    /// The steps that the author has named in each task of each client.
+    pub named_steps: Vec<Vec<NamedSteps>>,
+    /// The lock servers that also keep the data.
+    pub databases: Vec<ProcId>,
+    /// The word for a session, if the server has room to show one above each client.
+    pub session_noun: Option<&'static str>,
 }
 
 impl Tiers {
@@ -54,19 +63,28 @@ impl Tiers {
         data.retain(|node| {
             names.homes.contains(node) || run.record.messages.iter().any(|m| m.to == *node)
         });
-        if names.database.is_some() || !run.compiled.scenario.tables.is_empty() {
+        let system = Registry::standard().find(&run.compiled.scenario.system);
+        let session_noun = system.and_then(|system| system.session_noun());
+        let keeps_data = names.database.is_some() || !run.compiled.scenario.tables.is_empty();
+        let databases = if keeps_data { services.clone() } else { Vec::new() };
+        // A database with sessions stays above the clients, where each wire meets its session.
+        if keeps_data && session_noun.is_none() {
             let beside = if gateways.is_empty() { &mut data } else { &mut gateways };
             beside.splice(0..0, services.drain(..));
-        } else if !is_asked
+        } else if !keeps_data
+            && !is_asked
             && !is_offered
             && !clients.iter().any(|client| uses(run, *client, &LOCK_WORDS))
         {
             services.clear();
         }
         let (is_crowd, index) = (is_crowd(run), usize::from(!services.is_empty()));
+        let has_queue = has_queue(run);
+        let has_room = services.len() == 1 && clients.len() <= MOST_SESSIONS && !has_queue;
+        let named_steps = clients.iter().map(|client| NamedSteps::of_tasks(run, *client)).collect();
         let mut rows = vec![services, clients, gateways, data];
         rows.retain(|row| !row.is_empty());
-        let has_queue = has_queue(run);
+
         let names_versions = program::conditions(run).any(|own| *own == Condition::Version);
         let mut tiers = Tiers {
             rows,
@@ -77,7 +95,10 @@ impl Tiers {
             machines: machines(run),
             has_queue,
             names_versions,
-            system: Registry::standard().find(&run.compiled.scenario.system),
+            system,
+            named_steps,
+            databases,
+            session_noun: session_noun.filter(|_| has_room),
             algorithm: Algorithm::of(run),
             inboxes: names
                 .of_kind(NodeKind::Resource)
@@ -116,6 +137,10 @@ impl Tiers {
             else {
                 continue;
             };
+            // Next to a database above, a resource below has only the wires that its cells have given it.
+            if row > self.clients && self.clients > 0 && !self.databases.is_empty() {
+                continue;
+            }
             for client in clients.iter().filter(|client| uses(run, **client, words)) {
                 let wires =
                     Vec::from_iter(peers.iter().filter_map(|peer| self.wire(*client, *peer)));
@@ -124,6 +149,16 @@ impl Tiers {
                 }
             }
         }
+    }
+
+    /// The places that keep data, databases first.
+    pub fn data_places(&self) -> Vec<ProcId> {
+        let below = self.rows.iter().skip(self.clients + 1).next_back().into_iter().flatten();
+        self.databases
+            .iter()
+            .chain(below.filter(|place| !self.databases.contains(place)))
+            .copied()
+            .collect()
     }
 
     /// Whether a write to this cell is an email.

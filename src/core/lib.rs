@@ -12,6 +12,9 @@ pub mod systems;
 /// Types for Lockscope's other packages. The released library does not export them, so they may grow.
 pub mod internal {
     pub use crate::sim::budget::{Overflow, Stored};
+    pub use crate::sim::insides::{
+        Insides, LibraryTimer, LockWait, RowNote, Session, SessionLock, Timer,
+    };
     pub use crate::systems::commits::{Commit, Commits};
     pub use crate::systems::label::Label;
     pub use crate::systems::mechanism::{Mechanism, TokenOrder};
@@ -21,6 +24,14 @@ pub mod internal {
     /// When each request to a consensus group took effect.
     pub fn commits(run: &crate::run::Run) -> &Commits {
         &run.commits
+    }
+
+    /// What a node shows of its own machinery.
+    pub fn insides(
+        world: &crate::sim::World<crate::systems::Locks>,
+        node: crate::sim::ProcId,
+    ) -> Insides {
+        world.insides(node)
     }
 
     /// What has ended a run, if it stores or scans too much.

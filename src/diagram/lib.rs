@@ -53,7 +53,7 @@ pub use picture::{
     Point, Scale, Shape, Style, Words,
 };
 pub use scene::inbox::{SEND_EMAIL, is_inbox};
-pub use scene::message_words::{CONFLICT, is_first_connect, message_words, server_command};
+pub use scene::message_words::{is_first_connect, message_words, server_command};
 pub use story::{
     Exchange, Fold, FoldedRows, RowText, StoryLayout, StoryRows, StoryStop, StoryView,
     layout_story, layout_story_view, story_steps,

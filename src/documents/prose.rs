@@ -3,11 +3,20 @@
 use lockscope_core::run::Link;
 use lockscope_diagram::Element;
 pub use lockscope_diagram::{tag, text_tag};
-use lockscope_lesson::{BASE, Beat, Block, Inline, Lesson, LinkTarget, Variant};
+use lockscope_lesson::{BASE, Beat, Block, Evidence, Inline, Lesson, LinkTarget, Variant};
+use lockscope_narrate::isolated;
 
 /// A text node.
 pub fn plain(text: impl Into<String>) -> Element {
     Element { text: text.into(), ..Element::new("") }
+}
+
+/// Where a piece of evidence stands. If that ends with a web address, the words before it link there.
+pub fn citation(evidence: &Evidence) -> Element {
+    let Some(address) = evidence.address() else { return plain(isolated(&evidence.place)) };
+    let name = evidence.place.trim_end().trim_end_matches(address).trim_end_matches([' ', ',']);
+    let link = text_tag("a", "", isolated(if name.is_empty() { address } else { name }));
+    link.with("href", address).with("rel", "noreferrer")
 }
 
 /// A link to a variant's run.
@@ -119,7 +128,11 @@ impl Prose<'_> {
         let items = self.lesson.evidence.iter().map(|e| {
             let kind = format!("{}. ", e.kind.word());
             let words = [text_tag("strong", "", kind), plain(format!("{} ", e.says))];
-            let item = tag("li", "", words).holding([text_tag("cite", "", &e.place)]);
+            let item = tag("li", "", words).holding([tag(
+                "cite",
+                "",
+                [if self.links { citation(e) } else { plain(&e.place) }],
+            )]);
             let id = evidence(&e.id);
             if self.links { item.with("id", id.trim_start_matches('#')) } else { item }
         });

@@ -17,6 +17,14 @@ pub struct Evidence {
     pub place: String,
 }
 
+impl Evidence {
+    /// The web address with which `where` ends, if any.
+    #[doc(hidden)]
+    pub fn address(&self) -> Option<&str> {
+        self.place.split_whitespace().next_back().filter(|last| is_address(last))
+    }
+}
+
 /// A public report about real software: an incident, a question, or a fault found in the code.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct CaseReport {

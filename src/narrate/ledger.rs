@@ -234,6 +234,9 @@ impl Ledger {
                 }
                 format!("{cell} is {is}, not\u{a0}{bound}")
             }
+            (Binary::GreaterEqual, Expr::Var(_), None) => {
+                format!("{cell} is {is}, below\u{a0}{bound}")
+            }
             (_, Expr::Binary(Binary::Add, ..), None) => match operator {
                 Binary::Equal => format!("{is} in total,\nnot {bound}"),
                 Binary::LessEqual => format!("{is} in total,\n{bound} allowed"),

@@ -24,6 +24,7 @@ mod json_value;
 mod ledger;
 mod markdown;
 mod mermaid;
+mod named_steps;
 mod narrator;
 mod perspective;
 mod phases;
@@ -69,6 +70,7 @@ pub use json_value::Json;
 pub use ledger::Ledger;
 pub use markdown::markdown;
 pub use mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
+pub use named_steps::NamedSteps;
 pub use perspective::{
     message_words, own_report, own_time, own_world, reading, seen_sentence, seen_words,
     worth_telling,
@@ -79,6 +81,7 @@ pub use released::{Compact, former_result, short_verdict};
 pub use result::{Ending, Headline, result, result_at};
 pub use sentence::{fill, overflowed, sentence, sentence_then};
 pub use short_names::{name_in_sentence, short_name};
+pub use short_verdict::CONFLICT;
 pub use short_verdict::verdict_line;
 pub use steps::Algorithm;
 pub use summary::summary;

@@ -1,6 +1,6 @@
 //! The verdict in at most six words.
 
-use lockscope_core::judge::{Ask, Finding, Stall, Testimony, Work};
+use lockscope_core::judge::{Ask, Finding, Rejection, Stall, Testimony, Unmet, Work};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros};
 
@@ -11,6 +11,9 @@ use super::ledger::Ledger;
 use super::narrator::Narrator;
 use super::result::{Ending, Headline};
 use super::short_names::name_in_sentence;
+
+/// The kind of the event in which a table refuses a second row with one key.
+pub const CONFLICT: &str = "conflict";
 
 const MOST_WORDS: usize = 6;
 /// From this many clients on, the load on the service says more about a calm run than its data does.
@@ -48,6 +51,9 @@ pub fn verdict_line(
         }
         Tone::Near if ending == Ending::NeverApplied => (word, narrator.only_value()),
         Tone::Near => (word, narrator.short_risk().map(String::from)),
+        Tone::Calm if narrator.has_rejected_duplicate() => {
+            (word, Some("duplicate rejected".into()))
+        }
         Tone::Calm if is_final && run.judgement.verdict.orphan_us >= NOTABLE_WAIT.0 => {
             let unused = span(Micros(run.judgement.verdict.orphan_us));
             let noun = run.names().wording.lock;
@@ -153,6 +159,18 @@ impl Narrator<'_> {
         let client = self.client(rejected);
         self.events.iter().skip(rejected.0 as usize).any(|event| {
             matches!(event.note(), Some(Testimony::Accept(op, ..)) if Some(op.section.client) == client)
+        })
+    }
+
+    /// Whether a unique key has stopped a second write.
+    fn has_rejected_duplicate(&self) -> bool {
+        self.events.iter().any(|event| match event.note() {
+            Some(Testimony::Reject(.., Rejection::Unmet(Unmet::Fresh))) => true,
+            // Without a job, the key may be a lock's row, which stops a rival and no duplicate.
+            Some(Testimony::Own(reported)) => {
+                reported.spec.kind == CONFLICT && !self.run.names().jobs.is_empty()
+            }
+            _ => false,
         })
     }
 

@@ -46,12 +46,14 @@ impl Algorithm {
             Activity::Read | Activity::Work | Activity::Write => &[Activity::Hold],
             // A holder has left `acquire`, so it stands at the first step that follows.
             Activity::Hold => &[Activity::Read, Activity::Work, Activity::Write, Activity::Ask],
+            Activity::ListAgain => &[Activity::List],
             _ => &[],
         };
         self.index(activity).or_else(|| instead.iter().find_map(|other| self.index(*other)))
     }
 
-    fn index(&self, activity: Activity) -> Option<usize> {
+    /// The index of the step with this activity.
+    pub fn index(&self, activity: Activity) -> Option<usize> {
         self.steps.iter().position(|step| step.activity == activity)
     }
 

@@ -8,6 +8,7 @@ use super::files::{Files, content_hash};
 use super::folder::Folder;
 use crate::pages::first_slide::first_slide;
 use crate::pages::{self, Course};
+use crate::terms::Term;
 use crate::unwritten::Unwritten;
 
 /// Each edition of each lesson of the folders.
@@ -105,6 +106,7 @@ pub fn version(files: &Files) -> String {
 pub fn add_pages(
     lessons: Vec<Lesson>,
     course: &Course,
+    terms: &Arc<[Term]>,
     unwritten: &mut Unwritten,
     warnings: &mut Vec<String>,
 ) {
@@ -118,8 +120,9 @@ pub fn add_pages(
         }
         // A case is for self-study, so it has no hand-out and no teacher's sheet.
         if lesson.report.is_none() {
-            let (path, own) = (pages::worksheet_file(&lesson), lesson.clone());
-            unwritten.add(path, move |shell| Ok(pages::worksheet_page(&own, shell)));
+            let (path, own, terms) =
+                (pages::worksheet_file(&lesson), lesson.clone(), terms.clone());
+            unwritten.add(path, move |shell| Ok(pages::worksheet_page(&own, &terms, shell)));
             let (sheet, lesson) = (format!("{stem}-teacher"), lesson.clone());
             if stems.contains(&sheet) {
                 warnings.push(format!(

@@ -65,7 +65,8 @@ impl Outline {
             Some(_) => lessons::read(folder)?.iter().flat_map(lessons::pages_of).collect(),
             None => BTreeSet::new(),
         };
-        lessons::add_pages(editions, &course, &mut unwritten, &mut warnings);
+        let terms = terms::add(folder, built_in, &mut files)?.into();
+        lessons::add_pages(editions, &course, &terms, &mut unwritten, &mut warnings);
         let problem_files =
             problems::add(&folders, &lessons, &mut files, &mut unwritten, &mut warnings)?;
         let problems = Vec::from_iter(problem_files.iter().map(|file| file.problem.clone()));
@@ -87,7 +88,7 @@ impl Outline {
         warnings.extend(course.missing_tools(&tools.all).map(|tool| {
             format!("{place}: this site has no {}, so `then` leads to the start page.", tool.page())
         }));
-        terms::add(folder, built_in, &mut files)?;
+
         scripts::list_lessons(&lessons::stems(&files), &mut files);
         let imports = scripts::version_imports(&mut files);
         // The borrowed causes may name cases that this site lacks, which deserves no warning.

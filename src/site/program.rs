@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lockscope_core::systems::Registry;
 use lockscope_lesson::Lesson;
 use lockscope_lesson::sandbox::SANDBOX;
 use serde::{Deserialize, Serialize};
@@ -13,6 +14,8 @@ const MANIFEST: &str = "program.json";
 
 /// The name of the workbench's chunk.
 pub const WORKBENCH: &str = "workbench";
+/// The chunk that draws the insides of each system with a chunk.
+const SHAPES: &str = "shapes";
 
 /// The files that each chunk needs, by its name. Chunks share the files with their common code.
 pub type ChunkFiles = BTreeMap<String, Vec<String>>;
@@ -42,7 +45,14 @@ impl Program {
 
     /// The files of the chunks with these names.
     pub(crate) fn files_of<'n>(&self, names: impl Iterator<Item = &'n str>) -> BTreeSet<&str> {
-        names.filter_map(|name| self.chunks.get(name)).flatten().map(String::as_str).collect()
+        let with_shapes =
+            names.flat_map(|name| [Some(name), Registry::is_chunk(name).then_some(SHAPES)]);
+        with_shapes
+            .flatten()
+            .filter_map(|name| self.chunks.get(name))
+            .flatten()
+            .map(String::as_str)
+            .collect()
     }
 
     /// The files with the views of every lesson.

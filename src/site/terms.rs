@@ -28,6 +28,28 @@ pub struct Term {
     systems: Vec<String>,
 }
 
+impl Term {
+    pub(crate) fn name(&self) -> &str {
+        &self.words[0]
+    }
+
+    pub(crate) fn meaning(&self) -> &str {
+        &self.meaning
+    }
+
+    /// Whether a text about this system has one of the spellings as whole words.
+    pub(crate) fn is_used_in(&self, text: &str, system: &str) -> bool {
+        let spaced = |text: &str| {
+            format!(
+                " {} ",
+                text.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), " ")
+            )
+        };
+        (self.systems.is_empty() || self.systems.iter().any(|name| name == system))
+            && self.words.iter().any(|word| spaced(text).contains(&spaced(word)))
+    }
+}
+
 /// The terms of a folder.
 ///
 /// # Errors
@@ -56,7 +78,7 @@ pub fn read(folder: &Folder) -> Result<Vec<Term>, String> {
 }
 
 /// Writes the terms into their script. The folder's own come first, and so win.
-pub fn add(folder: &Folder, built_in: &Folder, files: &mut Files) -> Result<(), String> {
+pub fn add(folder: &Folder, built_in: &Folder, files: &mut Files) -> Result<Vec<Term>, String> {
     let mut terms = read(folder)?;
     for term in read(built_in)? {
         if !terms.iter().any(|known| known.words == term.words && known.systems == term.systems) {
@@ -67,5 +89,5 @@ pub fn add(folder: &Folder, built_in: &Folder, files: &mut Files) -> Result<(), 
         let literal = serde_json::json!(serde_json::json!(terms).to_string()).to_string();
         *script = String::from_utf8_lossy(script).replace(PLACEHOLDER, &literal).into();
     }
-    Ok(())
+    Ok(terms)
 }

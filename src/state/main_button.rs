@@ -82,13 +82,18 @@ impl State {
             return deed.button.clone();
         }
         match (self.slide().content, next.content) {
+            (Content::Opening, _) if self.lesson.report.is_some() => {
+                strings::frame::HOW_IT_HAPPENED.into()
+            }
             (Content::Opening, Content::Intro) => strings::GO_ON.into(),
             (Content::Opening | Content::Intro, _) => strings::PLAY_STORY.into(),
             (Content::Question(_), _) => strings::LET_THE_RUN_DECIDE.into(),
             (Content::Card(card), _) if self.answers.trays[card].is_none() => {
                 strings::SKIP_CARD.into()
             }
-            _ if self.story.slide > self.story.script.end => strings::BACK_TO_SUMMARY.into(),
+            (_, Content::End) if self.story.slide > self.story.script.end => {
+                strings::BACK_TO_SUMMARY.into()
+            }
             // The title of a later moment would tell its outcome before the picture does.
             (_, Content::Part(_))
                 if next.content.deed(&self.lesson).is_none()

@@ -51,7 +51,7 @@ pub struct Slide {
 /// All slides of a lesson.
 #[derive(Debug)]
 pub struct Script {
-    /// The story up to its end, then the parts of *Go deeper*.
+    /// The story up to its end, then the points of a debate and the parts of *Go deeper*.
     pub slides: Vec<Slide>,
     /// The index of [`Content::End`].
     pub end: usize,
@@ -71,10 +71,11 @@ impl Script {
         }
         writer.mark_stops(&mut slides);
         let last = slides.last().map_or(0, |slide| slide.variant);
-        slides.splice(0..0, writer.opening(slides.first()));
-        slides.extend(writer.exercises());
+        slides.splice(0..0, writer.opening(&slides));
+        slides.extend(writer.cards());
         let end = slides.len();
         slides.push(Slide::stop(Content::End, writer.summary_variant(last).unwrap_or(last)));
+        slides.extend(writer.points());
         slides.extend(writer.parts(true));
         let tokens_from =
             slides.iter().position(|s| writer.speaks_of_tokens(s)).unwrap_or(slides.len());
@@ -160,14 +161,17 @@ impl Writer<'_> {
             .collect()
     }
 
-    /// The slides before the first part. A first part with a deed needs none.
-    fn opening(&self, first: Option<&Slide>) -> Vec<Slide> {
+    /// The slides before the first part. A case opens on its symptom, and a first part with a deed needs none.
+    fn opening(&self, parts: &[Slide]) -> Vec<Slide> {
         let lesson = self.lesson;
-        if first.is_some_and(|slide| slide.content.deed(lesson).is_some()) {
+        if lesson.report.is_some() {
+            return vec![Slide { event: self.symptom(parts), ..Slide::stop(Content::Opening, 0) }];
+        }
+        if parts.first().is_some_and(|slide| slide.content.deed(lesson).is_some()) {
             return Vec::new();
         }
         let text = format!("{} {}", lesson.hook, plain_text(&lesson.intro));
-        let long = lesson.report.is_some() || word_count(&text) > OPENING_WORDS;
+        let long = word_count(&text) > OPENING_WORDS;
         let intro = Slide { stops: false, ..Slide::stop(Content::Intro, 0) };
         [Slide::stop(Content::Opening, 0)].into_iter().chain(long.then_some(intro)).collect()
     }
@@ -179,19 +183,34 @@ impl Writer<'_> {
         if self.run(last).is_some_and(ends_well) {
             return Some(last);
         }
-        let name = self.lesson.variant(FIXED).map_or(&deed.variant, |fixed| &fixed.name);
+        let is_told = self.lesson.story().iter().any(|part| part.variant == FIXED);
+        let name = self
+            .lesson
+            .variant(FIXED)
+            .filter(|_| is_told)
+            .map_or(&deed.variant, |fixed| &fixed.name);
         Some(variant_index(self.lesson, name))
     }
 
-    fn exercises(&self) -> Vec<Slide> {
-        let lesson = self.lesson;
-        let slide = |content, name: &str| Slide::stop(content, variant_index(lesson, name));
-        let cards = lesson.cards.iter().enumerate();
-        let cards = cards.map(|(i, card)| slide(Content::Card(i), &card.variant.text));
-        let points = lesson.debate.iter().enumerate().filter_map(|(i, point)| {
-            Some(slide(Content::Point(i), &point.runs.first()?.variant.text))
-        });
-        cards.chain(points).collect()
+    /// The event at which a case's run shows what was reported.
+    fn symptom(&self, parts: &[Slide]) -> Option<u32> {
+        let named =
+            self.lesson.variants[0].at.as_ref().and_then(|at| anchor(self.run(0)?, &at.text).ok());
+        let last_told = || parts.iter().rfind(|slide| slide.variant == 0)?.event;
+        named.map(|event| event.0).or_else(last_told)
+    }
+
+    fn cards(&self) -> impl Iterator<Item = Slide> {
+        self.lesson.cards.iter().enumerate().map(|(index, card)| {
+            Slide::stop(Content::Card(index), variant_index(self.lesson, &card.variant.text))
+        })
+    }
+
+    fn points(&self) -> impl Iterator<Item = Slide> {
+        self.lesson.debate.iter().enumerate().filter_map(|(index, point)| {
+            let variant = variant_index(self.lesson, &point.runs.first()?.variant.text);
+            Some(Slide::stop(Content::Point(index), variant))
+        })
     }
 
     /// Asks a question before the first slide that could give its answer away.

@@ -114,9 +114,14 @@ impl<'s> SlideFit<'s> {
         slide.content.question().is_some() && self.of(slide.variant) == Fit::Retimed
     }
 
-    /// The slide after this one. *Go deeper* leads back to the end.
+    /// The slide after this one. The points of a debate follow each other, and all else of *Go deeper*
+    /// leads back to the end.
     pub fn after(self, index: usize) -> usize {
         let end = self.script.end;
+        let next = self.script.slides.get(index + 1).map(|slide| slide.content);
+        if index > end && matches!(next, Some(Content::Point(_))) {
+            return index + 1;
+        }
         (index + 1..end).find(|next| !self.skips(*next)).unwrap_or(end)
     }
 
@@ -139,12 +144,14 @@ impl<'s> SlideFit<'s> {
     /// The slide below `limit` that the playhead has passed last in this run, if any.
     pub fn last_passed(self, head: Playhead, limit: usize) -> Option<usize> {
         let slides = &self.script.slides;
+        // A case's opening shows a late event, but comes before all parts.
+        let start = |slide: Slide| slide.event.filter(|_| slide.content != Content::Opening);
         let passed = (0..limit).filter(|index| {
             let slide = slides[*index];
             let told = matches!(slide.content, Content::Opening | Content::Part(_));
-            told && slide.event <= head.event && self.is_exactly(slide.variant)
+            told && start(slide) <= head.event && self.is_exactly(slide.variant)
         });
-        passed.rev().max_by_key(|index| slides[*index].event)
+        passed.rev().max_by_key(|index| start(slides[*index]))
     }
 
     /// The earlier slide whose deed leads to this one, if the learner has just taken that deed back.

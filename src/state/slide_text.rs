@@ -31,10 +31,13 @@ impl State {
     pub fn slide_text(&self) -> String {
         let (lesson, content) = (&self.lesson, self.slide().content);
         let body = match content {
-            Content::Opening => lesson.hook.clone(),
-            Content::Intro => {
+            Content::Opening => {
                 let symptom = lesson.report.as_ref().map_or("", |report| &report.symptom);
-                format!("{symptom} {}", plain_text(&lesson.intro))
+                format!("{} {symptom}", lesson.hook)
+            }
+            Content::Intro => plain_text(&lesson.intro),
+            Content::Part(0) if lesson.report.is_some() => {
+                format!("{} {}", plain_text(&lesson.intro), plain_text(&lesson.beats[0].blocks))
             }
             Content::Part(beat) => plain_text(&lesson.beats[beat].blocks),
             Content::Question(index) => self.question_text(index),

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use lockscope_core::internal::Check;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Run, event};
-use lockscope_core::sim::{Event, EventId};
+use lockscope_core::sim::{Event, EventId, Micros};
 use lockscope_lesson::{Deed, anchor};
 use lockscope_narrate::Headline;
 
@@ -127,6 +127,9 @@ impl State {
     pub(super) fn head_of_slide(&self, slide: Slide) -> Playhead {
         match slide.content {
             Content::End => self.show.end(),
+            Content::Opening if self.fits().is_exactly(slide.variant) => {
+                self.show.head(slide.event)
+            }
             // The run of an unsorted card would give its tray away.
             Content::Card(card) if self.answers.trays[card].is_some() => self.show.end(),
             Content::Point(_) => self.show.head(Some(self.show.decided)),
@@ -159,6 +162,12 @@ impl State {
             // The words on screen do not describe the next run, so it is not played under them.
             self.load_variant(variant);
             return self.arrive_at(next);
+        }
+        if self.slide().content == Content::Opening && self.slide().event.is_some() {
+            // A case has shown its symptom, and now tells how it came about.
+            self.jump(Playhead::default());
+            self.player().set_seen(Micros::ZERO);
+            self.stage.furthest_event = None;
         }
         self.travel_to(next);
     }
@@ -232,7 +241,8 @@ impl State {
             return self.open_slide(now);
         }
         let earlier = self.fits().before(now);
-        self.turn_to_slide(earlier.min(self.story.script.end));
+        let is_in_debate = matches!(self.slide().content, Content::Point(_));
+        self.turn_to_slide(if is_in_debate { earlier } else { earlier.min(self.story.script.end) });
     }
 
     pub(super) fn open_content(&mut self, content: Content) {

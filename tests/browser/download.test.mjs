@@ -37,8 +37,8 @@ test("a lesson of another system requests few files, and each once", page(async 
   await open("lessons/zookeeper-recipe.html", { url });
   const files = trouble.requests.filter((request) => /\.(wasm|json)/.test(request));
   assert.deepEqual(files, [...new Set(files)]);
-  assert.deepEqual(files.join().match(/split_\w+/g), ["split_zookeeper", "split_story"]);
-  assert.ok(files.length <= 8, files.join("\n"));
+  assert.deepEqual(files.join().match(/split_\w+/g), ["split_shapes", "split_zookeeper", "split_story"]);
+  assert.ok(files.length <= 10, files.join("\n"));
 }));
 
 test("the whole story plays without the workbench, and a tool says what it lacks", page(async ({ open, trouble, t }) => {

@@ -131,6 +131,7 @@ mod diagram {
 mod cluster {
     mod agreement;
     mod hand;
+    mod insides;
     mod program_text;
     pub mod scenes;
     mod sessions;

@@ -38,7 +38,7 @@ pub(super) fn deed_button(label: &str) -> Element {
     button("deed", Act::Deed, "deed", label, vec![icon(PLAY), words("", label)])
 }
 
-fn line(class: &str, ends: [i64; 2]) -> Element {
+pub(super) fn line(class: &str, ends: [i64; 2]) -> Element {
     let [top, bottom] = ends.map(|x| percent(x as u64));
     let line = tag("line", class, []).with("x1", top).with("x2", bottom);
     line.with("y2", "100%")
@@ -124,7 +124,7 @@ impl Painter<'_> {
         if self.tiers.row(upper) >= Some(self.tiers.clients) {
             return [above.0, fanned(below, above.0)];
         }
-        if self.tiers.machines > 1 || self.tiers.has_queue {
+        if self.tiers.machines > 1 || self.tiers.has_queue || self.tiers.session_noun.is_some() {
             return [below.0; 2];
         }
         [fanned(above, below.0), if above.1 > 1 { fanned(below, above.0) } else { below.0 }]
@@ -138,11 +138,15 @@ impl Painter<'_> {
         }
     }
 
-    /// The client whose key or entry the server at a wire's upper end keeps.
+    /// The client whose key, entry or session the server at a wire's upper end keeps.
     fn keeper(&self, (upper, lower): Wire) -> Option<ProcId> {
         let server = self.scene.servers.iter().find(|server| server.node == upper)?;
         let has_entry = server.queues.iter().any(|(_, queue)| self.has_entry_above(queue, lower));
-        (has_entry || self.has_key(server, lower)).then_some(lower)
+        let is_in_use = server.insides.sessions.iter().any(|session| session.client == Some(lower));
+        // In a pool, a lock can stay behind on a session that its client no longer has.
+        let is_linked =
+            if self.tiers.session_noun.is_some() { is_in_use } else { self.has_key(server, lower) };
+        (has_entry || is_linked).then_some(lower)
     }
 
     pub fn is_in_fan(&self, wire: Wire) -> bool {

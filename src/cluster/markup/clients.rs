@@ -63,14 +63,17 @@ impl Painter<'_> {
         let names = self.run.names();
         let (noun, lock) = (names.wording.lock, client.lock.filter(|_| names.locks.len() > 1));
         let lock = lock.map(|lock| names.lock(lock)).filter(|name| *name != noun);
+        let role = self.tiers.system.and_then(|system| system.holder_noun());
         match client.belief {
             _ if client.condition.is_shut_down => "shut down".into(),
             _ if client.condition.is_down => "crashed".into(),
             Belief::AsksAgain => "asks again".into(),
             Belief::GrantUnderWay => "grant under way".into(),
             Belief::True if let Some(lock) = lock => format!("has {lock}"),
+            Belief::True if let Some(role) = role => format!("is the {role}"),
             Belief::True => format!("has the {noun}"),
             Belief::Stale if let Some(lock) = lock => format!("“I have {lock}”"),
+            Belief::Stale if let Some(role) = role => format!("“I am the {role}”"),
             Belief::Stale => format!("“I have the {noun}”"),
             Belief::Waits if client.attempt == Attempt::TooLate => "too late".into(),
             Belief::Waits if client.attempt == Attempt::Failed => "no quorum".into(),
@@ -94,7 +97,7 @@ impl Painter<'_> {
             Belief::None if client.has_released => format!("released the {noun}"),
             Belief::None if needs_lock(self.run, client.node) => format!("no {noun}"),
             Belief::None if let Some(version) = &client.version => format!("has read {version}"),
-            Belief::None if let Some(column) = &client.column => format!("saw {column}"),
+            Belief::None if let Some(result) = &client.result => result.clone(),
             Belief::None if client.condition.halt.is_some() => "not running".into(),
             Belief::None => "runs".into(),
             Belief::Idle => "idle".into(),
@@ -145,13 +148,18 @@ impl Painter<'_> {
             first.make_ascii_uppercase();
         }
         let thought = tag("p", "belief", [sentence("", &state), wrong, verdict]);
-        let body = vec![thought, self.votes(client), self.detail(client)];
+        let body = vec![
+            thought,
+            self.shape_or_nothing(|shapes| (shapes.votes)(self, client)),
+            self.detail(client),
+            self.shape_or_nothing(|shapes| (shapes.timers)(self, client)),
+        ];
         let class = format!("client-card {}", self.client_class(client));
         self.node_box((node, &class), [head, body], &client.condition)
     }
 
     /// The answers that a client has counted.
-    fn votes(&self, client: &Client) -> Element {
+    pub fn votes(&self, client: &Client) -> Element {
         if !self.run.names().deployment.is_independent() {
             return nothing();
         }
@@ -181,7 +189,9 @@ impl Painter<'_> {
         let step = client.algorithm_step.map(|index| &self.tiers.algorithm.steps[index]);
         let is_counted = !client.votes.is_empty() && !self.options.hides_deadlines;
         let detail = match (client.deadline.filter(|_| is_counted), client.value_read, watch) {
-            (Some(until), ..) => return self.validity(until, client.validity),
+            (Some(until), ..) => {
+                return self.shape_or_nothing(|shapes| (shapes.validity)(self, client, until));
+            }
             _ if let Some(node) = self.last_silent_node(client) => format!("from {node}"),
             (_, None, None) if self.tiers.algorithm.steps.is_empty() => {
                 return current_step(client);
@@ -237,7 +247,7 @@ impl Painter<'_> {
     }
 
     /// The time that a client gives itself, and the sum that it began with, as in the diagram.
-    fn validity(&self, until: Micros, terms: Option<[Micros; 3]>) -> Element {
+    pub fn validity(&self, until: Micros, terms: Option<[Micros; 3]>) -> Element {
         let span = terms.map_or(Micros::ZERO, |[ttl, ..]| ttl);
         // Other countdowns round up. That would promise time that the client does not have.
         let left = Micros(until.since(self.now).0 / TENTH * TENTH);
@@ -280,7 +290,10 @@ fn yes_votes(client: &Client) -> usize {
 /// The current step of the main program, and that of each further task.
 fn current_step(client: &Client) -> Element {
     let current = client.step.map(|index| {
-        let step = words("", &beginning(&client.steps[index]));
+        let step = match &client.named_step {
+            Some(name) => sentence("", name),
+            None => words("", &beginning(&client.steps[index])),
+        };
         tag("li", "is-current", [aloud("Current step: "), step])
     });
     let tasks = client.tasks.iter().take(TASKS);

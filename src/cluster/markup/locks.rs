@@ -3,23 +3,22 @@
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Element, tag};
 
-use super::html::{aloud, nothing, words};
+use super::html::{aloud, nothing, seconds, when, words};
 use super::painter::Painter;
-use crate::scene::{DOWN, Key, Partition, Server};
+use crate::scene::{Key, Partition, Server};
 
 impl Painter<'_> {
     pub fn locks(&self, server: &Server) -> Vec<Element> {
         let keys = server.keys.iter().map(|key| {
-            let partition = server.partitions.iter().find(|partition| partition.lock == key.lock);
+            let partition =
+                self.shapes.and_then(|shapes| (shapes.partition)(self, server, key.lock));
             let count = key
                 .hold_count
                 .map(|count| words("value-note hold-count", &format!("hold count {count}")));
-            let below = partition.map(messages).or(count).unwrap_or_else(nothing);
+            let below = partition.or(count).unwrap_or_else(nothing);
             tag("div", "lock", [self.key(key, server), below])
         });
-        let empty = if server.is_out_of_reach { DOWN } else { "empty queue" };
-        let queues = server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries, empty));
-        keys.chain(queues).collect()
+        keys.collect()
     }
 
     pub fn has_key(&self, server: &Server, client: ProcId) -> bool {
@@ -33,7 +32,7 @@ impl Painter<'_> {
         server.silence.is_some_and(|delay| Some(self.now) < delay.until)
     }
 
-    fn key(&self, key: &Key, server: &Server) -> Element {
+    pub fn key(&self, key: &Key, server: &Server) -> Element {
         if self.is_silent(server) {
             let [left, _] = self.countdown(server.silence, "");
             return tag("div", "key", [tag("div", "key-line", [words("owner", "silent "), left])]);
@@ -56,8 +55,7 @@ impl Painter<'_> {
             }
             // Beside data, a bare “free” would not say what is free.
             (None, None)
-                if key.vacancy == "free"
-                    && self.tiers.row(server.node) > Some(self.tiers.clients) =>
+                if key.vacancy == "free" && self.tiers.databases.contains(&server.node) =>
             {
                 ("key", format!("{noun} is free"), nothing())
             }
@@ -70,13 +68,18 @@ impl Painter<'_> {
         // The clients time a record with a version themselves, and a database's lock has no TTL to miss.
         let lacks_ttl = key.holder.is_some()
             && server.keys.iter().all(|key| key.version.is_none())
-            && self.tiers.row(server.node) < Some(self.tiers.clients);
+            && !self.tiers.databases.contains(&server.node);
         let [left, bar] = match key.timer {
+            None if let Some(renewed) = key.renewed => [
+                nothing(),
+                words("key-detail", &format!("renewed {} ago", seconds(self.now.since(renewed)))),
+            ],
             None if lacks_ttl => [words("countdown", "no TTL"), nothing()],
             timer => self.countdown(timer, ""),
         };
         let line = vec![
             self.lock_name(key.lock),
+            words("key-detail", when(key.renewed.is_some(), "Lease holder ")),
             words("owner", &who),
             state,
             // The nodes' values tell one attempt from the next, and the clean-up names them.
@@ -91,7 +94,7 @@ impl Painter<'_> {
 }
 
 /// A partition's messages. The committed offset stands between those that are done and the others.
-fn messages(partition: &Partition) -> Element {
+pub fn messages(partition: &Partition) -> Element {
     let done = partition.committed.saturating_sub(partition.first).min(partition.messages.len());
     let message = |class, value: &i64| words(class, &value.to_string());
     let (done, open) = partition.messages.split_at(done);

@@ -12,7 +12,9 @@ impl Painter<'_> {
         let members = &server.members;
         if !self.unfolds(members) {
             let up = format!("{0} of {0} servers up", members.len());
-            let Some(lowest) = self.lowest(server) else { return words("node-aside", &up) };
+            let Some(lowest) = self.lowest(server).or(server.insides.summary.clone()) else {
+                return words("node-aside", &up);
+            };
             let up = words("servers-up", &format!(" · {up}"));
             return tag("span", "node-aside", [words("", &lowest), up]);
         }

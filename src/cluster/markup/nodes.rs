@@ -115,6 +115,16 @@ impl Painter<'_> {
         .concat()
     }
 
+    pub fn do_clocks_differ(&self) -> bool {
+        let clients = self.scene.clients.iter().map(|client| &client.condition);
+        let single = self.scene.servers.iter().filter(|server| !self.is_voter(server));
+        let mut conditions = clients.chain(single.map(|server| &server.condition));
+        conditions.any(|condition| {
+            condition.ignores_wall_clock
+                || condition.clock.is_some_and(|clock| clock.read(self.now).0 != self.now.0 as i64)
+        })
+    }
+
     /// What a node's clock shows. No storage looks at its clock, and five servers have no room for theirs.
     fn clock(&self, node: ProcId, condition: &Condition) -> Option<Element> {
         let has_clock = self.options.clocks
@@ -128,10 +138,18 @@ impl Painter<'_> {
         dial.children.push(Element::new("path").with("d", "M10 10V4").with("transform", turn));
         // Unlike a countdown, a clock rounds down.
         let time = seconds(Micros(shown.unsigned_abs() / 100_000 * 100_000));
-        let time = [when(condition.ignores_wall_clock, "monotonic "), when(shown < 0, "−"), &time]
-            .concat();
+        let time = [when(shown < 0, "−"), &time].concat();
         let class = ["node-clock ", when(shown != self.now.0 as i64, "is-off")].concat();
-        Some(tag("span", &class, [dial, aloud("Its clock shows "), words("", &time)]))
+        Some(tag(
+            "span",
+            &class,
+            [
+                dial,
+                aloud("Its clock shows "),
+                words("", when(condition.ignores_wall_clock, "monotonic ")),
+                words("clock-time", &time),
+            ],
+        ))
     }
 
     /// A node's box.

@@ -10,7 +10,7 @@ use super::html::{aloud, nothing, percent, seconds, words};
 use crate::hand::Act;
 use crate::offer::Offer;
 use crate::partition::Side;
-use crate::scene::{News, Scene, Timer};
+use crate::scene::{Client, News, Scene, Server, Timer};
 use crate::tiers::{Tiers, sent_token_name, token_name};
 
 /// Which buttons the picture has.
@@ -71,11 +71,29 @@ pub(super) struct Painter<'p> {
     pub shows_tokens: bool,
     /// The longest time that a message usually takes.
     pub travel: Micros,
+    pub shapes: Option<&'p ShapePainters>,
+}
+
+/// What draws the shapes of `shapes.rs`.
+pub(crate) struct ShapePainters {
+    /// A server's queues, tables and sessions.
+    pub(super) insides: fn(&Painter, &Server) -> Vec<Element>,
+    pub(super) members: fn(&Painter, &Server) -> Element,
+    pub(super) partition: fn(&Painter, &Server, LockId) -> Option<Element>,
+    pub(super) replication: fn(&Painter) -> Element,
+    pub(super) votes: fn(&Painter, &Client) -> Element,
+    pub(super) validity: fn(&Painter, &Client, Micros) -> Element,
+    pub(super) timers: fn(&Painter, &Client) -> Element,
 }
 
 impl Painter<'_> {
     pub fn name(&self, node: ProcId) -> String {
         self.tiers.name(self.run, node)
+    }
+
+    /// One of the shapes that only some systems have.
+    pub fn shape_or_nothing(&self, paint: impl FnOnce(&ShapePainters) -> Element) -> Element {
+        self.shapes.map_or_else(nothing, paint)
     }
 
     /// A client's name, if it is short enough for a badge.
@@ -99,7 +117,8 @@ impl Painter<'_> {
         let Some(token) = token.filter(|_| self.shows_tokens) else { return nothing() };
         let names = self.run.names();
         let name = if is_named { token_name(self.run) } else { sent_token_name(self.run) };
-        let (is_random, name) = (name == "value", format!("{name} "));
+        let is_random = !self.run.has_ordered_tokens() && (is_named || !names.fences);
+        let name = format!("{name} ");
         let name = if is_named { words("token-name", &name) } else { aloud(&name) };
         let class = if is_random { "token is-random" } else { "token" };
         tag("span", class, [name, words("", &narrate::figure(names, token))])

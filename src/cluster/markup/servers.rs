@@ -45,6 +45,10 @@ impl Painter<'_> {
         tag("span", "node-buttons", button)
     }
 
+    pub fn has_sessions(&self, server: &Server) -> bool {
+        self.tiers.session_noun.is_some() && self.tiers.row(server.node) == Some(0)
+    }
+
     /// Whether it is one of several independent servers.
     pub fn is_voter(&self, server: &Server) -> bool {
         server.members.is_empty()
@@ -55,7 +59,10 @@ impl Painter<'_> {
     /// A server's box. With `machine`, it has only the mutex of that machine.
     pub fn server(&self, server: &Server, machine: Option<usize>) -> Element {
         let (node, (shape, symbol)) = (server.node, self.shape(server));
-        let (mut body, mut below) = (self.locks(server), Vec::new());
+        let (mut body, mut below) = (Vec::new(), Vec::new());
+        if !self.has_sessions(server) {
+            body = self.locks(server);
+        }
         let mut head = vec![symbol, self.title(node, words("node-name", &server.name), true)];
         if let Some(machine) = machine {
             body = body.into_iter().skip(machine).take(1).collect();
@@ -66,10 +73,15 @@ impl Painter<'_> {
             head.extend([self.path(server), self.aside(server), self.server_buttons(server)]);
         } else {
             let has_news = self.news(server).is_some() && !self.unfolds(&server.members);
-            let last = if has_news { self.aside(server) } else { self.members(server) };
+            let last = if has_news {
+                self.aside(server)
+            } else {
+                self.shape_or_nothing(|shapes| (shapes.members)(self, server))
+            };
             head.extend([self.path(server), last]);
         }
         body.extend(self.data(server));
+        body.extend(self.shapes.map(|shapes| (shapes.insides)(self, server)).unwrap_or_default());
         let class = if server.is_damaged { "harm" } else { "harm is-waste" };
         body.extend(server.harm.as_ref().map(|harm| words(class, harm)));
         let class = [shape, &self.server_class(server)].concat();
@@ -95,14 +107,17 @@ impl Painter<'_> {
             Some(Role::Fenced) => "has-rejected ",
             _ => "",
         };
-        let is_wide = !server.queues.is_empty()
+        let is_wide = self.has_sessions(server)
+            || !server.queues.is_empty()
             || !server.tables.is_empty()
             || !server.partitions.is_empty()
             || server.keys.len() + server.values.len() > 2
             || self.unfolds(&server.members)
             || self.tiers.is_crowd;
-        let has_one_value =
-            server.values.len() == 1 && server.keys.is_empty() && server.tables.is_empty();
+        let has_one_value = self.tiers.row(server.node) > Some(self.tiers.clients)
+            && server.values.len() == 1
+            && server.keys.is_empty()
+            && server.tables.is_empty();
         let own =
             server.members.is_empty().then(|| self.node_class(server.node, &server.condition));
         [
@@ -127,7 +142,12 @@ impl Painter<'_> {
 
     /// The words beside the name: news, or else the rule that the server follows.
     fn aside(&self, server: &Server) -> Element {
-        let waiting = Vec::from_iter(server.keys.iter().flat_map(|key| &key.waiting));
+        // Among sessions, each waiter has an arrow.
+        let waiting = Vec::from_iter(
+            server.keys.iter().flat_map(|key| &key.waiting).filter(|_| !self.has_sessions(server)),
+        );
+        let standing =
+            self.lowest(server).or(server.role.clone()).or(server.insides.summary.clone());
         let (class, text) = match (self.news(server), &server.check, &waiting[..]) {
             _ if server.condition.is_down => {
                 ("node-aside is-news", when(server.keys.is_empty(), DOWN).into())
@@ -137,7 +157,7 @@ impl Painter<'_> {
             (.., [one]) => ("node-aside", format!("{} waits", self.name(**one))),
             (.., [_, _, ..]) => ("node-aside", format!("{} clients wait", waiting.len())),
 
-            _ => ("node-aside", self.lowest(server).or(server.role.clone()).unwrap_or_default()),
+            _ => ("node-aside", standing.unwrap_or_default()),
         };
         words(class, &text)
     }

@@ -1,21 +1,28 @@
-//! The algorithm's steps, with each client's badge on the step that it is in. The steps of a
-//! program without named steps are its lines.
+//! The steps of the clients, with each one's badge on the step that it is in. An author's named steps
+//! come first, then those of the lock's algorithm. Without either, the steps are the program's lines.
 
 use lockscope_core::internal::{Activity, Step};
 use lockscope_core::run::Run;
 use lockscope_diagram::{Element, hue_class, is_crowd, tag, text_tag};
-use lockscope_narrate::{Algorithm, isolated};
+use lockscope_narrate::isolated;
 
 use super::html::{aloud, when, words};
 use crate::scene::{Belief, Client};
+use crate::tiers::Tiers;
 
 /// A badge has room for this many letters of a name.
 const LETTERS: usize = 2;
+/// More steps than these stand closer together.
+const ROOMY_STEPS: usize = 5;
 
 /// Without `shows_tokens`, the steps of an update leave the token out, as the pictures do.
-pub fn steps(run: &Run, algorithm: &Algorithm, clients: &[Client], shows_tokens: bool) -> Element {
+pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], shows_tokens: bool) -> Element {
+    if tiers.named_steps.iter().flatten().any(|steps| !steps.names.is_empty()) {
+        return named_steps(run, tiers, clients);
+    }
+    let algorithm = &tiers.algorithm;
     if algorithm.steps.is_empty() {
-        return tag("div", "algorithm has-lines", programs(run, clients));
+        return tag("div", "algorithm has-lines", programs(run, clients.iter().collect()));
     }
     let is_update = algorithm.steps.iter().all(|step| step.activity != Activity::Hold);
     let items = algorithm.steps.iter().enumerate().map(|(index, step)| {
@@ -23,6 +30,40 @@ pub fn steps(run: &Run, algorithm: &Algorithm, clients: &[Client], shows_tokens:
         item(run, index, name(step, shows_tokens || !is_update), &Vec::from_iter(here))
     });
     tag("div", "algorithm", list("Steps of the algorithm", items))
+}
+
+/// Tasks with the same names share a list. A main program without names keeps its lines.
+fn named_steps(run: &Run, tiers: &Tiers, clients: &[Client]) -> Element {
+    let names_of = |client: &Client, task: usize| {
+        tiers.named_steps[usize::from(client.node.0)]
+            .get(task)
+            .map_or(&[][..], |steps| &steps.names)
+    };
+    let mut lists =
+        programs(run, clients.iter().filter(|client| names_of(client, 0).is_empty()).collect());
+    for client in clients {
+        for task in 0..client.named_places.len() {
+            let steps = names_of(client, task);
+            let group =
+                Vec::from_iter(clients.iter().filter(|other| names_of(other, task) == steps));
+            if steps.is_empty() || group[0].node != client.node {
+                continue;
+            }
+            let items = steps.iter().enumerate().map(|(index, name)| {
+                let mut here = group.clone();
+                here.retain(|client| client.named_places[task] == Some(index));
+                item(run, index, tag("span", "step-name", with_code(&isolated(name))), &here)
+            });
+            let title = if task == 0 {
+                "Steps"
+            } else {
+                &run.names().tasks[usize::from(client.node.0)][task]
+            };
+            lists.extend(list(&format!("{title} of {}", names(run, &group)), items));
+        }
+    }
+    let is_long = lists.iter().map(|list| list.children.len()).sum::<usize>() > ROOMY_STEPS;
+    tag("div", &["algorithm has-names", when(is_long, " is-long")].concat(), lists)
 }
 
 fn list(title: &str, items: impl IntoIterator<Item = Element>) -> [Element; 2] {
@@ -52,10 +93,10 @@ fn lines_of<'r>(run: &'r Run, client: &Client) -> &'r [String] {
 
 /// Clients share a list if their lines begin with the same words. So deposits of $10 and of $20
 /// share one, and an outbox's relay has its own.
-fn programs(run: &Run, clients: &[Client]) -> Vec<Element> {
+fn programs(run: &Run, clients: Vec<&Client>) -> Vec<Element> {
     let verbs = |client| lines_of(run, client).iter().map(|line| line.split_whitespace().next());
     let mut groups: Vec<Vec<&Client>> = Vec::new();
-    for client in clients.iter().filter(|client| !lines_of(run, client).is_empty()) {
+    for client in clients.into_iter().filter(|client| !lines_of(run, client).is_empty()) {
         match groups.iter_mut().find(|group| verbs(group[0]).eq(verbs(client))) {
             Some(group) => group.push(client),
             None => groups.push(vec![client]),

@@ -1,22 +1,26 @@
-//! Values, tables and the last writes.
+//! Values and the last writes.
 
+use lockscope_core::internal::RowNote;
 use lockscope_core::sim::ProcId;
 use lockscope_diagram::{Element, Role, tag};
 use lockscope_narrate as narrate;
 
 use super::html::{MAIL, aloud, icon, nothing, when, words};
 use super::painter::{Controls, Painter};
-use crate::scene::{Belief, Server, Table, Value, Write};
+use crate::scene::{Belief, Server, Value, Write};
 
-/// A table shows this many rows, so that its box keeps its height.
-const ROWS: usize = 3;
 const ENVELOPES: usize = 3;
 
 impl Painter<'_> {
     pub fn data(&self, server: &Server) -> Vec<Element> {
         let mut parts = match &server.inbox {
             Some(senders) => vec![self.inbox(senders)],
-            None => Vec::from_iter(server.values.iter().map(|value| self.value(value))),
+            None => Vec::from_iter(server.values.iter().map(|value| {
+                let mut notes = server.insides.rows.iter();
+                let row =
+                    notes.find(|note| note.table.is_none() && note.id == i64::from(value.cell.0));
+                self.value(value, row)
+            })),
         };
         // The writes of clients that go on for ever are routine, until something is wrong.
         let matters = self.run.cut_off.is_empty()
@@ -39,7 +43,7 @@ impl Painter<'_> {
                 &format!("{}: {meaning}", self.run.names().wording.token),
             ));
         }
-        parts.extend(server.tables.iter().map(|table| self.table(table)));
+
         parts
     }
 
@@ -55,7 +59,8 @@ impl Painter<'_> {
         tag("div", "value", [words("value-name", &count), tag("div", "envelopes", envelopes)])
     }
 
-    fn value(&self, value: &Value) -> Element {
+    /// `row` is there if the value is a row of a database.
+    fn value(&self, value: &Value, row: Option<&RowNote>) -> Element {
         let names = self.run.names();
         let is_only = names.cells.len() == 1;
         // A second cell may count something other than money.
@@ -77,14 +82,21 @@ impl Painter<'_> {
             }
             (.., Some(owner)) => words(
                 &(self.hue(owner) + "value-note is-open"),
-                &format!("locked by {}", self.name(owner)),
+                &format!("row locked by {}", self.name(owner)),
             ),
             (Some(right), ..) => words("value-note", &format!("should be {}", amount(right))),
             _ => nothing(),
         };
-        let is_plain = is_only && self.run.compiled.scenario.currency.is_some();
+        let is_plain = is_only && row.is_none() && self.run.compiled.scenario.currency.is_some();
         let name = if is_plain { aloud(&name) } else { words("value-name", &name) };
-        let class = ["value ", when(value.expected.is_some(), "is-wrong ")].concat();
+        let class = [
+            "value ",
+            when(value.expected.is_some(), "is-wrong "),
+            when(row.is_some(), "is-row "),
+            when(value.locked_by.is_some(), "is-locked "),
+            &self.hue(value.locked_by),
+        ]
+        .concat();
         tag(
             "div",
             &class,
@@ -95,34 +107,18 @@ impl Painter<'_> {
                 note,
             ],
         )
+        .holding(self.waiters(row))
     }
 
-    fn table(&self, table: &Table) -> Element {
-        let cell = |name, text: &str| tag(name, "", [words("", text)]);
-        let owner = |node: Option<ProcId>| node.map(|node| self.name(node));
-        let head = table.columns.iter().map(|column| cell("th", column));
-        let mut rows = vec![tag("tr", "", head.chain([cell("td", "")]))];
-        let hidden = table.rows.len().saturating_sub(ROWS);
-        for row in &table.rows[hidden..] {
-            let mut cells =
-                Vec::from_iter(row.values.iter().map(|value| cell("td", &value.to_string())));
-            let (class, state) = match (row.uncommitted, row.locked_by) {
-                (Some(_), _) => ("is-open", " has not committed it"),
-                (_, Some(_)) => ("is-locked", " has locked it"),
-                _ => ("", ""),
-            };
-            let who = owner(row.uncommitted.or(row.locked_by)).unwrap_or_default();
-            cells.push(tag("td", "", [words("", &who), aloud(state)]));
-            let class = [&self.hue(row.uncommitted.or(row.locked_by)), class].concat();
-            rows.push(tag("tr", &class, cells));
+    /// The clients that wait for a row.
+    pub fn waiters(&self, row: Option<&RowNote>) -> Option<Element> {
+        match row?.waiting[..] {
+            [] => None,
+            [only] => {
+                Some(words(&(self.hue(only) + "waiter"), &format!(" {} waits", self.name(only))))
+            }
+            ref many => Some(words("waiter", &format!(" {} clients wait", many.len()))),
         }
-        let caption = match table.earlier + table.rows.len() {
-            0 => format!("{}: empty", table.name),
-            all if all > ROWS => format!("{}: last {ROWS} of {all}", table.name),
-            _ => table.name.to_string(),
-        };
-        let table = tag("table", "", [cell("caption", &caption), tag("tbody", "", rows)]);
-        tag("div", "rows", [table])
     }
 
     fn write(&self, write: &Write) -> Element {

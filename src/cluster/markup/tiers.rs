@@ -6,7 +6,7 @@ use lockscope_core::sim::Micros;
 use lockscope_diagram::{Element, tag};
 
 use super::html::{nothing, when, words};
-use super::painter::{Controls, Options, Painter};
+use super::painter::{Controls, Options, Painter, ShapePainters};
 use crate::scene::Scene;
 use crate::tiers::Tiers;
 use crate::traffic::usual_travel;
@@ -20,13 +20,22 @@ pub(crate) fn cluster(
     scene: &Scene,
     now: Micros,
     options: &Options,
+    shapes: Option<&ShapePainters>,
 ) -> Element {
     let compares = run.names().fences || !matches!(run.check_at(now), Check::None | Check::Version);
     // A random value means nothing to a learner, unless somebody compares it or speaks of it.
     let is_random = !run.has_ordered_tokens();
     let shows_tokens = compares || if is_random { options.random_values } else { options.tokens };
-    let painter =
-        Painter { run, tiers, scene, now, options, shows_tokens, travel: usual_travel(run) };
+    let painter = Painter {
+        run,
+        tiers,
+        scene,
+        now,
+        options,
+        shows_tokens,
+        travel: usual_travel(run),
+        shapes,
+    };
     // Below a row of cards, the counts would part the cards from their wires.
     let counts = if tiers.is_crowd { nothing() } else { painter.counts() };
     // A tier that grows takes the room of its own band, so the clients stay where they are.
@@ -36,6 +45,7 @@ pub(crate) fn cluster(
     let mut parts = vec![
         counts,
         painter.rule(),
+        painter.shape_or_nothing(|shapes| (shapes.replication)(&painter)),
         tag("div", "above", above),
         painter.clients(),
         tag("div", "below", below),
@@ -46,6 +56,9 @@ pub(crate) fn cluster(
         when(tiers.is_crowd, "has-crowd "),
         when(run.names().deployment.is_independent(), "has-votes "),
         when(tiers.has_queue, "has-queue "),
+        when(tiers.session_noun.is_some(), "has-sessions "),
+        when(painter.do_clocks_differ(), "has-skew "),
+        when(tiers.rows.len() > 2, "has-third-tier "),
         when(tiers.machines > 0, "has-machines "),
         when(options.controls == Controls::All, "has-all-controls "),
         when(options.side.is_some(), "is-choosing "),

@@ -11,7 +11,7 @@ use lockscope_narrate::account::{Attempt, Belief, Progress, WriteFate};
 
 use super::model::Client;
 use super::program::{Steps, current_line, other_tasks, steps};
-use super::reading::{READ_COLUMN, Reading};
+use super::reading::Reading;
 
 /// From this many clients on, the picture counts what their waiting costs.
 const MANY: usize = 4;
@@ -19,7 +19,12 @@ const MANY: usize = 4;
 impl Reading<'_> {
     pub(super) fn clients(&self, nodes: &[ProcId]) -> Vec<Client> {
         let woken = if self.are_many() { self.woken() } else { Vec::new() };
-        nodes.iter().map(|node| self.client(*node, woken.contains(node))).collect()
+        let mut clients =
+            Vec::from_iter(nodes.iter().map(|node| self.client(*node, woken.contains(node))));
+        if let Some(shapes) = self.shapes.filter(|_| !self.tiers.is_crowd) {
+            clients.iter_mut().for_each(|client| (shapes.client)(self, client));
+        }
+        clients
     }
 
     pub(super) fn are_many(&self) -> bool {
@@ -42,16 +47,13 @@ impl Reading<'_> {
             Belief::True => !self.account.is_asking(node),
             _ => held.is_some() || belief == Belief::Waits,
         };
-        let mut tasks = other_tasks(self.run, self.world, node);
+
         for fact in self.facts(node).iter().filter(|_| !self.world.is_down(node)) {
             match fact {
                 Fact::Ticks { answers, .. }
                     if shows_votes || belief == Belief::None && is_lost(answers) =>
                 {
                     votes.clone_from(answers);
-                }
-                Fact::Watchdog { period } if belief != Belief::Done => {
-                    tasks.push(format!("watchdog: every {}", narrate::span(*period)));
                 }
                 Fact::Ring { until, .. } if held.is_some() => deadline = *until,
                 _ => {}
@@ -77,13 +79,16 @@ impl Reading<'_> {
             version: (belief != Belief::Done && !self.tiers.is_crowd)
                 .then(|| self.version_read(node, None, EventId(self.moment.count() as u32)))
                 .flatten(),
-            column: (!self.tiers.is_crowd).then(|| self.column_read(node)).flatten(),
+            result: None,
             steps,
             line: current_line(self.world, node, 0),
             step,
             timed_step,
-            algorithm_step: self.tiers.algorithm.step_of(&self.account, node),
-            tasks,
+            algorithm_step: self.algorithm_step(node, current.map(|(_, verb)| verb)),
+            named_step: self.named_step(world, node),
+            named_places: self.named_places(node),
+            timers: Vec::new(),
+            tasks: other_tasks(self.run, self.tiers, self.world, node),
             votes,
             deadline,
             validity: deadline.and_then(|_| self.validity(node)),
@@ -94,6 +99,25 @@ impl Reading<'_> {
             value_read: self.value_read(node),
             is_woken,
         }
+    }
+
+    fn algorithm_step(&self, node: ProcId, verb: Option<&str>) -> Option<usize> {
+        let algorithm = &self.tiers.algorithm;
+        let is_acquiring = verb == Some("acquire") && !self.world.is_down(node);
+        algorithm
+            .step_of(&self.account, node)
+            .or(algorithm.index(Activity::OpenSession).filter(|_| is_acquiring))
+    }
+
+    fn named_step(&self, world: &World<Locks>, node: ProcId) -> Option<String> {
+        self.tiers.named_steps[usize::from(node.0)]
+            .first()?
+            .plain_name_at(current_line(world, node, 0)?)
+    }
+
+    fn named_places(&self, node: ProcId) -> Vec<Option<usize>> {
+        let tasks = self.tiers.named_steps[usize::from(node.0)].iter().enumerate();
+        tasks.map(|(task, steps)| steps.step_at(current_line(self.world, node, task)?)).collect()
     }
 
     fn is_at_work(&self, node: ProcId) -> bool {
@@ -184,19 +208,6 @@ impl Reading<'_> {
         Some(*value)
     }
 
-    /// The value that the last message to a client has brought from a row.
-    fn column_read(&self, node: ProcId) -> Option<String> {
-        let mut since = self
-            .own_past(node)
-            .take_while(|e| !matches!(e.what, What::Deliver(..) | What::Restart));
-        since.find_map(|event| match event.note()? {
-            Testimony::Own(own) if own.spec.kind == READ_COLUMN => {
-                Some(format!("{} = {}", own.text.as_deref()?, own.value?))
-            }
-            _ => None,
-        })
-    }
-
     /// What is wrong with a client's connection. Its one wire cannot show which server it uses.
     fn connection(&self, node: ProcId) -> Option<String> {
         let group = &self.tiers.group;
@@ -222,7 +233,9 @@ impl Reading<'_> {
         let lists =
             |fact: &Fact| matches!(fact, Fact::Queue { waiting, .. } if waiting.contains(&node));
         let mut since = self.past().take_while(|(id, _)| *id > reply.sent);
-        reply.body.name == "queued"
+        let mut causes = self.run.record.event(reply.sent).causes.iter();
+        causes
+            .any(|cause| matches!(self.run.record.event(cause).note(), Some(Testimony::Queue(..))))
             && since.any(|(_, own)| own.node == reply.from && matches!(own.what, What::Restart))
             && !self.facts(reply.from).iter().any(lists)
     }

@@ -4,7 +4,8 @@ use lockscope_core::judge::{Testimony, Token};
 use lockscope_core::run::EditTarget;
 use lockscope_core::sim::{MessageInfo, MsgId, What};
 use lockscope_core::systems::Body;
-use lockscope_diagram::{CONFLICT, Role, message_words};
+use lockscope_diagram::{Role, message_words};
+use lockscope_narrate::CONFLICT;
 
 use super::model::Flight;
 use super::reading::{LINGER, Reading};

@@ -1,11 +1,12 @@
 //! A lock server's keys, queues and partitions.
 
+use lockscope_core::internal::Timer;
 use lockscope_core::judge::{Ask, LockId, Seat, Testimony, TruthEnd};
 use lockscope_core::run::{NodeKind, event};
 use lockscope_core::sim::{Event, EventId, Micros, ProcId};
 use lockscope_core::systems::Fact;
 
-use super::model::{DOWN, Entry, Key, News, Partition, Server, Timer};
+use super::model::{DOWN, Entry, Key, News, Server};
 use super::reading::{LINGER, Reading};
 
 /// How long a released entry keeps its place: about as long as its watcher takes to hear of it.
@@ -21,6 +22,7 @@ impl Key {
             token,
             vacancy,
             hold_count: None,
+            renewed: None,
             timer,
             version,
             waiting: Vec::new(),
@@ -34,29 +36,17 @@ impl<'r> Reading<'r> {
     pub(super) fn read_locks(&self, server: &mut Server, informed: Option<ProcId>) {
         let facts = informed.map_or(&[][..], |node| self.facts(node));
         // A database whose clients take no locks needs no card for one.
-        let holds_data = self.tiers.row(server.node) > Some(self.tiers.clients);
-        if holds_data && self.run.judgement.metrics.attempts == 0 {
-            return;
+        let takes_none =
+            self.tiers.databases.contains(&server.node) && self.run.judgement.metrics.attempts == 0;
+        if !takes_none && !self.tiers.has_queue {
+            server.keys =
+                self.served_locks().flat_map(|lock| self.keys(lock, server.node, facts)).collect();
         }
+    }
+
+    pub(super) fn served_locks(&self) -> impl Iterator<Item = LockId> {
         let locks = (0..self.run.names().locks.len() as u16).map(LockId);
-        for lock in locks.filter(|lock| !self.run.is_unserved(*lock)) {
-            if self.tiers.has_queue {
-                server.queues.push((lock, self.queue(lock, facts)));
-            } else {
-                server.keys.extend(self.keys(lock, server.node, facts));
-            }
-        }
-        for fact in facts {
-            if let Fact::Partition { lock, first, messages, committed } = fact {
-                let (lock, first, committed) = (*lock, *first, *committed);
-                server.partitions.push(Partition {
-                    lock,
-                    first,
-                    messages: messages.clone(),
-                    committed,
-                });
-            }
-        }
+        locks.filter(|lock| !self.run.is_unserved(*lock))
     }
 
     fn keys(&self, lock: LockId, place: ProcId, facts: &[Fact]) -> Vec<Key> {
@@ -182,7 +172,7 @@ impl<'r> Reading<'r> {
         })
     }
 
-    fn queue(&self, lock: LockId, facts: &[Fact]) -> Vec<Entry> {
+    pub(super) fn queue(&self, lock: LockId, facts: &[Fact]) -> Vec<Entry> {
         let mut entries = Vec::new();
         for (index, fact) in facts.iter().enumerate() {
             let Fact::Seat { lock: of, client, number, ref name, holds } = *fact else { continue };

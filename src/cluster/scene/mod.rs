@@ -8,6 +8,7 @@
 
 mod clients;
 mod flights;
+mod insides;
 mod locks;
 mod model;
 mod program;
@@ -16,9 +17,10 @@ mod riders;
 mod servers;
 mod storage;
 
+pub use lockscope_core::internal::Timer;
 pub use lockscope_narrate::account::Belief;
 pub use model::{
-    Client, Condition, DOWN, Entry, Flight, Key, Member, News, Partition, Scene, Server, Table,
-    Timer, Value, Write,
+    Client, Condition, DOWN, Entry, Flight, Key, Member, News, Partition, Replication, Scene,
+    Server, Table, Value, Write,
 };
-pub(crate) use reading::Reading;
+pub(crate) use reading::{Reading, ShapeReaders};

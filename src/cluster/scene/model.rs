@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lockscope_core::internal::{Insides, LibraryTimer, Timer};
 use lockscope_core::judge::{CellId, LockId, Token};
 use lockscope_core::sim::{Clock, Halt, Micros, MsgId, ProcId};
 use lockscope_core::systems::TableRow;
@@ -57,15 +58,6 @@ pub struct Condition {
     pub past: Option<String>,
 }
 
-/// A countdown.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Timer {
-    /// The deadline. `None` while its clock is stopped.
-    pub until: Option<Micros>,
-    /// The whole duration.
-    pub span: Micros,
-}
-
 /// A few words on something that has just happened.
 #[derive(Clone, Debug)]
 pub struct News {
@@ -100,6 +92,10 @@ pub struct Server {
     pub queues: Vec<(LockId, Vec<Entry>)>,
     /// The partitions of a log.
     pub partitions: Vec<Partition>,
+    /// Its sessions, the notes on its rows, and its primary.
+    pub insides: Insides,
+    /// How its copy of that primary is doing.
+    pub replication: Option<Replication>,
     /// The values of its cells.
     pub values: Vec<Value>,
     /// The senders of the emails so far, oldest first, if it is an inbox.
@@ -114,6 +110,17 @@ pub struct Server {
     pub is_damaged: bool,
     /// The last writes, oldest first.
     pub writes: Vec<Write>,
+}
+
+/// The state of the wire from a primary to its replica.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Replication {
+    /// Nothing is wrong with it.
+    Connected,
+    /// A partition has cut it.
+    Cut,
+    /// The primary is down.
+    Stopped,
 }
 
 /// One of the servers that agree on one log.
@@ -146,6 +153,8 @@ pub struct Key {
     pub hold_count: Option<i64>,
     /// The version of the record.
     pub version: Option<i64>,
+    /// When its holder last wrote a record that the clients time themselves.
+    pub renewed: Option<Micros>,
     /// The clients that wait for it at the server, in order.
     pub waiting: Vec<ProcId>,
     /// The holder whose record has just expired, and the time after which that is forgotten.
@@ -270,8 +279,8 @@ pub struct Client {
     pub token: Option<Token>,
     /// The version that it has read, where writes name one.
     pub version: Option<String>,
-    /// The value from a row that it is acting on: `seats = 1`.
-    pub column: Option<String>,
+    /// The result of a statement that it is acting on: `saw seats = 1`.
+    pub result: Option<String>,
     /// Its steps, without labels and jumps, and with the values that it has read.
     pub steps: Vec<String>,
     /// The index of the current step.
@@ -282,6 +291,12 @@ pub struct Client {
     pub timed_step: Option<(&'static str, Micros)>,
     /// The index of its step in the lock's algorithm.
     pub algorithm_step: Option<usize>,
+    /// The author's name for its current step.
+    pub named_step: Option<String>,
+    /// For each task that runs, the index of its current named step.
+    pub named_places: Vec<Option<usize>>,
+    /// The timers of its library.
+    pub timers: Vec<LibraryTimer>,
     /// The current step of each further task that runs, with its name.
     pub tasks: Vec<String>,
     /// The answers of independent servers to its last request.

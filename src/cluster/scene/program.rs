@@ -100,14 +100,20 @@ fn is_shown(line: &Line<Op>) -> bool {
 }
 
 /// What each further task of a client is doing: `heartbeat: sleep 3s`.
-pub(super) fn other_tasks(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<String> {
+pub(super) fn other_tasks(
+    run: &Run,
+    tiers: &Tiers,
+    world: &World<Locks>,
+    node: ProcId,
+) -> Vec<String> {
     let (names, index) = (run.names(), usize::from(node.0));
     let tasks = names.tasks.get(index).into_iter().flatten().enumerate().skip(1);
     let running = tasks.filter_map(|(task, name)| {
         let (lines, now) =
             (&world.plan().procs[index].tasks.get(task)?.lines, current_line(world, node, task)?);
         let line = lines.iter().find(|line| line.source == now)?;
-        Some(format!("{name}: {}", spelled(&tokens(&line.text))))
+        let named = tiers.named_steps[index].get(task).and_then(|steps| steps.plain_name_at(now));
+        Some(format!("{name}: {}", named.unwrap_or_else(|| spelled(&tokens(&line.text)))))
     });
     running.collect()
 }

@@ -1,5 +1,6 @@
 //! What every part of a scene is read from. The file of each part adds its own methods.
 
+use lockscope_core::internal::insides;
 use lockscope_core::judge::{LockId, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{
@@ -10,7 +11,7 @@ use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Account, Hold, Moment, Process};
 use lockscope_narrate::{Ledger, short_name};
 
-use super::model::{Condition, News, Scene};
+use super::model::{Client, Condition, News, Scene, Server};
 use crate::partition::Sides;
 use crate::tiers::{Tiers, peers};
 use crate::traffic::Traffic;
@@ -21,8 +22,15 @@ pub(super) const LINGER: Micros = Micros::from_millis(1200);
 
 /// The kind of the event in which a database undoes a transaction.
 pub(super) const ROLLBACK: &str = "rollback";
-/// The kind of the event in which a client takes a value from a row.
-pub(super) const READ_COLUMN: &str = "read-column";
+
+/// What reads the shapes of `shapes.rs`.
+pub(crate) struct ShapeReaders {
+    /// Adds the servers of a group, and returns the one that knows most.
+    pub(super) group: fn(&Reading, &mut Server) -> Option<ProcId>,
+    /// Adds what the given node knows.
+    pub(super) server: fn(&Reading, &mut Server, Option<ProcId>),
+    pub(super) client: fn(&Reading, &mut Client),
+}
 
 /// A run at one event.
 pub(crate) struct Reading<'r> {
@@ -33,6 +41,7 @@ pub(crate) struct Reading<'r> {
     pub(super) world: &'r World<Locks>,
     pub(super) moment: Moment,
     pub(super) account: Account<'r>,
+    pub(super) shapes: Option<&'r ShapeReaders>,
     sides: Sides,
     /// The facts of each node.
     facts: Vec<Vec<Fact>>,
@@ -46,6 +55,7 @@ impl<'r> Reading<'r> {
         ledger: &'r Ledger,
         world: &'r World<Locks>,
         moment: Moment,
+        shapes: Option<&'r ShapeReaders>,
     ) -> Reading<'r> {
         let account = Account::at(run, moment);
         let nodes = (0..run.names().nodes.len() as u16).map(ProcId);
@@ -53,7 +63,7 @@ impl<'r> Reading<'r> {
         let is_dot = |node| tiers.is_crowd && tiers.row(node) == Some(tiers.clients);
         let facts = nodes.map(|n| if is_dot(n) { Vec::new() } else { world.facts(n) }).collect();
         let sides = Sides::of(tiers, &account);
-        Reading { run, tiers, traffic, ledger, world, moment, account, sides, facts }
+        Reading { run, tiers, traffic, ledger, world, moment, account, shapes, sides, facts }
     }
 
     pub fn scene(&self, cost: &WaitingCost) -> Scene {
@@ -191,7 +201,15 @@ impl<'r> Reading<'r> {
             let wire = self.tiers.wire(node, other);
             let is_drawn = |wire| self.tiers.wires.contains(&wire) && self.is_cut(wire);
             let is_across = cut_off.contains(&node) != cut_off.contains(&other);
-            is_across || isolated.contains(&other) || !is_voter && wire.is_some_and(is_drawn)
+            let copies = |replica, primary| {
+                insides(self.world, replica).primary == Some(primary)
+                    && !self.world.is_down(replica)
+            };
+            is_across
+                || copies(node, other)
+                || copies(other, node)
+                || isolated.contains(&other)
+                || !is_voter && wire.is_some_and(is_drawn)
         };
         // Of two servers in one box, the lonelier one names the cut between them.
         let group = &self.tiers.group;

@@ -5,7 +5,6 @@ use lockscope_core::judge::{CellId, Testimony};
 use lockscope_core::sim::{EventId, MsgId, ProcId};
 
 use super::reading::Reading;
-use crate::program::tokens;
 
 fn named(version: u32) -> String {
     format!("version {version}")
@@ -60,19 +59,11 @@ impl Reading<'_> {
             (Some(Testimony::Write(op, _)), _) => {
                 self.version_read(sending.node, Some(op.cell), record.sending(id))
             }
-            (Some(Testimony::Own(own)), _) => key_of(own.text.as_deref()?),
+            (Some(Testimony::Own(_)), _) => Some(format!("key {}", self.run.label(id)?.key?)),
             (None, Some(Testimony::Serve(_, version, _))) => {
                 self.compares_versions().then(|| named(*version))
             }
             _ => None,
         }
     }
-}
-
-/// The key that an `insert` gives its row.
-fn key_of(line: &str) -> Option<String> {
-    let words = tokens(line);
-    let at = words.windows(2).position(|pair| pair == ["id", "="])?;
-    let key: i64 = words.get(at + 2).filter(|_| words[0] == "insert")?.parse().ok()?;
-    Some(format!("key {key}"))
 }

@@ -1,14 +1,14 @@
 //! A server's box: its name, its faults, and what has just happened to it.
 
+use lockscope_core::internal::Timer;
 use lockscope_core::judge::{Ask, Reason, ServerRole, Testimony, TruthEnd};
 use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, event};
 use lockscope_core::sim::{Micros, ProcId, What};
 use lockscope_core::systems::{Fact, Piece};
-use lockscope_diagram::CONFLICT;
-use lockscope_narrate::removed;
+use lockscope_narrate::{CONFLICT, removed};
 
-use super::model::{Member, News, Server, Timer};
+use super::model::{Member, News, Server};
 use super::reading::{ROLLBACK, Reading};
 
 impl Reading<'_> {
@@ -17,14 +17,7 @@ impl Reading<'_> {
         let mut server = Server { node: place, name, ..Server::default() };
         let mut informed = Some(place);
         if self.tiers.group.contains(&place) {
-            server.members = self.tiers.group.iter().map(|node| self.member(*node)).collect();
-            informed = self.best_informed(&server.members);
-            // A leader that is cut off does not know of its successor.
-            for old in
-                server.members.iter_mut().filter(|own| own.leads && Some(own.node) != informed)
-            {
-                old.condition.notes.push("replaced".into());
-            }
+            informed = self.shapes.and_then(|shapes| (shapes.group)(self, &mut server));
         } else {
             server.condition = self.condition(place);
             let delay = self.account.restart_delay(place).zip(self.account.silent_until(place));
@@ -43,7 +36,20 @@ impl Reading<'_> {
             self.read_locks(&mut server, informed);
         }
         self.read_data(&mut server);
+        if let Some(shapes) = self.shapes.filter(|_| is_service) {
+            (shapes.server)(self, &mut server, informed);
+        }
         server
+    }
+
+    pub(super) fn read_group(&self, server: &mut Server) -> Option<ProcId> {
+        server.members = self.tiers.group.iter().map(|node| self.member(*node)).collect();
+        let informed = self.best_informed(&server.members);
+        // A leader that is cut off does not know of its successor.
+        for old in server.members.iter_mut().filter(|own| own.leads && Some(own.node) != informed) {
+            old.condition.notes.push("replaced".into());
+        }
+        informed
     }
 
     fn member(&self, node: ProcId) -> Member {
@@ -93,8 +99,8 @@ impl Reading<'_> {
     /// The request for the lock that the server has just refused, unless the lock has changed since.
     fn refusal(&self, place: ProcId) -> Option<News> {
         use Testimony::{Decline, Free, Grant, Keep, Refuse};
-        // A crowd has a count instead.
-        if self.tiers.is_crowd {
+        // A crowd has a count instead, and a session has the arrow of its wait.
+        if self.tiers.is_crowd || self.tiers.session_noun.is_some() {
             return None;
         }
         let mut here = self.recent().filter(|event| event.node == place);

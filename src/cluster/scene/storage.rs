@@ -9,7 +9,7 @@ use lockscope_diagram::Role;
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::Severity;
 
-use super::model::{Server, Table, Value, Write};
+use super::model::{Server, Value, Write};
 use super::reading::Reading;
 use crate::program::conditions;
 use crate::tiers::sent_token_name;
@@ -52,10 +52,6 @@ impl Reading<'_> {
                         own.locked_by = Some(client);
                     }
                 }
-                Fact::Table { ref name, ref columns, ref rows, earlier } => {
-                    let (name, columns, rows) = (name.clone(), columns.clone(), rows.clone());
-                    server.tables.push(Table { name, columns, rows, earlier });
-                }
                 _ => {}
             }
         }
@@ -92,7 +88,7 @@ impl Reading<'_> {
         // Work that is done twice says more than the half-finished attempt before it.
         let twice = seen.clone().find(|finding| matches!(finding, Finding::Duplicate { .. }));
         let first = twice.or(seen.clone().next())?;
-        let (data, names) = (self.tiers.rows.last()?, self.run.names());
+        let (data, names) = (self.tiers.data_places(), self.run.names());
         let job = |job: &u16| names.jobs.get(usize::from(*job)).map_or("work", String::as_str);
         let here = Some(self.run.record.event(first.event()).node).filter(|at| data.contains(at));
         let (place, words) = match first {
@@ -106,7 +102,8 @@ impl Reading<'_> {
             Finding::Torn { .. } => (None, "half finished".into()),
             Finding::LostCommit { .. } => (None, "commit lost".into()),
             Finding::InvariantBroken { .. } | Finding::FinalBroken { .. } => {
-                (here, "wrong data".into())
+                let breach = self.ledger.breaches.get(&first.event());
+                (here, breach.map_or("wrong data", String::as_str).into())
             }
             // A value has its writes beside it, which show this harm. A row has none.
             Finding::Corruption { .. } | Finding::LostUpdate { .. } if has_only_rows => {
@@ -151,7 +148,7 @@ impl Reading<'_> {
             }
             let has_lock = self.run.judgement.metrics.attempts > 0;
             // Several services without a lock are about something else than their checks.
-            if !has_lock && self.tiers.rows.last().is_some_and(|row| row.len() > 1) {
+            if !has_lock && self.tiers.data_places().len() > 1 {
                 return (String::new(), false);
             }
             if !is_gateway

@@ -266,7 +266,12 @@ impl Run {
     #[doc(hidden)]
     pub fn label(&self, id: MsgId) -> Option<Label> {
         let note = self.record.event(self.record.sending(id)).note();
-        (self.compiled.labeller)(&self.record.message(id).body, note, &self.names().locks)
+        let (message, names) = (self.record.message(id), self.names());
+        let mut label = (self.compiled.labeller)(&message.body, note, &names.locks)?;
+        if !label.locals.is_empty() {
+            label.fill_parameters(&names.locals[usize::from(message.from.0)]);
+        }
+        Some(label)
     }
 
     /// The run's name tables.

@@ -5,6 +5,7 @@ use std::fmt::Debug;
 
 use super::budget::Stored;
 use super::domain::{ConnId, CrashKind, Domain, EventId, MsgId, ProcId};
+use super::insides::Insides;
 use super::kernel::Kernel;
 use super::process::{TaskState, Waiting};
 use super::program::{Instr, Outcome, Pc, Trigger};
@@ -85,6 +86,11 @@ pub trait Actor<D: Domain> {
     /// The state that the actor exposes at this time.
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<D::Fact> {
         Vec::new()
+    }
+    /// What the cluster draws of the actor besides its facts.
+    #[doc(hidden)]
+    fn insides(&self, _now: Micros, _clocks: &Clocks) -> Insides {
+        Insides::default()
     }
 }
 

@@ -15,6 +15,7 @@ mod domain;
 mod expr;
 mod faults;
 mod inbox;
+pub(crate) mod insides;
 mod interpreter;
 mod kernel;
 mod network;

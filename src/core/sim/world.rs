@@ -6,6 +6,7 @@ use super::actor::{Actor, Cx};
 use super::budget::{Budget, Overflow};
 use super::connections::Network;
 use super::domain::{CrashKind, Domain, EventId, Halt, ProcId, TimerId};
+use super::insides::Insides;
 use super::kernel::Kernel;
 use super::plan::Plan;
 use super::process::{Process, TaskState};
@@ -162,6 +163,11 @@ impl<D: Domain> World<D> {
     /// The first event that each edit has caused. `None` for an edit that has not applied.
     pub fn used_edits(&self) -> &[Option<EventId>] {
         &self.kernel.used
+    }
+
+    pub(crate) fn insides(&self, proc: ProcId) -> Insides {
+        let index = usize::from(proc.0);
+        self.actors[index].insides(self.kernel.now, &self.kernel.procs[index].clocks)
     }
 
     /// The state that a process currently exposes.

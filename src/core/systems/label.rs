@@ -10,6 +10,10 @@ pub struct Label {
     pub code: String,
     /// Plain words for the rest: `with a watch`.
     pub gloss: String,
+    /// The id that an insert gives its row. It rides on the message, as a token does.
+    pub key: Option<i64>,
+    /// The values of the sender's locals, if the code can have parameters such as `:me`.
+    pub locals: Vec<i64>,
 }
 
 /// Labels a message, unless its name says all. `note` is what its sender has reported with it.
@@ -18,6 +22,23 @@ pub type Labeller = fn(body: &Body, note: Option<&Testimony>, locks: &[String]) 
 impl Label {
     /// A label of both parts. Either may be empty.
     pub fn new(code: &str, gloss: &str) -> Label {
-        Label { code: code.into(), gloss: gloss.into() }
+        Label { code: code.into(), gloss: gloss.into(), key: None, locals: Vec::new() }
+    }
+
+    /// Puts its value in the place of each parameter. `names` are those of the sender's locals.
+    pub(crate) fn fill_parameters(&mut self, names: &[String]) {
+        let mut pieces = self.code.split(':');
+        let mut filled = String::from(pieces.next().unwrap_or_default());
+        for piece in pieces {
+            let rest =
+                piece.trim_start_matches(|letter: char| letter.is_alphanumeric() || letter == '_');
+            let name = &piece[..piece.len() - rest.len()];
+            let place = names.iter().position(|local| local == name && !name.is_empty());
+            filled += &match place.and_then(|place| self.locals.get(place)) {
+                Some(value) => format!("{value}{rest}"),
+                None => format!(":{piece}"),
+            };
+        }
+        self.code = filled;
     }
 }

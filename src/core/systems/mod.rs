@@ -17,6 +17,7 @@
 //! | `observer.rs` | who truly holds the lock, if no single server knows |
 //! | `events.rs` | its own [events](crate::judge::EventSpec), with their sentences and marks |
 //! | `facts.rs` | the state of servers and clients for inspectors and pictures |
+//! | `insides.rs` | its sessions, rows and timers, for the cluster |
 //! | `wording.rs` | its [`Wording`], and the full text of its messages |
 //! | `labels.rs` | what the pictures write on its messages |
 //! | `rules.rs` | the [`Rules`] that it follows, with their evidence |

@@ -25,7 +25,6 @@ macro_rules! systems {
             }
         }
 
-        #[cfg(test)]
         const CHUNKS: &[&str] = &[$(stringify!($name)),*];
     };
 }
@@ -63,6 +62,12 @@ impl Registry {
     /// The system with this name.
     pub fn find(&self, name: &str) -> Option<&'static dyn System> {
         self.systems.iter().copied().find(|s| s.name() == name)
+    }
+
+    /// Whether the page of a release loads this system on demand.
+    #[doc(hidden)]
+    pub fn is_chunk(name: &str) -> bool {
+        CHUNKS.contains(&name)
     }
 
     /// All systems, in order.

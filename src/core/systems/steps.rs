@@ -5,6 +5,8 @@
 pub enum Activity {
     /// It reads its clock. That takes no time, so no client is ever seen at it.
     NoteTime,
+    /// It is in `acquire`, and needs a session before it can ask. No event reports that.
+    OpenSession,
     /// It asks for the lock, or for a place in the queue.
     Ask,
     /// It lists the queue.

@@ -11,8 +11,9 @@ use super::rules::Rules;
 use super::settings::{Preset, Setting, Settings};
 use super::steps::Step;
 use super::wording::{Wording, is_unordered};
-use crate::judge::{EventSpec, Hearing};
-use crate::sim::{Actor, Cut, Micros, ProcId, one_per_line};
+use crate::judge::{EventSpec, Hearing, Testimony};
+use crate::sim::insides::RowNote;
+use crate::sim::{Actor, Cut, Event, Micros, ProcId, one_per_line};
 
 /// A named lock service: its servers and its client library.
 pub trait System: Sync {
@@ -73,6 +74,30 @@ pub trait System: Sync {
     #[doc(hidden)]
     fn token_meaning(&self) -> Option<&'static str> {
         None
+    }
+    /// What the system calls a session, if the cluster draws one for each client.
+    #[doc(hidden)]
+    fn session_noun(&self) -> Option<&'static str> {
+        None
+    }
+    /// What the system calls the holder of a lock, if it has a word of its own.
+    #[doc(hidden)]
+    fn holder_noun(&self) -> Option<&'static str> {
+        None
+    }
+    /// Adds who has committed these rows, and what they were before. No server remembers that.
+    #[doc(hidden)]
+    fn add_row_history(
+        &self,
+        _settings: &Settings,
+        _past: &[Event<Testimony>],
+        _rows: &mut [RowNote],
+    ) {
+    }
+    /// The events whose marks would only repeat the request above them and its reply.
+    #[doc(hidden)]
+    fn evident_events(&self) -> &'static [EventSpec] {
+        &[]
     }
     /// How long a server answers nobody after a restart, if at all.
     #[doc(hidden)]

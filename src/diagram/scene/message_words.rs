@@ -4,18 +4,21 @@ use lockscope_core::internal::Label;
 use lockscope_core::judge::{Testimony, Token};
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::MsgId;
+use lockscope_narrate::CONFLICT;
 
 use super::inbox::{SEND_EMAIL, is_email};
 use super::messages::message_label;
 
-/// The kind of the event in which a table refuses a second row with one key.
-pub const CONFLICT: &str = "conflict";
 /// A wire has room for this many letters.
 const MOST_LETTERS: usize = 22;
 
 /// A message under its name in the protocol, with what it carries, and the token to show.
 pub(crate) fn label(run: &Run, id: MsgId) -> (Label, Option<Token>) {
-    if let Some(label) = run.label(id) {
+    if let Some(mut label) = run.label(id) {
+        if follows_conflict(run, id) {
+            label.gloss = format!("key exists: {}", label.gloss);
+        }
+
         // A statement has the spacing of its program.
         let code = Vec::from_iter(label.code.split_whitespace()).join(" ");
         return (Label { code, ..label }, None);
@@ -23,15 +26,20 @@ pub(crate) fn label(run: &Run, id: MsgId) -> (Label, Option<Token>) {
     let (record, message) = (&run.record, run.record.message(id));
     let sending = record.event(record.sending(id));
     let (words, token, _) = message_label(run, id, message);
-    let cause = sending.causes.iter().next().and_then(|cause| record.event(cause).note());
-    let words = match (sending.note(), cause) {
-        (Some(Testimony::Write(op, _)), _) if is_email(run, op.cell) => SEND_EMAIL,
-        (Some(Testimony::Ask { .. }), _) => return (Label::new("", &words), None),
-        (None, Some(Testimony::Own(own))) if own.spec.kind == CONFLICT => "key exists",
+    let words = match sending.note() {
+        Some(Testimony::Write(op, _)) if is_email(run, op.cell) => SEND_EMAIL,
+        Some(Testimony::Ask { .. }) => return (Label::new("", &words), None),
+        None if follows_conflict(run, id) => "key exists",
         _ if words.is_empty() => message.body.name,
         _ => &words,
     };
     (Label::new("", words), token)
+}
+
+fn follows_conflict(run: &Run, reply: MsgId) -> bool {
+    let cause = run.record.event(run.record.sending(reply)).causes.iter().next();
+    let note = cause.and_then(|cause| run.record.event(cause).note());
+    matches!(note, Some(Testimony::Own(reported)) if reported.spec.kind == CONFLICT)
 }
 
 /// The start of a message's label, as short as a wire needs it: a call without its arguments.
@@ -39,7 +47,7 @@ pub fn message_words(run: &Run, id: MsgId) -> (String, Option<Token>) {
     if let Some(command) = server_command(run, id) {
         return (command, None);
     }
-    let (Label { code, gloss }, token) = label(run, id);
+    let (Label { code, gloss, .. }, token) = label(run, id);
     let name = run.record.message(id).body.name;
     let words = match code.split(' ').next() {
         Some("") | None if gloss.len() > MOST_LETTERS && run.label(id).is_some() => name,

@@ -83,9 +83,13 @@ impl Wording<'_> {
         let message = plot.run.record.message(id);
         let (from, to) = (plot.name(message.from), plot.name(message.to));
         let with_service = [message.from, message.to].map(|end| plot.is_service(end));
+        // These systems' commands are long, so the arrows of two clients end far from their labels.
+        let has_sessions = plot.system.is_some_and(|system| system.session_noun().is_some());
+        let has_long_arrows =
+            names.group.is_some() || has_sessions && names.of_kind(NodeKind::Client).count() > 1;
         let is_needed = self.stands_alone
             || names.of_kind(NodeKind::Client).count() > 2
-            || names.group.is_some() && with_service.contains(&true);
+            || has_long_arrows && with_service.contains(&true);
         if with_service == [true; 2] || plot.is_client(message.to) && is_needed {
             Some(format!("to {to}:"))
         } else if plot.is_client(message.from) {

@@ -309,6 +309,10 @@ impl Checker<'_, '_, '_> {
     fn linked(&mut self, lesson: &Lesson, variant: &Variant) {
         let key = match (&variant.shows, &variant.at) {
             (Some(_), _) => "shows",
+            // A case opens at this event.
+            (None, Some(_)) if lesson.report.is_some() && variant.name == crate::variant::BASE => {
+                return;
+            }
             (None, Some(_)) => "at",
             (None, None) => return,
         };

@@ -170,8 +170,10 @@ impl Narrator<'_> {
     fn told(&self, id: EventId, me: &str, outcome: Outcome) -> String {
         let cause = self.run.record.event(id).causes.iter().next();
         let answer = cause.and_then(|c| self.run.record.event(c).message());
-        let claim = answer.is_some_and(|m| self.run.record.message(m).body.name == "claimed");
-        if claim {
+        let record = &self.run.record;
+        let mut decisions =
+            answer.into_iter().flat_map(|reply| record.event(record.sending(reply)).causes.iter());
+        if decisions.any(|cause| matches!(record.event(cause).note(), Some(Testimony::Mark(_)))) {
             return format!("{me} learns that its claim was accepted.");
         }
         told(me, outcome)

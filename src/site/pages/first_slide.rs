@@ -21,7 +21,8 @@ pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
     let place = Destination::default();
     let state = State::open(lesson.clone(), &place).ok();
     let state = state.filter(|_| !OpenRace::is_meant(lesson, &place))?;
-    let has_intro = state.story.script.position(Content::Intro).is_none();
+    let has_intro =
+        state.story.script.position(Content::Intro).is_none() && lesson.report.is_none();
     let (hook, part) = match state.slide().content {
         Content::Part(beat) => (None, &lesson.beats[beat].blocks[..]),
         _ => (Some(lesson.hook.as_str()), &[][..]),

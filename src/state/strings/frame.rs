@@ -22,3 +22,12 @@ pub const TO_ADD_A_FAULT: &str = " to add a fault";
 pub const ROW_BUTTONS: &str = "Rows to press. The arrow keys move between them.";
 pub const AT_NODE: &str = "Node for a delay or loss";
 pub const PRINT_SLIDES: &str = "Print as slides (PDF)";
+
+/// The main button at a case's symptom.
+pub const HOW_IT_HAPPENED: &str = "See how it happened";
+/// The way from a summary to the points of its debate.
+pub const CLAIM_BY_CLAIM: &str = "The debate, claim by claim";
+/// The summary's links to what a lesson cites.
+pub const SOURCES: &str = "Sources";
+/// The name of *Partition* where the picture has the partitions of a log.
+pub const CUT_NETWORK: &str = "Cut network";

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use lockscope_core::systems::Registry;
+use lockscope_cluster::{has_shapes, load_shapes};
+use lockscope_core::systems::{NotLoaded, Registry};
 use lockscope_homework::{Catalogue, PAGE};
 use lockscope_lesson::{self as lesson, Lesson};
 use lockscope_playground::Playground;
@@ -46,7 +47,7 @@ pub async fn problem(id: &str) -> Result<PackedProblem, String> {
     let (what, text) = (strings::problem::THE_PROBLEM, text_of(site::fetch_lesson(id)).await);
     let text = text.map_err(|why| strings::not_loaded(what, &why))?;
     let packed = PackedProblem::unpack(&text).map_err(|why| strings::not_readable(what, &why))?;
-    Registry::load(packed.problem.system()).await.map_err(|_| strings::SYSTEM_NOT_LOADED)?;
+    load_system(packed.problem.system()).await.map_err(|_| strings::SYSTEM_NOT_LOADED)?;
     Ok(packed)
 }
 
@@ -72,7 +73,26 @@ pub async fn playground(edition: Option<u32>) -> Option<Rc<Playground>> {
 /// Tells the learner that a system did not arrive.
 pub async fn load_systems(lesson: &Lesson) -> Result<(), String> {
     for system in lesson.systems() {
-        Registry::load(system).await.map_err(|_| strings::SYSTEM_NOT_LOADED)?;
+        load_system(system).await.map_err(|_| strings::SYSTEM_NOT_LOADED)?;
     }
     Ok(())
+}
+
+/// Loads a system, and the shapes that draw it.
+///
+/// # Errors
+/// A chunk did not arrive.
+pub async fn load_system(name: &str) -> Result<(), NotLoaded> {
+    if has_system(name) {
+        return Ok(());
+    }
+    // This starts both downloads at once. The last line waits for the same one, and reports its failure.
+    wasm_bindgen_futures::spawn_local(async { _ = load_shapes().await });
+    Registry::load(name).await?;
+    load_shapes().await
+}
+
+/// Whether [`load_system`] has nothing left to do.
+pub fn has_system(name: &str) -> bool {
+    !Registry::is_chunk(name) || has_shapes() && Registry::standard().find(name).is_some()
 }

@@ -7,6 +7,7 @@ use lockscope_playground::{Linked, Play, Playground, system_of};
 use web_sys::Element;
 
 use crate::browser::lessons;
+use crate::browser::lessons::load_system;
 
 /// A play that is ready for the stage.
 pub struct Opening {
@@ -33,7 +34,7 @@ pub async fn open(host: &Element, linked: Option<Linked>) -> Option<Opening> {
     };
     let file = earlier.as_ref().unwrap_or(&newest);
     let tab = linked.as_ref().map_or_else(|| tab_of(host), |linked| linked.tab(&file.lesson));
-    Registry::load(system_of(&file.lesson, tab)).await.ok()?;
+    load_system(system_of(&file.lesson, tab)).await.ok()?;
     let play = match &linked {
         Some(linked) => Play::of_link(file, linked)?,
         None => Play::open(file, tab, false)?,

@@ -12,6 +12,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::browser;
+use crate::browser::lessons::{has_system, load_system};
 
 #[derive(Clone, Default)]
 pub struct Tabs {
@@ -96,12 +97,12 @@ impl Reducible for Tabs {
 
 /// Shows a tab, or first loads its system.
 pub fn open_tab(tab: usize, file: Rc<Playground>, to: UseReducerDispatcher<Tabs>) {
-    if Registry::standard().find(system_of(&file.lesson, tab)).is_some() {
+    if has_system(system_of(&file.lesson, tab)) {
         return to.dispatch(Change::Show(file, tab, None));
     }
     to.dispatch(Change::Wanted(tab, false));
     spawn_local(async move {
-        to.dispatch(match Registry::load(system_of(&file.lesson, tab)).await {
+        to.dispatch(match load_system(system_of(&file.lesson, tab)).await {
             Ok(_) => Change::Loaded(file, tab),
             Err(_) => Change::Wanted(tab, true),
         });

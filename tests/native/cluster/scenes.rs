@@ -193,10 +193,10 @@ fn it_shows_the_cause_beside_an_outcome() {
     for (id, variant, event, wanted) in [
         ("break-it", "paused", "accept client-a", "was paused 12 s"),
         ("redisson", "base", "work client-a", "hold count 2"),
-        ("redisson", "base", "work client-a", "watchdog: every 10 s"),
+        ("redisson", "base", "work client-a", "watchdog renews in"),
         ("write-skew", "snapshot", "work client-b", "checking -50 B’s snapshot: 50"),
         ("flash-sale", "rush", "read-column client-b", "Saw seats = 1"),
-        ("flash-sale", "rush", "end client-b", "wrong data"),
+        ("flash-sale", "rush", "end client-b", "below"),
         ("seat-hold", "paused", "end client-b", "Not running"),
         ("seat-hold", "paused", "end client-a", "wrong data"),
         ("outbox", "twice", "accept mail#2", "restarted"),

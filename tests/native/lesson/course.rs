@@ -86,6 +86,28 @@ fn nothing_opens_on_an_empty_stage() {
 }
 
 #[test]
+fn a_case_opens_on_its_symptom_then_plays_from_the_start_and_asks_once() {
+    for case in cases() {
+        let opened = State::open(case, &Destination::default()).expect("it runs");
+        let (id, script) = (&opened.lesson.id, &opened.story.script);
+        assert!(opened.head.event > script.slides[1].event, "{id}");
+        assert_eq!(opened.lesson.predictions.len(), 1, "{id}");
+        let playing = opened.after(Action::Story(StoryAction::Next));
+        assert!(playing.is_travelling() && playing.head.at.0 == 0, "{id}");
+        let arrived = playing.after(Action::Story(StoryAction::Next));
+        assert_eq!(arrived.slide().content, Content::Part(0), "{id}");
+        assert_eq!(arrived.after(Action::Story(StoryAction::Back)).head, opened.head, "{id}");
+    }
+}
+
+#[test]
+fn every_lesson_links_to_a_source() {
+    for lesson in lessons() {
+        assert!(lesson.evidence.iter().any(|entry| entry.address().is_some()), "{}", lesson.id);
+    }
+}
+
+#[test]
 fn every_part_has_10_to_45_words() {
     for lesson in [lessons(), cases()].concat() {
         for part in &lesson.beats {
@@ -189,9 +211,6 @@ fn every_covered_key_is_a_topic_of_the_curriculum() {
 fn further_words(lesson: &Lesson, content: Content) -> usize {
     match content {
         Content::Card(card) => words(&lesson.cards[card].why),
-        Content::Point(point) => {
-            lesson.debate[point].runs.iter().map(|run| words(&run.shows)).sum()
-        }
         Content::End => words(&lesson.say) + words(&plain_text(&lesson.remember)),
         _ => 0,
     }

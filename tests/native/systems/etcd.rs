@@ -182,5 +182,5 @@ fn a_grant_that_arrives_after_the_sessions_end_keeps_that_sessions_deadline() {
 #[test]
 fn a_sentence_keeps_the_small_letter_of_etcd() {
     let log = narrate::log(&etcd(DEPOSIT).run());
-    assert!(log.contains("etcd C grants") && !log.contains("Etcd"), "{log}");
+    assert!(log.contains("etcd 3 grants") && !log.contains("Etcd"), "{log}");
 }

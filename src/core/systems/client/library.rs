@@ -4,6 +4,7 @@ use super::cell_calls::CellAccess;
 use super::context::ClientCx;
 use super::operations::LockStep;
 use crate::judge::{Grant, LockId, Mode, Token};
+use crate::sim::insides::LibraryTimer;
 use crate::sim::{ClockKind, Clocks, ConnId, Flow, Local, Micros, Outcome, ProcId};
 use crate::systems::{Body, Fact, OwnOp, Settings};
 
@@ -88,6 +89,11 @@ pub trait LockClient {
     }
     /// The library's own facts at these clock readings, shown beside the client state.
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
+        Vec::new()
+    }
+    /// The timers that the client's card shows.
+    #[doc(hidden)]
+    fn timers(&self, _now: Micros, _clocks: &Clocks) -> Vec<LibraryTimer> {
         Vec::new()
     }
     /// The process died.

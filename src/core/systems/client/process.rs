@@ -13,6 +13,7 @@ use crate::judge::{
     Ask, BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Targets, Testimony, Token,
     Write,
 };
+use crate::sim::insides::Insides;
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Expr, Flow, Micros, Outcome, ProcId, TimerId,
     Waiting,
@@ -371,6 +372,10 @@ impl Actor<Locks> for Client {
         self.state.configure(settings);
         self.bypasses = settings.client_id("gateway.bypass") == &*self.id;
         self.library.on_settings(settings);
+    }
+
+    fn insides(&self, now: Micros, clocks: &Clocks) -> Insides {
+        Insides { timers: self.library.timers(now, clocks), ..Insides::default() }
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {

@@ -2,13 +2,19 @@
 
 use super::beliefs::ClientState;
 use crate::judge::{Ask, LockId, Testimony};
-use crate::sim::{ClockKind, Cx, Micros, TimerId};
+use crate::sim::{ClockKind, Cx, Local, Micros, TimerId};
 use crate::systems::Locks;
 
 /// A lock library's pending requests and their timeouts.
 #[derive(Clone, Debug)]
 pub struct Requests<T> {
-    open: Vec<(u64, T, Option<TimerId>)>,
+    open: Vec<(u64, T, Option<Timeout>)>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Timeout {
+    timer: TimerId,
+    deadline: Local,
 }
 
 impl<T> Default for Requests<T> {
@@ -23,7 +29,10 @@ impl<T> Requests<T> {
     pub fn add(&mut self, cx: &mut Cx<'_, Locks>, number: u64, within: Option<Micros>, what: T) {
         let timer = within.map(|span| {
             let deadline = cx.clock(ClockKind::Mono).plus(span);
-            cx.timer(ClockKind::Mono, deadline, ClientState::key(number))
+            Timeout {
+                timer: cx.timer(ClockKind::Mono, deadline, ClientState::key(number)),
+                deadline,
+            }
         });
         self.open.push((number, what, timer));
     }
@@ -33,7 +42,7 @@ impl<T> Requests<T> {
     pub fn take(&mut self, cx: &mut Cx<'_, Locks>, number: u64) -> Option<T> {
         let index = self.open.iter().position(|r| r.0 == number)?;
         let (_, what, timer) = self.open.remove(index);
-        if let Some(timer) = timer {
+        if let Some(Timeout { timer, .. }) = timer {
             cx.cancel(timer);
         }
         Some(what)
@@ -65,6 +74,12 @@ impl<T> Requests<T> {
     /// Whether a pending request matches.
     pub fn any(&self, matches: impl Fn(&T) -> bool) -> bool {
         self.open.iter().any(|r| matches(&r.1))
+    }
+
+    /// When the timer of the first matching request fires, on the monotonic clock.
+    pub(crate) fn deadline(&self, matches: impl Fn(&T) -> bool) -> Option<Local> {
+        let (_, _, timeout) = self.open.iter().find(|(_, what, _)| matches(what))?;
+        timeout.map(|timeout| timeout.deadline)
     }
 
     /// Whether no request is pending.

@@ -54,7 +54,7 @@ fn result(reply: &Reply) -> Option<Label> {
         Response::Txn { .. } => "failed".into(),
         Response::Lease { id, ttl: 1.. } => format!("lease {id:x}"),
         Response::Locked(key) => key.to_string(),
-        Response::Watching => "created".into(),
+        Response::Watching => "watching".into(),
         Response::Done | Response::Put(_) | Response::Delete(_) => "OK".into(),
         _ => return None,
     };

@@ -7,6 +7,7 @@
 mod client;
 mod events;
 mod facts;
+mod insides;
 mod labels;
 mod lessor;
 mod lock_service;
@@ -19,6 +20,7 @@ mod rules;
 mod server;
 mod settings;
 mod state;
+mod steps;
 mod store;
 mod system;
 mod watches;

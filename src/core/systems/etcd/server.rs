@@ -8,6 +8,7 @@ use super::observer::{self, LockObserver};
 use super::protocol::{Error, Key, Keys, Op, Packet, Range, Request, Response};
 use super::state::{Memory, Origin, Proposal, Server};
 use crate::judge::{Ballot, OwnEvent, ServerRole, Testimony, Token};
+use crate::sim::insides::Insides;
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, Purpose, up_to,
 };
@@ -263,6 +264,10 @@ impl Actor<Locks> for Server {
 
     fn busy(&self) -> bool {
         self.memory.store.live.values().any(|kv| kv.lease != 0)
+    }
+
+    fn insides(&self, now: Micros, clocks: &Clocks) -> Insides {
+        self.shown_insides(now, clocks)
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {

@@ -13,6 +13,7 @@ use crate::judge::EventSpec;
 use crate::sim::ProcId;
 use crate::systems::label::Labeller;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
+use crate::systems::steps::Step;
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, Rules, ServerSpec, Setting, Settings,
     System, Wording,
@@ -65,6 +66,18 @@ impl System for Etcd {
         format!("rev {revision}")
     }
 
+    fn steps(&self, settings: &Settings) -> Vec<Step> {
+        super::steps::steps(settings)
+    }
+
+    fn session_noun(&self) -> Option<&'static str> {
+        Some("lease")
+    }
+
+    fn evident_events(&self) -> &'static [EventSpec] {
+        &[super::events::LEASE]
+    }
+
     fn labeller(&self) -> Labeller {
         label
     }
@@ -113,7 +126,11 @@ impl System for Etcd {
             let server = Box::new(Server::new(config.clone(), index));
             match count {
                 1 => ServerSpec::new("etcd-a", "etcd", server),
-                _ => ServerSpec::lettered("etcd", "etcd", index.into(), server),
+                // The clients have the letters.
+                _ => ServerSpec {
+                    label: format!("etcd {}", index + 1),
+                    ..ServerSpec::lettered("etcd", "etcd", index.into(), server)
+                },
             }
         };
         (0..count).map(server).collect()

@@ -1,8 +1,18 @@
 //! The steps of an update under a lease.
 
+use crate::systems::Settings;
 use crate::systems::steps::{Activity, Step};
 
-pub(super) const STEPS: [Step; 5] = [
+pub(super) fn steps(settings: &Settings) -> Vec<Step> {
+    let mut steps = STEPS.to_vec();
+    if settings.choice("resource.reads") == "token" {
+        let reads = steps.iter_mut().filter(|step| step.activity == Activity::Read);
+        reads.for_each(|read| read.detail = "with the token");
+    }
+    steps
+}
+
+const STEPS: [Step; 5] = [
     Step::new(
         Activity::Ask,
         [

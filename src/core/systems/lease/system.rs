@@ -45,8 +45,8 @@ impl System for Lease {
         SETTINGS
     }
 
-    fn steps(&self, _: &Settings) -> Vec<Step> {
-        super::steps::STEPS.to_vec()
+    fn steps(&self, settings: &Settings) -> Vec<Step> {
+        super::steps::steps(settings)
     }
 
     fn rules(&self) -> &'static [Rules] {

@@ -139,7 +139,7 @@ pub(super) const PROCEED: EventSpec = EventSpec {
     about: "A statement’s wait for a row is over.",
     weight: Step,
     says: "{node} continues {client}'s statement because the row is no longer locked.",
-    mark: None,
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "checks the row again"),
 };
 
 pub(super) const UNREPLICATED: EventSpec = EventSpec {
@@ -187,7 +187,7 @@ pub(super) const NO_ROW: EventSpec = EventSpec {
     about: "A statement matches no row.",
     weight: Step,
     says: "{node} finds no row for {client} in the {text} table.",
-    mark: None,
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "no row matches"),
 };
 
 pub(super) const CONFLICT: EventSpec = EventSpec {

@@ -10,7 +10,7 @@ use crate::systems::stored::TableSpec;
 use crate::systems::{Fact, Piece, TableRow};
 
 /// A table shows only its newest rows.
-const SHOWN_ROWS: usize = 8;
+pub(super) const SHOWN_ROWS: usize = 8;
 
 impl Server {
     pub(super) fn shown_facts(&self) -> Vec<Fact> {
@@ -63,7 +63,7 @@ impl Server {
         }
     }
 
-    fn client_of(&self, session: SessionId) -> Option<ProcId> {
+    pub(super) fn client_of(&self, session: SessionId) -> Option<ProcId> {
         Some(self.connections[self.user_of(session)?].client)
     }
 

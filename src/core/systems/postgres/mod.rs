@@ -21,6 +21,7 @@ mod events;
 mod facts;
 mod failover;
 mod grants;
+mod insides;
 mod labels;
 mod link;
 mod observer;

@@ -7,6 +7,7 @@ use super::events::{NO_SESSION, NOT_PRIMARY, report};
 use super::protocol::{Packet, Reply, Request, Response};
 use super::state::{Alarm, Received, Role, Server, Timer};
 use crate::judge::{Rejection, Testimony};
+use crate::sim::insides::Insides;
 use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
 use crate::systems::{AdminCommand, Body, Fact, Inquiry, Locks, Settings};
 
@@ -156,6 +157,10 @@ impl Actor<Locks> for Server {
     /// Busy while a timer may still free a lock.
     fn busy(&self) -> bool {
         !self.timers.is_empty() && !self.db.held_locks().is_empty()
+    }
+
+    fn insides(&self, now: Micros, clocks: &Clocks) -> Insides {
+        self.shown_insides(now, clocks)
     }
 
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {

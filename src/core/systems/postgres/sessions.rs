@@ -53,7 +53,7 @@ impl Server {
         }
     }
 
-    fn has_pool(&self) -> bool {
+    pub(super) fn has_pool(&self) -> bool {
         self.settings.choice("pool.mode") != "none"
     }
 

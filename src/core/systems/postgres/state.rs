@@ -7,7 +7,7 @@ use super::events::{DISCARD, report};
 use super::protocol::{Command, Hold};
 use super::settings::keeps_cells;
 use crate::judge::{Grant, LockId, Operation, OwnEvent, Report, Testimony, Token, Write};
-use crate::sim::{ClockKind, ConnId, Cx, EventId, Micros, MsgId, ProcId, TimerId};
+use crate::sim::{ClockKind, ConnId, Cx, EventId, Local, Micros, MsgId, ProcId, TimerId};
 use crate::systems::{Locks, Settings, resource};
 
 /// The columns of a cell's row, after its id. `FENCE` is the highest token.
@@ -117,6 +117,7 @@ pub(super) struct Timer {
     pub key: u64,
     pub alarm: Alarm,
     pub span: Micros,
+    pub deadline: Local,
     id: TimerId,
 }
 
@@ -203,8 +204,9 @@ impl Server {
 
     pub fn set_timer(&mut self, cx: &mut Cx<'_, Locks>, alarm: Alarm, span: Micros) {
         self.last_timer += 1;
-        let id = cx.timer(ClockKind::Mono, cx.clock(ClockKind::Mono).plus(span), self.last_timer);
-        self.timers.push(Timer { key: self.last_timer, alarm, span, id });
+        let deadline = cx.clock(ClockKind::Mono).plus(span);
+        let id = cx.timer(ClockKind::Mono, deadline, self.last_timer);
+        self.timers.push(Timer { key: self.last_timer, alarm, span, deadline, id });
     }
 
     pub fn cancel_timers(&mut self, cx: &mut Cx<'_, Locks>, picks: &dyn Fn(Alarm) -> bool) {

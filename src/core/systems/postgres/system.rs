@@ -1,15 +1,16 @@
 //! PostgreSQL's `System` implementation.
 
 use super::connections::Connections;
-use super::events::EVENTS;
+use super::events::{COMMIT, DELETE, EVENTS, INSERT, LOCK_ROW, NO_ROW, UPDATE};
 use super::labels::label;
 use super::rules::RULES;
 use super::settings::{SETTINGS, keeps_cells};
 use super::sql_advisory::UNKNOWN_KEY;
 use super::state::{Role, Server};
 use super::words::{Instruction, WORDS};
-use crate::judge::{EventSpec, Hearing};
-use crate::sim::{Cut, ProcId, statements};
+use crate::judge::{EventSpec, Hearing, Testimony};
+use crate::sim::insides::RowNote;
+use crate::sim::{Cut, Event, ProcId, statements};
 use crate::systems::label::Labeller;
 use crate::systems::mechanism::TokenOrder;
 use crate::systems::{
@@ -40,6 +41,23 @@ impl System for Postgres {
 
     fn wording(&self, _: &Settings) -> Wording {
         Wording { held_by_session: true, ..Wording::default() }
+    }
+
+    fn session_noun(&self) -> Option<&'static str> {
+        Some("session")
+    }
+
+    fn add_row_history(
+        &self,
+        settings: &Settings,
+        past: &[Event<Testimony>],
+        rows: &mut [RowNote],
+    ) {
+        super::insides::add_row_history(settings, past, rows);
+    }
+
+    fn evident_events(&self) -> &'static [EventSpec] {
+        &[COMMIT, INSERT, UPDATE, DELETE, NO_ROW, LOCK_ROW]
     }
 
     fn labeller(&self) -> Labeller {

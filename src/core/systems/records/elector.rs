@@ -7,6 +7,7 @@ use super::events::{RELEASE_FIRST, SUCCESSOR};
 use super::protocol::{Identity, NO_REPLY, Record, Reply, Request, Write};
 use super::sighting::Sighting;
 use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, OwnEvent, Reason, Testimony, Token};
+use crate::sim::insides::{LibraryTimer, Timer};
 use crate::sim::{
     ClockKind, Clocks, ConnId, Flow, Local, Micros, Outcome, ProcId, Purpose, Table, Waiting, up_to,
 };
@@ -414,6 +415,29 @@ impl LockClient for Elector {
             (_, Awaited::Release(AfterRelease::Stop(_))) => None,
             (lock, _) => self.elections.get(lock).filter(|e| !e.leads).map(|e| e.task),
         }
+    }
+
+    fn timers(&self, now: Micros, clocks: &Clocks) -> Vec<LibraryTimer> {
+        let timer = |(lock, election): (&LockId, &Election)| {
+            if !election.leads {
+                return election.seen?.takeover_timer(now, clocks);
+            }
+            let countdown = |end, span| Timer { until: clocks.mono.when(now, end), span };
+            if election.tries > 0 {
+                let timer = countdown(election.deadline, self.options.renew_deadline);
+                return Some(LibraryTimer {
+                    running: "renew deadline in".into(),
+                    due: "renew deadline has passed",
+                    timer,
+                });
+            }
+            let next = self
+                .awaited
+                .deadline(|(of, what)| of == lock && matches!(what, Awaited::NextTry))?;
+            let timer = countdown(next, self.options.retry_period);
+            Some(LibraryTimer { running: "renews in".into(), due: "renewal is due", timer })
+        };
+        self.elections.iter().filter_map(timer).collect()
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {

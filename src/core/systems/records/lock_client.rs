@@ -7,6 +7,7 @@ use super::events::HEARTBEATS_END;
 use super::protocol::{Identity, NO_REPLY, Record, Reply, Request, Write};
 use super::sighting::Sighting;
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, OwnEvent, Reason, Testimony, Token};
+use crate::sim::insides::{LibraryTimer, Timer};
 use crate::sim::{
     ClockKind, Clocks, ConnId, Flow, Local, Micros, Outcome, ProcId, Purpose, Table, Waiting, up_to,
 };
@@ -295,6 +296,24 @@ impl LockClient for DynamoLockClient {
 
     fn task_of(&self, number: u64) -> Option<usize> {
         self.items.get(&self.awaited.get(number)?.0)?.task
+    }
+
+    fn timers(&self, now: Micros, clocks: &Clocks) -> Vec<LibraryTimer> {
+        let timer = |(lock, item): (&LockId, &Item)| {
+            if item.held.is_none() {
+                return item.seen.filter(|_| item.task.is_some())?.takeover_timer(now, clocks);
+            }
+            let next = self
+                .awaited
+                .deadline(|(of, what)| of == lock && matches!(what, Awaited::NextHeartbeat))?;
+            let timer = Timer { until: clocks.mono.when(now, next), span: self.period };
+            Some(LibraryTimer {
+                running: "heartbeat in".into(),
+                due: "heartbeat is overdue",
+                timer,
+            })
+        };
+        self.items.iter().filter_map(timer).collect()
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {

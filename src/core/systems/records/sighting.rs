@@ -3,6 +3,7 @@
 use super::events::{OBSERVE, TAKE_OVER};
 use super::protocol::Record;
 use crate::judge::{LockId, OwnEvent, Testimony};
+use crate::sim::insides::{LibraryTimer, Timer};
 use crate::sim::{ClockKind, Clocks, Local, Micros};
 use crate::systems::{ClientCx, Fact, Piece};
 
@@ -36,6 +37,16 @@ impl Sighting {
     pub fn report_takeover(&self, cx: &mut ClientCx, lock: LockId) {
         let span = Some(self.since.until(cx.clock(ClockKind::Mono)));
         cx.note(Testimony::Own(OwnEvent { lock: Some(lock), span, ..TAKE_OVER.event() }));
+    }
+
+    /// How long the record must still stay as it is, before this client takes it over.
+    pub fn takeover_timer(&self, now: Micros, clocks: &Clocks) -> Option<LibraryTimer> {
+        let span = self.record.duration.filter(|_| self.record.holder.is_some())?;
+        Some(LibraryTimer {
+            running: format!("if version {} stays, takes over in", self.record.version),
+            due: "saw no change: may take over",
+            timer: Timer { until: clocks.mono.when(now, self.since.plus(span)), span },
+        })
     }
 
     pub fn fact(&self, lock: LockId, now: Micros, clocks: &Clocks) -> Fact {

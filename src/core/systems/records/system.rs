@@ -45,6 +45,10 @@ impl System for Kubernetes {
         Wording { token: "epoch", ..Wording::default() }
     }
 
+    fn holder_noun(&self) -> Option<&'static str> {
+        Some("leader")
+    }
+
     fn labeller(&self) -> Labeller {
         label
     }

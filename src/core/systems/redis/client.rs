@@ -20,6 +20,7 @@ use super::string::Text;
 use super::testimony::LockKeys;
 use super::wording::request;
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, Testimony, Token};
+use crate::sim::insides::LibraryTimer;
 use crate::sim::{
     ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
 };
@@ -570,6 +571,10 @@ impl LockClient for RedisClient {
             .filter(|open| !matches!(open.step, CallPurpose::Role | CallPurpose::Return))
             .filter(|open| !open.step.is_watchdog())
             .map(|open| open.task)
+    }
+
+    fn timers(&self, now: Micros, clocks: &Clocks) -> Vec<LibraryTimer> {
+        Vec::from_iter(self.watchdog_timer(now, clocks))
     }
 
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {

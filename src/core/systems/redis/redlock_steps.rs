@@ -34,7 +34,7 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
             Activity::Ask,
             [
                 "`SET NX PX`",
-                "a random value on every node",
+                "a random value on every node, with a short timeout",
                 "Each node says OK only if it has no such key. The client counts the answers.",
             ],
         ),

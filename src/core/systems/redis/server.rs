@@ -13,6 +13,7 @@ use super::protocol::{Command, Packet, Refusal, Reply};
 use super::replication_stream::{FailoverGroup, ReplicaLink, ReplicationMessage, Upstream};
 use super::scripts::Script;
 use super::testimony::{CommandContext, Witness};
+use crate::sim::insides::Insides;
 use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId};
 use crate::systems::{AdminCommand, Body, Fact, Inquiry, Locks, Settings};
 
@@ -508,6 +509,10 @@ impl Actor<Locks> for Server {
 
     fn on_settings(&mut self, settings: &Settings) {
         self.ttl = settings.duration("lock.ttl");
+    }
+
+    fn insides(&self, _: Micros, _: &Clocks) -> Insides {
+        Insides { primary: self.upstream.map(|upstream| upstream.master), ..Insides::default() }
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {

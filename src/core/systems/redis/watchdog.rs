@@ -3,7 +3,8 @@
 use super::client::RedisClient;
 use super::pending_call::{CallPurpose, PendingCall};
 use crate::judge::{Ask, LockId, Testimony};
-use crate::sim::{Micros, Outcome};
+use crate::sim::insides::{LibraryTimer, Timer};
+use crate::sim::{Clocks, Micros, Outcome};
 use crate::systems::{ClientCx, Fact, asks};
 
 impl RedisClient {
@@ -61,6 +62,22 @@ impl RedisClient {
         if outcome != Outcome::Refused || self.holds.iter().any(is_newer) {
             self.start_watchdog(cx, open);
         }
+    }
+
+    pub(super) fn watchdog_timer(&self, now: Micros, clocks: &Clocks) -> Option<LibraryTimer> {
+        let span = self.watchdog_period()?;
+        let (until, due) = match self.open.deadline(|open| open.step == CallPurpose::WatchdogRest) {
+            Some(next) => (clocks.mono.when(now, next), "watchdog is overdue"),
+            None if self.open.any(|open| open.step.is_watchdog()) => {
+                (Some(now), "watchdog is renewing")
+            }
+            None => return None,
+        };
+        Some(LibraryTimer {
+            running: "watchdog renews in".into(),
+            due,
+            timer: Timer { until, span },
+        })
     }
 
     pub(super) fn watchdog_fact(&self) -> Option<Fact> {

@@ -4,6 +4,7 @@ use lockscope_core::internal::Commit;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, What};
+use lockscope_core::systems::System;
 use lockscope_narrate::account::Severity;
 use lockscope_narrate::{self as narrate, Ledger};
 
@@ -20,6 +21,7 @@ const CAUSES: usize = 6;
 /// What the story's picture shows of a run, without positions.
 pub(crate) struct Plot<'r> {
     pub run: &'r Run,
+    pub system: Option<&'static dyn System>,
     pub told: Set<EventId>,
     /// The clients are too many for routine arrows and words.
     pub crowd: bool,

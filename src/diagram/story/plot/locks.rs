@@ -2,11 +2,11 @@
 
 use lockscope_core::internal::Check;
 use lockscope_core::judge::{
-    Ask, Ballot, Grant, OwnEvent, Rejection, ServerRole, SessionState, Testimony, TruthEnd, Unmet,
+    Ask, Ballot, EventSpec, Grant, OwnEvent, Rejection, ServerRole, SessionState, Testimony,
+    TruthEnd, Unmet,
 };
 use lockscope_core::run::event;
-use lockscope_core::run::why::is_presumed;
-use lockscope_core::run::why::{forgotten, is_deleted_by_hand};
+use lockscope_core::run::why::{forgotten, is_deleted_by_hand, is_presumed};
 use lockscope_core::sim::{CrashKind, EventId, Micros, Outcome, Table, What};
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::is_regained;
@@ -80,6 +80,14 @@ impl Plot<'_> {
     }
 
     fn word_own(&self, note: &mut Note, own: &OwnEvent) {
+        if let (EventSpec::ROW_WAIT, Some(waiter), Some(holder)) =
+            (own.spec.kind, own.client, own.other)
+        {
+            note.words =
+                format!("{} waits for {}’s row lock", self.name(waiter), self.name(holder));
+            note.stress(Role::Hold);
+            return;
+        }
         if let Some(long) = own.spec.mark.and_then(|mark| mark.long_label) {
             let template = long.replace('\n', " ") + "{detail}";
             note.words = narrate::fill(self.run, note.node, own, &template);
@@ -129,6 +137,7 @@ impl Plot<'_> {
         // A failed check already says why the belief ends.
         let checked = self.failed_check_before(sign.event).is_some();
         let minor = checked
+            || self.is_evident(sign.event)
             || self.repeats_failure(sign)
             || matches!(
                 event.note(),
@@ -138,6 +147,17 @@ impl Plot<'_> {
             );
         let wanted = !minor && (sign.needed || !self.crowd) || self.told.contains(&sign.event);
         wanted && !has_own_words && !sign.words.is_empty()
+    }
+
+    /// Whether an event only does what its client's request says, as a commit under `COMMIT` does.
+    fn is_evident(&self, id: EventId) -> bool {
+        let (record, evident) =
+            (&self.run.record, self.system.map_or(&[][..], |system| system.evident_events()));
+        let Some(Testimony::Own(reported)) = record.event(id).note() else { return false };
+        evident.iter().any(|spec| spec.kind == reported.spec.kind)
+            && self
+                .request(id)
+                .is_some_and(|request| Some(record.message(request).from) == reported.client)
     }
 
     /// Whether a sign only follows from a session's failure that its lane shows in the same instant.

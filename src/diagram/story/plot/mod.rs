@@ -24,6 +24,7 @@ use lockscope_core::internal::commits;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, Set, What, sort_by_key};
+use lockscope_core::systems::Registry;
 use lockscope_narrate::Ledger;
 use lockscope_narrate::account::{Account, Moment};
 use model::Bearing;
@@ -39,6 +40,7 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], horizon: Micros) -> Plot<
     let crowd = is_crowd(run);
     let mut plot = Plot {
         run,
+        system: Registry::standard().find(&run.compiled.scenario.system),
         told: told.iter().copied().filter(|id| (id.0 as usize) < run.record.events.len()).collect(),
         crowd,
         slow: slow(run),

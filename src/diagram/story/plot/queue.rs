@@ -2,7 +2,6 @@
 
 use lockscope_core::judge::{Seat, Testimony};
 use lockscope_core::sim::{EventId, MsgId, Table, What};
-use lockscope_core::systems::Registry;
 
 use super::draft::Plot;
 use crate::scene::message_words::label;
@@ -49,7 +48,7 @@ impl Plot<'_> {
     fn tell_deletion(&mut self, change: EventId, gone: &Seat, lapsed: Option<u16>) {
         let run = self.run;
         let Some(commit) = self.commit_at(change) else { return };
-        let Some(system) = Registry::standard().find(&run.compiled.scenario.system) else { return };
+        let Some(system) = self.system else { return };
         let mut entries = Vec::new();
         for path in commit.changed.iter() {
             let name = path.rsplit('/').next().unwrap_or(path);

@@ -17,6 +17,7 @@ use lockscope_state::script::Script;
 use stop::{LARGE, SMALL, Stop};
 
 use super::static_page::{Shell, page};
+use crate::terms::Term;
 
 /// The folder of the hand-outs in a site.
 pub const HAND_OUTS: &str = "handouts/";
@@ -28,6 +29,9 @@ const DRAW_NEXT: &str =
 const TAKEAWAY: &str = "What does this lesson show? Say it in two sentences.";
 const SEE_VOTE: &str = "The reasons are under “Let them vote”.";
 const ANSWERS: &str = "Answers to the hand-out";
+
+/// The front has room for this many meanings below the steps.
+const MOST_TERMS: usize = 4;
 
 /// The path of a lesson's hand-out in a site.
 pub fn worksheet_file(lesson: &Lesson) -> String {
@@ -116,8 +120,31 @@ impl Item<'_> {
     }
 }
 
+/// What a student needs to read the picture: the steps, and the meanings of their terms and the question's.
+fn steps_and_terms(stop: &Stop<'_>, terms: &[Term]) -> Element {
+    fn words_of(element: &Element) -> String {
+        element
+            .children
+            .iter()
+            .fold(element.text.clone(), |all, child| all + " " + &words_of(child))
+    }
+    let steps = stop.steps();
+    let question = stop.question.map_or("", |asked| &asked.question);
+    let text = format!("{} {question}", steps.as_ref().map(words_of).unwrap_or_default());
+    let used =
+        terms.iter().filter(|term| term.is_used_in(&text, &stop.run.compiled.scenario.system));
+    let meanings = used.take(MOST_TERMS).map(|term| {
+        tag(
+            "p",
+            "meaning",
+            [text_tag("strong", "", format!("{}: ", term.name())), plain(term.meaning())],
+        )
+    });
+    tag("div", "", steps.into_iter().chain(meanings))
+}
+
 /// The hand-out of a lesson.
-pub fn worksheet_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
+pub fn worksheet_page(lesson: &Lesson, terms: &[Term], shell: &Shell<'_>) -> String {
     let sides = with_items(lesson, &Scenes::of(lesson).runs, |stop, items| {
         let mut items = items.iter().zip(1..).map(|(item, number)| item.to_do(number));
         let name = tag("p", "because", [plain("Name"), tag("span", "rule", [])]);
@@ -127,7 +154,8 @@ pub fn worksheet_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
         let figure = stop.map(|stop| {
             let picture = stop.picture(LARGE).with("preserveAspectRatio", "xMidYMin");
             let caption = text_tag("figcaption", "quiet", HOW_TO_READ);
-            tag("figure", "", [caption, tag("div", "", [picture])])
+            let figure = tag("figure", "", [caption, tag("div", "", [picture])]);
+            tag("div", "with-steps", [steps_and_terms(stop, terms), figure])
         });
         let front = tag("div", "side", [title, intro]).holding(stop.map(Stop::situation));
         [front.holding(figure).holding(items.next()), tag("div", "side", items)]

@@ -2,11 +2,13 @@
 
 use std::rc::Rc;
 
-use lockscope_core::internal::Check;
+use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_core::internal::{Check, Mechanism};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_diagram::{
-    Element, LaneStatus, Picture, Primitive, Still, StoryLayout, header, layout_story, still,
+    Element, LaneStatus, Picture, Primitive, Still, StoryLayout, StoryRows, StoryView, header,
+    layout_story_view, still,
 };
 use lockscope_documents::prose::{Prose, tag, text_tag};
 use lockscope_lesson::{Beat, Lesson, Predict, anchor};
@@ -22,8 +24,6 @@ const BLANK_HEIGHT: i32 = 1000;
 const BELOW: i32 = 40;
 /// Shorter lanes show next to nothing.
 const LEAST_HEIGHT: i32 = 100;
-/// The words below it are not about the picture.
-const BEFORE: &str = "So far, in another run:";
 
 /// A run that stops at an event.
 pub struct Stop<'l> {
@@ -59,7 +59,7 @@ impl<'l> Stop<'l> {
 
     /// If this run has hardly begun: the stop in the run that the story has shown before.
     pub fn instead_of_empty(&self, runs: &'l [Option<Rc<Run>>]) -> Option<Self> {
-        let (lesson, picture) = (self.lesson, self.layout(LARGE));
+        let (lesson, (picture, _)) = (self.lesson, self.layout(LARGE));
         let height = picture.y_of(self.time_of(self.event)) - picture.header_height;
         let (beat, _) = self.deed().filter(|_| height < LEAST_HEIGHT)?;
         let run = runs.get(lesson.variant_index(&beat.variant)?)?.as_deref()?;
@@ -80,9 +80,12 @@ impl<'l> Stop<'l> {
             let titles = Vec::from_iter(told.iter().map(|beat| beat.title.as_str()));
             lead.push(text_tag("p", "", format!("So far: {}", titles.join(" → "))));
         } else if let Some((beat, button)) = self.deed() {
-            if own.is_empty() {
+            let earlier = self.lesson.story().iter().take_while(|other| other.id != beat.id);
+            let titles = Vec::from_iter(earlier.chain([beat]).map(|part| part.title.as_str()));
+            if own.is_empty() && titles.len() > 1 {
+                lead.push(text_tag("p", "", format!("So far: {}.", titles.join(" → "))));
+            } else if own.is_empty() {
                 lead = self.prose(beat);
-                lead.splice(0..0, (!lead.is_empty()).then(|| text_tag("p", "quiet", BEFORE)));
             }
             lead.push(text_tag(
                 "p",
@@ -113,6 +116,13 @@ impl<'l> Stop<'l> {
         })
     }
 
+    /// The steps of the clients. No client has its badge on one, because that could tell the answer.
+    pub fn steps(&self) -> Option<Element> {
+        let options = Options { tokens: self.knows_tokens, ..Options::default() };
+        let run = Run::of(self.lesson.compile(self.variant, &[]).ok()?);
+        Cluster::of(Rc::new(run)).steps(Moment::default(), &options)
+    }
+
     /// The run up to the stop.
     pub fn picture(&self, size: (i32, i32)) -> Element {
         self.cropped(&self.known(size), self.time_of(self.event), size.1)
@@ -120,7 +130,11 @@ impl<'l> Stop<'l> {
 
     /// Empty lifelines, under the nodes as they are at the stop.
     pub fn lifelines(&self) -> Element {
-        let picture = self.known(LARGE);
+        let (mut picture, _) = self.known(LARGE);
+        // “B’s znode is lowest” would suggest that B may go on without asking again.
+        if matches!(self.run.mechanism(), Mechanism::Queue(_)) {
+            keep_statuses(&mut picture, |_| false);
+        }
         let lines = picture.lanes.iter().map(|lane| {
             let path = format!("M{} {}V{BLANK_HEIGHT}", lane.x, picture.header_height);
             tag("path", "lifeline", []).with("d", path)
@@ -160,26 +174,31 @@ impl<'l> Stop<'l> {
         Prose { lesson: self.lesson, links: false }.blocks(blocks)
     }
 
-    fn layout(&self, (width, height): (i32, i32)) -> Picture {
+    fn layout(&self, (width, height): (i32, i32)) -> (Picture, StoryRows) {
         let asked = self.question.map(|_| self.event);
         let told = self.beats().map(|(_, at)| at).chain(asked).chain(self.shown()).collect();
         let tokens =
             self.knows_tokens || matches!(self.run.check_at(self.run.end), Check::Token(_));
-        layout_story(self.run, &StoryLayout { width, height, tokens, told })
+        let view = StoryView { horizon: self.run.end, ..StoryView::default() };
+        layout_story_view(self.run, &StoryLayout { width, height, tokens, told }, &view)
     }
 
     /// The layout without later events, because the answer may come in the question's instant.
-    fn known(&self, size: (i32, i32)) -> Picture {
-        let (mut picture, at) = (self.layout(size), self.time_of(self.event));
+    fn known(&self, size: (i32, i32)) -> (Picture, StoryRows) {
+        let ((mut picture, rows), at) = (self.layout(size), self.time_of(self.event));
         let is_known = |from, event| from < at || event <= self.event;
         picture.marks.retain(|mark| is_known(mark.from, mark.event));
         keep_statuses(&mut picture, |status| is_known(status.from, status.event));
-        picture
+        (picture, rows)
     }
 
     /// A long run loses its beginning. Paper is read from the top, so the heads show the state there.
-    fn cropped(&self, picture: &Picture, at: Micros, height: i32) -> Element {
-        let top = picture.header_height + (picture.y_of(at) + BELOW - height).max(0);
+    fn cropped(&self, (picture, rows): &(Picture, StoryRows), at: Micros, height: i32) -> Element {
+        let (excess, mut top) = (picture.y_of(at) + BELOW - height, picture.header_height);
+        if excess > 0 {
+            top += excess;
+            top = first_whole_row(rows, top).filter(|row| *row < picture.y_of(at)).unwrap_or(top);
+        }
         let crop = Still { at: Some(at), top: Some(top), ..Still::default() };
         let mut drawn = picture.clone();
         keep_statuses(&mut drawn, |status| {
@@ -198,4 +217,18 @@ fn keep_statuses(picture: &mut Picture, keeps: impl Fn(&LaneStatus) -> bool) {
     for statuses in lanes.chain(picture.groups.iter_mut().map(|group| &mut group.statuses)) {
         statuses.retain(&keeps);
     }
+}
+
+/// The top of the first row from `y` on that does not go on with a call above it.
+fn first_whole_row(rows: &StoryRows, y: i32) -> Option<i32> {
+    let mut calls = Vec::new();
+    for text in &rows.texts {
+        let call = text.exchanges.first().and_then(|exchange| exchange.request);
+        let goes_on = call.is_some_and(|call| calls.contains(&call));
+        if let Some(area) = rows.area_of(text).filter(|area| area.top >= y && !goes_on) {
+            return Some(area.top);
+        }
+        calls.extend(call);
+    }
+    None
 }

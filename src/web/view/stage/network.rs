@@ -3,6 +3,7 @@
 use lockscope_cluster::{Act, Side};
 use lockscope_state::Action;
 use lockscope_state::action::PlaybackAction;
+use lockscope_state::strings::frame::CUT_NETWORK;
 use lockscope_state::strings::playground as strings;
 use yew::prelude::*;
 
@@ -30,12 +31,15 @@ pub fn network_buttons(
         }
     };
     let Some(chosen) = **side else {
+        let scene = state.show.cluster().scene(state.head.moment());
+        let has_log = scene.servers.iter().any(|server| !server.partitions.is_empty());
+        let name = if has_log { CUT_NETWORK } else { strings::PARTITION };
         return html! {
             <div class="network">
-                if state.show.cluster().scene(state.head.moment()).has_cuts {
+                if scene.has_cuts {
                     <button type="button" onclick={press(None, Some(Act::HealAll))}>{ strings::HEAL }</button>
                 }
-                <button type="button" id={PARTITION_ID} onclick={press(Some(Side::default()), None)}>{ strings::PARTITION }</button>
+                <button type="button" id={PARTITION_ID} onclick={press(Some(Side::default()), None)}>{ name }</button>
             </div>
         };
     };

@@ -51,8 +51,10 @@ fn content(props: &StateProps, event: u32) -> Html {
         (None, None) => {
             let holders = narrate::holders(&state.show.run, EventId(event), state.head.at);
             // A run without a lock has no holders.
-            let words = if holders.is_empty() { state.caption().title } else { holders };
-            html! { <p>{ isolated(&words) }</p> }
+            if holders.is_empty() {
+                return sentence(state.show.cluster().latest_news(state.head.moment()));
+            }
+            html! { <p>{ isolated(&holders) }</p> }
         }
     }
 }

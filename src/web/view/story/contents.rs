@@ -76,7 +76,7 @@ fn entry(title: &str, is_current: bool, onclick: Callback<MouseEvent>) -> Html {
 fn is_listed(content: Content) -> bool {
     match content {
         Content::Opening | Content::Part(_) | Content::Question(_) | Content::End => true,
-        Content::Card(index) | Content::Point(index) => index == 0,
-        Content::Intro | Content::Feedback(_) => false,
+        Content::Card(index) => index == 0,
+        Content::Intro | Content::Point(_) | Content::Feedback(_) => false,
     }
 }

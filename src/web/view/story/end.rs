@@ -1,17 +1,19 @@
 //! The last slide of a story: the interview question, what to remember, and ways to go on.
 
-use lockscope_lesson::Recall;
+use lockscope_documents::prose::citation;
 use lockscope_lesson::language::Summary;
+use lockscope_lesson::{Evidence, Recall};
 use lockscope_narrate::isolated;
 use lockscope_state::action::StoryAction;
 use lockscope_state::main_button::{MainButton, MainEffect};
-use lockscope_state::script::Slide;
-use lockscope_state::{Action, strings};
+use lockscope_state::script::{Content, Slide};
+use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use super::controls::{share_button, with_tool};
 use super::prose::{blocks, evidence};
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::svg_nodes::node;
 use crate::browser::{built, site, tab_memory};
 use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::threshold::shortest_pause_button;
@@ -33,7 +35,8 @@ pub fn story_end(props: &StateProps) -> Html {
         }
     };
     let deeper = &script.slides[script.end + 1..];
-    let links = deeper.iter().map(|slide| link(slide, &state.slide_title(slide.content)));
+    let links =
+        deeper.iter().filter_map(|slide| Some(link(slide, &deeper_title(state, slide.content)?)));
     let in_class = state.presenter.present;
     let kicker = if in_class { strings::SUMMARY } else { strings::IN_AN_INTERVIEW };
     let say = html! { <p class="feedback">{ isolated(&lesson.say) }</p> };
@@ -87,12 +90,37 @@ pub fn story_end(props: &StateProps) -> Html {
                 </div>
                 { recall(&lesson.recall) }
             </details>
+            { sources(&lesson.evidence) }
             <div class="ways-on">
                 { link(&script.slides[0], strings::START_OVER) }
                 // The class view has no *Share* beside its transport.
                 if in_class { { share_button("link", props) } }
             </div>
         </div>
+    }
+}
+
+/// The points of a debate share one link.
+fn deeper_title(state: &State, content: Content) -> Option<String> {
+    match content {
+        Content::Point(index) => (index == 0).then(|| strings::frame::CLAIM_BY_CLAIM.into()),
+        _ => Some(state.slide_title(content)),
+    }
+}
+
+/// A link to each source that has an address.
+fn sources(evidence: &[Evidence]) -> Html {
+    let (mut listed, mut links) = (Vec::new(), Vec::new());
+    for entry in evidence {
+        if let Some(address) = entry.address().filter(|address| !listed.contains(address)) {
+            listed.push(address);
+            links.push(html! { <p>{ node(&citation(entry)) }</p> });
+        }
+    }
+    if links.is_empty() {
+        html! {}
+    } else {
+        folded(strings::frame::SOURCES, links.into_iter().collect())
     }
 }
 

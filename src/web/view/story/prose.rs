@@ -1,5 +1,6 @@
 //! Renders a lesson's text: paragraphs, lists, links and evidence popovers.
 
+use lockscope_documents::prose::citation;
 use lockscope_lesson::language::own_seconds;
 use lockscope_lesson::{Block, Inline, LinkTarget, live};
 use lockscope_narrate::isolated;
@@ -11,6 +12,7 @@ use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::site::url_of;
+use crate::browser::svg_nodes::node;
 use crate::view::live_number::live_number;
 use crate::view::widgets::close_popover;
 
@@ -31,7 +33,7 @@ pub fn source(id: &str, state: &State) -> Html {
                 { strings::basis(e.kind) }
             </p>
             <p>{ isolated(&e.says) }</p>
-            <p class="quiet">{ isolated(&e.place) }</p>
+            <p class="quiet">{ node(&citation(e)) }</p>
             { close_popover(format!("evidence-{}", e.id)) }
         </div>
     }

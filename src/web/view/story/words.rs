@@ -67,7 +67,9 @@ fn slide(props: &StateProps) -> Html {
             <>
                 <h1>{ isolated(&lesson.title) }</h1>
                 <p class="hook">{ isolated(&lesson.hook) }</p>
-                if props.state.story.script.position(Content::Intro).is_none() {
+                if let Some(report) = &lesson.report {
+                    { node(&reported(report)) }
+                } else if props.state.story.script.position(Content::Intro).is_none() {
                     { prose(&lesson.intro, props) }
                 }
             </>
@@ -75,9 +77,6 @@ fn slide(props: &StateProps) -> Html {
         Content::Intro => html! {
             <>
                 <h1>{ isolated(&lesson.title) }</h1>
-                if let Some(report) = &lesson.report {
-                    { node(&reported(report)) }
-                }
                 { prose(&lesson.intro, props) }
             </>
         },
@@ -98,6 +97,8 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
     let (state, lesson) = (&props.state, &props.state.lesson);
     let linked = state.linked_run();
     let opens = state.story.slide == 0 && linked.is_none();
+    let is_first = state.slide().content == Content::Part(0) && linked.is_none();
+    let follows_symptom = is_first && lesson.report.is_some();
     let title = linked.map_or(if opens { &lesson.title } else { &beat.title }, |run| &run.title);
     let title = state.playing_deed().map_or(title, |deed| &deed.button);
     // Beside a linked run only the rows of links stay. Each keeps its place, and so its focus.
@@ -110,7 +111,7 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
     html! {
         <>
             <h1>{ isolated(title) }</h1>
-            if opens {
+            if opens || follows_symptom {
                 { prose(&lesson.intro, props) }
             }
             if let Some(shows) = shows {

@@ -1,0 +1,45 @@
+//! Draws what only some systems have, mostly by way of the file for each shape.
+
+use lockscope_core::internal::LibraryTimer;
+use lockscope_diagram::{Element, tag};
+
+use super::html::{nothing, words};
+use super::locks::messages;
+use super::painter::{Painter, ShapePainters};
+use crate::scene::{Client, DOWN, Server};
+
+impl ShapePainters {
+    pub const ALL: ShapePainters = ShapePainters {
+        insides: |painter, server| painter.insides(server),
+        members: |painter, server| painter.members(server),
+        partition: |_, server, lock| {
+            server.partitions.iter().find(|partition| partition.lock == lock).map(messages)
+        },
+        replication: |painter| painter.replication(),
+        votes: |painter, client| painter.votes(client),
+        validity: |painter, client, until| painter.validity(until, client.validity),
+        timers: |painter, client| painter.timer(client),
+    };
+}
+
+impl Painter<'_> {
+    fn insides(&self, server: &Server) -> Vec<Element> {
+        let empty = if server.is_out_of_reach { DOWN } else { "empty queue" };
+        let queues = server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries, empty));
+        let tables = (0..server.tables.len()).map(|index| self.table(server, index));
+        let sessions = self.tiers.session_noun.filter(|_| self.has_sessions(server));
+        queues.chain(tables).chain(sessions.map(|noun| self.sessions(server, noun))).collect()
+    }
+
+    /// The timer of a client's library. Of several, the card has room for the first.
+    fn timer(&self, client: &Client) -> Element {
+        let Some(LibraryTimer { running, due, timer }) = client.timers.first() else {
+            return nothing();
+        };
+        let [mut left, bar] = self.countdown(Some(*timer), &format!("{running} "));
+        if timer.until.is_some_and(|until| until <= self.now) {
+            left = words("countdown", due);
+        }
+        tag("p", "library-timer", [left, bar])
+    }
+}

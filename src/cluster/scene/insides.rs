@@ -1,0 +1,114 @@
+//! Reads what only some systems have: queues, tables, sessions, a replica's wire and a library's timers.
+
+use lockscope_core::internal::{Mechanism, insides};
+use lockscope_core::judge::Testimony;
+use lockscope_core::sim::{Micros, ProcId, What};
+use lockscope_core::systems::Fact;
+use lockscope_narrate::CONFLICT;
+use lockscope_narrate::account::Belief;
+
+use super::model::{Client, Key, Partition, Replication, Server, Table};
+use super::reading::{Reading, ShapeReaders};
+
+/// The kind of the event in which a client takes a value from a row.
+const READ_COLUMN: &str = "read-column";
+/// The kind of the event in which a statement matches no row.
+const NO_ROW: &str = "no-row";
+
+impl ShapeReaders {
+    pub const ALL: ShapeReaders = ShapeReaders {
+        group: |reading, server| reading.read_group(server),
+        server: |reading, server, informed| reading.read_insides(server, informed),
+        client: |reading, client| reading.read_library(client),
+    };
+}
+
+impl Reading<'_> {
+    fn read_insides(&self, server: &mut Server, informed: Option<ProcId>) {
+        if self.tiers.has_queue {
+            let facts = informed.map_or(&[][..], |node| self.facts(node));
+            server.queues =
+                self.served_locks().map(|lock| (lock, self.queue(lock, facts))).collect();
+        }
+        for fact in self.facts(server.node) {
+            match *fact {
+                Fact::Table { ref name, ref columns, ref rows, earlier } => {
+                    let (name, columns, rows) = (name.clone(), columns.clone(), rows.clone());
+                    server.tables.push(Table { name, columns, rows, earlier });
+                }
+                Fact::Partition { lock, first, ref messages, committed } if informed.is_some() => {
+                    server.partitions.push(Partition {
+                        lock,
+                        first,
+                        messages: messages.clone(),
+                        committed,
+                    });
+                }
+                _ => {}
+            }
+        }
+        let Some(node) = informed else { return };
+        server.insides = insides(self.world, node);
+        server.replication = server.insides.primary.map(|primary| self.replication(primary, node));
+        if let Some(system) = self.tiers.system.filter(|_| !server.tables.is_empty()) {
+            let events = &self.run.record.events;
+            let past = &events[..events.len().min(self.world.events() as usize)];
+            system.add_row_history(&self.run.compiled.settings, past, &mut server.insides.rows);
+        }
+        if self.run.mechanism() == Mechanism::Record {
+            for key in &mut server.keys {
+                key.renewed = self.last_renewal(key);
+            }
+        }
+    }
+
+    fn replication(&self, primary: ProcId, replica: ProcId) -> Replication {
+        if self.world.is_down(primary) {
+            Replication::Stopped
+        } else if self.is_apart(primary, replica) {
+            Replication::Cut
+        } else {
+            Replication::Connected
+        }
+    }
+
+    fn last_renewal(&self, key: &Key) -> Option<Micros> {
+        let grant = self.held(key.lock, key.holder?)?.grant;
+        let (_, written) = self.past().find(|(id, event)| {
+            *id == grant.0
+                || matches!(event.note(), Some(Testimony::Extend(of, ..)) if *of == grant)
+        })?;
+        Some(written.at)
+    }
+
+    fn read_library(&self, client: &mut Client) {
+        if client.belief != Belief::Done && !client.condition.is_down {
+            client.timers = insides(self.world, client.node).timers;
+            client.result = self.last_result(client.node);
+        }
+    }
+
+    /// What the last reply of a database has told a client.
+    fn last_result(&self, client: ProcId) -> Option<String> {
+        let record = &self.run.record;
+        for event in self.own_past(client) {
+            match &event.what {
+                What::Note(Testimony::Own(read)) if read.spec.kind == READ_COLUMN => {
+                    return Some(format!("saw {} = {}", read.text.as_deref()?, read.value?));
+                }
+                What::Deliver(reply) => {
+                    let cause = record.event(record.sending(*reply)).causes.iter().next()?;
+                    let Testimony::Own(decision) = record.event(cause).note()? else { return None };
+                    return match decision.spec.kind {
+                        NO_ROW => Some("matched no row".into()),
+                        CONFLICT => Some("its key exists".into()),
+                        _ => None,
+                    };
+                }
+                What::Restart => break,
+                _ => {}
+            }
+        }
+        None
+    }
+}
