@@ -84,7 +84,7 @@ function follow() {
     if (built.playground) startProgram([built.playground, ...chunks], listed(built.stageChunks));
   } else if (lesson.id === built.lesson && !lesson.isOwnFile) {
     // The static part stays until the program has opened the lesson.
-    startProgram([lessonFile(lesson.id), ...chunks], listed(built.story));
+    startProgram([...isBuilt(lesson.id) ? [lessonFile(lesson.id)] : [], ...chunks], listed(built.story));
   } else if (built.lesson) {
     startProgram([]);
   } else {
@@ -125,10 +125,16 @@ function rememberLesson() {
   }
 }
 
+/** A packed lesson. The quiz's file has all questions, and its page makes a lesson of a few. */
+async function fetchLesson(stem) {
+  const response = await fetchFile(lessonFile(stem));
+  return "drawsRound" in built && stem === built.lesson ? (await import("./quiz.js")).roundOf(response) : response;
+}
+
 // The program's way to this script and its modules. `site.rs`, `storage.rs` and `students.rs` in `src/web/browser/` declare the same functions.
 globalThis.lockscope = {
   route: programRoute,
-  fetchLesson: (stem) => fetchFile(lessonFile(stem)),
+  fetchLesson,
   fetchPlayground: (edition) => fetchFile(edition ? `playground.${edition}.json` : built.playground),
   savePicture: async (name) => (await import("./picture.js")).savePicture(name),
   urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, findTerms,

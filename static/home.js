@@ -16,6 +16,7 @@ const PLAYGROUND_FIRST_MS = 10_000;
 const WORDS = {
   done: "Done",
   solved: "Solved",
+  toRevise: (count) => `${count} to revise`,
   saving: "Saving for offline use…",
   offline: "Ready offline",
   notSaved: "Not saved for offline use",
@@ -86,6 +87,15 @@ function showStudents() {
   note.hidden = !note.textContent;
 }
 
+/** A lesson whose predictions went wrong is not yet done. */
+async function markMistakes() {
+  const lessons = await (await import("./revision.js")).lessonsToRevise();
+  for (const mark of home.querySelectorAll(".card-facts .card-done")) {
+    const count = lessons.filter((id) => id === mark.closest("a").dataset.lesson).length;
+    if (count > 0) Object.assign(mark, { textContent: WORDS.toRevise(count), className: "card-done has-mistakes" });
+  }
+}
+
 function showProgress() {
   for (const card of home.querySelectorAll(".card-link[data-lesson], .problems a")) {
     card.querySelector(".card-done")?.remove();
@@ -93,6 +103,8 @@ function showProgress() {
     const facts = card.querySelector(".card-facts");
     (facts ?? card).append(element("span", { className: "card-done", textContent: facts ? WORDS.done : WORDS.solved }));
   }
+  // Without a network, the marks stay as they are.
+  if (home.querySelector(".card-facts .card-done")) markMistakes().catch(() => {});
   if (!startButton) return;
   const card = cardToGoOnWith();
   const lastPart = tryStorage(() => siteStorage().getItem(LAST_PART_KEY));

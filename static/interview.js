@@ -3,7 +3,8 @@
 
 import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
-import { applyTheme } from "./site.js";
+import { showRevision } from "./revision.js";
+import { applyTheme, isBuilt } from "./site.js";
 import { canStore, followStudent, siteStorage } from "./storage.js";
 
 const when = (days) => (days === 1 ? "tomorrow" : `in ${days} days`);
@@ -13,6 +14,7 @@ const WORDS = {
   due: "Due today",
   later: (how, days) => `${how}, again ${when(days)}`,
   complete: "Complete",
+  solved: "Problem solved",
   weak: (said, all) => (Number.isInteger(said) ? `Weak: ${said} of ${all} points` : "Weak"),
   repeatWeak: (count) => `Repeat ${count} weak ${count === 1 ? "answer" : "answers"} now`,
   result: (said, all, days) => `You ticked ${said} of ${all} points. That question comes again ${said < all ? "until you tick them all" : when(days)}.`,
@@ -69,7 +71,8 @@ const reviews = () => new Map([...saved(), ...unsaved]);
 /** Records an answer. Returns the days until the question comes again, and whether the browser has kept that. */
 function record(id, before, said, isComplete) {
   const all = reviews();
-  const review = reviewed(before, said, isComplete, new Date());
+  // When two browsers' work is merged, the later answer counts.
+  const review = { ...reviewed(before, said, isComplete, new Date()), answered: new Date().toISOString() };
   try {
     siteStorage().setItem(KEY, JSON.stringify(Object.fromEntries(all.set(id, review))));
     unsaved.clear();
@@ -103,16 +106,20 @@ const seen = new Set();
 const ticksOf = (question) => question.querySelectorAll("input:checked").length;
 const pointsOf = (question) => question.querySelectorAll("input").length;
 
+/** The adversary has judged a solved problem, so it needs no ticks. */
+const countsAsComplete = (question) => ticksOf(question) === pointsOf(question) || (ticksOf(question) === 0 && hasSolved(question));
+
 /** Records the ticks of the question, which is then over. Returns the id of the next one. */
 function grade(question) {
   const [id, said, all] = [question.id, ticksOf(question), pointsOf(question)];
   const { due, weak } = waiting(progress());
-  const { days, isKept } = record(id, reviewBefore, said, said === all);
+  const { days, isKept } = record(id, reviewBefore, said, countsAsComplete(question));
   const after = progress();
   const endsTonight = tonight.includes(id) && tonight.every((one) => after.reviews.get(one)?.streak > 0);
   const next = nextQuestion(after, id, weak.includes(id) && !due.includes(id));
   const end = firstQuestion(after) ? endsTonight && WORDS.tonightFinished : WORDS.finished;
-  result = [WORDS.result(said, all, days), !isKept && WORDS.notKept, !next && end].filter(Boolean).join(" ");
+  const judged = said < all && countsAsComplete(question) ? `${WORDS.later(WORDS.solved, days)}.` : WORDS.result(said, all, days);
+  result = [judged, !isKept && WORDS.notKept, !next && end].filter(Boolean).join(" ");
   begun = undefined;
   return next;
 }
@@ -124,7 +131,7 @@ function finish(question) {
 /** Ticks count on every way out of a question. So does a first answer without ticks, but not a mere look at the model answer. */
 function leave() {
   if (!begun || JSON.stringify(reviews().get(begun.id)) !== JSON.stringify(reviewSeen)) return;
-  const isFirstAnswer = seen.has(comparing) && seen.size > 1 && !reviews().has(begun.id);
+  const isFirstAnswer = seen.has(comparing) && seen.size > 1 && !reviews().has(begun.id) && !hasSolved(begun);
   if (ticksOf(begun) > 0 || isFirstAnswer) grade(begun);
 }
 
@@ -174,20 +181,30 @@ function begin(question) {
   showSeconds();
 }
 
+function hasSolved({ dataset }) {
+  try {
+    return Boolean(dataset.problemId && siteStorage().getItem(`lockscope.done.${dataset.problemId}`));
+  } catch {
+    return false;
+  }
+}
+
 function statusOf(review, question) {
+  if (!review) return hasSolved(question) ? WORDS.solved : "";
   const days = daysUntil(review, new Date());
   if (days <= 0) return WORDS.due;
   return WORDS.later(review.streak > 0 ? WORDS.complete : WORDS.weak(review.said, pointsOf(question)), days);
 }
 
 function overview() {
+  showRevision(byId("revision"));
   const known = reviews();
   room.querySelectorAll(".question-list span").forEach((status, index) => {
     const review = known.get(questions[index].id);
-    if (review) status.textContent = statusOf(review, questions[index]);
+    status.textContent = statusOf(review, questions[index]);
   });
   const { due, weak } = waiting(progress());
-  const start = byId("overview").querySelector(".start-button");
+  const start = byId("ask-me");
   const next = firstQuestion(progress());
   const startsWeak = due.length === 0 && weak.includes(next);
   const repeatWeak = WORDS.repeatWeak(weak.length);
@@ -207,11 +224,8 @@ function answering(question) {
 }
 
 function showing(question) {
-  if (question.dataset.problem) {
-    // A problem has a page of its own, which leads on to the model answer.
-    location.replace(question.dataset.problem);
-    return answering(question);
-  }
+  // A problem has a page of its own, which leads on to the model answer.
+  Object.assign(byId("to-problem"), { href: question.dataset.problem ?? "", hidden: !question.dataset.problem });
   byId("to-answer").href = `#${question.id}/answer`;
   byId("asked").textContent = question.querySelector("h1").textContent;
   Object.assign(byId("run-note"), { textContent: question.dataset.note, hidden: !question.dataset.note });
@@ -259,6 +273,7 @@ addEventListener("pagehide", leavePage);
 addEventListener("pageshow", ({ persisted }) => persisted && show());
 
 applyTheme();
+byId("to-quiz").hidden = !isBuilt("quiz");
 followStudent({ reloads: true });
 if (!canStore()) result = WORDS.keepsNothing;
 show();

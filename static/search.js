@@ -3,7 +3,7 @@
 
 const quoted = (text) => `“${text}”`;
 const WORDS = {
-  kinds: { lesson: "Lessons", case: "Cases", question: "Interview questions" },
+  kinds: { page: "Pages", lesson: "Lessons", case: "Cases", question: "Interview questions" },
   asides: { deeper: "Go deeper", source: "Source" },
   invite: "Type a word to search the lessons, cases and interview questions.",
   count: (count, kind) => `${count} ${kind}${count === 1 ? "" : "s"}`,

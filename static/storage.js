@@ -10,6 +10,16 @@ const SETTINGS_KEY = "lockscope.settings";
 /** Hides an earlier release's value from this site. Another site may still need that value. */
 const REMOVED = "\0";
 
+/** Firefox asks its user whether to keep the storage, so the page waits until there is something to lose. */
+const WORTH_KEEPING = /^lockscope\.(done\.|interview|kept\.quiz|draft\.homework)/;
+
+/** @type {Promise<boolean> | undefined} */
+let isKept;
+/** Asks the browser not to delete the storage by itself. Plain HTTP has no way to ask. */
+function askToKeep() {
+  isKept ??= navigator.storage?.persist?.().catch(() => false);
+}
+
 /** @returns {{ current: string, all: string[] }} */
 function storedStudents() {
   try {
@@ -53,6 +63,7 @@ export function siteStorage(kind = "local", id = student) {
       // A tab that is still open must not bring removed work back.
       if (!storedStudents().all.includes(id)) throw new Error("This student's work has been removed.");
       all.setItem(fullKey(key), value);
+      if (kind === "local" && WORTH_KEEPING.test(key)) askToKeep();
     },
     /** @param {string} key */
     removeItem: (key) => (bareValue(key) === null ? all.removeItem(fullKey(key)) : all.setItem(fullKey(key), REMOVED)),

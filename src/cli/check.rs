@@ -7,7 +7,10 @@ use std::path::Path;
 
 use lockscope_lesson::{self as lesson, Lesson};
 use lockscope_problem::ProblemFile;
-use lockscope_site::{Folder, PLAYGROUND, parallel, read_course, read_playground, read_terms};
+use lockscope_site::quiz::{Bank, BlindScores};
+use lockscope_site::{
+    Folder, PLAYGROUND, QUIZ_FILE, parallel, read_course, read_playground, read_terms,
+};
 
 use super::lesson_file::{draft, located};
 use super::output::{Report, clean};
@@ -20,7 +23,7 @@ use crate::built_in;
 #[command(after_help = "\
 Prints each error as file:line:column, including anything that a published lesson still needs.
 In a folder, it also reads course.toml, and plays the scenarios of playground.toml.
-A playground.toml can also be checked alone.
+It simulates each instance of quiz.toml. Both files can also be checked alone.
 For a problem, it attacks the starter and each solution. Each of them counts as one assertion.
 `run` and `search` need only a scenario. The last line is
 N lessons, N assertions passed, N failed")]
@@ -73,6 +76,14 @@ impl CheckTotals {
         if is_problem(path) {
             return self.problem(path, None);
         }
+        if let Some(parent) =
+            Path::new(path).parent().filter(|_| Path::new(path).ends_with(QUIZ_FILE))
+        {
+            let parent = if parent.as_os_str().is_empty() { Path::new(".") } else { parent };
+            if self.quiz(&Folder::Disk(parent.into())) {
+                return;
+            }
+        }
         let parent = Path::new(path).parent().filter(|_| Path::new(path).ends_with(PLAYGROUND));
         if let Some(played) = parent.and_then(|parent| playground(&Folder::Disk(parent.into()))) {
             self.passed += usize::from(played.is_ok());
@@ -81,6 +92,10 @@ impl CheckTotals {
         if path == "-" || !Path::new(path).is_dir() {
             return self.add(CheckTotals::of_file(path));
         }
+        self.folder(path);
+    }
+
+    fn folder(&mut self, path: &str) {
         let folder = Folder::Disk(path.into());
         let mut found = match folder.list() {
             Ok(found) => found,
@@ -92,7 +107,11 @@ impl CheckTotals {
             |name: &mut String| name.to_lowercase().contains(".toml") && folder.is_problem(name);
         let problems = Vec::from_iter(found.others.extract_if(.., is_one));
         let played = playground(&folder);
-        if found.lessons.is_empty() && problems.is_empty() && played.is_none() {
+        if found.lessons.is_empty()
+            && folder.spelling(QUIZ_FILE).is_none()
+            && problems.is_empty()
+            && played.is_none()
+        {
             self.refuse(vec![format!("{path}: there is no lesson in this folder")]);
         }
         for file in parallel::map(&found.lessons, |name| CheckTotals::of_listed(&folder, name)) {
@@ -104,6 +123,10 @@ impl CheckTotals {
         for errors in [read_course(&folder).err(), read_terms(&folder).err()].iter().flatten() {
             self.failed += 1;
             self.refuse(errors.lines().map(String::from).collect());
+        }
+        // The quiz would only repeat the errors of the lessons that it stands on.
+        if !self.unreadable {
+            self.quiz(&folder);
         }
         let ids = Vec::from_iter(self.seen.iter().map(|seen| seen.0.clone()));
         let ids = Vec::from_iter(ids.iter().map(String::as_str));
@@ -125,6 +148,29 @@ impl CheckTotals {
                 "{first}{more}: skipped because lesson files end in .md (no failure)"
             ));
         }
+    }
+
+    /// Each instance counts as one assertion. Returns whether the folder has a quiz.
+    fn quiz(&mut self, folder: &Folder) -> bool {
+        match Bank::of_folder(folder, &built_in::lessons()) {
+            Ok(None) => return false,
+            Ok(Some(bank)) => {
+                let (file, templates, instances) = (
+                    folder.shown(QUIZ_FILE),
+                    bank.sizes().len(),
+                    bank.sizes().iter().sum::<usize>(),
+                );
+                let BlindScores { chance, same_place, longest } = bank.blind_scores();
+                self.passed += instances;
+                self.say(&format!("{file}: {instances} instances of {templates} templates passed"));
+                self.say(&format!("{file}: guessing scores {chance:.0} %, the same place {same_place:.0} %, the longest answer {longest:.0} %"));
+            }
+            Err(errors) => {
+                self.failed += 1;
+                self.refuse(errors.lines().map(String::from).collect());
+            }
+        }
+        true
     }
 
     fn playground(&mut self, file: &str, played: Result<Vec<String>, String>) {

@@ -170,8 +170,13 @@ pub(crate) fn essence(answer: &[String], is_program: bool) -> Vec<String> {
     parts
 }
 
+/// Gradebooks match their columns by these titles, so they do not follow the page's labels.
 fn exercise_title(lesson: &Lesson, level: Level) -> String {
-    format!("{}: {}", lockscope_state::strings::level(Some(level)), lesson.title)
+    let kind = match level {
+        Level::Help => "Exercise",
+        Level::Challenge => "Challenge",
+    };
+    format!("{kind}: {}", lesson.title)
 }
 
 /// Runs the edits on the task's own scenario, and tests its goal with all its restrictions.

@@ -22,6 +22,7 @@ mod misconception;
 mod model;
 mod packed;
 mod position;
+pub mod quiz;
 mod race;
 mod real_server;
 pub mod sandbox;

@@ -1,5 +1,7 @@
 //! Writes the build's own tags into each page: the release, the preview, and the way to the program.
 
+use lockscope_lesson::quiz::QUIZ;
+use lockscope_state::work_file;
 use std::collections::BTreeSet;
 
 use lockscope_diagram::Element;
@@ -11,8 +13,9 @@ use super::files::{Files, content_hash, versioned};
 use super::playground::PACKED;
 use super::program::{Program, WORKBENCH};
 use super::scripts::Imports;
-use super::tools::{self, CHEAT_SHEET, Tools};
+use super::tools::{self, Tools};
 use crate::pages::header::AREAS;
+use crate::pages::tools::{CHEAT_SHEET, MODEL_ANSWERS};
 use crate::pages::{Areas, BUILD_TAGS, Course, HAND_OUTS, Tool, html};
 
 /// What the tags say.
@@ -29,6 +32,8 @@ pub struct Release<'r> {
     pub tools: &'r Tools,
     /// The problems.
     pub problems: &'r [Problem],
+    /// The lessons that the quiz asks about.
+    pub quizzed: &'r BTreeSet<String>,
     /// The system with which the start page's playground opens.
     pub playground: Option<&'r str>,
     /// The course.
@@ -57,9 +62,25 @@ impl<'r> Release<'r> {
         }
         let has_id = |lesson: &&Lesson| lesson.id == id;
         let listed = self.lessons.iter().find(has_id);
-        if id == lockscope_homework::PAGE && listed.is_none() {
+        let then = |tool: Tool| {
+            self.tools
+                .all
+                .contains(&tool)
+                .then(|| ("data-then", format!("{} {}", tool.page(), tool.title())))
+        };
+        if id == QUIZ && !self.quizzed.is_empty() {
+            let quizzed = self.lessons.iter().filter(|lesson| self.quizzed.contains(&lesson.id));
+            let chunks =
+                self.program.files_of(quizzed.map(|lesson| lesson.scenario.system.as_str()));
+            let facts = [("data-draws-round", String::new())]
+                .into_iter()
+                .chain(then(Tool::Interview))
+                .collect();
+            return Some(ProgramPage { id: id.into(), chunks, facts, preview: None });
+        }
+        if [lockscope_homework::PAGE, work_file::PAGE].contains(&id) && listed.is_none() {
             let chunks = self.program.files_of([WORKBENCH].into_iter());
-            let facts = vec![("data-kind", "homework".into())];
+            let facts = vec![("data-kind", id.into())];
             return Some(ProgramPage { id: id.into(), chunks, facts, preview: None });
         }
         let lesson =
@@ -68,8 +89,10 @@ impl<'r> Release<'r> {
         let problem = self.problems.iter().rfind(|problem| problem.lesson.as_deref() == Some(id));
         let facts = [
             listed.filter(|one| one.report.is_none()).map(|_| ("data-in-course", String::new())),
-            (self.course.tool_after(id).filter(|tool| self.tools.all.contains(tool)))
-                .map(|tool| ("data-then", format!("{} {}", tool.page(), tool.title()))),
+            self.course.tool_after(id).and_then(then),
+            self.quizzed
+                .contains(id)
+                .then(|| ("data-quiz", format!("lessons/{QUIZ}.html?lesson={id}"))),
             problem.map(|one| ("data-problem", format!("#/lesson/{}", page_id(&one.id)))),
         ];
         Some(ProgramPage {
@@ -137,7 +160,7 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
     match path {
         "index.html" => tags(release, None, files),
         _ if path.starts_with(HAND_OUTS) => worksheet_tags(files),
-        CHEAT_SHEET => tool_style(""),
+        CHEAT_SHEET | MODEL_ANSWERS => tool_style(""),
         _ if path == Tool::Advisor.page() => own_script("advisor.js", "advisor-rules.js"),
         _ if path == Tool::Interview.page() => own_script("interview.js", "interview-rules.js"),
         _ if page.is_none() => Ok(String::new()),

@@ -15,6 +15,8 @@ const DEEPEST: usize = 8;
 pub const PLAYGROUND: &str = "playground.toml";
 /// The file of the terms that explain themselves.
 pub const TERMS: &str = "terms.toml";
+/// The file of the quiz's templates.
+pub const QUIZ_FILE: &str = "quiz.toml";
 
 /// Lesson files, with the files that arrange them.
 #[derive(Debug)]
@@ -30,7 +32,7 @@ pub enum Folder {
 pub struct Listing {
     /// The lesson files.
     pub lessons: Vec<String>,
-    /// All others, except hidden files, the manual, the course, the playground and the terms.
+    /// All others, except hidden files, the manual, the course, the playground, the terms and the quiz.
     pub others: Vec<String>,
 }
 
@@ -51,7 +53,7 @@ impl Folder {
             let file = name.rsplit('/').next().unwrap_or_default().to_lowercase();
             // The Windows editor appends `.txt`, and Windows hides that extension.
             match file.strip_suffix(".txt").unwrap_or(&file) {
-                "readme.md" | "course.toml" | PLAYGROUND | TERMS => {}
+                "readme.md" | "course.toml" | PLAYGROUND | TERMS | QUIZ_FILE => {}
                 file if [".md", ".markdown"].iter().any(|end| file.ends_with(end)) => {
                     listing.lessons.push(name);
                 }

@@ -5,7 +5,7 @@ use serde_json::{Map, Value, json};
 use super::boot_tags::Release;
 use super::files::{Files, integrity, versioned};
 use super::pages::NOT_FOUND;
-use super::scripts::MODULES;
+use super::scripts::{MODULES, ON_DEMAND};
 
 const WORKER: &str = "service-worker.js";
 /// The release in the worker's source. With it, the worker saves nothing and drops earlier releases.
@@ -39,8 +39,9 @@ pub fn list_release(id: &str, release: &Release<'_>, files: &mut Files) -> Resul
 
 /// The address by which the pages request a file.
 fn address(name: &str, release: &Release<'_>, files: &Files) -> Result<String, String> {
-    if let Some(index) = MODULES.iter().position(|module| *module == name) {
-        Ok(release.imports[index].clone())
+    if MODULES.contains(&name) || ON_DEMAND.contains(&name) {
+        // All imports share one version.
+        Ok(release.imports[0].replacen(MODULES[0], name, 1))
     } else if name.starts_with("lessons/") {
         Ok(format!("{name}?v={}", release.lessons_version))
     } else if name.contains('/') {

@@ -13,10 +13,11 @@ use crate::files::Files;
 use crate::folder::Folder;
 use crate::pages::{Course, SEARCH_INDEX, header, help_page, search_index};
 use crate::program::Program;
+use crate::quiz::{ANSWER_KEY, Bank, answer_key};
 use crate::scripts::{self, Imports};
 use crate::tools::{self, Tools};
 use crate::unwritten::Unwritten;
-use crate::{homework, index_page, lessons, playground, problems};
+use crate::{homework, index_page, lessons, my_work, playground, problems};
 
 /// A site before any run has been simulated.
 pub struct Outline {
@@ -36,6 +37,8 @@ pub(crate) struct Layout {
     translated: BTreeSet<String>,
     tools: Tools,
     problems: Vec<Problem>,
+    /// The lessons that the quiz asks about.
+    quizzed: BTreeSet<String>,
     /// The system of the playground's first tab.
     playground: Option<String>,
     pub imports: Imports,
@@ -89,16 +92,22 @@ impl Outline {
             format!("{place}: this site has no {}, so `then` leads to the start page.", tool.page())
         }));
 
+        let quiz = Bank::read(&folders, &lessons, &mut warnings)?;
+        quiz.add_page(&mut files, &mut unwritten);
+        let (quizzed, asking) = (quiz.lessons(), lessons.clone());
+        unwritten.add(ANSWER_KEY, move |_| Ok(answer_key(&quiz, &asking)));
+        my_work::add(&files, &mut unwritten);
+
         scripts::list_lessons(&lessons::stems(&files), &mut files);
         let imports = scripts::version_imports(&mut files);
         // The borrowed causes may name cases that this site lacks, which deserves no warning.
         course.borrow_finding_aids(index_page::course(built_in)?);
-        let index = search_index(&course, &lessons, tools.interview.as_ref());
+        let index = search_index(&course, &lessons, tools.interview.as_ref(), !quizzed.is_empty());
         files.insert(SEARCH_INDEX.into(), index.into());
         unwritten.add(header::HELP, |shell| Ok(help_page(shell)));
         index_page::add(&course, &lessons, &tools.all, &problems, play.as_ref(), &mut files)?;
         let playground = play.map(|play| play.state.show.run.compiled.scenario.system.clone());
-        let layout = Layout { course, translated, tools, problems, playground, imports };
+        let layout = Layout { course, translated, tools, problems, quizzed, playground, imports };
         Ok(Outline { files, unwritten, lessons, warnings, layout })
     }
 }
@@ -111,7 +120,7 @@ impl Layout {
         offline: bool,
         files: &Files,
     ) -> Release<'r> {
-        let Layout { course, translated, tools, problems, playground, imports } = self;
+        let Layout { course, translated, tools, problems, quizzed, playground, imports } = self;
         let lessons_version = lessons::version(files);
         Release {
             program,
@@ -120,6 +129,7 @@ impl Layout {
             lessons_version,
             tools,
             problems,
+            quizzed,
             playground: playground.as_deref(),
             course,
             translated,

@@ -10,7 +10,7 @@ use lockscope_problem::Problem;
 use super::files::Files;
 use super::folder::Folder;
 use super::lessons::complaint;
-use crate::pages::tools::{self, Advisor, Interview};
+use crate::pages::tools::{self, Advisor, CHEAT_SHEET, Interview, MODEL_ANSWERS};
 use crate::pages::{Shell, Tool};
 use crate::unwritten::Unwritten;
 
@@ -75,6 +75,7 @@ pub fn add(
     let room = ToolFile::read(folders, "interview.toml", lessons, warnings, |text, lessons| {
         let room = Interview::parse(text, lessons)?.with_problems(problems)?;
         hides.then(|| tools::interview_page(&room, lessons, &trial)).transpose()?;
+        hides.then(|| tools::cheat_sheet(&room, None, lessons, &trial)).transpose()?;
         Ok(room)
     })?;
     let interview = room.as_ref().map(|file| file.content.clone());
@@ -83,6 +84,10 @@ pub fn add(
         let room = file.clone();
         unwritten.add(Tool::Interview.page(), move |shell| {
             room.blamed(tools::interview_page(&room.content, &room.lessons, shell))
+        });
+        let answers = file.clone();
+        unwritten.add(MODEL_ANSWERS, move |shell| {
+            Ok(tools::model_answers(&answers.content, None, shell))
         });
         unwritten.add(CHEAT_SHEET, move |shell| {
             let advisor = advisor.as_ref().map(|advisor| &advisor.content);
@@ -97,9 +102,6 @@ pub fn add(
     }
     Ok(Tools { all, interview, sandbox, designs })
 }
-
-/// The page of the interview room's answers.
-pub const CHEAT_SHEET: &str = "cheat-sheet.html";
 
 /// The first folder that has this file, and the file's text.
 fn find<'f>(folders: &[&'f Folder], name: &str) -> Result<Option<(&'f Folder, String)>, String> {

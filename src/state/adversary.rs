@@ -1,4 +1,4 @@
-//! *Try to break this*: the learner's choices, and the way from an attack to its run.
+//! *Attack this run*: the learner's choices, and the way from an attack to its run.
 
 use lockscope_adversary::{
     ANY_GOAL, Allowance, Attack, Brief, Cause, Kind, Scope, Target, conditions_of, without_faults,

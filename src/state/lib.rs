@@ -72,6 +72,7 @@ pub mod time_scale;
 mod undo;
 pub mod variables;
 pub mod versions;
+pub mod work_file;
 pub mod workbench_logic;
 
 pub use action::Action;

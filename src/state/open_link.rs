@@ -185,7 +185,10 @@ type LinkText = [Option<Rc<Run>>];
 fn written(lesson: &Lesson) -> Vec<Option<Rc<Run>>> {
     let is_told = |name: &str| {
         lesson.beats.iter().any(|b| b.variant == name || b.beside.as_deref() == Some(name))
-            || lesson.predictions.iter().any(|p| p.variant == name)
+            || lesson
+                .predictions
+                .iter()
+                .any(|p| p.variant == name || lesson.changed_run(p) == Some(name))
     };
     let written = lesson.variants.iter().enumerate().map(|(i, v)| {
         let run = || simulated(lesson, i, &own_edits(lesson, i)).ok().map(Rc::new);

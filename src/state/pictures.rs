@@ -136,9 +136,10 @@ impl State {
         Options {
             tokens: self.shows_tokens(),
             // A lesson that was written for the history shows in the cluster what it shows there.
-            random_values: self
-                .has_explained(Detail::Value)
-                .unwrap_or(self.lesson.picture == PictureKind::History && self.shows_tokens()),
+            random_values: self.has_explained(Detail::Value).unwrap_or(
+                self.lesson.is_quiz()
+                    || self.lesson.picture == PictureKind::History && self.shows_tokens(),
+            ),
             hides_deadlines: self.hides_deadlines(),
             more_faults: !self.presenter.present,
             marked: mark.and_then(|id| self.show.run.names().find(id)),

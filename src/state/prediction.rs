@@ -55,7 +55,20 @@ impl State {
 
     /// The events at which the waiting question is asked and answered, while the playhead is at the first.
     pub fn open_question(&self) -> Option<(u32, u32)> {
-        self.show.questions[self.asked()?].filter(|(asked, _)| Some(*asked) == self.head.event)
+        let question = self.asked().filter(|question| !self.asks_for_change(*question))?;
+        self.show.questions[question].filter(|(asked, _)| Some(*asked) == self.head.event)
+    }
+
+    /// Whether a question asks which change prevents a harm, and not what happens next.
+    #[doc(hidden)]
+    pub fn asks_for_change(&self, question: usize) -> bool {
+        self.lesson.changed_run(&self.lesson.predictions[question]).is_some()
+    }
+
+    /// Whether the learner's guess came true, if there is one.
+    #[doc(hidden)]
+    pub fn has_guessed_right(&self, question: usize) -> Option<bool> {
+        Some(Some(self.guess_for(question)?) == self.right_answer(question))
     }
 
     /// The question that would come next, if a changed number has made it false.
@@ -88,7 +101,7 @@ impl State {
     /// Sets the guess against the run, and says why.
     pub fn feedback(&self, question: usize) -> String {
         let guess = self.guess_for(question).filter(|_| !self.presenter.present);
-        let expected = guess.map(|guess| Some(guess) == self.right_answer(question));
+        let expected = guess.and(self.has_guessed_right(question));
         let predict = &self.lesson.predictions[question];
         let own = guess.and_then(|guess| predict.answers.get(guess)?.why.as_ref());
         strings::feedback(expected, own.unwrap_or(&predict.why))

@@ -218,8 +218,8 @@ impl Writer<'_> {
         let predict = &self.lesson.predictions[index];
         let question =
             self.slide(Content::Question(index), &predict.variant, &predict.at.text, true);
-        let feedback =
-            self.slide(Content::Feedback(index), &predict.variant, &predict.shown.text, true);
+        let answered_in = self.lesson.changed_run(predict).unwrap_or(&predict.variant);
+        let feedback = self.slide(Content::Feedback(index), answered_in, &predict.shown.text, true);
         let same_run = |slide: &Slide| slide.variant == question.variant;
         let linking = self.lesson.links_to(&predict.variant).map(Content::Part);
         let asked = slides

@@ -121,7 +121,14 @@ impl ShownRun {
         };
         let mut story: Vec<usize> = (0..beats.len()).filter(told).collect();
         sort_by_key(&mut story, |i| beats.get(*i).and_then(|b| b.as_ref().ok().copied()));
-        let asked = |p: &Predict| Some((find(&p.at.text).ok()?, find(&p.shown.text).ok()?));
+        let asked = |question: &Predict| {
+            let (at, shown) = (find(&question.at.text).ok(), find(&question.shown.text).ok());
+            if lesson.changed_run(question).is_some() {
+                // Such a question is asked in one run and answered in another, and each has only its own event.
+                return at.or(shown).zip(shown.or(at));
+            }
+            at.zip(shown)
+        };
         let questions = lesson.predictions.iter().map(asked).collect();
         let headline = Rc::new(narrate::result(&run));
         let finished = finished(&run);

@@ -19,6 +19,7 @@ impl State {
         match content {
             Content::Opening | Content::Intro => lesson.title.clone(),
             Content::Part(beat) => lesson.beats[beat].title.clone(),
+            Content::Question(index) if lesson.is_quiz() => strings::quiz::question(index + 1),
             Content::Question(_) => strings::A_QUESTION.into(),
             Content::Feedback(_) => strings::THE_ANSWER.into(),
             Content::Card(card) => strings::card_of(card + 1, lesson.cards.len()),

@@ -99,10 +99,10 @@ impl State {
     pub fn shows_tokens(&self) -> bool {
         // Without a story, no words will come that explain them.
         // One with a name of its own, such as a czxid, waits until the storage checks it.
-        !self.has_story()
+        self.lesson.beats.is_empty()
             && self.show.run.has_ordered_tokens()
             && self.show.run.names().wording.token == "token"
-            || self.story.slide >= self.story.script.tokens_from
+            || self.story.slide >= self.story.script.tokens_from && !self.lesson.is_quiz()
             || self.tasks.level.is_some() && self.story.script.tokens_from <= self.story.script.end
             || matches!(self.show.run.check_at(self.show.run.end), Check::Token(_))
     }
@@ -158,6 +158,13 @@ impl State {
         }
         let next = self.fits().after(index);
         let variant = self.slide_at(next).variant;
+        if self.lesson.is_quiz() && (index == 0 || variant != self.slide().variant) {
+            // No part tells a quiz's run, so it plays from its start beside the words that it leads to.
+            self.load_variant(variant);
+            self.rewind();
+            self.set_slide(next);
+            return self.travel_to(next);
+        }
         if !self.can_stay_for(variant) {
             // The words on screen do not describe the next run, so it is not played under them.
             self.load_variant(variant);
@@ -165,11 +172,16 @@ impl State {
         }
         if self.slide().content == Content::Opening && self.slide().event.is_some() {
             // A case has shown its symptom, and now tells how it came about.
-            self.jump(Playhead::default());
-            self.player().set_seen(Micros::ZERO);
-            self.stage.furthest_event = None;
+            self.rewind();
         }
         self.travel_to(next);
+    }
+
+    /// Goes to the run's start, as if the learner had seen none of it.
+    fn rewind(&mut self) {
+        self.jump(Playhead::default());
+        self.player().set_seen(Micros::ZERO);
+        self.stage.furthest_event = None;
     }
 
     /// Plays the run that a deed has made, from just before it differs from the run `before`.

@@ -25,7 +25,7 @@ impl State {
     /// The start page, a problem and the sandbox have a run, but no story.
     #[doc(hidden)]
     pub fn has_story(&self) -> bool {
-        !self.lesson.beats.is_empty()
+        !self.lesson.beats.is_empty() || self.lesson.is_quiz()
     }
 
     /// Whether the words of the slide are on screen. A task or the learner's own run replaces them.

@@ -67,6 +67,28 @@ impl Versions {
         }
     }
 
+    /// Adds the versions of another browser. This loses none, so the list may pass its limits.
+    pub fn merge(&mut self, other: &Versions) {
+        for version in &other.0 {
+            match self.0.iter_mut().find(|known| known.texts == version.texts) {
+                Some(known)
+                    if (known.status, known.saved_ms) < (version.status, version.saved_ms) =>
+                {
+                    known.clone_from(version)
+                }
+                Some(_) => {}
+                None => self.0.push(version.clone()),
+            }
+        }
+    }
+
+    /// Adds texts that have lost a conflict with the draft. They push no other version out.
+    pub fn keep_conflict(&mut self, texts: Vec<String>, saved_ms: u64) {
+        if self.0.iter().all(|known| known.texts != texts) {
+            self.0.insert(0, Version { texts, status: Status::Replaced, saved_ms });
+        }
+    }
+
     /// Gives an unchecked version its result.
     pub fn settle(&mut self, texts: &[String], has_passed: bool) {
         for one in

@@ -436,7 +436,7 @@ const WITH_TOOLS = [
 
   ["the adversary searches again, and its attack is watched", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
-    await device.press(button(tab, "Try to break this"));
+    await device.press(button(tab, "Attack this run"));
     await button(tab, "Search again").waitFor({ timeout: 60_000 });
     await device.press(button(tab, "Search again"));
     await button(tab, "Search again").waitFor({ timeout: 60_000 });
@@ -622,8 +622,8 @@ const IN_THE_STORY = [
     await tab.locator(".goal-banner").getByText(/does not count as your own/).waitFor();
     await pressAmongHints("Back to the story");
     await device.press(words(tab).locator(".deeper > summary"));
-    await device.press(button(words(tab), "Challenge"));
-    await tab.getByRole("heading", { name: "Challenge" }).waitFor();
+    await device.press(button(words(tab), "Harder exercise"));
+    await tab.getByRole("heading", { name: "Harder exercise" }).waitFor();
   }],
 
   ["a program is typed in the sandbox, mended, given a word and run", "sandbox", async (device) => {

@@ -1,4 +1,4 @@
-// "Try to break this". The page finds what the command line finds, and each attack plays on the cluster.
+// "Attack this run". The page finds what the command line finds, and each attack plays on the cluster.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -20,7 +20,7 @@ const inTerminal = () => lockscope(["search", "lessons/01-break-it.md", "--varia
 
 test("the page finds the terminal's attacks, and plays one on the cluster", page(async ({ open }) => {
   const tab = await openToday(open, LESSON);
-  await button(tab, "Try to break this").click();
+  await button(tab, "Attack this run").click();
   await finished(tab);
   const { attacks } = await inTerminal();
   assert.ok(attacks.length > 3);
@@ -35,14 +35,14 @@ test("the page finds the terminal's attacks, and plays one on the cluster", page
   await shot(tab, "adversary");
   await button(leases, /^Watch: Client A is paused/).click();
   await tab.getByRole("dialog").waitFor({ state: "detached" });
-  await button(tab, "Try to break this").waitFor();
+  await button(tab, "Attack this run").waitFor();
   await tab.locator("#verdict .tone-harm").waitFor({ timeout: 60_000 });
 }));
 
 test("an attack from a lesson's end is told as it plays, and leads back to the summary", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=story.end");
   await tab.getByText("Go deeper", { exact: true }).click();
-  await button(tab, "Try to break this").click();
+  await button(tab, "Attack this run").click();
   await finished(tab);
   await tab.getByText("No lock prevents these").click();
   await tab.getByRole("listitem").filter({ hasText: "Wrong data" }).getByRole("button").first().click();
@@ -75,7 +75,7 @@ test("a search says why it cannot run, and a stopped one gives no pass", page(as
   const server = await serveDist({ site: DIST, intercept });
   t.after(server.close);
   const tab = await open(LESSON, { url: server.url });
-  await button(tab, "Try to break this").click();
+  await button(tab, "Attack this run").click();
   await answer(tab, "failed to load");
   let letThrough;
   gate = new Promise((resolve) => { letThrough = resolve; });

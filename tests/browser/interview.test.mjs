@@ -47,11 +47,15 @@ test("a candidate answers against the clock, shows it in a run, and compares", p
 }));
 
 test("the typed answer waits while the candidate solves a problem", page(async ({ open }) => {
-  const tab = await openRoom(open, "#flash-sale");
+  const tab = await openRoom(open, "#flash-sale", PHONE);
   await tab.getByRole("textbox").fill("One guarded update.");
   // Chromium logs an error if the room is left while it loads the program ahead.
   await tab.waitForLoadState("networkidle");
   await link(tab, "Now show it in the simulator").click();
+  await tab.frameLocator("iframe").locator("#main").waitFor();
+  await tab.locator("#asked").waitFor();
+  await tab.waitForLoadState("networkidle");
+  await link(tab, "Solve it as a problem").click();
   await tab.getByRole("button", { name: /^Attack/ }).waitFor();
   await tab.getByRole("heading", { name: "The last seat" }).waitFor();
   await link(tab, "Next: Model answer").click();
@@ -125,7 +129,7 @@ test("an answer without a tick is marked, and weak answers take turns on the sam
   await tab.waitForURL(/#fencing$/);
 }));
 
-test("each screen is accessible, and the cheat sheet fits two pages", page(async ({ open }) => {
+test("each screen is accessible, the cheat sheet fits one page at 9 pt, and the answers fit two", page(async ({ open }) => {
   for (const options of [{ colorScheme: "dark" }, PHONE]) {
     const tab = await openRoom(open, "", options);
     for (const address of ["interview.html#", "interview.html#redis", "interview.html#redis/answer", "cheat-sheet.html"]) {
@@ -133,8 +137,14 @@ test("each screen is accessible, and the cheat sheet fits two pages", page(async
       await accessible(tab);
       assert.ok((await sideways(tab)) <= 0, address);
     }
-    for (const format of ["A4", "Letter"]) {
-      assert.equal((await tab.pdf({ format })).toString("latin1").match(/\/Type\s*\/Page\b/g).length, 2, format);
+    await tab.emulateMedia({ media: "print" });
+    const sizes = await tab.locator("main *:visible").evaluateAll((all) => all.map((one) => parseFloat(getComputedStyle(one).fontSize)));
+    assert.ok(Math.min(...sizes) >= 12);
+    for (const [address, pages] of [["cheat-sheet.html", 1], ["model-answers.html", 2]]) {
+      await tab.goto(new URL(address, tab.url()).href);
+      for (const format of ["A4", "Letter"]) {
+        assert.equal((await tab.pdf({ format })).toString("latin1").match(/\/Type\s*\/Page\b/g).length, pages, `${address} on ${format}`);
+      }
     }
   }
 }));

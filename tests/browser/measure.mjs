@@ -147,7 +147,7 @@ async function attackWithPresses() {
     times.first ??= shows(".attacks .word-harm");
     times.all ??= shows(".adversary-status:not(:has(progress))");
   }).observe(document.body, { subtree: true, childList: true });
-  [...document.querySelectorAll("button")].find((button) => button.textContent === "Try to break this").click();
+  [...document.querySelectorAll("button")].find((button) => button.textContent === "Attack this run").click();
   while (!times.all && performance.now() < start + 5000) {
     const due = performance.now() + 200;
     await new Promise((next) => { setTimeout(next, 200); });
@@ -430,7 +430,7 @@ const parts = {
       while (rounds.length < 3) {
         const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
         await tab.goto(`${site.url}lessons/${lesson}.html#workbench=1`);
-        await tab.getByRole("button", { name: "Try to break this" }).first().waitFor();
+        await tab.getByRole("button", { name: "Attack this run" }).first().waitFor();
         await tab.waitForTimeout(1000);
         rounds.push(await tab.evaluate(attackWithPresses));
         await tab.close();

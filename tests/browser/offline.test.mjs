@@ -103,6 +103,21 @@ describe("a phone that has seen the start page once", () => {
     await old.close();
   });
 
+  test("has the quiz, the cheat sheet and a problem", async () => {
+    const tab = await open("");
+    await tab.getByRole("link", { name: /^Interview room/ }).first().click();
+    await tab.getByText(/^Nothing yet/).waitFor();
+    await tab.getByRole("link", { name: "Cheat sheet" }).click();
+    await tab.getByRole("rowheader", { name: "Redlock" }).waitFor();
+    await tab.goBack();
+    await tab.getByRole("link", { name: "Take the quiz" }).click();
+    await tab.locator("#main").click();
+    await tab.locator("button.answer").first().click();
+    await tab.goto(`${server.url}lessons/problem-pause.html`);
+    await tab.getByRole("button", { name: /^Attack/ }).waitFor();
+    await tab.close();
+  });
+
   test("shows a half-uploaded release, and keeps the whole one for use without a network", async () => {
     const tab = await open("");
     Object.assign(host, { isDown: false, isNext: (name) => name !== "lessons/herd.html" });

@@ -95,7 +95,7 @@ test("the summary has one sentence, two questions with hidden answers, and a way
   assert.equal(await questions.first().locator("p").isVisible(), false);
   await questions.first().locator("summary").click();
   assert.equal(await questions.first().locator("p").isVisible(), true);
-  await words(tab).getByRole("button", { name: "Challenge" }).click();
+  await words(tab).getByRole("button", { name: "Harder exercise" }).click();
   await focusIs(tab, "task-title");
 }));
 

@@ -20,7 +20,7 @@ const solved = (tab) => banner(tab).getByText("Solved", { exact: true });
 
 test("a challenge is done on the cluster, is decided by the run, and survives a reload", page(async ({ open }) => {
   const tab = await openTools(open, RACE);
-  await button(tab, "Challenge").click();
+  await button(tab, "Harder exercise").click();
   await banner(tab).getByText("Corrupt the balance and pause nobody.").waitFor();
   assert.equal(await workbench(tab).isVisible(), false);
   await accessible(tab);

@@ -173,6 +173,7 @@ mod ui {
     mod support;
     mod tasks;
     mod without_workbench;
+    mod work_file;
     mod workbench;
 }
 
@@ -193,6 +194,7 @@ mod playground {
     mod steps;
     mod surfaces;
 }
+mod quiz;
 mod released;
 mod search_index;
 mod start_page;

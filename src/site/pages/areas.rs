@@ -2,12 +2,14 @@
 
 use lockscope_diagram::text_tag;
 use lockscope_lesson::Lesson;
+use lockscope_lesson::quiz::QUIZ;
 use lockscope_problem::Problem;
 use lockscope_state::problem::page_id;
 
 use super::course::Tool;
 use super::header::START_PAGE;
 use super::html::html;
+use super::tools::{CHEAT_SHEET, MODEL_ANSWERS};
 use super::worksheet::HAND_OUTS;
 
 /// A part of the site that the header leads to.
@@ -61,6 +63,8 @@ impl Areas<'_> {
             Some(Area::Sandbox)
         } else if let Some(lesson) = self.lessons.iter().find(|lesson| lesson.id == id) {
             Some(if lesson.report.is_some() { Area::Cases } else { Area::Lessons })
+        } else if id == QUIZ || [CHEAT_SHEET, MODEL_ANSWERS].contains(&path) {
+            Some(Area::Interview)
         } else if self.problems.iter().any(|problem| page_id(&problem.id) == id) {
             Some(Area::Problems)
         } else {

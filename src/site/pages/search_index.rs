@@ -2,10 +2,11 @@
 
 use lockscope_lesson::{Block, Lesson};
 use lockscope_state::script::Content;
+use lockscope_state::strings::work_file::MY_WORK;
 use serde::Serialize;
 
 use super::course::{Course, SearchWords, Tool};
-use super::tools::Interview;
+use super::tools::{CHEAT_SHEET, Interview};
 
 /// The index's file in the site.
 pub(crate) const SEARCH_INDEX: &str = "search.json";
@@ -23,7 +24,7 @@ struct Index<'c> {
 /// What a search lists once.
 #[derive(Serialize)]
 struct Page {
-    /// `lesson`, `case` or `question`.
+    /// `lesson`, `case`, `question` or `page`.
     kind: &'static str,
     title: String,
     file: String,
@@ -59,6 +60,7 @@ pub(crate) fn search_index(
     course: &Course,
     lessons: &[Lesson],
     interview: Option<&Interview>,
+    has_quiz: bool,
 ) -> String {
     let lessons = lessons.iter().map(|lesson| Page {
         kind: if lesson.report.is_some() { "case" } else { "lesson" },
@@ -67,9 +69,33 @@ pub(crate) fn search_index(
         about: course.software_of(lesson).map(|software| software.label()),
         passages: passages(lesson),
     });
-    let pages = lessons.chain(interview.into_iter().flat_map(questions)).collect();
+    let others = [
+        has_quiz.then(|| {
+            other_page(
+                "Quiz",
+                "lessons/quiz.html",
+                "Test yourself with ten questions on runs that you have not seen.",
+            )
+        }),
+        interview
+            .map(|_| other_page("Cheat sheet", CHEAT_SHEET, "A summary to print, for revision.")),
+        Some(other_page(
+            MY_WORK,
+            "lessons/my-work.html",
+            "Save your progress to a file, as a backup or for another browser.",
+        )),
+    ];
+    let pages = lessons
+        .chain(others.into_iter().flatten())
+        .chain(interview.into_iter().flat_map(questions))
+        .collect();
     // Only texts and lists go in, so this cannot fail.
     serde_json::to_string(&Index { words: &course.search, pages }).unwrap_or_default()
+}
+
+fn other_page(title: &str, file: &str, about: &str) -> Page {
+    let passages = vec![Passage::new(title, String::new(), [about.into()])];
+    Page { kind: "page", title: title.into(), file: file.into(), about: None, passages }
 }
 
 /// Predictions stay out, because a hit would give their answers away.

@@ -281,7 +281,7 @@ fn tool_words(tool: Tool) -> [&'static str; 3] {
             ["Get a design for your job, and what it guarantees", "A few questions, 3 min"]
         }
         Tool::Interview => [
-            "Answer aloud, show it in the simulator, and compare with a model answer",
+            "See what you get wrong, and answer an interviewer’s questions aloud",
             "With a cheat sheet",
         ],
         Tool::Sandbox => {

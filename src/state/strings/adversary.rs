@@ -1,6 +1,6 @@
-//! Texts for *Try to break this*. The narrator words its results.
+//! Texts for *Attack this run*. The narrator words its results.
 
-pub const TRY_TO_BREAK: &str = "Try to break this";
+pub const TRY_TO_BREAK: &str = "Attack this run";
 pub const ADVERSARY_OFFER: &str = "Can any fault break it?";
 pub const ADVERSARY_GOAL: &str = "Look for";
 pub const GOAL_ANY: &str = "Any failure";

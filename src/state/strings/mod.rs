@@ -31,6 +31,7 @@ pub mod playground;
 mod prediction;
 pub mod problem;
 mod program;
+pub mod quiz;
 mod race;
 mod released;
 mod sandbox;
@@ -42,6 +43,7 @@ mod sweep;
 mod tasks;
 mod threshold;
 mod why;
+pub mod work_file;
 mod workbench;
 
 pub use adversary::*;

@@ -7,7 +7,7 @@ pub use super::released::{NOT_KEPT, UNDO_MY_FAULTS, mend_first};
 
 pub const LADDER: &str = "Problems";
 pub const THE_PROBLEM: &str = "The problem";
-pub const WRITE_IT: &str = "Write the program yourself";
+pub const WRITE_IT: &str = "Problem";
 pub const COPY_LINK: &str = "Copy a link to my program";
 pub const COPY_RUN_LINK: &str = "Copy a link to this run";
 pub const COPY_BY_HAND: &str = "The browser refused to copy. Copy this link:";

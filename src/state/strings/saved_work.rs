@@ -4,7 +4,7 @@ pub const FILES: &str = "Files";
 pub const WORK_STAYS: &str = "This browser stores your work but may delete it after a week. \
     For a permanent copy, save your work to a file. You can also open your own lesson or scenario.";
 pub const SAVE_WORK: &str = "Save to a file";
-pub const WORK_SAVED: &str = "Your work was saved as lockscope-branches.json.";
+pub const WORK_SAVED: &str = "Your work was saved as lockscope-work.json.";
 pub const NOT_SAVED: &str = "The browser blocked the download.";
 pub const KEEPS_NOTHING: &str = "This browser does not allow saving, so your runs and answers \
     last only until you leave this lesson.";

@@ -31,7 +31,7 @@ pub fn level(level: Option<Level>) -> &'static str {
     match level {
         None => "Story",
         Some(Level::Help) => "Exercise",
-        Some(Level::Challenge) => "Challenge",
+        Some(Level::Challenge) => "Harder exercise",
     }
 }
 

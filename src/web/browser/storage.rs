@@ -16,6 +16,7 @@ use lockscope_state::other_edition::EditionBranch;
 use lockscope_state::saved_store::{
     KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
 };
+use lockscope_state::work_file::{self, Opened};
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use yew::{hook, use_effect_with};
@@ -199,14 +200,19 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
     });
 }
 
-/// Offers all saved work as a download. Returns whether that succeeded.
-pub fn save_file(state: &State) -> bool {
-    let kept = state.to_keep(tabs()[0]);
+/// Offers all saved work as a download, and says how that went. `open` is the open lesson, if any.
+pub fn save_file(open: Option<&State>) -> &'static str {
     let file = with_store(|store, local| {
-        store.keep(local, &state.saved_key(), &kept);
-        store.file(local)
+        if let Some(state) = open {
+            store.keep(local, &state.saved_key(), &state.to_keep(tabs()[0]));
+        }
+        work_file::write(store, local)
     });
-    browser::save("lockscope-branches.json", "application/json", &file)
+    if browser::save("lockscope-work.json", "application/json", &file) {
+        strings::WORK_SAVED
+    } else {
+        strings::NOT_SAVED
+    }
 }
 
 /// Imports a file of saved work, and describes the result. `page` is the open lesson, if any.
@@ -217,15 +223,25 @@ pub fn import(bytes: &[u8], page: Option<&StateProps>) -> String {
         // The current run counts as saved work, even before its first change.
         write(&page.state, &page.to);
     }
-    let came = with_store(|store, local| store.load(local, bytes));
+    let came = with_store(|store, local| work_file::open(store, local, bytes));
     if let Some(page) = page {
         let kept = with_store(|store, local| store.recall(local, &key));
         page.to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
     }
-    came.map_or_else(
-        |why| strings::not_imported(&why),
-        |came| import_summary(&came, &key, keeping().is_none()),
-    )
+    came.map_or_else(|refusal| refusal, |opened| summary(&opened, &key))
+}
+
+fn summary(opened: &Opened, open_lesson: &str) -> String {
+    use strings::work_file::{BOTH_KEPT, LOADED, NO_ROOM, PROGRESS_ADDED};
+    let runs = import_summary(&opened.runs, open_lesson, keeping().is_none());
+    let has_only_others = opened.runs.is_empty() && (opened.has_news || !opened.is_stored);
+    let sentences = [
+        Some(if has_only_others { LOADED } else { &runs }),
+        (opened.has_news && opened.is_stored).then_some(PROGRESS_ADDED),
+        (opened.conflicts > 0).then_some(BOTH_KEPT),
+        (!opened.is_stored).then_some(NO_ROOM),
+    ];
+    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
 }
 
 /// The branches in the other editions of the lesson with this key.

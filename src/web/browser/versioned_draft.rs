@@ -5,6 +5,7 @@
 //! | `NAME` | the text |
 //! | `changed.NAME` | the time of its last change |
 //! | `versions.NAME` | a JSON list of `texts`, `status` and `saved_ms` |
+//! | `conflicts.NAME` | a JSON list of the texts that an opened file has put aside, until they are versions |
 //!
 //! A page adds the stored text to the versions before it overwrites one that it has not written itself.
 //! A draft without versions comes from version 0.3.0, and counts as `unchecked`. The assignment's page
@@ -13,6 +14,7 @@
 use lockscope_problem::Problem;
 use lockscope_state::problem::{ProblemLink, page_id};
 use lockscope_state::versions::{Status, Version, Versions};
+use lockscope_state::work_file;
 
 use super::device::now;
 use super::drafts::{draft, is_from_elsewhere, is_overtaken, keep_draft, stored_draft};
@@ -71,6 +73,26 @@ impl VersionedDraft {
 
     /// The earlier versions.
     pub fn versions(&self) -> Versions {
+        let mut versions = self.listed_versions();
+        let conflicts = Vec::from_iter(
+            self.conflict_keys()
+                .map(|key| work_file::conflicts(&stored_draft(&key).unwrap_or_default())),
+        );
+        for turn in 0..conflicts.iter().map(Vec::len).max().unwrap_or(0) {
+            let texts = self.texts().into_iter().zip(&conflicts);
+            versions.keep_conflict(
+                texts.map(|(text, others)| others.get(turn).cloned().unwrap_or(text)).collect(),
+                self.changed_ms(),
+            );
+        }
+        versions
+    }
+
+    fn conflict_keys(&self) -> impl Iterator<Item = String> {
+        self.keys.iter().map(|key| [work_file::CONFLICTS, key].concat())
+    }
+
+    fn listed_versions(&self) -> Versions {
         let read =
             |source: fn(&str) -> Option<String>| Versions::read(&source(&self.versions_key)?);
         match (read(draft), read(stored_draft)) {
@@ -105,7 +127,12 @@ impl VersionedDraft {
         change(&mut versions);
         let text = Some(versions.write());
         if text != stored_draft(&self.versions_key) || text != draft(&self.versions_key) {
-            keep_draft(&self.versions_key, text);
+            keep_draft(&self.versions_key, text.clone());
+        }
+        if text == stored_draft(&self.versions_key) {
+            self.conflict_keys()
+                .filter(|key| stored_draft(key).is_some())
+                .for_each(|key| keep_draft(&key, None));
         }
     }
 

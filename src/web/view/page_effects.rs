@@ -89,8 +89,10 @@ pub fn use_preferences(props: &StateProps) {
     });
     let voted = state.clone();
     use_effect_with(state.answers.hands.clone(), move |_| browser::tab_memory::keep_hands(&voted));
-    let finished = (state.slide().content == Content::End && state.own_file.is_none())
-        .then(|| state.lesson.id.clone());
+    let finished = (state.slide().content == Content::End
+        && state.own_file.is_none()
+        && !state.lesson.is_quiz())
+    .then(|| state.lesson.id.clone());
     let to = props.to.clone();
     use_effect_with(finished, move |finished| {
         // A course page's frame leads to no start page.

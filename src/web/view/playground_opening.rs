@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use lockscope_core::systems::Registry;
 use lockscope_playground::{Linked, Play, Playground, system_of};
 use web_sys::Element;
 

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use lockscope_core::sim::Micros;
-use lockscope_core::systems::Registry;
 use lockscope_playground::{Play, Playground, Press, system_of};
 use lockscope_state::Action;
 use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};

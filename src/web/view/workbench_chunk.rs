@@ -35,7 +35,7 @@ pub struct WorkbenchChunk {
     pub(super) dialogs: fn(&StateProps) -> Html,
     pub(super) storage_warning: fn(&StateProps) -> Html,
     pub(super) handout: fn(&State) -> Html,
-    /// A task, the sandbox or a node's perspective, in place of the story's words.
+    /// A task, the sandbox, a quiz's result or a node's perspective, in place of the story's words.
     pub(super) words: fn(&StateProps) -> Html,
     /// A task's goal, above the picture.
     pub(super) goal: fn(&State) -> Html,

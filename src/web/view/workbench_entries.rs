@@ -14,8 +14,10 @@ use super::handout::handout;
 use super::homework;
 use super::homework::exercise::ExerciseStatus;
 use super::homework::in_task::is_homework;
+use super::my_work::MyWork;
 use super::open_file::OpenFile;
 use super::problem;
+use super::quiz_result::quiz_result;
 use super::race_page::RacePage;
 use super::sandbox::panel::{or_example, sandbox};
 use super::stage::perspective::perspective_card;
@@ -35,6 +37,7 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     race_page,
     other_page: |kind, id| match kind {
         "homework" => Box::pin(homework::page::open()),
+        "my-work" => Box::pin(async { Ok(html! { <MyWork /> }) }),
         _ => Box::pin(problem::page::open(id)),
     },
     ask_for_file: |id| {
@@ -87,6 +90,7 @@ fn words(props: &StateProps) -> Html {
             </>
         },
         None if props.state.is_sandbox() => sandbox(props),
+        None if props.state.lesson.is_quiz() => quiz_result(props),
         None => task(props),
     }
 }

@@ -158,7 +158,7 @@ fn a_step_lasts_until_the_next_marker_and_a_repeated_name_is_the_same_step() {
     let mut lesson =
         lessons().into_iter().find(|lesson| lesson.id == "break-it").expect("a lesson");
     let program = [
-        "work 1s #STEP : Pay <b>#1",
+        "work 1s # STEP : Pay <b>#1",
         "work 1s # steps: none",
         "work 1s # step: `Ship`",
         "work 1s # step: Pay <b>#1",

@@ -9,14 +9,14 @@ use super::lesson_run::LessonRun;
 
 const DESIGN: &str = "Design";
 
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Comparison {
     columns: Vec<String>,
     rows: Vec<Row>,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Row {
     id: String,
@@ -27,7 +27,7 @@ struct Row {
     cells: Vec<Cell>,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Cell {
     text: String,

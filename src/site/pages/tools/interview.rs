@@ -4,7 +4,9 @@ use lockscope_lesson::{Lesson, Level};
 use lockscope_problem::Problem;
 use serde::Deserialize;
 
+use super::comparison::Comparison;
 use super::lesson_run::lesson_named;
+use super::whiteboard::Whiteboard;
 
 /// The interview room's content.
 #[derive(Clone, Debug, Deserialize)]
@@ -14,6 +16,17 @@ pub struct Interview {
     #[serde(default)]
     tonight: Vec<String>,
     pub(in crate::pages) questions: Vec<Question>,
+    pub(super) sheet: Option<Sheet>,
+}
+
+/// The content of the cheat sheet.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Sheet {
+    /// The sentences above the diagrams.
+    pub rule: String,
+    pub diagrams: Vec<Whiteboard>,
+    pub table: Comparison,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -21,9 +34,9 @@ pub struct Interview {
 pub(in crate::pages) struct Question {
     /// The name in links and in the candidate's saved results.
     pub id: String,
-    /// The lesson that explains the answer. Without `problem` or `part`, the candidate solves its exercise.
+    /// The lesson that explains the answer. Without `part`, the candidate solves its exercise.
     pub lesson: String,
-    /// The id of the problem that the candidate solves.
+    /// The id of a problem that the candidate may solve.
     pub problem: Option<String>,
     /// The part of the lesson that the candidate plays.
     pub part: Option<String>,
@@ -110,8 +123,7 @@ impl Interview {
 impl Question {
     fn check_second_step(&self, lesson: &Lesson) -> Result<(), String> {
         match (&self.problem, &self.part) {
-            (Some(_), Some(_)) => Err("expected `problem` or `part`, not both".into()),
-            (None, Some(id)) if !lesson.beats.iter().any(|part| part.id == *id) => {
+            (_, Some(id)) if !lesson.beats.iter().any(|part| part.id == *id) => {
                 Err(format!("its lesson has no part `{id}`"))
             }
             (None, None) if lesson.task(Level::Help).is_none() => {

@@ -1,4 +1,4 @@
-//! Renders the interview room and its cheat sheet. `static/interview.js` leads through each question's three steps.
+//! Renders the interview room. `static/interview.js` leads through each question's three steps.
 //!
 //! Without scripts, the room lists all questions with their answers.
 
@@ -8,16 +8,14 @@ use lockscope_documents::prose::{address, plain, tag, text_tag};
 use lockscope_lesson::{Lesson, Level};
 use lockscope_state::problem::page_id;
 
-use super::advisor::Advisor;
+use super::cheat_sheet::{ANSWERS, CHEAT_SHEET, MODEL_ANSWERS, MORE};
 use super::interview::{Interview, Question};
 use super::lesson_run::lesson_named;
 use crate::pages::static_page::{Shell, page};
 
 const TITLE: &str = "Interview room";
 const ABOUT: &str = "Answer a question aloud, show it in the simulator, and compare with a model answer. A weak answer comes back until it is complete.";
-const SHEET: &str = "Distributed locks on one sheet";
-const SHEET_ABOUT: &str = "Print this page (Ctrl+P or ⌘P) for the way to the interview.";
-const MORE: &str = "More questions";
+const SPOKEN: &str = "Answer aloud";
 
 /// The room.
 ///
@@ -44,19 +42,43 @@ fn overview(interview: &Interview) -> Element {
     let [tonight, others] = interview.groups();
     let mut lists = Vec::new();
     if !tonight.is_empty() {
-        lists.push(text_tag("h2", "", format!("{} for tonight", tonight.len())));
+        lists.push(text_tag("h3", "", format!("{} for tonight", tonight.len())));
         lists.push(list(&tonight).with("data-tonight", ""));
-        lists.extend((!others.is_empty()).then(|| text_tag("h2", "", MORE)));
+        lists.extend((!others.is_empty()).then(|| text_tag("h3", "", MORE)));
     }
     lists.extend((!others.is_empty()).then(|| list(&others)));
     let start = text_tag("a", "start-button needs-script", "Start").with("href", "#");
     let again =
         text_tag("a", "", "Repeat weak answers now").with("id", "repeat-now").with("hidden", "");
-    let sheet = text_tag("a", "", "Cheat sheet to print").with("href", "cheat-sheet.html");
-    let ways = tag("p", "onward", [start, again, sheet]);
-    tag("section", "", [heading(TITLE), text_tag("p", "lead", ABOUT), result_note(), ways])
-        .holding(lists)
-        .with("id", "overview")
+    let link = |words, file| text_tag("a", "", words).with("href", file);
+    let ways =
+        tag("p", "onward", [start.with("id", "ask-me"), again, link(ANSWERS, MODEL_ANSWERS)]);
+    // The script shows the quiz's link if the site has one, and lists the ideas.
+    let quiz = text_tag("a", "start-button", "Take the quiz")
+        .with("href", "lessons/quiz.html")
+        .with("id", "to-quiz")
+        .with("hidden", "");
+    let pages = tag(
+        "p",
+        "onward",
+        [quiz, link("Cheat sheet", CHEAT_SHEET), link("Save my work", "lessons/my-work.html")],
+    );
+    let revision = tag("div", "", []).with("id", "revision");
+    tag(
+        "section",
+        "",
+        [
+            heading(TITLE),
+            result_note(),
+            pages,
+            revision,
+            text_tag("h2", "", SPOKEN),
+            text_tag("p", "", ABOUT),
+            ways,
+        ],
+    )
+    .holding(lists)
+    .with("id", "overview")
 }
 
 /// The first step. The script fills in the question.
@@ -93,6 +115,7 @@ fn showing() -> Element {
     let bar = [
         heading("Step 2 of 3: show it"),
         tag("p", "", []).with("id", "asked"),
+        text_tag("a", "", "Solve it as a problem").with("id", "to-problem"),
         text_tag("a", "start-button", "Model answer").with("id", "to-answer"),
     ];
     let note = tag("p", "", []).with("id", "run-note");
@@ -120,7 +143,8 @@ fn model_answer(question: &Question, lesson: &Lesson) -> Element {
     let sources = (!question.sources.is_empty()).then(|| tag("details", "quiet", sources));
     let run = Link {
         lesson: lesson.id.clone(),
-        level: question.part.is_none().then(|| Level::Help.word().into()),
+        level: (question.part.is_none() && lesson.task(Level::Help).is_some())
+            .then(|| Level::Help.word().into()),
         part: question.part.clone(),
         ..Link::default()
     };
@@ -142,15 +166,16 @@ fn model_answer(question: &Question, lesson: &Lesson) -> Element {
                 text_tag("button", "start-button needs-script", "Next question")
                     .with("type", "button"),
                 to_lesson,
-                text_tag("a", "", "Cheat sheet").with("href", "cheat-sheet.html"),
+                text_tag("a", "", "Cheat sheet").with("href", CHEAT_SHEET),
                 all_questions(),
             ],
         ),
     ];
-    let section = tag("section", "model-answer", parts).holding(sources).with("id", &question.id);
+    let mut section =
+        tag("section", "model-answer", parts).holding(sources).with("id", &question.id);
     if let Some(problem) = &question.problem {
         let address = format!("lessons/{}.html#question={}", page_id(problem), question.id);
-        return section.with("data-problem", address);
+        section = section.with("data-problem", address).with("data-problem-id", page_id(problem));
     }
     section
         .with("data-run", format!("lessons/{}", address(lesson, run)))
@@ -168,26 +193,4 @@ fn result_note() -> Element {
 
 fn all_questions() -> Element {
     text_tag("a", "", "All questions").with("href", "#")
-}
-
-/// All model answers, and the advisor's comparison if the site has one. Tonight's are on the front.
-///
-/// # Errors
-/// The comparison names a run that does not exist.
-pub fn cheat_sheet(
-    interview: &Interview,
-    advisor: Option<&Advisor>,
-    lessons: &[Lesson],
-    shell: &Shell<'_>,
-) -> Result<String, String> {
-    let answer = |question: &Question| {
-        tag("div", "", [text_tag("dt", "", &question.text), text_tag("dd", "", &question.answer)])
-    };
-    let groups = interview.groups().into_iter().filter(|group| !group.is_empty());
-    let mut sides = groups.map(|group| tag("dl", "", group.into_iter().map(answer)));
-    let mut parts = vec![text_tag("h1", "", SHEET), text_tag("p", "lead screen", SHEET_ABOUT)];
-    parts.extend(sides.next());
-    parts.extend(advisor.map(|advisor| advisor.comparison.table(lessons)).transpose()?);
-    parts.extend(sides.map(|answers| tag("div", "overleaf", [text_tag("h2", "", MORE), answers])));
-    Ok(page(shell, SHEET, SHEET_ABOUT, tag("main", "tool cheat-sheet", parts)))
 }

@@ -5,17 +5,21 @@
 
 mod advisor;
 mod advisor_page;
+mod cheat_sheet;
 mod comparison;
 mod interview;
 mod interview_page;
 mod lesson_run;
 mod scenario_page;
 mod statement;
+mod whiteboard;
 
 pub use advisor::{Advisor, Answer, Question};
 pub use advisor_page::advisor_page;
+pub use cheat_sheet::cheat_sheet;
+pub(crate) use cheat_sheet::{CHEAT_SHEET, MODEL_ANSWERS, model_answers};
 pub use interview::Interview;
-pub use interview_page::{cheat_sheet, interview_page};
+pub use interview_page::interview_page;
 pub use scenario_page::sandbox_page;
 pub(crate) use scenario_page::{program_page, scenario_page};
 #[doc(hidden)]

@@ -1,4 +1,4 @@
-//! *Try to break this*: the adversary's search on a run, with its findings as they come.
+//! *Attack this run*: the adversary's search on a run, with its findings as they come.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

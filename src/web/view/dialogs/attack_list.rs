@@ -1,4 +1,4 @@
-//! The attacks of *Try to break this*, each with its sentence and its way to the cluster.
+//! The attacks of *Attack this run*, each with its sentence and its way to the cluster.
 
 use std::cell::RefCell;
 

@@ -15,7 +15,10 @@ use crate::view::widgets::close_popover;
 pub fn contents(StateProps { state, to }: &StateProps) -> Html {
     let script = &state.story.script;
     let slides = script.slides[..=script.end].iter().map(|slide| slide.content).enumerate();
-    let listed: Vec<_> = slides.filter(|(_, content)| is_listed(*content)).collect();
+    // A quiz counts only its questions.
+    let counts = |content: Content| !state.lesson.is_quiz() || content.question().is_some();
+    let listed: Vec<_> =
+        slides.filter(|(_, content)| is_listed(*content) && counts(*content)).collect();
     let reached = listed.partition_point(|(index, _)| *index <= state.story.slide);
     let parts = listed.iter().enumerate().map(|(place, (_, content))| {
         let onclick = on_click(to, Action::Story(StoryAction::Open(*content)));

@@ -26,14 +26,7 @@ pub const MODEL_ANSWER_ID: &str = "model-answer";
 pub fn story_end(props: &StateProps) -> Html {
     let (state, lesson) = (&props.state, &props.state.lesson);
     let script = &state.story.script;
-    let link = |slide: &Slide, words: &str| {
-        let onclick = on_click(&props.to, Action::Story(StoryAction::Open(slide.content)));
-        html! {
-            <p>
-                <button type="button" class="link" {onclick}>{ isolated(words) }</button>
-            </p>
-        }
-    };
+    let link = |slide: &Slide, words: &str| slide_link(slide, words, props);
     let deeper = &script.slides[script.end + 1..];
     let links =
         deeper.iter().filter_map(|slide| Some(link(slide, &deeper_title(state, slide.content)?)));
@@ -43,6 +36,7 @@ pub fn story_end(props: &StateProps) -> Html {
     // A clicker cannot scroll. Of two folds with one name, the browser keeps only one open.
     let fold = in_class.then_some("summary");
     let summary = Summary::of(lesson);
+    let quiz = page_fact(state, "data-quiz");
     let mut practice = task_buttons(props).into_iter().chain([break_button(props)]);
     let remember = html! {
         <div class="prose">
@@ -72,6 +66,9 @@ pub fn story_end(props: &StateProps) -> Html {
             }
             <div class="acts practice">
                 <span>{ strings::PRACTISE }</span>
+                if let Some(page) = &quiz {
+                    <a href={site::file_url(page)}>{ strings::quiz::QUIZ }</a>
+                }
                 { for practice.next() }
                 { problem_link(props) }
             </div>
@@ -88,7 +85,7 @@ pub fn story_end(props: &StateProps) -> Html {
                     { for practice }
                     { shortest_pause_button(props) }
                 </div>
-                { recall(&lesson.recall) }
+                { recall(if quiz.is_some() { &[] } else { &lesson.recall }) }
             </details>
             { sources(&lesson.evidence) }
             <div class="ways-on">
@@ -98,6 +95,11 @@ pub fn story_end(props: &StateProps) -> Html {
             </div>
         </div>
     }
+}
+
+fn slide_link(slide: &Slide, words: &str, props: &StateProps) -> Html {
+    let onclick = on_click(&props.to, Action::Story(StoryAction::Open(slide.content)));
+    html! { <p><button type="button" class="link" {onclick}>{ isolated(words) }</button></p> }
 }
 
 /// The points of a debate share one link.
@@ -133,12 +135,16 @@ fn model_answer(say: Html, name: Option<&'static str>) -> Html {
     }
 }
 
-/// Leads to the lesson's problem, whose pass then leads on as the lesson does.
-fn problem_link(StateProps { state, .. }: &StateProps) -> Html {
-    // In full screen, a page shows further lessons than its own.
+/// What the build says about the page's own lesson. In full screen, a page also shows other lessons.
+fn page_fact(state: &State, name: &str) -> Option<String> {
     let is_own =
         state.own_file.is_none() && built("data-lesson").as_ref() == Some(&state.lesson.id);
-    let Some(problem) = built("data-problem").filter(|_| is_own) else { return html! {} };
+    built(name).filter(|_| is_own)
+}
+
+/// Leads to the lesson's problem, whose pass then leads on as the lesson does.
+fn problem_link(StateProps { state, .. }: &StateProps) -> Html {
+    let Some(problem) = page_fact(state, "data-problem") else { return html! {} };
     let (href, MainButton { label, effect }) =
         (site::url_of(&problem), with_tool(state.button_to_next_lesson()));
     let onclick = move |_| {

@@ -2,6 +2,7 @@
 
 use lockscope_narrate::isolated;
 use lockscope_state::action::AnswerAction;
+use lockscope_state::model::Pace;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
@@ -19,8 +20,9 @@ pub fn prediction(question: usize, decided: bool, props: &StateProps) -> Html {
     let answers = order.map(|(place, index)| {
         answer(&Row { question, index, place, decided, happened: right == Some(index) }, props)
     });
+    let is_ahead = !decided && state.story.pace == Pace::Travel(state.story.slide);
     html! {
-        <div id="predict" class={classes!("prediction", decided.then_some("decided"))}>
+        <div id="predict" class={classes!("prediction", decided.then_some("decided"), is_ahead.then_some("is-ahead"))}>
             <p class="given">{ isolated(given) }</p>
             <h1 id="question" tabindex="-1">{ isolated(asked) }</h1>
             if state.presenter.present { { vote::legend(question, decided, props) } }
@@ -43,14 +45,19 @@ struct Row {
 fn answer(row: &Row, props: &StateProps) -> Html {
     let (state, in_class) = (&props.state, props.state.presenter.present);
     let guessed = !in_class && state.guess_for(row.question) == Some(row.index);
-    let mark = if row.happened { Some("happened") } else { guessed.then_some("guessed") };
-    let class = classes!("answer", mark);
+    let class =
+        classes!("answer", row.happened.then_some("happened"), guessed.then_some("guessed"));
+    let tag = if row.happened && state.asks_for_change(row.question) {
+        Some(strings::quiz::PREVENTS_IT)
+    } else {
+        strings::answer_tag(guessed, row.happened)
+    };
     let words = html! {
         <>
             <span class="answer-key">{ row.place + 1 }<span class="aloud">{ "." }</span></span>
             <span>
                 { isolated(&state.lesson.predictions[row.question].answers[row.index].text) }
-                if let Some(tag) = strings::answer_tag(guessed, row.happened) {
+                if let Some(tag) = tag {
                     { " " }
                     <small>{ tag }</small>
                 }

@@ -26,8 +26,10 @@ use crate::view::workbench_chunk;
 /// The region of the words.
 pub fn words(props: &StateProps) -> Html {
     let state = &props.state;
-    let is_replaced =
-        state.selection.perspective.is_some() || state.tasks.level.is_some() || state.is_sandbox();
+    let is_replaced = state.selection.perspective.is_some()
+        || state.tasks.level.is_some()
+        || state.is_sandbox()
+        || state.lesson.is_quiz() && state.slide().content == Content::End && state.shows_slide();
     let body = if let Some(chunk) = workbench_chunk::loaded().filter(|_| is_replaced) {
         (chunk.words)(props)
     } else if state.shows_slide() {

@@ -287,12 +287,7 @@ pub fn StorageWarning(props: &StateProps) -> Html {
 fn save(props: &StateProps) -> Html {
     let (state, to) = (props.state.clone(), props.to.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        let saved = storage::save_file(&state);
-        to.dispatch(Action::Page(PageAction::Notice(if saved {
-            strings::WORK_SAVED
-        } else {
-            strings::NOT_SAVED
-        })));
+        to.dispatch(Action::Page(PageAction::Notice(storage::save_file(Some(&state)))));
     });
     html! { <button type="button" class="plain" {onclick}>{ strings::SAVE_WORK }</button> }
 }

@@ -1,0 +1,16 @@
+//! Adds the page that saves a learner's work to a file, and opens such a file.
+
+use lockscope_state::strings::work_file::{ABOUT, MY_WORK};
+use lockscope_state::work_file::PAGE;
+
+use crate::files::Files;
+use crate::pages::tools::program_page;
+use crate::unwritten::Unwritten;
+
+/// A lesson with the page's id keeps its address. Its workbench has the same two buttons.
+pub fn add(files: &Files, unwritten: &mut Unwritten) {
+    if !files.contains_key(&format!("lessons/{PAGE}.json")) {
+        unwritten
+            .add(format!("lessons/{PAGE}.html"), |shell| Ok(program_page(MY_WORK, ABOUT, shell)));
+    }
+}

@@ -1,0 +1,211 @@
+//! All questions of a site, and the quiz's page.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lockscope_lesson::quiz::QUIZ;
+use lockscope_lesson::{Lesson, misconception, plain_toml};
+use serde_json::json;
+
+use super::file::{Idea, Mistake, QuizFile};
+use super::instance::{Instance, empty_round, instances, lesson_named};
+use crate::files::Files;
+use crate::folder::{Folder, QUIZ_FILE};
+use crate::pages::tools::scenario_page;
+use crate::unwritten::Unwritten;
+use crate::{index_page, lessons, parallel};
+
+/// The questions from which a round is drawn.
+#[derive(Default)]
+pub struct Bank {
+    pub(super) ideas: BTreeMap<String, Idea>,
+    /// The instances of each template.
+    pub(super) templates: Vec<Vec<Instance>>,
+}
+
+/// The per cent of right answers that a learner gets without looking at the runs.
+#[derive(Debug)]
+pub struct BlindScores {
+    /// By guessing.
+    pub chance: f64,
+    /// By always taking the best of the four places.
+    pub same_place: f64,
+    /// By always taking the longest answer.
+    pub longest: f64,
+}
+
+impl Bank {
+    /// The questions of a folder's site. `None` if the folder itself has no quiz.
+    ///
+    /// # Errors
+    /// The first mistake of each template, with its line.
+    pub fn of_folder(folder: &Folder, built_in: &Folder) -> Result<Option<Bank>, String> {
+        if source_of(folder)?.is_none() {
+            return Ok(None);
+        }
+        let folders = if index_page::course(folder)?.built_in_lessons {
+            vec![folder, built_in]
+        } else {
+            vec![folder]
+        };
+        let (lessons, _) = lessons::gather(&folders, &mut Vec::new())?;
+        Bank::read(&folders, &lessons, &mut Vec::new()).map(Some)
+    }
+
+    /// The author's folder comes first. Its templates may name the ideas of the built-in one.
+    pub(crate) fn read(
+        folders: &[&Folder],
+        lessons: &[Lesson],
+        warnings: &mut Vec<String>,
+    ) -> Result<Bank, String> {
+        let mut bank = Bank::default();
+        for (index, folder) in folders.iter().enumerate().rev() {
+            let Some(source) = source_of(folder)? else { continue };
+            let (place, mistakes) = (folder.shown(QUIZ_FILE), bank.add_file(&source, lessons));
+            if mistakes.is_empty() {
+                continue;
+            }
+            if index == 0 {
+                return Err(Vec::from_iter(
+                    mistakes.iter().map(|mistake| format!("{place}:{}", mistake.located(&source))),
+                )
+                .join("\n"));
+            }
+            warnings.push(format!(
+                "The site leaves out some of {place}, because one of your ids hides what it needs."
+            ));
+        }
+        if !bank.templates.is_empty() && lessons.iter().any(|lesson| lesson.id == QUIZ) {
+            warnings.push(format!("A lesson has the id `{QUIZ}`, so the site has no quiz."));
+            bank.templates.clear();
+        }
+        Ok(bank)
+    }
+
+    /// Adds what is sound, and returns the mistakes of the rest.
+    fn add_file(&mut self, source: &str, lessons: &[Lesson]) -> Vec<Mistake> {
+        let file: QuizFile = match toml::from_str(source) {
+            Ok(file) => file,
+            Err(error) => {
+                return vec![Mistake {
+                    at: error.span().map_or(0, |span| span.start),
+                    message: error.message().into(),
+                }];
+            }
+        };
+        let mut mistakes = Vec::new();
+        for (id, idea) in file.ideas {
+            match check_idea(&id, &idea, lessons) {
+                Ok(()) => _ = self.ideas.insert(id, idea),
+                Err(mistake) => mistakes.push(mistake),
+            }
+        }
+        let is_idea = |id: &str| self.ideas.contains_key(id);
+        let made =
+            parallel::map(&file.templates, |template| instances(template, lessons, &is_idea));
+        for (template, made) in file.templates.iter().zip(made) {
+            let is_taken = |new: &Instance| {
+                self.instances().any(|old| {
+                    old.template == new.template || old.prediction.id == new.prediction.id
+                })
+            };
+            match made {
+                Ok(made) if made.iter().any(is_taken) => mistakes
+                    .push(Mistake::of(&template.id, "this id is taken, expected another one")),
+                Ok(made) => self.templates.push(made),
+                Err(mistake) => mistakes.push(mistake),
+            }
+        }
+        mistakes
+    }
+
+    pub(super) fn instances(&self) -> impl Iterator<Item = &Instance> {
+        self.templates.iter().flatten()
+    }
+
+    /// The number of instances of each template.
+    pub fn sizes(&self) -> Vec<usize> {
+        self.templates.iter().map(Vec::len).collect()
+    }
+
+    /// The ids of the lessons that have questions.
+    pub(crate) fn lessons(&self) -> BTreeSet<String> {
+        self.instances().map(|instance| instance.lesson.clone()).collect()
+    }
+
+    /// The JSON from which the page draws a round.
+    pub fn pack(&self) -> String {
+        json!({ "round": empty_round(), "instances": Vec::from_iter(self.instances()) }).to_string()
+    }
+
+    /// Adds the quiz's page, if there are questions.
+    pub(crate) fn add_page(&self, files: &mut Files, unwritten: &mut Unwritten) {
+        if !self.templates.is_empty() {
+            files.insert(format!("lessons/{QUIZ}.json"), self.pack().into());
+            unwritten.add(format!("lessons/{QUIZ}.html"), |shell| {
+                Ok(scenario_page(&empty_round(), shell))
+            });
+        }
+    }
+
+    /// A round takes each template equally often, so each has the same weight here.
+    pub fn blind_scores(&self) -> BlindScores {
+        let score = |chosen: &dyn Fn(&Instance) -> Vec<usize>| {
+            let of_instance = |instance: &Instance| {
+                let is_right =
+                    |answer: usize| instance.prediction.answers[answer].misconception.is_none();
+                mean(
+                    chosen(instance)
+                        .into_iter()
+                        .map(|answer| if is_right(answer) { 100.0 } else { 0.0 }),
+                )
+            };
+            mean(self.templates.iter().map(|all| mean(all.iter().map(of_instance))))
+        };
+        let order = |instance: &Instance| {
+            Lesson { predictions: vec![instance.prediction.clone()], ..empty_round() }
+                .answer_order(0)
+        };
+        let at_place = |place: usize| {
+            score(&|instance| order(instance).into_iter().skip(place).take(1).collect())
+        };
+        let longest = |instance: &Instance| {
+            let lengths = Vec::from_iter(
+                instance.prediction.answers.iter().map(|answer| answer.text.chars().count()),
+            );
+            (0..lengths.len())
+                .filter(|answer| lengths.get(*answer) == lengths.iter().max())
+                .collect()
+        };
+        BlindScores {
+            chance: score(&order),
+            same_place: (0..4).map(at_place).fold(0.0, f64::max),
+            longest: score(&longest),
+        }
+    }
+}
+
+fn mean(values: impl ExactSizeIterator<Item = f64>) -> f64 {
+    let count = values.len().max(1);
+    values.sum::<f64>() / count as f64
+}
+
+/// A folder may be older than the quiz, and have a file of that name for another purpose.
+fn source_of(folder: &Folder) -> Result<Option<String>, String> {
+    Ok(folder
+        .text(QUIZ_FILE)?
+        .filter(|text| text.contains("[template"))
+        .map(|text| plain_toml(&text)))
+}
+
+fn check_idea(id: &str, idea: &Idea, lessons: &[Lesson]) -> Result<(), Mistake> {
+    let lesson = lesson_named(lessons, &idea.lesson)?;
+    if let Some(part) =
+        idea.part.as_ref().filter(|part| lesson.beats.iter().all(|beat| beat.id != *part.get_ref()))
+    {
+        return Err(Mistake::of(part, format!("its lesson has no part `{}`", part.get_ref())));
+    }
+    if idea.belief.is_none() && misconception(id).is_none() {
+        return Err(Mistake::of(&idea.lesson, format!("the idea `{id}` needs a `belief`")));
+    }
+    Ok(())
+}

@@ -1,0 +1,107 @@
+//! The format of `quiz.toml`. `docs/quiz-format.md` explains each key.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+use toml::Spanned;
+
+/// A text that may have placeholders, with its place in the file.
+pub type Text = Spanned<String>;
+
+/// What is wrong at a byte of the file.
+pub struct Mistake {
+    pub at: usize,
+    pub message: String,
+}
+
+impl Mistake {
+    pub fn of(text: &Text, message: impl Into<String>) -> Mistake {
+        Mistake { at: text.span().start, message: message.into() }
+    }
+
+    /// `LINE:COLUMN: MESSAGE`.
+    pub fn located(&self, source: &str) -> String {
+        let before = &source[..source.floor_char_boundary(self.at)];
+        let column = before.chars().rev().take_while(|letter| *letter != '\n').count() + 1;
+        format!("{}:{column}: {}", before.split('\n').count(), self.message)
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct QuizFile {
+    #[serde(default)]
+    pub ideas: BTreeMap<String, Idea>,
+    pub templates: Vec<Template>,
+}
+
+/// Something that learners get wrong.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Idea {
+    pub belief: Option<String>,
+    pub truth: String,
+    pub lesson: Text,
+    pub part: Option<Text>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Template {
+    pub id: Text,
+    pub lesson: Text,
+    pub run: Option<Text>,
+    pub idea: Text,
+    #[serde(default)]
+    pub values: BTreeMap<String, Vec<i64>>,
+    pub require: Option<Text>,
+    // Serde cannot flatten a `Change` and still refuse unknown keys.
+    #[serde(default)]
+    settings: BTreeMap<String, Text>,
+    #[serde(default)]
+    programs: BTreeMap<String, Vec<Text>>,
+    #[serde(default)]
+    starts: BTreeMap<String, Text>,
+    #[serde(default)]
+    edits: Vec<Text>,
+    #[serde(default)]
+    pub expect: Vec<Text>,
+    pub harm: Option<Text>,
+    pub at: Text,
+    pub question: Text,
+    pub answers: Vec<Choice>,
+}
+
+impl Template {
+    /// How the template's run differs from the lesson's.
+    pub fn change(&self) -> Change {
+        Change {
+            settings: self.settings.clone(),
+            programs: self.programs.clone(),
+            starts: self.starts.clone(),
+            edits: self.edits.clone(),
+        }
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Change {
+    pub settings: BTreeMap<String, Text>,
+    pub programs: BTreeMap<String, Vec<Text>>,
+    pub starts: BTreeMap<String, Text>,
+    pub edits: Vec<Text>,
+}
+
+/// One of a template's answers.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Choice {
+    pub text: Text,
+    pub rule: Text,
+    pub when: Option<Text>,
+    pub change: Option<Change>,
+    pub shown: Option<Text>,
+    pub why: Option<Text>,
+    pub idea: Option<Text>,
+}

@@ -1,0 +1,321 @@
+//! Simulates a template with one choice of numbers, and lets the run decide the answer.
+
+use lockscope_core::run::{Run, Scenario};
+use lockscope_core::sim::{EventId, Table};
+use lockscope_lesson::quiz::{QUIZ, changed_variant};
+use lockscope_lesson::{
+    Answer, Assertion, BASE, Lesson, PictureKind, Predict, SourceText, Variant, anchor,
+};
+use lockscope_state::strings;
+use serde::Serialize;
+
+use super::file::{Change, Choice, Mistake, Template, Text};
+use super::numbers::Numbers;
+
+const HOOK: &str = "Each question is about a run that no lesson shows. Watch it, predict what follows, and see the simulator decide. Allow a minute for each.";
+const SAY: &str = "That was the last question.";
+
+/// A question that is ready to be asked.
+#[derive(Serialize)]
+pub struct Instance {
+    pub template: String,
+    pub lesson: String,
+    /// The run, and for a question about a change also the changed run.
+    variants: Vec<Variant>,
+    /// Only its right answer has no misconception.
+    pub prediction: Predict,
+}
+
+/// A round without questions. Each question's variant brings its whole scenario.
+pub fn empty_round() -> Lesson {
+    let scenario = Scenario {
+        system: String::new(),
+        until: "90s".into(),
+        seed: 1,
+        settings: Table::new(),
+        locks: Vec::new(),
+        cells: Table::new(),
+        tables: Table::new(),
+        rows: Table::new(),
+        resources: Table::new(),
+        gateway: false,
+        invariant: None,
+        final_condition: None,
+        labels: Table::new(),
+        currency: None,
+        steps: Table::new(),
+        hidden: Vec::new(),
+        typed: false,
+        clients: Table::new(),
+    };
+    Lesson {
+        id: QUIZ.into(),
+        title: strings::quiz::QUIZ.into(),
+        hook: HOOK.into(),
+        say: SAY.into(),
+        picture: PictureKind::Cluster,
+        ..Lesson::of_scenario(scenario)
+    }
+}
+
+/// The lesson that a text names.
+pub fn lesson_named<'l>(lessons: &'l [Lesson], id: &Text) -> Result<&'l Lesson, Mistake> {
+    let found =
+        lessons.iter().find(|lesson| lesson.id == *id.get_ref() && lesson.newest_edition.is_none());
+    found.ok_or_else(|| Mistake::of(id, format!("there is no lesson `{}`", id.get_ref())))
+}
+
+/// All instances of a template. `is_idea` knows the ids of the ideas.
+pub fn instances(
+    template: &Template,
+    lessons: &[Lesson],
+    is_idea: &dyn Fn(&str) -> bool,
+) -> Result<Vec<Instance>, Mistake> {
+    if !(2..=4).contains(&template.answers.len()) {
+        return Err(Mistake::of(
+            &template.id,
+            format!("found {} answers, expected 2 to 4", template.answers.len()),
+        ));
+    }
+    let setting = lessons_scene(template, lesson_named(lessons, &template.lesson)?)?;
+    let make = |numbers: &Numbers| {
+        let made = Maker { template, numbers, is_idea }.instance(&setting);
+        made.map_err(|mistake| Mistake {
+            message: format!("{} (with {numbers})", mistake.message),
+            ..mistake
+        })
+    };
+    Numbers::chosen_for(template)?.iter().map(make).collect()
+}
+
+/// The clients, settings and data of a lesson's run, as a variant that inherits nothing.
+fn lessons_scene(template: &Template, lesson: &Lesson) -> Result<Variant, Mistake> {
+    let name = template.run.as_ref().map_or(BASE, |run| run.get_ref());
+    let missing = || {
+        Mistake::of(
+            template.run.as_ref().unwrap_or(&template.lesson),
+            format!("its lesson has no run `{name}`"),
+        )
+    };
+    let scenario = lesson.scenario_of(lesson.variant(name).ok_or_else(missing)?);
+    Ok(Variant {
+        system: Some(scenario.system),
+        locks: scenario.locks,
+        resources: scenario.resources,
+        tables: scenario.tables,
+        settings: scenario.settings,
+        clients: scenario.clients,
+        cells: scenario.cells,
+        currency: scenario.currency,
+        labels: scenario.labels,
+        invariant: scenario.invariant,
+        final_condition: scenario.final_condition,
+        rows: scenario.rows,
+        gateway: scenario.gateway,
+        ..Variant::plain("", lesson.title.clone())
+    })
+}
+
+fn source(text: String) -> SourceText {
+    SourceText { text, ..SourceText::default() }
+}
+
+struct Simulated {
+    variant: Variant,
+    run: Run,
+}
+
+/// The right answer, with its changed run if it has one.
+struct Decision {
+    answer: usize,
+    changed: Option<Simulated>,
+}
+
+struct Maker<'m> {
+    template: &'m Template,
+    numbers: &'m Numbers,
+    is_idea: &'m dyn Fn(&str) -> bool,
+}
+
+impl Maker<'_> {
+    fn instance(&self, scene: &Variant) -> Result<Instance, Mistake> {
+        let Maker { template, numbers, .. } = self;
+        let id = numbers.instance_id(template);
+        let asked = self.simulate(
+            Variant { name: id.clone(), ..scene.clone() },
+            &template.change(),
+            &template.id,
+        )?;
+        for claim in template.expect.iter().chain(&template.harm) {
+            if let Some(actual) = self.objection(claim, &asked.run)? {
+                return Err(Mistake::of(claim, format!("this assertion fails: {actual}")));
+            }
+        }
+        let Decision { answer: right, changed } = self.decide(&asked)?;
+        let choice = &template.answers[right];
+        let (Some(shown), Some(why)) = (&choice.shown, &choice.why) else {
+            return Err(Mistake::of(
+                &choice.text,
+                "this answer is right, so it needs `shown` and `why`",
+            ));
+        };
+        let stop = self.event(&template.at, &asked.run)?;
+        if self.event(shown, &changed.as_ref().unwrap_or(&asked).run)? <= stop && changed.is_none()
+        {
+            return Err(Mistake::of(
+                shown,
+                "this event is in the picture when the question is asked, expected one after `at`",
+            ));
+        }
+        let answers = template
+            .answers
+            .iter()
+            .enumerate()
+            .map(|(index, choice)| self.answer(choice, index == right));
+        let answers: Vec<Answer> = answers.collect::<Result<_, _>>()?;
+        if (1..answers.len())
+            .any(|index| answers[..index].iter().any(|earlier| earlier.text == answers[index].text))
+        {
+            return Err(Mistake::of(
+                &template.id,
+                "two answers have the same text, expected a `require` that rules this out",
+            ));
+        }
+        let prediction = Predict {
+            variant: id.clone(),
+            id,
+            question: numbers.fill(&template.question)?,
+            at: source(numbers.fill(&template.at)?),
+            answers,
+            shown: source(numbers.fill(shown)?),
+            look: false,
+            why: numbers.fill(why)?,
+        };
+        Ok(Instance {
+            template: template.id.get_ref().clone(),
+            lesson: template.lesson.get_ref().clone(),
+            variants: [asked]
+                .into_iter()
+                .chain(changed)
+                .map(|simulated| simulated.variant)
+                .collect(),
+            prediction,
+        })
+    }
+
+    /// Asks the simulator about each answer, and compares the result with the rules.
+    fn decide(&self, asked: &Simulated) -> Result<Decision, Mistake> {
+        let (template, mut right) = (self.template, Vec::new());
+        for (answer, choice) in template.answers.iter().enumerate() {
+            match (&template.harm, &choice.when, &choice.change) {
+                (None, Some(when), None) => {
+                    right.extend(
+                        self.objection(when, &asked.run)?
+                            .is_none()
+                            .then_some(Decision { answer, changed: None }),
+                    );
+                }
+                (Some(harm), None, Some(change)) => {
+                    let variant = Variant {
+                        name: changed_variant(&asked.variant.name),
+                        ..asked.variant.clone()
+                    };
+                    let changed = self.simulate(variant, change, &choice.text)?;
+                    let is_prevented = self.objection(harm, &changed.run)?.is_some();
+                    right.extend(
+                        is_prevented.then_some(Decision { answer, changed: Some(changed) }),
+                    );
+                }
+                _ => {
+                    return Err(Mistake::of(
+                        &choice.text,
+                        "expected `change` if the template has `harm`, and otherwise `when`",
+                    ));
+                }
+            }
+        }
+        let found = Vec::from_iter(right.iter().map(|decision| decision.answer + 1));
+        let Ok([decision]) = <[Decision; 1]>::try_from(right) else {
+            return Err(Mistake::of(
+                &template.id,
+                format!(
+                    "the run has {} right answers {found:?}, expected exactly one",
+                    found.len()
+                ),
+            ));
+        };
+        let by_rule = self.numbers.answer_by_rule(template)?;
+        if by_rule != decision.answer {
+            let message = format!(
+                "this rule holds, but the run says “{}”",
+                self.numbers.fill(&template.answers[decision.answer].text)?
+            );
+            return Err(Mistake::of(&template.answers[by_rule].rule, message));
+        }
+        Ok(decision)
+    }
+
+    fn answer(&self, choice: &Choice, is_right: bool) -> Result<Answer, Mistake> {
+        let named = choice.idea.as_ref().unwrap_or(&self.template.idea);
+        let idea = self.numbers.fill(named)?;
+        if !(self.is_idea)(&idea) {
+            return Err(Mistake::of(named, format!("there is no `[ideas.{idea}]`")));
+        }
+        // The page does not simulate the changes that fail, so their result comes as a constant.
+        let when = choice
+            .when
+            .as_ref()
+            .map_or(Ok(format!("{} == 1", u8::from(is_right))), |when| self.numbers.fill(when))?;
+        Ok(Answer {
+            text: self.numbers.fill(&choice.text)?,
+            when: source(when),
+            misconception: (!is_right).then_some(idea),
+            why: None,
+        })
+    }
+
+    /// An error in the changed scenario gets the place of `blamed`.
+    fn simulate(
+        &self,
+        mut variant: Variant,
+        change: &Change,
+        blamed: &Text,
+    ) -> Result<Simulated, Mistake> {
+        for (key, value) in &change.settings {
+            variant.settings.insert(key.clone(), self.numbers.fill(value)?);
+        }
+        for (client, lines) in &change.programs {
+            variant.clients.entry(client.clone()).or_default().program = self.lines(lines)?;
+        }
+        for (client, start) in &change.starts {
+            variant.clients.entry(client.clone()).or_default().start =
+                Some(self.numbers.fill(start)?);
+        }
+        variant.edits.extend(self.lines(&change.edits)?.into_iter().map(source));
+        let round = Lesson { variants: vec![variant.clone()], ..empty_round() };
+        let compiled = round.compile(&variant.name, &[]).map_err(|errors| {
+            let messages = errors
+                .iter()
+                .map(|error| format!("in `{}`: {}", error.place.path.join("."), error.message));
+            Mistake::of(blamed, Vec::from_iter(messages).join("; "))
+        })?;
+        Ok(Simulated { variant, run: Run::of(compiled) })
+    }
+
+    fn lines(&self, texts: &[Text]) -> Result<Vec<String>, Mistake> {
+        let mut lines: Vec<String> =
+            texts.iter().map(|text| self.numbers.fill(text)).collect::<Result<_, _>>()?;
+        lines.retain(|line| !line.trim().is_empty());
+        Ok(lines)
+    }
+
+    /// What the run has instead, if an assertion fails.
+    fn objection(&self, claim: &Text, run: &Run) -> Result<Option<String>, Mistake> {
+        let parsed = Assertion::parse(&self.numbers.fill(claim)?, run.names());
+        Ok(parsed.map_err(|error| Mistake::of(claim, error.message))?.test(run).err())
+    }
+
+    fn event(&self, name: &Text, run: &Run) -> Result<EventId, Mistake> {
+        anchor(run, &self.numbers.fill(name)?).map_err(|why| Mistake::of(name, why))
+    }
+}

@@ -1,0 +1,31 @@
+//! The page that saves all of a learner's work to a file, and opens such a file.
+
+use lockscope_state::strings::work_file::{ABOUT, MAY_BE_DELETED, MERGES, MY_WORK};
+use lockscope_state::strings::{FILES, SAVE_WORK};
+use yew::prelude::*;
+
+use super::open_file::OpenFile;
+use super::translation::translatable;
+use crate::browser::storage;
+
+#[component]
+pub fn MyWork() -> Html {
+    let result = use_state_eq(|| "");
+    let setter = result.setter();
+    let onclick = move |_| setter.set(storage::save_file(None));
+    translatable(html! {
+        <div class="page">
+            <main class="home my-work">
+                <h1>{ MY_WORK }</h1>
+                <p>{ ABOUT }</p>
+                <div class="files" role="group" aria-label={FILES}>
+                    <button type="button" class="plain" {onclick}>{ SAVE_WORK }</button>
+                    <OpenFile />
+                    <p role="status">{ *result }</p>
+                </div>
+                <p>{ MERGES }</p>
+                <p class="note">{ MAY_BE_DELETED }</p>
+            </main>
+        </div>
+    })
+}

@@ -1,0 +1,43 @@
+//! The last slide of the quiz: the score, and a way back to each answer.
+
+use lockscope_narrate::isolated;
+use lockscope_state::action::StoryAction;
+use lockscope_state::script::Content;
+use lockscope_state::strings::quiz;
+use lockscope_state::{Action, strings};
+use yew::prelude::*;
+
+use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::site;
+
+/// A class has voted by hands, so it gets no score.
+pub fn quiz_result(StateProps { state, to }: &StateProps) -> Html {
+    let (questions, in_class) = (&state.lesson.predictions, state.presenter.present);
+    let results = Vec::from_iter(
+        (0..questions.len())
+            .map(|question| state.has_guessed_right(question).filter(|_| !in_class)),
+    );
+    let right = results.iter().filter(|result| **result == Some(true)).count();
+    let title =
+        if in_class { strings::SUMMARY.into() } else { quiz::score(right, questions.len()) };
+    let rows = results.iter().enumerate().map(|(index, result)| {
+        let topic = state.lesson.variant(&questions[index].variant).map_or("", |run| &run.title);
+        let onclick = on_click(to, Action::Story(StoryAction::Open(Content::Feedback(index))));
+        html! {
+            <li class={result.map(|is_right| if is_right { "is-right" } else { "is-missed" })}>
+                <button type="button" class="link" {onclick}>{ isolated(topic) }</button>
+                if !in_class {
+                    <span class="aloud">{ quiz::result(*result) }</span>
+                }
+            </li>
+        }
+    });
+    html! {
+        <div class="quiz-result">
+            <h1>{ title }</h1>
+            <ol>{ for rows }</ol>
+            <p><a href={site::file_url("lessons/quiz.html")}>{ quiz::ANOTHER_ROUND }</a></p>
+            <p class="quiet">{ quiz::SAME_ROUND }</p>
+        </div>
+    }
+}

@@ -1,0 +1,42 @@
+// Makes a round of the quiz, which the program then opens like a lesson. `src/site/quiz/` makes its questions.
+//
+// The address lists the round's questions in `?ask=`, so a reload keeps them, and a class can share them.
+
+import { drawRound } from "./revision-rules.js";
+import { loadLearner } from "./revision.js";
+
+/** @import { Instance } from "./revision-rules.js" */
+
+/** The program simulates all of a round's runs when it opens. */
+const MOST_QUESTIONS = 20;
+const CHANGED = "Some questions of this link are not on this site, so your round may differ from the sender’s.";
+
+/** @param {Instance[]} instances */
+async function drawIntoAddress(instances) {
+  const learner = await loadLearner().catch(() => ({ key: { questions: {}, ideas: {} }, guesses: [] }));
+  const url = new URL(location.href);
+  const questions = drawRound(instances, { ...learner, idea: url.searchParams.get("idea"), lesson: url.searchParams.get("lesson") });
+  for (const name of ["idea", "lesson"]) url.searchParams.delete(name);
+  url.searchParams.set("ask", questions.map(({ prediction }) => prediction.id).join("-"));
+  history.replaceState(history.state, "", url);
+  return questions;
+}
+
+/**
+ * The round as a packed lesson.
+ * @param {Response} bank all questions of the site
+ */
+export async function roundOf(bank) {
+  if (!bank.ok) return bank;
+  /** @type {{ round: { hook: string }, instances: Instance[] }} */
+  const { round, instances } = await bank.json();
+  const wanted = [...new Set(new URLSearchParams(location.search).get("ask")?.match(/[0-9a-f]+/g))];
+  const found = wanted.flatMap((id) => instances.filter(({ prediction }) => prediction.id === id)).slice(0, MOST_QUESTIONS);
+  const questions = found.length > 0 ? found : await drawIntoAddress(instances);
+  return new Response(JSON.stringify({
+    ...round,
+    hook: found.length < wanted.length ? `${round.hook} ${CHANGED}` : round.hook,
+    variants: questions.flatMap(({ variants }) => variants),
+    predictions: questions.map(({ prediction }) => prediction),
+  }));
+}

@@ -1,0 +1,107 @@
+// Which ideas a learner gets wrong, and which questions the quiz asks next. A test runs this without a browser.
+
+/**
+ * For each answer of a question, the idea behind it. The right answer has `null`.
+ * @typedef {(string | null)[]} Answers
+ * @typedef {{ question: string | null, belief: string, truth: string, lesson: string, address: string }} Explanation
+ * @typedef {{ questions: Record<string, Record<string, Answers>>, ideas: Record<string, Explanation> }} AnswerKey
+ * @typedef {{ work: string, id: string, answer: number }} Guess `work` is a lesson's id with its edition, or `quiz`.
+ * @typedef {{ id: string, chosen: number, offered: number, rightSince: number, works: string[] }} Tally
+ * @typedef {{ template: string, lesson: string, variants: object[], prediction: { id: string } }} Instance
+ */
+
+export const QUIZ = "quiz";
+const ROUND = 10;
+/** A round on one idea or one lesson has this many questions. */
+const SHORT_ROUND = 3;
+/** One right answer may be luck. */
+const RIGHT_TO_CLEAR = 2;
+/** The rest of a round is for what has not been asked yet. */
+const MOST_REPEATS = 3;
+
+/**
+ * How often each idea was offered as a wrong answer, and how often the learner chose it.
+ * @param {AnswerKey} key
+ * @param {Guess[]} guesses the oldest first
+ */
+function tallies(key, guesses) {
+  /** @type {Map<string, Tally>} */
+  const all = new Map();
+  for (const { work, id: question, answer } of guesses) {
+    const answers = key.questions[work]?.[question];
+    if (!Array.isArray(answers)) continue;
+    for (const id of new Set(answers.filter((idea) => idea !== null))) {
+      const tally = all.get(id) ?? { id, chosen: 0, offered: 0, rightSince: 0, works: [] };
+      tally.offered += 1;
+      if (answers[answer] === id) Object.assign(tally, { chosen: tally.chosen + 1, rightSince: 0, works: [...tally.works, work] });
+      else if (answers[answer] === null && work === QUIZ) tally.rightSince += 1;
+      all.set(id, tally);
+    }
+  }
+  return all;
+}
+
+/**
+ * The ideas that the learner still gets wrong. Chosen 3 times of 3 comes before 3 of 8, and before 1 of 1.
+ * @param {AnswerKey} key
+ * @param {Guess[]} guesses
+ */
+export function ideasToRevise(key, guesses) {
+  const weight = (/** @type {Tally} */ { chosen, offered }) => (chosen * chosen) / offered;
+  const open = [...tallies(key, guesses).values()].filter(({ chosen, rightSince }) => chosen > 0 && rightSince < RIGHT_TO_CLEAR);
+  return open.sort((one, other) => weight(other) - weight(one));
+}
+
+/**
+ * Draws a round. It prefers new numbers, a few of the learner's mistakes, and ideas that have not come up yet.
+ * @param {Instance[]} instances
+ * @param {{ key: AnswerKey, guesses: Guess[], idea?: string | null, lesson?: string | null, random?: () => number }} learner
+ */
+export function drawRound(instances, { key, guesses, idea, lesson, random = Math.random }) {
+  const ideasOf = (/** @type {Instance} */ { prediction }) => (key.questions[QUIZ]?.[prediction.id] ?? []).filter((id) => id !== null);
+  const focused = instances.filter((instance) => instance.lesson === lesson || ideasOf(instance).includes(idea ?? ""));
+  const seen = instances.filter(({ prediction }) => guesses.some(({ work, id }) => work === QUIZ && id === prediction.id));
+  const tested = new Set(seen.flatMap(ideasOf));
+  const repeats = new Set(ideasToRevise(key, guesses).map(({ id }) => id).filter((id) => isInQuiz(key, id)).slice(0, MOST_REPEATS));
+  /** @type {Instance[]} */
+  const round = [];
+  // An earlier entry outweighs all later ones, and the lowest wins.
+  const objections = (/** @type {Instance} */ instance) => [
+    round.filter(({ template }) => template === instance.template).length,
+    Number(seen.includes(instance)),
+    Number(!ideasOf(instance).some((id) => repeats.has(id))),
+    Number(ideasOf(instance).every((id) => tested.has(id))),
+    seen.filter(({ template }) => template === instance.template).length,
+    round.filter((asked) => asked.lesson === instance.lesson).length,
+    random(),
+  ];
+  const [pool, size] = focused.length > 0 ? [focused, SHORT_ROUND] : [instances, ROUND];
+  while (round.length < Math.min(size, pool.length)) {
+    const next = lowest(pool.filter((instance) => !round.includes(instance)), objections);
+    for (const id of ideasOf(next)) {
+      repeats.delete(id);
+      tested.add(id);
+    }
+    round.push(next);
+  }
+  // The file has the order of the course, in which the easier questions come first.
+  return instances.filter((instance) => round.includes(instance));
+}
+
+/**
+ * Whether a question of the quiz offers this idea.
+ * @param {AnswerKey} key
+ * @param {string} idea
+ */
+export const isInQuiz = (key, idea) => Object.values(key.questions[QUIZ] ?? {}).some((answers) => answers.includes(idea));
+
+/**
+ * @template Item
+ * @param {Item[]} items
+ * @param {(item: Item) => number[]} rankOf
+ */
+function lowest(items, rankOf) {
+  const ranked = items.map((item) => ({ item, rank: rankOf(item) }));
+  ranked.sort((one, other) => one.rank.map((value, place) => value - other.rank[place]).find(Boolean) ?? 0);
+  return ranked[0].item;
+}

@@ -1,0 +1,94 @@
+// Reads the learner's guesses from saved work, and lists the ideas to revise.
+
+import { QUIZ, ideasToRevise, isInQuiz } from "./revision-rules.js";
+import { fileUrl } from "./site.js";
+import { siteStorage } from "./storage.js";
+
+/** @import { AnswerKey, Guess, Tally } from "./revision-rules.js" */
+
+const WORDS = {
+  title: "Ideas to revise",
+  untested: "Nothing yet. Where a run differs from your prediction, in the quiz or in a lesson, its idea appears here.",
+  score: (/** @type {number} */ right, /** @type {number} */ all) => `${right} of your ${all} predictions came true.`,
+  clear: "Nothing is left to revise.",
+  leaves: "An idea leaves this list once you have got it right twice in the quiz, or again in its lesson.",
+  chosen: (/** @type {Tally} */ { chosen, offered }) => `Your guess assumed this in ${chosen} of ${offered} ${offered === 1 ? "question" : "questions"}:`,
+  guessed: "You guessed:",
+  lesson: (/** @type {string} */ title) => `See it in “${title}”`,
+  again: "Try it with other numbers",
+  more: (/** @type {number} */ count) => `${count} more`,
+  failed: "The list could not be loaded. Check the connection, and reload the page.",
+};
+const FIRST_IDEAS = 3;
+
+/**
+ * The guesses in one lesson's saved work, the oldest first. `src/state/saved_document.rs` has its format.
+ * @param {string} work
+ * @returns {Guess[]}
+ */
+function guessesIn(work) {
+  try {
+    /** @type {{ id: string, answer: number, changed: number }[]} */
+    const answers = JSON.parse(siteStorage().getItem(`lockscope.kept.${work}`) ?? "").lessons[work].answers;
+    const given = answers.filter(({ answer }) => Number.isInteger(answer)).sort((one, other) => one.changed - other.changed);
+    return given.map(({ id, answer }) => ({ work, id, answer }));
+  } catch {
+    // There are none, or the lesson's own page reports the damage.
+    return [];
+  }
+}
+
+/** The site's answer key, and the guesses that it knows. Saved work has no dates, so lessons count as earlier than the quiz. */
+export async function loadLearner() {
+  /** @type {AnswerKey} */
+  const key = await (await fetch(fileUrl("revision/answers.json"), { cache: "no-cache" })).json();
+  const works = [...Object.keys(key.questions).filter((work) => work !== QUIZ), QUIZ];
+  return { key, guesses: works.flatMap(guessesIn).filter(({ work, id }) => key.questions[work]?.[id]) };
+}
+
+/** The id of a lesson for each of its guesses whose idea is still to revise. */
+export async function lessonsToRevise() {
+  const { key, guesses } = await loadLearner();
+  return ideasToRevise(key, guesses).flatMap(({ works }) => works.map((work) => work.split(".")[0]));
+}
+
+/**
+ * @param {string} name
+ * @param {object} properties
+ * @param {(Node | string)[]} children
+ */
+function element(name, properties, ...children) {
+  const node = Object.assign(document.createElement(name), properties);
+  node.append(...children);
+  return node;
+}
+
+/**
+ * @param {AnswerKey} key
+ * @param {Tally} tally
+ */
+function ideaCard(key, tally) {
+  const { question, belief, truth, lesson, address } = key.ideas[tally.id];
+  const ways = element("p", { className: "onward" }, element("a", { href: address }, WORDS.lesson(lesson)));
+  const again = `lessons/${QUIZ}.html?${new URLSearchParams({ idea: tally.id })}`;
+  if (isInQuiz(key, tally.id)) ways.append(element("a", { href: again }, WORDS.again));
+  const lead = element("p", { className: "quiet" }, question ? `${question} ${WORDS.guessed}` : WORDS.chosen(tally));
+  return element("li", {}, lead, element("q", {}, belief), element("p", { className: "idea-truth" }, truth), ways);
+}
+
+/** @param {{ key: AnswerKey, guesses: Guess[] }} learner */
+function ideaList({ key, guesses }) {
+  if (guesses.length === 0) return [element("p", {}, WORDS.untested)];
+  const right = guesses.filter(({ work, id, answer }) => key.questions[work][id][answer] === null).length;
+  const cards = ideasToRevise(key, guesses).map((tally) => ideaCard(key, tally));
+  const score = element("p", {}, `${WORDS.score(right, guesses.length)} ${cards.length > 0 ? WORDS.leaves : WORDS.clear}`);
+  const rest = cards.splice(FIRST_IDEAS);
+  const more = element("details", { hidden: rest.length === 0 }, element("summary", {}, WORDS.more(rest.length)), element("ol", {}, ...rest));
+  return [score, element("ol", {}, ...cards), more];
+}
+
+/** @param {HTMLElement} host */
+export async function showRevision(host) {
+  const content = await loadLearner().then(ideaList, () => [element("p", { className: "note" }, WORDS.failed)]);
+  host.replaceChildren(element("h2", {}, WORDS.title), ...content);
+}
