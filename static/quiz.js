@@ -2,6 +2,7 @@
 //
 // The address lists the round's questions in `?ask=`, so a reload keeps them, and a class can share them.
 
+import { loadWorkbenchStyle } from "./loader.js";
 import { drawRound } from "./revision-rules.js";
 import { loadLearner } from "./revision.js";
 
@@ -28,6 +29,9 @@ async function drawIntoAddress(instances) {
  */
 export async function roundOf(bank) {
   if (!bank.ok) return bank;
+  // The quiz's rules are in that sheet, so that no lesson waits for them.
+  document.documentElement.classList.add("in-quiz");
+  await loadWorkbenchStyle();
   /** @type {{ round: { hook: string }, instances: Instance[] }} */
   const { round, instances } = await bank.json();
   const wanted = [...new Set(new URLSearchParams(location.search).get("ask")?.match(/[0-9a-f]+/g))];

@@ -63,6 +63,10 @@ export function drawRound(instances, { key, guesses, idea, lesson, random = Math
   const seen = instances.filter(({ prediction }) => guesses.some(({ work, id }) => work === QUIZ && id === prediction.id));
   const tested = new Set(seen.flatMap(ideasOf));
   const repeats = new Set(ideasToRevise(key, guesses).map(({ id }) => id).filter((id) => isInQuiz(key, id)).slice(0, MOST_REPEATS));
+  // An idea that few templates offer goes first, before another idea takes its template for this round.
+  const templatesWith = Object.fromEntries([...new Set(instances.flatMap(ideasOf))].map((id) => (
+    [id, new Set(instances.filter((instance) => ideasOf(instance).includes(id)).map(({ template }) => template)).size]
+  )));
   /** @type {Instance[]} */
   const round = [];
   // An earlier entry outweighs all later ones, and the lowest wins.
@@ -70,7 +74,7 @@ export function drawRound(instances, { key, guesses, idea, lesson, random = Math
     round.filter(({ template }) => template === instance.template).length,
     Number(seen.includes(instance)),
     Number(!ideasOf(instance).some((id) => repeats.has(id))),
-    Number(ideasOf(instance).every((id) => tested.has(id))),
+    Math.min(instances.length, ...ideasOf(instance).filter((id) => !tested.has(id)).map((id) => templatesWith[id])),
     seen.filter(({ template }) => template === instance.template).length,
     round.filter((asked) => asked.lesson === instance.lesson).length,
     random(),

@@ -62,7 +62,7 @@ test("a round's address gives a class the same ten, with clicker and vote", page
 }));
 
 test("a lesson's wrong guess and two drafts of a program reach another browser", page(async ({ open }) => {
-  const [home, office] = [await openToday(open, "lessons/problem-pause.html", STILL), await openToday(open, "lessons/problem-pause.html", STILL)];
+  const [home, office] = await Promise.all([STILL, {}].map((options) => openToday(open, "lessons/problem-pause.html", { started: false, ...options })));
   await office.locator("textarea").fill("acquire # at the office");
   await home.locator("textarea").fill("acquire # at home");
   const lesson = JSON.parse(readFileSync(join(DIST, "lessons/lease-expiration.json")));

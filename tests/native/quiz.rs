@@ -45,16 +45,21 @@ fn a_bad_template_is_refused_with_its_line() {
         let text = example().replace(good, bad);
         let line = text.lines().position(|other| other.starts_with(line)).expect(line) + 1;
         let error = bank_of(&text).err().expect(bad);
-        assert!(error.contains(&format!("quiz.toml:{line}:")) && error.contains(words), "{bad}: {error}");
+        assert!(
+            error.contains(&format!("quiz.toml:{line}:")) && error.contains(words),
+            "{bad}: {error}"
+        );
     }
 }
 
 /// What `static/quiz.js` makes of some instances.
 fn round_of(bank: &Value, instances: &[&Value]) -> Lesson {
     let mut round = bank["round"].clone();
-    let variants = instances.iter().flat_map(|instance| instance["variants"].as_array().expect("runs"));
+    let variants =
+        instances.iter().flat_map(|instance| instance["variants"].as_array().expect("runs"));
     round["variants"] = json!(Vec::from_iter(variants));
-    round["predictions"] = instances.iter().map(|instance| instance["prediction"].clone()).collect();
+    round["predictions"] =
+        instances.iter().map(|instance| instance["prediction"].clone()).collect();
     unpack(&round.to_string()).expect("a lesson")
 }
 
@@ -77,12 +82,20 @@ fn the_quiz_cannot_be_guessed_and_the_page_plays_to_the_builds_answers() {
     let bank: Value = serde_json::from_str(&bank.pack()).expect("JSON");
     let sample = Vec::from_iter(bank["instances"].as_array().expect("instances").iter().step_by(5));
     for instances in sample.chunks(10) {
-        let mut state = State::open(round_of(&bank, instances), &Destination::default()).expect("it runs");
+        let mut state =
+            State::open(round_of(&bank, instances), &Destination::default()).expect("it runs");
         for question in 0..instances.len() {
-            state = plays_to(state.after(Action::Story(StoryAction::Next)), Content::Question(question));
+            state = plays_to(
+                state.after(Action::Story(StoryAction::Next)),
+                Content::Question(question),
+            );
             let mut answers = state.lesson.predictions[question].answers.iter();
-            let right = answers.position(|answer| answer.misconception.is_none()).expect("an answer");
-            state = plays_to(state.after(Action::Answer(AnswerAction::Guess(right))), Content::Feedback(question));
+            let right =
+                answers.position(|answer| answer.misconception.is_none()).expect("an answer");
+            state = plays_to(
+                state.after(Action::Answer(AnswerAction::Guess(right))),
+                Content::Feedback(question),
+            );
             assert_eq!(state.has_guessed_right(question), Some(true));
         }
         assert_eq!(state.after(Action::Story(StoryAction::Next)).slide().content, Content::End);

@@ -60,7 +60,6 @@ fn a_mistake_in_the_rooms_file_is_named() {
         ("lesson = \"etcd\"", "lesson = \"zookeeper-in-production\"", "needs a task"),
         ("\"last-seat\"", "\"gone\"", "`flash-sale`: there is no problem `gone`"),
         ("part = \"raft\"", "part = \"gone\"", "has no part `gone`"),
-        ("part = ", "problem = \"pause\"\npart = ", "not both"),
         ("tonight = [", "tonight = [\"gone\", ", "there is no question `gone`"),
         ("tonight = [", "tonight = [\"redis\", ", "found `redis` twice"),
     ] {

@@ -87,7 +87,11 @@ impl Reading<'_> {
             all.filter(|finding| finding.is_harm() && self.moment.has_seen(finding.event()));
         // Work that is done twice says more than the half-finished attempt before it.
         let twice = seen.clone().find(|finding| matches!(finding, Finding::Duplicate { .. }));
-        let first = twice.or(seen.clone().next())?;
+        // “stock.seats is -1” says more than “wrong data”.
+        let breach = seen
+            .clone()
+            .find(|finding| has_only_rows && matches!(finding, Finding::FinalBroken { .. }));
+        let first = twice.or(breach).or(seen.clone().next())?;
         let (data, names) = (self.tiers.data_places(), self.run.names());
         let job = |job: &u16| names.jobs.get(usize::from(*job)).map_or("work", String::as_str);
         let here = Some(self.run.record.event(first.event()).node).filter(|at| data.contains(at));

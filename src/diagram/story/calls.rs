@@ -16,7 +16,7 @@ const REPLY: i32 = 7;
 /// How far a label may begin above the last arrow of the other gutter.
 const OVERLAP: i32 = 7;
 /// A reply may reach this far beyond each gutter. The storage has no bar to spare.
-const OVERHANG: [i32; 2] = [10, 17];
+const OVERHANG: [i32; 2] = [9, 17];
 
 impl Canvas<'_> {
     pub(super) fn call(&mut self, row: &Row, call: &Call) {

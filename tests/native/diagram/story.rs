@@ -254,10 +254,9 @@ fn a_transaction_shows_its_write_as_uncommitted_and_then_its_end() {
             let picture = story(&run, size, &[]);
             assert_readable(&run, &picture, edit);
             assert_eq!(words_at(&picture, nth_event(&run, "begin", "client-a", 1)), "");
-            for kind in ["uncommitted", end] {
-                let words = words_at(&picture, nth_event(&run, kind, "postgres", 1));
-                assert!(words.contains(kind), "{size:?}: {words}");
-            }
+            let words = words_at(&picture, nth_event(&run, "uncommitted", "postgres", 1));
+            assert!(words.contains("uncommitted"), "{size:?}: {words}");
+            assert_in_order(&picture, &["uncommitted", end]);
         }
     }
 }
@@ -266,7 +265,7 @@ fn a_transaction_shows_its_write_as_uncommitted_and_then_its_end() {
 fn a_transaction_is_named_and_its_last_reply_is_drawn() {
     let run = postgres::deposits("begin; work 1s; commit").run();
     let picture = story(&run, SIZES[0], &[]);
-    assert_in_order(&picture, &["begin → done", "commit"]);
+    assert_in_order(&picture, &["begin → OK", "commit"]);
     let reply = run.record.messages.iter().rfind(|m| m.to == ProcId(0)).expect("a reply");
     assert!(picture.marks.iter().any(|mark| mark.event == reply.sent));
 

@@ -33,7 +33,12 @@ impl TextStorage for Browser {
 
 impl Browser {
     fn with(entries: &[(&str, &str)]) -> Browser {
-        Browser(RefCell::new(entries.iter().map(|(key, text)| (format!("lockscope.{key}"), (*text).into())).collect()))
+        Browser(RefCell::new(
+            entries
+                .iter()
+                .map(|(key, text)| (format!("lockscope.{key}"), (*text).into()))
+                .collect(),
+        ))
     }
 
     fn file(&self) -> String {
@@ -61,10 +66,14 @@ fn files_between_three_browsers_lose_no_text_and_a_second_opening_adds_nothing()
                 hasher.finish() as usize % 3
             };
             let (from, to, task) = (&browsers[pick("from")], &browsers[pick("to")], pick("task"));
-            let (draft, typed) = (format!("lockscope.draft.p{task}.client"), format!("<draft {turn}>"));
+            let (draft, typed) =
+                (format!("lockscope.draft.p{task}.client"), format!("<draft {turn}>"));
             from.set(&draft, &typed);
             from.set(&format!("lockscope.draft.changed.p{task}.client"), &turn.to_string());
-            from.set(&format!("lockscope.draft.versions.p{task}"), &format!(r#"[{{"texts":["<pass {turn}>"],"status":"passed","saved_ms":1}}]"#));
+            from.set(
+                &format!("lockscope.draft.versions.p{task}"),
+                &format!(r#"[{{"texts":["<pass {turn}>"],"status":"passed","saved_ms":1}}]"#),
+            );
             let both = [from.texts(), to.texts()].concat();
             to.open(&from.file()).expect("it opens");
             let kept = to.texts();
@@ -77,17 +86,40 @@ fn files_between_three_browsers_lose_no_text_and_a_second_opening_adds_nothing()
 
 #[test]
 fn the_later_answer_keeps_its_date_and_the_settings_stay_behind() {
-    let (old, new) = (r#"{"streak":3,"due":"2030-02-01"}"#, r#"{"streak":0,"due":"2030-01-20","answered":"2030-01-19"}"#);
+    let (old, new) = (
+        r#"{"streak":3,"due":"2030-02-01"}"#,
+        r#"{"streak":0,"due":"2030-01-20","answered":"2030-01-19"}"#,
+    );
     let here = Browser::with(&[("interview", &format!(r#"{{"a":{old},"b":{new}}}"#))]);
-    let there = Browser::with(&[("interview", &format!(r#"{{"a":{new},"b":{old},"c":{old}}}"#)), ("settings", "theme=dark"), ("done.herd", "1")]);
+    let there = Browser::with(&[
+        ("interview", &format!(r#"{{"a":{new},"b":{old},"c":{old}}}"#)),
+        ("settings", "theme=dark"),
+        ("done.herd", "1"),
+    ]);
     here.open(&there.file()).expect("it opens");
-    assert_eq!(here, Browser::with(&[("interview", &format!(r#"{{"a":{new},"b":{new},"c":{old}}}"#)), ("done.herd", "1")]));
+    assert_eq!(
+        here,
+        Browser::with(&[
+            ("interview", &format!(r#"{{"a":{new},"b":{new},"c":{old}}}"#)),
+            ("done.herd", "1")
+        ])
+    );
 }
 
 #[test]
 fn a_damaged_file_or_another_students_changes_nothing() {
-    let there = Browser::with(&[("done.herd", "1"), ("draft.homework.name", "Ada"), ("draft.versions.p", "[]")]);
-    assert!(!there.open(include_str!("../../released/kept/0.2.0/lockscope-branches.json")).expect("it opens").runs.is_empty());
+    let there = Browser::with(&[
+        ("done.herd", "1"),
+        ("draft.homework.name", "Ada"),
+        ("draft.versions.p", "[]"),
+    ]);
+    assert!(
+        !there
+            .open(include_str!("../../released/kept/0.2.0/lockscope-branches.json"))
+            .expect("it opens")
+            .runs
+            .is_empty()
+    );
     let (file, here) = (there.file(), Browser::with(&[("draft.homework.name", "ada ")]));
     let before = here.clone();
     for (damaged, words) in [
@@ -100,5 +132,7 @@ fn a_damaged_file_or_another_students_changes_nothing() {
         assert!(message.contains(words), "{message}");
         assert_eq!(here, before);
     }
-    assert!(here.open(&format!("\u{feff}{}", file.replace('\n', "\r\n"))).expect("it opens").has_news);
+    assert!(
+        here.open(&format!("\u{feff}{}", file.replace('\n', "\r\n"))).expect("it opens").has_news
+    );
 }

@@ -139,7 +139,7 @@ pub(super) const PROCEED: EventSpec = EventSpec {
     about: "A statement’s wait for a row is over.",
     weight: Step,
     says: "{node} continues {client}'s statement because the row is no longer locked.",
-    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "checks the row again"),
+    mark: row_mark("rechecks the row", "checks the row again"),
 };
 
 pub(super) const UNREPLICATED: EventSpec = EventSpec {

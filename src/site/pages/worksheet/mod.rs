@@ -14,7 +14,7 @@ use lockscope_documents::scenes::Scenes;
 use lockscope_homework::strings::TEACHERS;
 use lockscope_lesson::{BASE, Lesson, Predict};
 use lockscope_state::script::Script;
-use stop::{LARGE, SMALL, Stop};
+use stop::{MEDIUM, SMALL, Stop};
 
 use super::static_page::{Shell, page};
 use crate::terms::Term;
@@ -152,7 +152,7 @@ pub fn worksheet_page(lesson: &Lesson, terms: &[Term], shell: &Shell<'_>) -> Str
         let intro = tag("div", "prose", Prose { lesson, links: false }.blocks(&lesson.intro));
         let intro = intro.holding(lesson.intro.is_empty().then(|| text_tag("p", "", &lesson.hook)));
         let figure = stop.map(|stop| {
-            let picture = stop.picture(LARGE).with("preserveAspectRatio", "xMidYMin");
+            let picture = stop.picture(MEDIUM).with("preserveAspectRatio", "xMidYMin");
             let caption = text_tag("figcaption", "quiet", HOW_TO_READ);
             let figure = tag("figure", "", [caption, tag("div", "", [picture])]);
             tag("div", "with-steps", [steps_and_terms(stop, terms), figure])

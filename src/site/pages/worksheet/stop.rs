@@ -16,6 +16,8 @@ use lockscope_state::script::{Content, Script};
 
 /// The width and the greatest height of a picture that has a page to itself.
 pub const LARGE: (i32, i32) = (640, 760);
+/// The same for a picture beside the steps.
+pub const MEDIUM: (i32, i32) = (520, 700);
 /// The same for a picture beside a question.
 pub const SMALL: (i32, i32) = (420, 360);
 /// The lifelines are higher than a page. The style cuts them off.
