@@ -73,7 +73,7 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   await again.goto(answered);
   assert.equal(await again.locator(".feedback").innerText(), feedback);
 
-  await tab.getByRole("button", { name: "Exercise" }).click();
+  await tab.getByRole("button", { name: "Exercise", exact: true }).click();
   await addEdits(tab, "pause client-a before write#1 for 13s");
   await tab.locator("#lesson").focus();
   await tab.keyboard.press("End");

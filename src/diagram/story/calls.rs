@@ -16,7 +16,10 @@ const REPLY: i32 = 7;
 /// How far a label may begin above the last arrow of the other gutter.
 const OVERLAP: i32 = 7;
 /// A reply may reach this far beyond each gutter. The storage has no bar to spare.
-const OVERHANG: [i32; 2] = [9, 17];
+const OVERHANG: [i32; 2] = [10, 17];
+/// Below this width, a reply also keeps out of the edge of a pause's band, and has this overhang.
+const SMALL_PHONE: i32 = 360;
+const CLEAR_OF_BAND: i32 = 7;
 
 impl Canvas<'_> {
     pub(super) fn call(&mut self, row: &Row, call: &Call) {
@@ -112,6 +115,8 @@ impl Canvas<'_> {
         let left = call.area.left + call.label.end;
         let right = if call.is_across {
             self.picture.width - 2 * MARGIN
+        } else if side == LEFT && self.picture.width < SMALL_PHONE {
+            self.gutters[side].right + CLEAR_OF_BAND
         } else {
             self.gutters[side].right + OVERHANG[side]
         };

@@ -196,7 +196,7 @@ fn it_shows_the_cause_beside_an_outcome() {
         ("redisson", "base", "work client-a", "watchdog renews in"),
         ("write-skew", "snapshot", "work client-b", "checking -50 B’s snapshot: 50"),
         ("flash-sale", "rush", "read-column client-b", "Saw seats = 1"),
-        ("flash-sale", "rush", "end client-b", "below"),
+        ("flash-sale", "rush", "end client-b", "-1 was 0"),
         ("seat-hold", "paused", "end client-b", "Not running"),
         ("seat-hold", "paused", "end client-a", "wrong data"),
         ("outbox", "twice", "accept mail#2", "restarted"),
