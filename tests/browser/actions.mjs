@@ -647,7 +647,7 @@ const IN_THE_STORY = [
     if (await button(tab, "Menu").isVisible()) await device.press(button(tab, "Menu"));
     await device.press(tab.getByRole("link", { name: "Cases", exact: true }));
     await device.press(tab.getByRole("link", { name: /^A slow client loses its lock/ }));
-    await device.press(button(tab, "Go on"));
+    await button(tab, "See how it happened").waitFor();
     await words(tab).getByRole("link", { name: "bman654/clodex#8" }).waitFor();
   }],
 ];

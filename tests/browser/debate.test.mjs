@@ -19,9 +19,10 @@ async function press(tab, found) {
 }
 
 test("all thirteen points are heard with the keyboard alone, each with its runs", page(async ({ open }) => {
-  const tab = await open(FIRE);
-  await press(tab, button(tab, /All parts/));
-  await press(tab, button(tab, "A pause longer than the lock"));
+  const tab = await open(`${FIRE}?part=story.end`);
+  await press(tab, words(tab).locator(".deeper > summary"));
+  await press(tab, button(tab, "The debate, claim by claim"));
+  await title(tab).filter({ hasText: "K1" }).waitFor();
   const runs = new Set();
   const told = [];
   for (let number = 1; number <= 13; number += 1) {
@@ -116,12 +117,10 @@ test("a debate and a label are there for a finger on a phone, and the page keeps
   await shot(tab, "label-phone");
 }));
 
-test("in class the points follow the story, each with its deciding event in sight", page(async ({ open }) => {
+test("in class the points follow each other, each with its deciding event in sight", page(async ({ open }) => {
   const tab = await open(`${FIRE}?part=point.1&present=1`, { viewport: { width: 1280, height: 720 } });
-  await tab.keyboard.press("PageUp");
-  assert.doesNotMatch(await slide(tab), /^point/);
   for (const id of ["K1", "K2", "K3", "K4"]) {
-    await nextSlide(tab);
+    if (id !== "K1") await nextSlide(tab);
     assert.ok((await title(tab).innerText()).startsWith(id), id);
     await tab.waitForFunction(() => {
       const [box, news] = ["#stage", ".news-area"].map((name) => document.querySelector(name).getBoundingClientRect());

@@ -177,6 +177,6 @@ test("a phone and a projector show all that there is to remember", page(async ({
 }));
 
 test("the summary names its run if the part before it showed another", page(async ({ open }) => {
-  const tab = await openToday(open, at("story.end", "#/lesson/why-a-mutex-does-not-stretch"));
-  await words(tab).getByText(/another run: .*A dies, and the lock expires/).waitFor();
+  const tab = await openToday(open, at("story.end", "#/lesson/fencing-tokens"));
+  await words(tab).getByText(/another run: .*Reads carry the token too/).waitFor();
 }));
