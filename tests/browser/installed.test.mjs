@@ -40,7 +40,7 @@ test("a built site has its own title and links, stays beside other files, and ex
   await writeFile(path("site/CNAME"), "example.org");
   await rm(path("my-lessons/02-second.md"));
   await lockscope("build", "my-lessons", "--out", "site");
-  assert.deepEqual((await readdir(path("site/lessons"))).sort(), ["homework.html", "homework.json", "slow-deposit-teacher.html", "slow-deposit.html", "slow-deposit.json"]);
+  assert.deepEqual((await readdir(path("site/lessons"))).sort(), ["homework.html", "homework.json", "my-work.html", "slow-deposit-teacher.html", "slow-deposit.html", "slow-deposit.json"]);
   assert.equal(await readFile(path("site/CNAME"), "utf8"), "example.org");
   await change(LESSON, "balance == 110", "balance == 111");
   await assert.rejects(lockscope("build", "my-lessons"), { code: 1, stderr: /01-slow-deposit.md:\d+.*\n.*not written/ });
