@@ -61,8 +61,9 @@ async function throughLesson(tab, visit) {
   await arrived();
   for (const link of await words(tab).locator(".deeper > p > button").all()) {
     await link.dispatchEvent("click");
-    await arrived();
-    await nextSlide(tab);
+    // The points of a debate follow each other before they lead back.
+    do await arrived();
+    while (await nextSlide(tab) !== "story.end");
   }
 }
 
