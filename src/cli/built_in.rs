@@ -64,6 +64,13 @@ pub fn live_base() -> Result<Base, String> {
     carried().map_or_else(|| Base::of_clone(clone()), Base::of_bundle)
 }
 
+/// The notices of the dependencies. Each site has the same file.
+pub fn notices() -> Result<String, String> {
+    let base = live_base()?;
+    let text = base.file("third-party-notices.txt").ok_or("This build lacks its notices.")?;
+    Ok(String::from_utf8_lossy(text).into())
+}
+
 /// The page for `serve`. In a clone, it is that of the last build, if there was one.
 pub fn newest_page() -> Compiled {
     let last_build = || {

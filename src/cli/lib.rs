@@ -75,6 +75,8 @@ enum Command {
         /// The shell that will read the script.
         shell: clap_complete::Shell,
     },
+    /// Print the licences of the software that this program contains.
+    Notices,
     /// Print this text, a command's help, or a page of the manual.
     Help {
         /// A command or a page.
@@ -136,6 +138,7 @@ fn carry_out(command: Command) -> Result<Report, Report> {
             Ok(Report::done(lockscope_lesson::pack(&lesson) + "\n"))
         }
         Command::Schema => Ok(Report::done(lockscope_lesson::schema() + "\n")),
+        Command::Notices => built_in::notices().map(Report::done).map_err(Report::usage),
         Command::Completions { shell } => {
             // clap_complete would panic at a closed pipe, so it writes to memory.
             let mut script = Vec::new();

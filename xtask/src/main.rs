@@ -12,6 +12,7 @@ mod cargo_build;
 mod code_watch;
 mod failure;
 mod files;
+mod notices;
 mod package;
 mod prerequisites;
 mod profile;
@@ -46,6 +47,7 @@ cargo xtask COMMAND
                           a Chromium if there is none.
                           --all adds the rest, which also needs Firefox and WebKitGTK;
                           --rest runs only that.
+  notices                 Write the notices of the dependencies again. It needs cargo-about.
   help                    Show this text.
 ";
 
@@ -72,6 +74,7 @@ fn dispatch(arguments: &[String]) -> Result<(), Failure> {
     match command.as_str() {
         "build" => build::command(rest),
         "bundle" => bundle::command(rest),
+        "notices" => notices::command(rest),
         "package" => package::command(rest),
         "serve" => serve::command(rest),
         "test" => test::command(rest),

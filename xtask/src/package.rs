@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::files::{Files, about, below, read, read_folder, write_folder};
 use crate::profile::Profile;
 use crate::workspace::{cargo, dist, npm, program, root, run};
-use crate::{build, cargo_build, prerequisites};
+use crate::{build, cargo_build, notices, prerequisites};
 
 const LICENCE: &str = env!("CARGO_PKG_LICENSE");
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -49,6 +49,7 @@ fn with_licences(readme: &str) -> Result<Files, String> {
     for name in ["LICENSE-APACHE", "LICENSE-MIT"] {
         files.insert(name.into(), read(&root().join(name))?);
     }
+    files.insert(notices::NAME.into(), read(&notices::path())?);
     Ok(files)
 }
 

@@ -8,9 +8,10 @@ use super::count::{Finding, cargo_count, counted, lesson_count, node_count, one,
 use super::native_build;
 use crate::files::about;
 use crate::profile::Profile;
-use crate::workspace::{cargo, dev_page, linting_cargo, program, run};
+use crate::workspace::{cargo, dev_page, linting_cargo, program, root, run};
 use crate::{
-    browsers, build, bundle, cargo_build, prerequisites, programs, python, serve, servers, wasm,
+    browsers, build, bundle, cargo_build, notices, prerequisites, programs, python, serve, servers,
+    wasm,
 };
 
 const SNIPPETS: &str = "tests/snippets";
@@ -109,6 +110,13 @@ pub const EVERYDAY: &[Stage] = &[
 
 pub const REST: &[Stage] = &[
     Stage {
+        name: "notices",
+        about: "each crate that Lockscope ships has its notice",
+        after: &[],
+        check: || one(notices::check()),
+        needs: || Ok(()),
+    },
+    Stage {
         name: "ruff",
         about: "the Python code is formatted, and no lint complains",
         after: &[],
@@ -158,9 +166,16 @@ pub const REST: &[Stage] = &[
         needs: prerequisites::lint_tools,
     },
     Stage {
+        name: "problems",
+        about: "the whole folder of lessons passes, with an attack on each problem's programs",
+        after: &["release-tool"],
+        check: || check_lessons(["lessons".into()]),
+        needs: prerequisites::lint_tools,
+    },
+    Stage {
         name: "browser",
         about: "all other browser tests on the release page, also in Firefox and WebKit",
-        after: &["build", "long"],
+        after: &["build", "long", "problems"],
         check: browser,
         needs: || prerequisites::browser_tests(browsers::ALL),
     },
@@ -244,9 +259,18 @@ fn page_writer() -> Result<PathBuf, String> {
     native_build::get()?.program("lockscope-pages")
 }
 
+/// All but the problems. A check of the whole folder would attack each of their programs.
 fn lessons() -> Finding {
+    let entries = fs::read_dir(root().join("lessons")).into_iter().flatten().flatten();
+    let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
+    let is_lesson = |name: &String| name.ends_with(".md") && name != "README.md";
+    let others = ["cases", "playground.toml", "quiz.toml"].map(String::from);
+    check_lessons(names.filter(is_lesson).chain(others).map(|name| format!("lessons/{name}")))
+}
+
+fn check_lessons(paths: impl IntoIterator<Item = String>) -> Finding {
     match native_build::get().and_then(|build| build.program("lockscope")) {
-        Ok(binary) => counted(program(binary).args(["check", "lessons"]), lesson_count),
+        Ok(binary) => counted(program(binary).arg("check").args(paths), lesson_count),
         Err(problem) => one(Err(problem)),
     }
 }
