@@ -3,7 +3,7 @@
 
 import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
-import { applyTheme } from "./site.js";
+import { applyTheme, element } from "./site.js";
 
 const WORDS = {
   question: (number, most) => `Question ${number} of at most ${most}`,
@@ -25,7 +25,6 @@ const questions = all("section[data-question]");
 const sectionOf = (id) => questions.find(({ dataset }) => dataset.question === id);
 const rules = JSON.parse(advisor.dataset.rules);
 const ownJob = advisor.querySelector(".own-job form");
-const element = (name, properties) => Object.assign(document.createElement(name), properties);
 
 /** The typed words of the user's own job. An empty field keeps the usual word. */
 function ownWords(answers) {

@@ -4,12 +4,9 @@
 // boot.js follows the address, and reports each change as a `route` event.
 
 import { loadAhead } from "./loader.js";
-import { startWorker } from "./offline.js";
-import { ROOT, built, fileUrl, lessonOf, urlOf } from "./site.js";
+import { ROOT, built, element, fileUrl, lessonOf, urlOf } from "./site.js";
 import { canStore, currentStudent, siteStorage, students, switchStudent } from "./storage.js";
 
-/** A site that is already saved says so within this time. */
-const SAVED_SITE_ANSWERS_MS = 1000;
 /** Other downloads wait this long at most for the playground. */
 const PLAYGROUND_FIRST_MS = 10_000;
 
@@ -17,9 +14,6 @@ const WORDS = {
   done: "Done",
   solved: "Solved",
   toRevise: (count) => `${count} to revise`,
-  saving: "Saving for offline use…",
-  offline: "Ready offline",
-  notSaved: "Not saved for offline use",
   notKept: "This browser’s storage is blocked or full, so it will forget your progress.",
   workingAs: (who) => `You are working as ${who}. Switch to `,
   system: "System",
@@ -51,7 +45,6 @@ const startButton = home.querySelector(".start-button");
 const views = new Map([...home.querySelectorAll(".home-view")].map((view) => [view.id ? `#${view.id}` : LESSONS, view]));
 const lessonCards = [...views.get(LESSONS).querySelectorAll(".card-link[data-lesson]")];
 
-const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
 /** Storage may be blocked or full. The page then works as on a first visit. */
 function tryStorage(access) {
@@ -280,37 +273,6 @@ function showView(view) {
   document.title = view === views.get(LESSONS) ? siteTitle : `${view.querySelector("h1").textContent} · ${siteTitle}`;
 }
 
-/** Resolves once a worker has one of these states, or has been replaced. */
-async function reaches(worker, ...states) {
-  while (![...states, "redundant"].includes(worker.state)) {
-    await new Promise((changed) => { worker.addEventListener("statechange", changed, { once: true }); });
-  }
-}
-
-/** Whether the newest worker serves the release of this page. A worker that is being replaced may never answer. */
-async function hasSaved(registration) {
-  const worker = registration.installing ?? registration.waiting ?? registration.active;
-  if (!worker) return false;
-  await reaches(worker, "installed", "activating", "activated");
-  const answer = new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = ({ data }) => resolve(data);
-    worker.postMessage(document.querySelector("meta[name=lockscope-build]").content, [port2]);
-  });
-  if (!await Promise.race([answer, reaches(worker)])) return false;
-  await reaches(worker, "activated");
-  return worker.state === "activated";
-}
-
-/** Saves the site, and says how that has ended. */
-async function offlineStatus() {
-  const registration = await startWorker();
-  if (!registration) return "";
-  if (await hasSaved(registration)) return WORDS.offline;
-  await registration.update();
-  return await hasSaved(registration) ? WORDS.offline : WORDS.notSaved;
-}
-
 let prepared;
 
 /** Waits while the playground still loads, because it needs the line first. */
@@ -320,15 +282,12 @@ async function playgroundFirst() {
   while (isLoading() && Date.now() < latest) await new Promise((next) => { setTimeout(next, 100); });
 }
 
-/** Uses the time in which the reader chooses: first for the program, then for all other files. */
+/** Loads the first lesson's program while the reader chooses. */
 async function prepareLessons() {
-  await playgroundFirst();
-  await loadAhead();
-  const say = (words) => { home.querySelector("#offline").textContent = words; };
-  const longWait = setTimeout(say, SAVED_SITE_ANSWERS_MS, WORDS.saving);
-  const words = await offlineStatus().catch(() => WORDS.notSaved);
-  clearTimeout(longWait);
-  say(words);
+  const loaded = playgroundFirst().then(loadAhead);
+  // The import fails if the reader has left the page meanwhile.
+  const offline = await import("./offline-status.js").catch(() => null);
+  await offline?.showOfflineStatus(home.querySelector("#offline"), home.querySelector("#save-offline"), loaded);
 }
 
 async function onRoute() {

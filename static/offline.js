@@ -5,21 +5,29 @@ import { built, fileUrl } from "./site.js";
 /** The workbench loads after the first press. It has the line to itself for this long. */
 const HEAD_START_MS = 10_000;
 
-/** Resolves to the worker's registration, if there is one. A frame saves nothing, because its reader came for another site. */
+/** A frame saves nothing, because its reader came for another site. Plain HTTP and some private windows have no service workers. */
+export const canSave = () => "offline" in built && window === window.top && "serviceWorker" in navigator;
+
+/** Resolves to the worker's registration, if there is one. */
 export async function startWorker() {
-  if (!("offline" in built) || window !== window.top) return undefined;
+  if (!canSave()) return undefined;
   try {
     return await navigator.serviceWorker.register(fileUrl("service-worker.js"));
   } catch {
-    // Plain HTTP and some private windows have no service workers. Without a network, an earlier one may answer.
-    return navigator.serviceWorker?.controller && navigator.serviceWorker.ready;
+    // Without a network, an earlier worker may answer.
+    return navigator.serviceWorker.controller && navigator.serviceWorker.ready;
   }
 }
 
-/** A visitor who only looks at a lesson downloads only that lesson. */
-export function saveAfterFirstUse() {
+/** Whether the reader has asked the browser to use little data. Only the start page's button saves the site then. */
+export const savesData = () => Boolean(Reflect.get(navigator, "connection")?.saveData);
+
+const saveSilently = async () => (await startWorker())?.active?.postMessage("save");
+
+/** A visitor who only looks at a page downloads only that page. */
+export function saveAfterFirstUse(save = saveSilently) {
   const used = new Promise((resolve) => {
     for (const use of ["click", "keydown"]) addEventListener(use, resolve, { once: true, capture: true });
   });
-  used.then(() => setTimeout(async () => (await startWorker())?.active?.postMessage("save"), HEAD_START_MS));
+  if (!savesData()) used.then(() => setTimeout(save, HEAD_START_MS));
 }

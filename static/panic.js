@@ -1,6 +1,8 @@
 // @ts-nocheck
 // Reports a crash of the program. It does not depend on the program, so it still works afterwards.
 
+import { element } from "./site.js";
+
 const WORDS = {
   panicTitle: "Lockscope has stopped",
   panic:
@@ -14,12 +16,6 @@ const WORDS = {
   notCopied: "The browser did not allow copying. The report is selected, so you can copy it with the keyboard.",
   report: "Report",
 };
-
-function element(name, properties = {}, ...children) {
-  const made = Object.assign(document.createElement(name), properties);
-  made.append(...children);
-  return made;
-}
 
 /** Whether the dialog is open. */
 export let panicked = false;

@@ -1,6 +1,8 @@
 // @ts-nocheck
 // Shows the hits of the start page's search. home.js loads this script at the first search.
 
+import { element } from "./site.js";
+
 const quoted = (text) => `“${text}”`;
 const WORDS = {
   kinds: { page: "Pages", lesson: "Lessons", case: "Cases", question: "Interview questions" },
@@ -22,13 +24,6 @@ const FIRST_HITS = 3;
 const FURTHER_PARTS = 2;
 /** The length of an excerpt, and how much of it may stand before the match. */
 const [EXCERPT, LEAD_IN] = [150, 70];
-
-/** Strings become text nodes, so neither a query nor a lesson becomes markup. */
-function element(tag, properties, ...children) {
-  const node = Object.assign(document.createElement(tag), properties);
-  node.append(...children.filter(Boolean));
-  return node;
-}
 
 /** Where the terms stand in a text, in order. */
 function matchesIn(text, terms) {

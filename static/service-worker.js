@@ -140,16 +140,20 @@ async function hostFirst(event) {
 
 const cacheFirst = async (request) => (await caches.match(request, { ignoreVary: true }).catch(ignore)) ?? fetch(request);
 
-/** Whether this release is saved, after one more attempt. The word "save" in place of an id asks for any release. */
-async function isSaved(id) {
-  if (!RELEASE.id || ![RELEASE.id, "save"].includes(id)) return false;
+/** Whether a release is saved. `ID` asks after one more attempt, `save` does so for any release, and `has ID` downloads nothing. */
+async function isSaved(question) {
+  const isWhole = question === `has ${RELEASE.id}` && (await lackingFiles()).length === 0;
+  if (!RELEASE.id || !(isWhole || [RELEASE.id, "save"].includes(question))) return false;
   await save();
   await retireEarlierReleases();
   return true;
 }
 
 // This worker takes over even if saving fails, because the worker of version 0.2.0 never asks the host for a page.
-addEventListener("install", (event) => event.waitUntil(save().catch(ignore).then(() => self.skipWaiting())));
+addEventListener("install", (event) => {
+  const saved = navigator.connection?.saveData ? Promise.resolve() : save().catch(ignore);
+  event.waitUntil(saved.then(() => self.skipWaiting()));
+});
 addEventListener("activate", (event) => event.waitUntil(retireEarlierReleases().catch(ignore).then(() => self.clients.claim())));
 addEventListener("fetch", (event) => {
   const { request } = event;

@@ -11,6 +11,9 @@ const WORKER: &str = "service-worker.js";
 /// The release in the worker's source. With it, the worker saves nothing and drops earlier releases.
 const NO_RELEASE: &str = r#"{ id: "", files: {} }"#;
 
+/// The place of the size, in the start page's button.
+const SIZE: &str = r#"<span id="offline-size"></span>"#;
+
 /// Whether a reader without a network can do without this file.
 pub fn stays_online(name: &str) -> bool {
     name.starts_with("evidence/")
@@ -20,6 +23,7 @@ pub fn stays_online(name: &str) -> bool {
 
 /// Writes the list into the worker. `files` must be complete.
 pub fn list_release(id: &str, release: &Release<'_>, files: &mut Files) -> Result<(), String> {
+    state_size(files);
     let mut list = Map::new();
     for (name, bytes) in files.iter().filter(|(name, _)| !stays_online(name)) {
         if name.ends_with(".html") {
@@ -35,6 +39,16 @@ pub fn list_release(id: &str, release: &Release<'_>, files: &mut Files) -> Resul
     let worker = source.replacen(NO_RELEASE, &json!({ "id": id, "files": list }).to_string(), 1);
     files.insert(WORKER.into(), worker.into());
     Ok(())
+}
+
+/// The build cannot know whether the host compresses, so this is an upper bound.
+fn state_size(files: &mut Files) {
+    let bytes: usize =
+        files.iter().filter(|(name, _)| !stays_online(name)).map(|(_, bytes)| bytes.len()).sum();
+    if let Some(page) = files.get_mut("index.html") {
+        let size = format!(" (at most {} MB)", bytes.div_ceil(1_000_000));
+        *page = String::from_utf8_lossy(page).replacen(SIZE, &size, 1).into();
+    }
 }
 
 /// The address by which the pages request a file.

@@ -1,6 +1,8 @@
 // What a lesson downloads, and what happens while a chunk of the program is on its way or missing.
 
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { button, dialog, verdict } from "./lesson_page.mjs";
 import { DIST, page, passes, serveDist } from "./lib.mjs";
@@ -31,6 +33,25 @@ test("the first lesson downloads at most 950 kB, and no other system", page(asyn
   assert.ok(bytes <= BUDGET_BYTES, `${bytes} bytes. Does the story call the workbench's code directly? ${JSON.stringify(host.sent)}`);
   assert.deepEqual(host.sent.map(({ name }) => name).join().match(/split_\w+/g), ["split_story"]);
 }));
+
+test("a visit to the start page without a press downloads at most 1.5 MB", page(async ({ open, t }) => {
+  const host = await compressingHost(DIST);
+  t.after(host.close);
+  const tab = await open("", { url: host.url, serviceWorkers: "allow" });
+  await tab.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("split_story.wasm")));
+  await passes(tab, 1000);
+  const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
+  t.diagnostic(`${bytes} bytes in ${host.sent.length} files`);
+  assert.ok(bytes <= 1_500_000, `${bytes} bytes`);
+  assert.equal(await tab.evaluate(() => navigator.serviceWorker.getRegistration()), undefined);
+}));
+
+test("no module keeps the linker's sections", () => {
+  for (const file of readdirSync(DIST, { recursive: true }).filter((name) => name.endsWith(".wasm"))) {
+    const module = new WebAssembly.Module(readFileSync(join(DIST, file)));
+    for (const section of ["linking", "reloc.CODE", "reloc.DATA"]) assert.equal(WebAssembly.Module.customSections(module, section).length, 0, `${file}: ${section}`);
+  }
+});
 
 test("a lesson of another system requests few files, and each once", page(async ({ open, trouble, t }) => {
   const { url } = await gated(t, /^$/);

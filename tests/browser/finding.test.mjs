@@ -110,6 +110,7 @@ test("the first search works without a network", page(async ({ open, t }) => {
   const server = await serveDist({ site: DIST, intercept: ({ socket }) => isDown && socket.destroy() });
   t.after(server.close);
   const tab = await open("", { url: server.url, serviceWorkers: "allow" });
+  await tab.locator("#save-offline").click();
   await tab.getByText("Ready offline", { exact: true }).waitFor({ timeout: 120_000 });
   isDown = true;
   await tab.reload();

@@ -13,6 +13,12 @@ import { addEdits, showTools } from "./workbench.mjs";
 const LESSON = "lessons/slow-deposit.html";
 const [READY, NOT_SAVED] = ["Ready offline", "Not saved for offline use"];
 
+/** Presses the button on a first visit. A site that was saved before looks after itself. */
+async function saveOffline(tab) {
+  const isFirstVisit = await tab.evaluate(async () => !await navigator.serviceWorker.getRegistration());
+  if (isFirstVisit) await tab.getByRole("button", { name: /^Save for offline use \(at most \d+ MB\)$/ }).click();
+}
+
 /** Wraps a test that starts with "Release 1" on a host, and a tab that has not seen it. */
 const published = (kind, body, folder = "") => page(async ({ open, trouble, t }) => {
   const teacher = await installed(t);
@@ -29,6 +35,7 @@ const published = (kind, body, folder = "") => page(async ({ open, trouble, t })
   async function sees(address, heading, status) {
     await tab.goto(url + address);
     await tab.getByRole("heading", { level: 1, name: heading, exact: true }).waitFor();
+    if (status) await saveOffline(tab);
     if (status) assert.equal(await tab.locator("#offline", { hasText: /^(Ready|Not)/ }).innerText({ timeout: 120_000 }), status);
     if (heading.startsWith("Lesson")) await main(tab).waitFor();
   }
@@ -100,11 +107,31 @@ test("a first visit says so if the browser has no room for the site", published(
   await sees(LESSON, "Lesson of Release 1");
 }));
 
+test("saving begins after the first use, and under saveData only by its button", published("plain", async ({ tab, sees }) => {
+  await tab.clock.install();
+  async function savesAfter(use) {
+    await tab.locator("#save-offline").waitFor();
+    await use?.();
+    await tab.clock.fastForward(60_000);
+    return await tab.locator("#offline").innerText() !== "";
+  }
+  const press = () => tab.keyboard.press("Shift");
+  await tab.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: location.search === "?little" }));
+  await sees("?little", "Release 1");
+  assert.equal(await savesAfter(press), false);
+  await sees("", "Release 1");
+  assert.deepEqual([await savesAfter(), await savesAfter(press)], [false, true]);
+  await tab.locator("#offline", { hasText: READY }).waitFor({ timeout: 120_000 });
+  await sees("?little", "Release 1", READY);
+}));
+
 test("`serve` does not claim that a finished site is saved", page(async ({ open, t }) => {
   const { lockscope, serve } = await installed(t);
   await lockscope("new");
   await lockscope("build", "my-lessons");
-  await (await open("", { url: await serve("site"), serviceWorkers: "allow" })).getByText(NOT_SAVED).waitFor();
+  const tab = await open("", { url: await serve("site"), serviceWorkers: "allow" });
+  await saveOffline(tab);
+  await tab.getByText(NOT_SAVED).waitFor();
 }));
 
 test("two sites on one origin keep their work apart, and both read what 0.2.0 has stored", published("plain", async ({ publish, url, tab, sees }) => {

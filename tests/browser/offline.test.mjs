@@ -30,7 +30,7 @@ async function intercept(request, response) {
 }
 
 // Each test goes on from the state that the one before it has left.
-describe("a phone that has seen the start page once", () => {
+describe("a phone that has saved the site", () => {
   let server, profile, browser;
 
   const restart = async () => {
@@ -71,6 +71,7 @@ describe("a phone that has seen the start page once", () => {
     let release;
     host.held = new Promise((resolve) => { release = resolve; });
     const tab = await open("");
+    await tab.locator("#save-offline").click();
     await tab.getByRole("status").getByText("Saving for offline use").waitFor();
     release();
     await tab.getByRole("status").getByText("Ready offline").waitFor({ timeout: 120_000 });
@@ -84,10 +85,10 @@ describe("a phone that has seen the start page once", () => {
     await rm(profile, { recursive: true, force: true, maxRetries: 5 });
   });
 
-  test("opens every lesson without a network, after a restart of the browser", async () => {
+  test("opens lessons without a network, after a restart of the browser", async () => {
     await restart();
-    // The last test looks for the pages of all cases.
-    await opensEvery([...LESSON_IDS, ...sample(CASE_IDS, 4, 0)], FIRST_ID);
+    // The last test looks for the pages of all lessons and cases.
+    await opensEvery(sample([...LESSON_IDS, ...CASE_IDS], 6, 1), FIRST_ID);
   });
 
   test("also has old links, the workbench, the teacher's sheets, and the word on the start page", async () => {

@@ -119,9 +119,19 @@ fn for_release(profile: Profile) -> Result<[Files; 3], String> {
     let (build, others) = concurrently(|| optimised(&options, &SMALL), others);
     let (build, (binder, tool, sweeper)) = (build?, others?);
     let (page, reader) = (build.program(PAGE)?, build.program(READER)?);
-    let (page, reader) =
-        concurrently(|| in_chunks(profile, &page, &binder, &tool), || binder.bind(&reader));
+    let (page, reader) = concurrently(
+        || in_chunks(profile, &page, &binder, &tool),
+        || sorted(&reader, &binder, &tool),
+    );
     Ok([page?, reader?, sweeper])
+}
+
+/// A module with its bindings. It was linked with the page's flags, so it has relocations to drop.
+fn sorted(module: &Path, binder: &Binder, tool: &Path) -> Result<Files, String> {
+    let folder = module.with_extension("sorted");
+    write_folder(&folder, &binder.bind(module)?)?;
+    run(program(tool).arg("sort").arg(&folder))?;
+    read_folder(&folder)
 }
 
 /// The main module with its bindings, and the chunks.

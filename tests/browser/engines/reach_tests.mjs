@@ -23,16 +23,18 @@ export const REACH_TESTS = {
     });
   },
 
-  async "after one visit to the start page, lessons open without the host"({ browser, engine }) {
+  async "once the start page has saved the site, lessons open without the host"({ browser, engine }) {
     let isDown = false;
     await withHost((request) => isDown && request.socket.destroy(), async ({ url }) => {
       await browser.goto(url);
+      await browser.click("#save-offline");
       await browser.see("#offline", "Ready offline");
       isDown = true;
       // Under automation, WebKit keeps its caches only while a page of the site is open.
       if (engine.keepsProfile) await browser.restart().then(() => browser.goto(url));
       // The start page loads the program ahead. Firefox logs an error if the reader leaves meanwhile.
       await browser.see("#offline", "Ready offline");
+      await browser.until(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("split_story.wasm")));
       // So it does for the cards' pictures.
       await browser.until(() => [...document.images].every((image) => image.complete));
       await browser.click("#home a", "The ZooKeeper lock recipe");

@@ -17,7 +17,8 @@ type Outcome = Result<(), Box<dyn Error>>;
 
 const USAGE: &str = "expected one of
   split MODULE MAIN FOLDER    cuts a module into its main part and a folder of chunks
-  pack FOLDER                 sorts the functions of its modules, and joins the small ones
+  sort FOLDER                 sorts the functions of its modules, and drops their custom sections
+  pack FOLDER                 does the same, and joins the small modules
   sizes FOLDER FILE...        prints the size of each file after gzip
   zip ARCHIVE FOLDER FILE...  writes an archive of these files";
 
@@ -27,7 +28,10 @@ fn main() -> ExitCode {
         ["split", module, main, folder] => {
             chunks::split(module.as_ref(), main.as_ref(), folder.as_ref())
         }
-        ["pack", folder] => pack(folder.as_ref()),
+        ["sort", folder] => sort(folder.as_ref()),
+        ["pack", folder] => {
+            sort(folder.as_ref()).and_then(|()| chunks::pack_small(folder.as_ref()))
+        }
         ["sizes", folder, ref files @ ..] => sizes(folder.as_ref(), files),
         ["zip", archive, folder, ref files @ ..] => {
             archive::write(archive.as_ref(), folder.as_ref(), files)
@@ -43,12 +47,12 @@ fn main() -> ExitCode {
     }
 }
 
-fn pack(folder: &Path) -> Outcome {
+fn sort(folder: &Path) -> Outcome {
     for module in chunks::modules(folder)? {
         let path = folder.join(module);
         fs::write(&path, function_order::sorted(&fs::read(&path)?)?)?;
     }
-    chunks::pack_small(folder)
+    Ok(())
 }
 
 fn sizes(folder: &Path, files: &[&str]) -> Outcome {
