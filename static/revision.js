@@ -1,7 +1,7 @@
 // Reads the learner's guesses from saved work, and lists the ideas to revise.
 
 import { QUIZ, ideasToRevise, isInQuiz } from "./revision-rules.js";
-import { fileUrl } from "./site.js";
+import { element, fileUrl } from "./site.js";
 import { siteStorage } from "./storage.js";
 
 /** @import { AnswerKey, Guess, Tally } from "./revision-rules.js" */
@@ -22,45 +22,33 @@ const WORDS = {
 const FIRST_IDEAS = 3;
 
 /**
- * The guesses in one lesson's saved work, the oldest first. `src/state/saved_document.rs` has its format.
+ * The guesses in one lesson's saved work. `src/state/saved_document.rs` has its format.
  * @param {string} work
- * @returns {Guess[]}
+ * @returns {(Guess & { changed: number })[]}
  */
 function guessesIn(work) {
   try {
     /** @type {{ id: string, answer: number, changed: number }[]} */
     const answers = JSON.parse(siteStorage().getItem(`lockscope.kept.${work}`) ?? "").lessons[work].answers;
-    const given = answers.filter(({ answer }) => Number.isInteger(answer)).sort((one, other) => one.changed - other.changed);
-    return given.map(({ id, answer }) => ({ work, id, answer }));
+    return answers.filter(({ answer }) => Number.isInteger(answer)).map((guess) => ({ ...guess, work }));
   } catch {
     // There are none, or the lesson's own page reports the damage.
     return [];
   }
 }
 
-/** The site's answer key, and the guesses that it knows. Saved work has no dates, so lessons count as earlier than the quiz. */
+/** The site's answer key, and the guesses that it knows, the oldest first. Those of earlier releases have no date, and count as the oldest. */
 export async function loadLearner() {
   /** @type {AnswerKey} */
   const key = await (await fetch(fileUrl("revision/answers.json"), { cache: "no-cache" })).json();
-  const works = [...Object.keys(key.questions).filter((work) => work !== QUIZ), QUIZ];
-  return { key, guesses: works.flatMap(guessesIn).filter(({ work, id }) => key.questions[work]?.[id]) };
+  const guesses = Object.keys(key.questions).flatMap(guessesIn).sort((one, other) => one.changed - other.changed);
+  return { key, guesses: guesses.filter(({ work, id }) => key.questions[work]?.[id]) };
 }
 
 /** The id of a lesson for each of its guesses whose idea is still to revise. */
 export async function lessonsToRevise() {
   const { key, guesses } = await loadLearner();
   return ideasToRevise(key, guesses).flatMap(({ works }) => works.map((work) => work.split(".")[0]));
-}
-
-/**
- * @param {string} name
- * @param {object} properties
- * @param {(Node | string)[]} children
- */
-function element(name, properties, ...children) {
-  const node = Object.assign(document.createElement(name), properties);
-  node.append(...children);
-  return node;
 }
 
 /**

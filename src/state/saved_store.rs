@@ -201,6 +201,19 @@ impl SavedStore {
         self.lesson(id).kept.clone()
     }
 
+    /// Raises the timestamps of the answers that are not saved yet to the time of day.
+    /// Each lesson counts its own changes, but the ideas to revise need one order for all guesses.
+    #[doc(hidden)]
+    pub fn with_dated_answers(&mut self, id: &str, mut work: SavedWork, now_ms: u64) -> SavedWork {
+        let saved = &self.lesson(id).kept.answers;
+        for answer in &mut work.answers {
+            if !saved.iter().any(|known| known.id == answer.id && known.changed >= answer.changed) {
+                answer.changed = answer.changed.max(now_ms);
+            }
+        }
+        work
+    }
+
     /// Writes all unsaved changes to storage.
     fn save(&mut self, storage: &dyn TextStorage) {
         let old = storage.get(OLD_KEY);

@@ -4,6 +4,7 @@
 //! `stored`, has progress, the interview's dates, programs and homework, by their keys in the storage.
 
 use lockscope_core::sim::Table;
+use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_narrate::Json;
 
 use super::saved_document::wrong;
@@ -170,6 +171,11 @@ impl Merge<'_> {
     fn take(&mut self, key: &str, text: &str) -> bool {
         let merged = match (Kind::of(key), self.here.get(key)) {
             (Some(Kind::Conflicts), _) => return self.add_conflicts(key, conflicts(text)),
+            (Some(Kind::Versions), _) => {
+                return self.change_versions(key, |versions| {
+                    versions.merge(&Versions::read(text).unwrap_or_default())
+                });
+            }
             (_, None) => text.into(),
             (_, Some(present)) if present == text => return true,
             (Some(Kind::Note) | None, _) => return true,
@@ -177,11 +183,6 @@ impl Merge<'_> {
             (Some(Kind::Reviews), Some(present)) => later_reviews(present, text),
             (Some(Kind::ChangeTime), Some(present)) => {
                 millis(present).max(millis(text)).to_string()
-            }
-            (Some(Kind::Versions), Some(present)) => {
-                let mut versions = Versions::read(present).unwrap_or_default();
-                versions.merge(&Versions::read(text).unwrap_or_default());
-                versions.write()
             }
         };
         self.storage.set(key, &merged)
@@ -193,8 +194,22 @@ impl Merge<'_> {
         let is_file_newer = changed_ms(self.theirs, name) > changed_ms(self.here, name);
         let (newer, older) = if is_file_newer { (text, present) } else { (present, text) };
         self.conflicts += 1;
-        self.add_conflicts(&format!("{DRAFT}{CONFLICTS}{name}"), vec![older.into()])
-            && self.storage.set(key, newer)
+        // All setups of the sandbox share one list of versions, and each version is one text.
+        let is_older_kept = if name.split('.').next() == Some(SANDBOX) {
+            self.change_versions(&format!("{DRAFT}versions.{SANDBOX}"), |versions| {
+                versions.keep_conflict(vec![older.into()], 0)
+            })
+        } else {
+            self.add_conflicts(&format!("{DRAFT}{CONFLICTS}{name}"), vec![older.into()])
+        };
+        is_older_kept && self.storage.set(key, newer)
+    }
+
+    fn change_versions(&self, key: &str, change: impl FnOnce(&mut Versions)) -> bool {
+        let mut versions =
+            self.storage.get(key).and_then(|text| Versions::read(&text)).unwrap_or_default();
+        change(&mut versions);
+        self.storage.set(key, &versions.write())
     }
 
     fn add_conflicts(&self, key: &str, mut texts: Vec<String>) -> bool {
@@ -212,6 +227,11 @@ fn millis(text: &str) -> u64 {
 /// share the time of the first.
 fn changed_ms(entries: &Entries, name: &str) -> u64 {
     let key = format!("{DRAFT}changed.{name}");
+    // What was typed last in the sandbox has the time of the setup that was changed last.
+    if name == SANDBOX {
+        let times = entries.iter().filter(|(other, _)| other.starts_with(&key));
+        return times.map(|(_, time)| millis(time)).max().unwrap_or(0);
+    }
     let problem = |key: &str| key.rsplit_once('.').map(|(problem, _)| problem.to_owned());
     let shared =
         entries.iter().find(|(other, _)| problem(other) == problem(&key)).map(|(_, time)| time);

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button } from "./lesson_page.mjs";
 import { DIST, below, page } from "./lib.mjs";
-import { main, nextSlide, openToday, reaches } from "./story.mjs";
+import { LESSON_IDS, main, nextSlide, openToday, reaches } from "./story.mjs";
 
 const { instances } = JSON.parse(readFileSync(join(DIST, "lessons/quiz.json")));
 const STILL = { reducedMotion: "reduce" };
@@ -47,6 +47,16 @@ test("a wrong belief leads from the quiz to its idea, and comes again with other
   await tab.getByRole("heading", { name: "You predicted 3 of 3" }).waitFor();
   await main(tab).click();
   await tab.getByText("3 of your 6 predictions came true. Nothing is left to revise.").waitFor();
+
+  // The same mistake in a lesson brings the idea back.
+  const lessons = LESSON_IDS.map((id) => JSON.parse(readFileSync(join(DIST, `lessons/${id}.json`))));
+  const { id, predictions } = lessons.find((lesson) => lesson.predictions?.some((prediction) => offers({ prediction }, "M4")));
+  const index = predictions.findIndex((prediction) => offers({ prediction }, "M4"));
+  await visit(tab, `lessons/${id}.html#part=question.${index + 1}`);
+  await tab.locator("button.answer", { hasText: predictions[index].answers.find(({ misconception }) => misconception === "M4").text }).click();
+  await tab.waitForLoadState("networkidle");
+  await visit(tab, "../interview.html");
+  await tab.locator("#revision li").first().getByText("A long enough TTL removes the race.").waitFor();
 }));
 
 test("a round's address gives a class the same ten, with clicker and vote", page(async ({ open }) => {

@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 
 use lockscope_core::run::Run;
-use lockscope_core::run::link::FIRST_EDITION;
 use lockscope_documents::questions::decided;
 use lockscope_lesson::quiz::QUIZ;
 use lockscope_lesson::{Lesson, mistaken_belief};
+use lockscope_state::saved_key::{Origin, SavedKey};
 use lockscope_state::script::Content;
 use serde::Serialize;
 
@@ -97,11 +97,8 @@ impl Key {
             });
             answers[place] = Some(id);
         }
-        let work = if lesson.edition == FIRST_EDITION {
-            lesson.id.clone()
-        } else {
-            format!("{}.{}", lesson.id, lesson.edition)
-        };
+        let work =
+            SavedKey { lesson: &lesson.id, origin: Origin::Edition(lesson.edition) }.to_string();
         self.questions.entry(work).or_default().insert(question.id.clone(), answers);
     }
 }

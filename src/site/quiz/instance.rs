@@ -261,11 +261,13 @@ impl Maker<'_> {
         if !(self.is_idea)(&idea) {
             return Err(Mistake::of(named, format!("there is no `[ideas.{idea}]`")));
         }
-        // The page does not simulate the changes that fail, so their result comes as a constant.
-        let when = choice
-            .when
-            .as_ref()
-            .map_or(Ok(format!("{} == 1", u8::from(is_right))), |when| self.numbers.fill(when))?;
+        let when = match &choice.when {
+            Some(when) => self.numbers.fill(when)?,
+            // This choice proposes a change, which `decide` has already judged. The page lacks the
+            // wrong choices' runs, so it gets an assertion that is always true or always false.
+            None if is_right => "1 == 1".to_owned(),
+            None => "0 == 1".to_owned(),
+        };
         Ok(Answer {
             text: self.numbers.fill(&choice.text)?,
             when: source(when),

@@ -148,7 +148,11 @@ pub fn recall(state: State) -> State {
 /// Merges the state's work into storage, and passes other tabs' changes to the page.
 fn write(state: &State, to: &Dispatcher) {
     let (was, kept) = (keeping(), state.to_keep(tabs()[0]));
-    let all = with_store(|store, local| store.keep(local, &state.saved_key(), &kept));
+    let all = with_store(|store, local| {
+        let dated =
+            store.with_dated_answers(&state.saved_key(), kept.clone(), js_sys::Date::now() as u64);
+        store.keep(local, &state.saved_key(), &dated)
+    });
     // Also dispatch when the storage status changes, so that the page shows the warning.
     if all != kept || keeping() != was {
         to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(all))));
@@ -202,6 +206,7 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
 
 /// Offers all saved work as a download, and says how that went. `open` is the open lesson, if any.
 pub fn save_file(open: Option<&State>) -> &'static str {
+    flush();
     let file = with_store(|store, local| {
         if let Some(state) = open {
             store.keep(local, &state.saved_key(), &state.to_keep(tabs()[0]));

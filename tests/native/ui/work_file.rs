@@ -136,3 +136,16 @@ fn a_damaged_file_or_another_students_changes_nothing() {
         here.open(&format!("\u{feff}{}", file.replace('\n', "\r\n"))).expect("it opens").has_news
     );
 }
+
+#[test]
+fn the_older_of_two_setups_typed_last_joins_the_versions_that_the_sandbox_lists() {
+    let home = Browser::with(&[
+        ("draft.sandbox", "<new>"),
+        ("draft.changed.sandbox.1", "9"),
+        ("draft.versions.sandbox", "[]"),
+    ]);
+    let office = Browser::with(&[("draft.sandbox", "<old>"), ("draft.changed.sandbox.2", "3")]);
+    office.open(&home.file()).expect("a good file");
+    assert_eq!(office.get("lockscope.draft.sandbox").as_deref(), Some("<new>"));
+    assert!(office.get("lockscope.draft.versions.sandbox").expect("versions").contains("<old>"));
+}
