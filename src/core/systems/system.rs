@@ -142,6 +142,12 @@ pub trait System: Sync {
     fn key_taken_by<'l>(&self, _line: &'l str) -> Option<&'l str> {
         None
     }
+    /// Whether a statement's script takes a reply of 0 or 1 for false or true.
+    #[doc(hidden)]
+    fn script_tests_a_number(&self, _statement: &str) -> bool {
+        false
+    }
+
     /// Typical uses. The schema lists them, and the tests run, narrate and draw each one.
     fn examples(&self) -> &'static [Example] {
         &[]

@@ -26,7 +26,9 @@ impl Scene<'_> {
         if request.body.name != "EVAL" {
             return request.body.name.ends_with("IFEQ");
         }
-        let script = self.line_of(request.sent).map(|line| self.script(request.from, line));
+        let script = self
+            .line_of(request.sent)
+            .map(|line| self.script(request.from, line).to_ascii_lowercase());
         script.is_some_and(|code| code.contains("get") || code.contains("ifeq"))
     }
 }

@@ -2,6 +2,7 @@
 
 use lockscope_core::judge::{Ask, Reason, Testimony};
 use lockscope_core::sim::{EventId, Language, Outcome, ProcId, What, statements};
+use lockscope_core::systems::Registry;
 use lockscope_editor::MarkKind;
 use lockscope_narrate::adversary::{capital, request_of};
 use lockscope_narrate::span;
@@ -96,20 +97,17 @@ impl Scene<'_> {
         Some((request.sent, told + hint))
     }
 
-    /// The script in this line, in lower case.
+    /// The script in this line.
     pub fn script(&self, client: ProcId, line: usize) -> String {
         let all = statements(&self.run.names().programs[usize::from(client.0)][0]);
         let script = all.iter().find(|statement| {
             statement.language == Language::Lua && statement.lines.contains(&line)
         });
-        script.map(|script| script.code.to_ascii_lowercase()).unwrap_or_default()
+        script.map(|script| script.code.to_string()).unwrap_or_default()
     }
 
-    /// Whether the script in this line gets a 0 or 1 from Redis, and has an `if` that compares nothing.
     fn tests_a_number(&self, client: ProcId, line: usize) -> bool {
-        let code = self.script(client, line);
-        let mut tests = code.split("if ").skip(1).filter_map(|rest| rest.split_once("then"));
-        ["setnx", "exists"].iter().any(|command| code.contains(command))
-            && tests.any(|(test, _)| !test.contains(['=', '<', '>']))
+        let system = Registry::standard().find(&self.run.compiled.scenario.system);
+        system.is_some_and(|system| system.script_tests_a_number(&self.script(client, line)))
     }
 }

@@ -86,6 +86,10 @@ impl System for Redis {
         statements
     }
 
+    fn script_tests_a_number(&self, statement: &str) -> bool {
+        super::lua::tests_a_number(statement)
+    }
+
     fn key_taken_by<'l>(&self, line: &'l str) -> Option<&'l str> {
         key_taken_by(line)
     }
@@ -190,6 +194,10 @@ impl System for Redlock {
 
     fn cut(&self) -> Cut {
         statements
+    }
+
+    fn script_tests_a_number(&self, statement: &str) -> bool {
+        super::lua::tests_a_number(statement)
     }
 
     fn key_taken_by<'l>(&self, line: &'l str) -> Option<&'l str> {

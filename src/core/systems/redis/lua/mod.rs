@@ -4,11 +4,13 @@
 //! floating point. The parser refuses all other Lua by name. No library fits: those in Rust have
 //! later versions of Lua, with other numbers, and each is larger than all of the simulated Redis.
 
+mod conditions;
 mod interpreter;
 mod parser;
 mod syntax;
 mod tokens;
 
+pub(super) use conditions::tests_a_number;
 pub(super) use interpreter::{Host, run};
 pub(super) use parser::parse;
 pub(super) use syntax::{KeyArgument, LuaScript};
