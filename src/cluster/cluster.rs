@@ -1,5 +1,6 @@
 //! A run, prepared for drawing any of its moments.
 
+use crate::status::{self, Status};
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
@@ -203,23 +204,34 @@ impl Cluster {
         caption(&Account::at(&self.run, moment), &self.scene(moment), self.remarks())
     }
 
-    /// One sentence for a run without a holder: what a server has decided last, unless a remark is newer.
-    pub fn latest_news(&self, moment: Moment) -> String {
+    /// The line under a lesson's pictures, for as long as the run has no verdict.
+    pub fn status(&self, moment: Moment) -> Status {
+        if let Some(cost) = self.tiers.is_crowd.then(|| self.cost.summary(moment)).flatten() {
+            return Status::Locks(cost);
+        }
+        let Some(holders) = status::of_locks(&self.run, moment) else {
+            return Status::News(self.latest_news(moment));
+        };
+        let waiter = self
+            .tiers
+            .session_noun
+            .and_then(|_| status::only_waiter(&self.run, &self.scene(moment)));
+        Status::Locks(holders + &waiter.unwrap_or_default())
+    }
+
+    /// What has happened last to a message or to the data, unless a remark is newer.
+    fn latest_news(&self, moment: Moment) -> String {
         let told = self
             .remarks()
             .iter()
             .rfind(|remark| !remark.is_routine && Some(remark.event) <= moment.event);
         let since =
             &self.run.record.events[told.map_or(0, |remark| remark.event as usize)..moment.count()];
-        let decision = since.iter().rev().find_map(|event| {
-            let Testimony::Own(reported) = event.note()? else { return None };
-            let is_news =
-                reported.spec.mark.is_some() && self.tiers.databases.contains(&event.node);
-            let first_sentence = reported.spec.says.split_inclusive(". ").next()?.trim_end();
-            is_news
-                .then(|| lockscope_narrate::fill(&self.run, event.node, reported, first_sentence))
-        });
-        decision.map_or_else(|| self.caption(moment).title, |words| remarks::capital(&words))
+        let news = since
+            .iter()
+            .rev()
+            .find_map(|event| status::news(&self.run, &self.tiers, &self.ledger, event));
+        news.map_or_else(|| self.caption(moment).title, |words| remarks::capital(&words))
     }
 
     /// Words in which each client's letter has its hue.

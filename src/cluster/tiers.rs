@@ -1,6 +1,6 @@
 //! Where the nodes stand: the lock above, the clients between, the data below.
 
-use lockscope_core::judge::{CellId, Testimony};
+use lockscope_core::judge::{CellId, LockId, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Instr, ProcId, Set};
 use lockscope_core::systems::{Condition, Fact, Op, Registry, System};
@@ -28,6 +28,8 @@ pub(crate) struct Tiers {
     pub wires: Set<(ProcId, ProcId)>,
     /// The clients are too many for a card each, and get a dot.
     pub is_crowd: bool,
+    /// The locks that nobody in a crowd asks for, because only another run of the lesson has a use for them.
+    pub spare_locks: Vec<LockId>,
     /// If the clients are threads with a mutex: the number of machines. Each has one lock.
     pub machines: usize,
     /// The clients take numbers, so the lock service shows a queue in place of a key.
@@ -92,6 +94,7 @@ impl Tiers {
             group,
             wires: Set::new(),
             is_crowd,
+            spare_locks: if is_crowd { spare_locks(run) } else { Vec::new() },
             machines: machines(run),
             has_queue,
             names_versions,
@@ -229,6 +232,13 @@ pub(crate) fn peers(run: &Run, node: ProcId) -> impl Iterator<Item = ProcId> {
  || group.contains(&node) && group.contains(other)
             || ends.any(|own| own.contains(&node) && own.contains(other))
     })
+}
+
+/// The first lock always stays in the picture.
+fn spare_locks(run: &Run) -> Vec<LockId> {
+    let named = || run.record.events.iter().filter_map(|event| event.note()?.lock());
+    let further = (1..run.names().locks.len() as u16).map(LockId);
+    further.filter(|lock| named().all(|other| other != *lock)).collect()
 }
 
 /// Whether the first holder has an entry in a queue, or the clients take numbers on their own.

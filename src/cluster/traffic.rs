@@ -10,7 +10,7 @@ use crate::tiers::Tiers;
 /// How a message is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Traffic {
-    /// It has no wire: it stays among the servers.
+    /// It stays among the servers, or only closes a finished client's connection to its database.
     Hidden,
     /// A heartbeat, a repeated request, or the reply to one. It is a dot.
     Routine,
@@ -63,8 +63,11 @@ pub(crate) fn classify(run: &Run, tiers: &Tiers) -> Vec<Traffic> {
             body.request == 0 && note.is_none() && run.names().deployment.is_consensus();
         // A crowd's requests would keep time slow for minutes.
         let is_one_of_many = tiers.is_crowd && note.and_then(Testimony::operation).is_none();
+        let leaves_database =
+            repeats && body.request == 0 && note.is_none() && tiers.databases.contains(&to);
         kinds.push(match tiers.wire(from, to) {
             None => Traffic::Hidden,
+            Some(_) if leaves_database => Traffic::Hidden,
             Some(_) if !wakes && (only_closes || repeats || answers || is_one_of_many) => {
                 Traffic::Routine
             }

@@ -9,6 +9,7 @@ use lockscope_narrate::account::Moment;
 /// The events that count. A crowd's run has too many others to search them in every frame.
 #[derive(Default)]
 pub(crate) struct WaitingCost {
+    grants: Vec<EventId>,
     notifications: Vec<EventId>,
     refusals: Vec<EventId>,
 }
@@ -18,6 +19,7 @@ impl WaitingCost {
         let mut cost = WaitingCost::default();
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             match event.note() {
+                Some(Testimony::Grant { .. }) => cost.grants.push(id),
                 Some(Testimony::Wake(..)) => cost.notifications.push(id),
                 Some(Testimony::Refuse(_, _, Ask::Acquire, _)) => cost.refusals.push(id),
                 _ => {}
@@ -26,13 +28,27 @@ impl WaitingCost {
         cost
     }
 
-    /// The notifications up to a moment, or else the refusals.
+    /// `49 notifications so far`, or nothing.
     pub fn words(&self, moment: Moment) -> String {
-        let seen = |events: &[EventId]| events.partition_point(|id| moment.has_seen(*id)) as u32;
-        match (seen(&self.notifications), seen(&self.refusals)) {
-            (0, 0) => String::new(),
-            (0, refused) => format!("{} so far", narrate::tally(refused, "refused request")),
-            (woken, _) => format!("{} so far", narrate::tally(woken, "notification")),
+        self.count(moment).map(|count| count + " so far").unwrap_or_default()
+    }
+
+    /// `It took 190 refused requests to make 20 grants.`
+    pub fn summary(&self, moment: Moment) -> Option<String> {
+        let grants = narrate::tally(seen(&self.grants, moment), "grant");
+        Some(format!("It took {} to make {grants}.", self.count(moment)?))
+    }
+
+    /// The notifications up to a moment, or else the refusals.
+    fn count(&self, moment: Moment) -> Option<String> {
+        match (seen(&self.notifications, moment), seen(&self.refusals, moment)) {
+            (0, 0) => None,
+            (0, refused) => Some(narrate::tally(refused, "refused request")),
+            (woken, _) => Some(narrate::tally(woken, "notification")),
         }
     }
+}
+
+fn seen(events: &[EventId], moment: Moment) -> u32 {
+    events.partition_point(|id| moment.has_seen(*id)) as u32
 }

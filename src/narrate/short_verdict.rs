@@ -85,8 +85,16 @@ impl Narrator<'_> {
             (None, _) if self.findings_so_far().any(|f| matches!(f, Finding::Torn { .. })) => {
                 (word, self.repeats())
             }
-            (None, _) => (word, self.only_value()),
+            (None, _) => (word, self.only_value().or_else(|| self.breach())),
         }
+    }
+
+    /// The value that has broken a rule last: `stock.seats is -1`. The line has no room for its bound.
+    fn breach(&self) -> Option<String> {
+        let breaches = Ledger::of(self.run).breaches;
+        let last =
+            self.findings_so_far().filter_map(|finding| breaches.get(&finding.event())).last()?;
+        last.split(',').next().map(one_line)
     }
 
     /// The sum that the only cell lacks after several lost updates. Their count can mislead: one

@@ -24,7 +24,8 @@ pub struct StageBeat {
 }
 
 impl StageBeat {
-    /// The beat of a run that nobody has written words for: its latest remark.
+    /// The beat at an event for which no author has written one: the last remark up to that event,
+    /// shown until the next. `remarks` are in the order of their events.
     pub fn of_remarks(remarks: &[Remark], event: u32) -> StageBeat {
         let (past, ahead) =
             remarks.split_at(remarks.partition_point(|remark| remark.event <= event));

@@ -16,11 +16,6 @@ pub const PLAYGROUND: &str = "playground.css";
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
     name_layouts(files);
-    // Only the workbench and the playground print slides, so no lesson waits for their rules.
-    if let Some(slides) = files.remove("style/slides.css") {
-        files.entry("style/playground.css".into()).or_default().extend(&slides);
-        files.insert("style/workbench/slides.css".into(), slides);
-    }
     join_folder("style/workbench/", "workbench.css", files)?;
     join_folder("style/tools/", tools::STYLE, files)?;
     join_folder("style/home.css", HOME, files)?;

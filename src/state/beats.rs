@@ -28,7 +28,8 @@ impl State {
         Rc::make_mut(&mut self.show).is_experiment = true;
     }
 
-    /// Whether [`State::begin_experiment`] has been called for this run.
+    /// Whether playback may stop to show what came of the last fault. That is so in the playground,
+    /// and after a press on the stage outside a task and the workbench.
     #[doc(hidden)]
     pub fn is_experiment(&self) -> bool {
         self.show.is_experiment

@@ -77,7 +77,7 @@ pub struct ShownRun {
     /// The beats that a scenario has for this run, and the event of its last stop there.
     pub(crate) written_beats: Rc<[player::StageBeat]>,
     pub(crate) guided_until: Option<u32>,
-    /// The learner has made this run on the stage.
+    /// Playback may stop to show what came of the last fault.
     pub(crate) is_experiment: bool,
     hash: OnceCell<u64>,
     cluster: Rc<OnceCell<Rc<Cluster>>>,

@@ -1,12 +1,12 @@
 //! The clients: a card for each, or a dot for each of a crowd.
 
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::Micros;
+use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Element, tag};
 use lockscope_narrate::account::Attempt;
 use lockscope_narrate::span as span_words;
 
-use super::html::{aloud, button, nothing, seconds, sentence, when, words};
+use super::html::{aloud, button, nothing, seconds, sentence, sentence_with_code, when, words};
 use super::nodes::{Press, press};
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
@@ -182,6 +182,10 @@ impl Painter<'_> {
 
     /// What a client's state rests on.
     fn detail(&self, client: &Client) -> Element {
+        if let Some(row) = self.inserted_row(client.node).filter(|_| client.belief == Belief::Done)
+        {
+            return tag("p", "detail", [words("", &row)]);
+        }
         let mut queues = self.scene.servers.iter().flat_map(|server| &server.queues);
         let watch = queues.find_map(|(_, queue)| {
             self.watch_words(queue.iter().rfind(|entry| entry.client == client.node)?, queue)
@@ -224,6 +228,17 @@ impl Painter<'_> {
             _ => return current_step(client),
         };
         tag("p", "detail", [sentence("", &detail)])
+    }
+
+    /// `added row 1 to orders`, if the client has committed a new row.
+    fn inserted_row(&self, client: ProcId) -> Option<String> {
+        let server = self.scene.servers.first()?;
+        let row = server
+            .insides
+            .rows
+            .iter()
+            .rfind(|row| row.writer == Some(client) && row.before.is_none())?;
+        Some(format!("added row {} to {}", row.id, server.tables.get(row.table?)?.name))
     }
 
     /// Completes the state “Waits”.
@@ -291,7 +306,7 @@ fn yes_votes(client: &Client) -> usize {
 fn current_step(client: &Client) -> Element {
     let current = client.step.map(|index| {
         let step = match &client.named_step {
-            Some(name) => sentence("", name),
+            Some(name) => sentence_with_code(name),
             None => words("", &beginning(&client.steps[index])),
         };
         tag("li", "is-current", [aloud("Current step: "), step])

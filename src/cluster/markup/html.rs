@@ -27,6 +27,17 @@ pub fn sentence(class: &str, text: &str) -> Element {
     words(class, text).with("translate", "yes").with("data-key", text)
 }
 
+/// The same with code, which a translator leaves as it is.
+pub fn sentence_with_code(text: &str) -> Element {
+    tag("span", "", with_code(&isolated(text))).with("translate", "yes").with("data-key", text)
+}
+
+/// Backticks enclose code.
+pub fn with_code(text: &str) -> impl Iterator<Item = Element> {
+    let pieces = text.split('`').zip(["span", "code"].into_iter().cycle());
+    pieces.filter(|(text, _)| !text.is_empty()).map(|(text, kind)| text_tag(kind, "", text))
+}
+
 /// Words for a screen reader only.
 pub fn aloud(text: &str) -> Element {
     words("aloud", text)

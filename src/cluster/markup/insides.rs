@@ -26,7 +26,13 @@ impl Painter<'_> {
     fn insides(&self, server: &Server) -> Vec<Element> {
         let empty = if server.is_out_of_reach { DOWN } else { "empty queue" };
         let queues = server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries, empty));
-        let tables = (0..server.tables.len()).map(|index| self.table(server, index));
+        // A table that starts with rows, such as the stock, comes before one that the clients fill.
+        let starts_empty = |index: &usize| {
+            !self.run.compiled.scenario.rows.contains_key(&*server.tables[*index].name)
+        };
+        let (later, first): (Vec<usize>, Vec<usize>) =
+            (0..server.tables.len()).partition(starts_empty);
+        let tables = first.into_iter().chain(later).map(|index| self.table(server, index));
         let sessions = self.tiers.session_noun.filter(|_| self.has_sessions(server));
         queues.chain(tables).chain(sessions.map(|noun| self.sessions(server, noun))).collect()
     }

@@ -120,7 +120,7 @@ impl Painter<'_> {
         let single = self.scene.servers.iter().filter(|server| !self.is_voter(server));
         let mut conditions = clients.chain(single.map(|server| &server.condition));
         conditions.any(|condition| {
-            condition.ignores_wall_clock
+            condition.clock_name.is_some()
                 || condition.clock.is_some_and(|clock| clock.read(self.now).0 != self.now.0 as i64)
         })
     }
@@ -146,7 +146,7 @@ impl Painter<'_> {
             [
                 dial,
                 aloud("Its clock shows "),
-                words("", when(condition.ignores_wall_clock, "monotonic ")),
+                words("", &condition.clock_name.map(|name| format!("{name} ")).unwrap_or_default()),
                 words("clock-time", &time),
             ],
         ))

@@ -1,7 +1,7 @@
 //! A server's sessions or leases, each above its client, and above them the locks that hang on them.
 //!
 //! It is a grid: a row for each lock, one for the sessions, and one for a pool. A line ties a lock to
-//! its session, and an arrow leads to it from each session that waits.
+//! its session, and an arrow leads to it from each session that waits, or from a client that watches.
 
 use lockscope_core::internal::{LockWait, Session, SessionLock};
 use lockscope_core::sim::ProcId;
@@ -48,7 +48,8 @@ impl Painter<'_> {
                 .then(|| words("", &format!("and {} more", stack.len() - MOST_STACKED)));
             let none = (stack.is_empty() && !has_pool)
                 .then(|| words("session is-absent", &format!("no {noun} ")));
-            let stack = tag("div", "session-stack", tiles.chain(more).chain(none));
+            let class = ["session-stack", self.side_of_watch(server, column)].concat();
+            let stack = tag("div", &class, tiles.chain(more).chain(none));
             parts.push(in_grid(stack, locks..locks + 1, column..column + 1));
         }
         parts.extend(
@@ -61,6 +62,18 @@ impl Painter<'_> {
             when(is_tight, " is-tight"),
         ];
         tag("div", &class.concat(), parts).with("style", format!("--places:{}", columns.len()))
+    }
+
+    /// A watch passes its client's lease on the side that is farther from the key.
+    fn side_of_watch(&self, server: &Server, column: usize) -> &'static str {
+        let client = self.scene.clients[column].node;
+        let watch = server.insides.waits.iter().find(|wait| wait.is_watch && wait.client == client);
+        let key = watch.and_then(|watch| server.keys.iter().find(|key| key.lock.0 == watch.lock));
+        match key.and_then(|key| key.holder) {
+            Some(holder) if holder < client => " has-watch-right",
+            Some(holder) if holder > client => " has-watch-left",
+            _ => "",
+        }
     }
 
     fn columns<'s>(&self, server: &'s Server) -> Columns<'s> {
@@ -89,7 +102,9 @@ impl Painter<'_> {
         let Some((column, lock)) = found else {
             return vec![in_grid(self.key(key, server), row..row + 1, 0..columns.len())];
         };
-        let tie = tag("p", &(self.hue(lock.client) + "tie"), [words("", lock.tie), aloud(". ")]);
+        let class =
+            [&self.hue(lock.client), "tie", when(column + 1 == columns.len(), " is-rightmost")];
+        let tie = tag("p", &class.concat(), [words("", lock.tie), aloud(". ")]);
         let mut parts = vec![
             in_grid(
                 self.held_lock(key, lock, server.insides.has_pool),
@@ -98,16 +113,24 @@ impl Painter<'_> {
             ),
             in_grid(tie, to_sessions.clone(), column..column + 1),
         ];
-        for LockWait { client, verb, .. } in
+        for LockWait { client, is_watch, .. } in
             server.insides.waits.iter().filter(|wait| wait.lock == lock.lock)
         {
             let Some(from) = column_of(columns, *client).filter(|from| *from != column) else {
                 continue;
             };
             let between = if from > column { column + 1..from + 1 } else { from..column };
-            let class =
-                [&self.hue(*client), "wait-arrow", when(from < column, " leads-right")].concat();
-            let arrow = tag("p", &class, [words("", &format!("{} {verb} ", self.name(*client)))]);
+            let is_cut = self.scene.cuts.contains(&(server.node, *client));
+            let class = [
+                &self.hue(*client),
+                "wait-arrow",
+                when(from < column, " leads-right"),
+                when(*is_watch, " is-watch"),
+                when(is_cut, " is-cut"),
+            ];
+            let verb = if *is_watch { "watches" } else { "waits" };
+            let arrow =
+                tag("p", &class.concat(), [words("", &format!("{} {verb} ", self.name(*client)))]);
             parts.push(in_grid(arrow, to_sessions.clone(), between));
         }
         parts
@@ -123,7 +146,7 @@ impl Painter<'_> {
         let name = if lock.name.is_empty() {
             self.lock_name(key.lock)
         } else {
-            text_tag("code", "", &lock.name)
+            text_tag("code", "", format!("\"{}\"", lock.name))
         };
         let detail = if detail.is_empty() {
             self.token(key.token, true)

@@ -1,12 +1,11 @@
-//! The steps of the clients, with each one's badge on the step that it is in. An author's named steps
-//! come first, then those of the lock's algorithm. Without either, the steps are the program's lines.
+//! The steps of the clients, with each one's badge on the step that it is in.
 
 use lockscope_core::internal::{Activity, Step};
 use lockscope_core::run::Run;
 use lockscope_diagram::{Element, hue_class, is_crowd, tag, text_tag};
 use lockscope_narrate::isolated;
 
-use super::html::{aloud, when, words};
+use super::html::{aloud, when, with_code, words};
 use crate::scene::{Belief, Client};
 use crate::tiers::Tiers;
 
@@ -15,7 +14,7 @@ const LETTERS: usize = 2;
 /// More steps than these stand closer together.
 const ROOMY_STEPS: usize = 5;
 
-/// Without `shows_tokens`, the steps of an update leave the token out, as the pictures do.
+/// The author's named steps if there are any, or else the algorithm's, or else the programs' lines.
 pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], shows_tokens: bool) -> Element {
     if tiers.named_steps.iter().flatten().any(|steps| !steps.names.is_empty()) {
         return named_steps(run, tiers, clients);
@@ -24,10 +23,13 @@ pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], shows_tokens: bool) -
     if algorithm.steps.is_empty() {
         return tag("div", "algorithm has-lines", programs(run, clients.iter().collect()));
     }
-    let is_update = algorithm.steps.iter().all(|step| step.activity != Activity::Hold);
+    // A lease's steps (acquire, read, work, write, release) have no `Hold`. Their details mention the
+    // token, so they wait until the pictures show it.
+    let shows_details =
+        shows_tokens || algorithm.steps.iter().any(|step| step.activity == Activity::Hold);
     let items = algorithm.steps.iter().enumerate().map(|(index, step)| {
         let here = clients.iter().filter(|client| client.algorithm_step == Some(index));
-        item(run, index, name(step, shows_tokens || !is_update), &Vec::from_iter(here))
+        item(run, index, name(step, shows_details), &Vec::from_iter(here))
     });
     tag("div", "algorithm", list("Steps of the algorithm", items))
 }
@@ -139,12 +141,6 @@ fn name(step: &Step, has_detail: bool) -> Element {
     let detail = (has_detail && !step.detail.is_empty())
         .then(|| tag("span", "step-detail", with_code(&format!(" {}", step.detail))));
     tag("span", "step-name", with_code(step.name).chain(detail))
-}
-
-/// Backticks enclose code.
-fn with_code(text: &str) -> impl Iterator<Item = Element> {
-    let pieces = text.split('`').zip(["span", "code"].into_iter().cycle());
-    pieces.filter(|(text, _)| !text.is_empty()).map(|(text, kind)| text_tag(kind, "", text))
 }
 
 /// A long name gets its initials.

@@ -51,8 +51,10 @@ pub(crate) fn cluster(
         tag("div", "below", below),
     ];
     parts.extend(options.menu.and_then(|place| painter.menu(place)));
+    let mut waits = scene.servers.iter().flat_map(|server| &server.insides.waits);
     let class = [
         "cluster ",
+        when(waits.any(|wait| wait.is_watch), "has-watch "),
         when(tiers.is_crowd, "has-crowd "),
         when(run.names().deployment.is_independent(), "has-votes "),
         when(tiers.has_queue, "has-queue "),

@@ -110,9 +110,8 @@ impl Reading<'_> {
     }
 
     fn named_step(&self, world: &World<Locks>, node: ProcId) -> Option<String> {
-        self.tiers.named_steps[usize::from(node.0)]
-            .first()?
-            .plain_name_at(current_line(world, node, 0)?)
+        let steps = self.tiers.named_steps[usize::from(node.0)].first()?;
+        steps.names.get(steps.step_at(current_line(world, node, 0)?)?).cloned()
     }
 
     fn named_places(&self, node: ProcId) -> Vec<Option<usize>> {

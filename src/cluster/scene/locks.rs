@@ -46,7 +46,7 @@ impl<'r> Reading<'r> {
 
     pub(super) fn served_locks(&self) -> impl Iterator<Item = LockId> {
         let locks = (0..self.run.names().locks.len() as u16).map(LockId);
-        locks.filter(|lock| !self.run.is_unserved(*lock))
+        locks.filter(|lock| !self.run.is_unserved(*lock) && !self.tiers.spare_locks.contains(lock))
     }
 
     fn keys(&self, lock: LockId, place: ProcId, facts: &[Fact]) -> Vec<Key> {

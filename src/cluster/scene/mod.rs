@@ -7,6 +7,7 @@
 //! the whole step. A card's steps come from the compiled program, so comments change no picture.
 
 mod clients;
+mod clocks;
 mod flights;
 mod insides;
 mod locks;
@@ -17,6 +18,7 @@ mod riders;
 mod servers;
 mod storage;
 
+pub(crate) use insides::NO_ROW;
 pub use lockscope_core::internal::Timer;
 pub use lockscope_narrate::account::Belief;
 pub use model::{

@@ -50,8 +50,8 @@ pub struct Condition {
     pub paused_task: Option<String>,
     /// The clock that is wrong, unless the node ignores it. `None` while the node is down.
     pub clock: Option<Clock>,
-    /// The wall clock is wrong, but the node uses the monotonic one.
-    pub ignores_wall_clock: bool,
+    /// Which clock that is, if the node uses a right one while another is wrong: `monotonic`.
+    pub clock_name: Option<&'static str>,
     /// Other faults in a few words, such as a wrong clock.
     pub notes: Vec<String>,
     /// A client's fault that has ended, and still explains what it does: `was paused 12 s`.

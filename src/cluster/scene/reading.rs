@@ -3,11 +3,8 @@
 use lockscope_core::internal::insides;
 use lockscope_core::judge::{LockId, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{
-    Clock, ClockKind, CrashKind, Event, EventId, Micros, ProcId, Ratio, World,
-};
+use lockscope_core::sim::{CrashKind, Event, EventId, Micros, ProcId, World};
 use lockscope_core::systems::{Fact, Locks};
-use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Account, Hold, Moment, Process};
 use lockscope_narrate::{Ledger, short_name};
 
@@ -143,49 +140,15 @@ impl<'r> Reading<'r> {
         let paused_task = tasks.find(|_| {
             indices.next().and_then(|task| world.task_paused_until(node, task)).is_some()
         });
-        let notes = Vec::from_iter(self.wrong_clock(node));
-        let clocks = [ClockKind::Wall, ClockKind::Mono].map(|kind| *world.clocks(node).get(kind));
-        let is_wrong = |clock: &&Clock| {
-            clock.is_stopped() || clock.read(world.now()).0 != world.now().0 as i64
-        };
-        let ignores_wall_clock =
-            is_wrong(&&clocks[0]) && !is_wrong(&&clocks[1]) && self.times_monotonic(node);
-        let shown = clocks.iter().skip(ignores_wall_clock.into()).find(is_wrong);
-        let clock = Some(*shown.unwrap_or(&clocks[1]));
-        Condition {
+        let mut condition = Condition {
             is_isolated,
             apart,
             halt,
             paused_task: paused_task.cloned(),
-            clock,
-            ignores_wall_clock,
-            notes,
             ..Condition::default()
-        }
-    }
-
-    /// Whether a setting tells the node to measure its deadlines with the monotonic clock.
-    fn times_monotonic(&self, node: ProcId) -> bool {
-        let is_client = self.tiers.row(node) == Some(self.tiers.clients);
-        let owner = if is_client { "client" } else { &self.run.compiled.scenario.system };
-        self.run.compiled.settings.text(&format!("{owner}.clock")) == "mono"
-    }
-
-    fn wrong_clock(&self, node: ProcId) -> Option<String> {
-        let (clock, now) = (self.world.clocks(node).get(ClockKind::Wall), self.world.now());
-        let ahead = clock.read(now).0.saturating_sub_unsigned(now.0);
-        match (clock.rate(), ahead) {
-            _ if clock.is_stopped() => None,
-            (rate @ Ratio { num, den }, _) if num != den => Some(format!("clock × {rate}")),
-            (_, 0) => None,
-            (_, ahead) => {
-                let sign = if ahead < 0 { '−' } else { '+' };
-                Some(format!(
-                    "clock {sign}{}",
-                    narrate::span(Micros(ahead.unsigned_abs())).replace(' ', "\u{a0}")
-                ))
-            }
-        }
+        };
+        self.read_clock(node, &mut condition);
+        condition
     }
 
     /// Names the nodes that a server cannot reach, where no cut wire shows that. The many wires to

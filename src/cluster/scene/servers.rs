@@ -4,7 +4,7 @@ use lockscope_core::internal::Timer;
 use lockscope_core::judge::{Ask, Reason, ServerRole, Testimony, TruthEnd};
 use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, event};
-use lockscope_core::sim::{Micros, ProcId, What};
+use lockscope_core::sim::{EventId, Micros, ProcId, What};
 use lockscope_core::systems::{Fact, Piece};
 use lockscope_narrate::{CONFLICT, removed};
 
@@ -114,6 +114,13 @@ impl Reading<'_> {
         last.flatten()
     }
 
+    fn has_begun_since(&self, client: ProcId, event: EventId) -> bool {
+        let mut later = self.past().take_while(|(id, _)| *id > event);
+        later.any(|(_, event)| {
+            event.node == client && matches!(event.note(), Some(Testimony::Begin(_)))
+        })
+    }
+
     fn news(&self, place: ProcId) -> Option<News> {
         let names = self.run.names();
         let is_independent = names.deployment.is_independent();
@@ -131,7 +138,10 @@ impl Reading<'_> {
                 Testimony::Own(own) if own.spec.kind == CONFLICT => {
                     "key exists: no second row".into()
                 }
-                Testimony::Own(own) if own.spec.kind == ROLLBACK => {
+                Testimony::Own(undone)
+                    if undone.spec.kind == ROLLBACK
+                        && !self.has_begun_since(undone.client?, id) =>
+                {
                     format!("{}’s transaction undone", who()?)
                 }
                 Testimony::Refuse(_, _, Ask::Release, Reason::Held(holder)) => {

@@ -73,8 +73,8 @@ pub struct LockWait {
     pub lock: u16,
     /// The client.
     pub client: ProcId,
-    /// How it waits: `watches`.
-    pub verb: &'static str,
+    /// It has set a watch, which belongs to no session. Otherwise its session is blocked.
+    pub is_watch: bool,
 }
 
 /// The past and the waiters of one row.
@@ -90,6 +90,8 @@ pub struct RowNote {
     pub before: Option<Vec<i64>>,
     /// The client that has committed the settled values.
     pub writer: Option<ProcId>,
+    /// The client that has its lock.
+    pub locked_by: Option<ProcId>,
     /// The clients that wait for its lock, in order.
     pub waiting: Vec<ProcId>,
 }

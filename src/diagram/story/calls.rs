@@ -96,7 +96,7 @@ impl Canvas<'_> {
             && row.opens.at == row.when.at
             && effect != shown
             && !is_sending_of(effect)
-            && !plot.has_note(effect)
+            && !plot.is_marked(effect)
         {
             self.picture.shared.push((effect, shown));
         }
@@ -154,7 +154,17 @@ impl Canvas<'_> {
         if label.side == RIGHT || label.is_across {
             area.left = area.left.min(start.left - 4);
         }
-        self.newest.push((from, Some(area)));
         self.areas[self.tops.len()] = Some(area);
+        area.top = self.handover_above(call).map_or(area.top, |note| note.top - 4);
+        self.newest.push((from, Some(area)));
+    }
+
+    /// The place of the note that has let a waiting statement go on, if this row is that statement's reply.
+    fn handover_above(&self, call: &Call) -> Option<Area> {
+        let (plot, above) = (self.plot, self.tops.len().checked_sub(1)?);
+        let (note, reply) = (plot.notes_of(&plot.rows[above]).next()?, call.messages[0]);
+        self.areas[above].filter(|_| {
+            note.is_handover() && !plot.is_request(reply) && note.at == plot.sent(reply).at
+        })
     }
 }

@@ -10,41 +10,47 @@ use super::plot::model::{FoldKind, Row};
 const LEAST_ROW: i32 = 12;
 
 /// How many of the first rows to place, and how many of them stand close together.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Extent {
     pub rows: usize,
     pub close_rows: usize,
+    /// The room above each of the close rows. They share the height that is left over.
+    pub close_gap: i32,
 }
 
 /// First moves the rows up to the stop together. If that is not enough, folds the routine ones,
-/// oldest first, and then the context. Returns how many rows stand close together.
+/// oldest first, and then the context.
 pub(super) fn fit(
     plot: &mut Plot,
     stop: &StoryStop,
     relevance: &[Relevance],
     height: &dyn Fn(&Plot, Extent) -> i32,
-) -> usize {
+) -> Extent {
     let (rows, most) = (relevance.len(), (stop.height / LEAST_ROW).max(0) as usize);
     let lines = plot.rows[..rows].chunk_by(Row::folds_with).count();
-    if lines <= most && height(plot, Extent { rows, close_rows: 0 }) <= stop.height {
-        return 0;
+    let roomy = Extent { rows, ..Extent::default() };
+    if lines <= most && height(plot, roomy) <= stop.height {
+        return roomy;
     }
     let before = Vec::from_iter(plot.rows[..rows].iter().map(|row| row.fold));
     let can_fold = |row: &usize| relevance[*row] < Relevance::Evidence && before[*row].is_none();
     let mut order = Vec::from_iter((0..rows).filter(can_fold));
     sort_by_key(&mut order, |row| relevance[*row]);
     let (mut fewest, mut enough) = (order.len().saturating_sub(most), order.len());
+    let (close, mut left_over) = (Extent { close_rows: rows, ..roomy }, None);
     while fewest < enough {
         let count = (fewest + enough) / 2;
         fold(&mut plot.rows[..rows], &before, &order, count);
-        if height(plot, Extent { rows, close_rows: rows }) <= stop.height {
-            enough = count;
+        let free = stop.height - height(plot, close);
+        if free >= 0 {
+            (enough, left_over) = (count, Some(free));
         } else {
             fewest = count + 1;
         }
     }
     fold(&mut plot.rows[..rows], &before, &order, enough);
-    rows
+    let open_rows = plot.rows[..rows].iter().filter(|row| row.fold.is_none()).count() as i32;
+    Extent { close_gap: left_over.unwrap_or(0) / open_rows.max(1), ..close }
 }
 
 /// Folds the first rows of an order. Repeated calls beside them join their fold.

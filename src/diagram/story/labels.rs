@@ -65,7 +65,13 @@ impl Label {
             let fits = |end: &usize| x + measure(&rest[..*end]) <= most;
             let spaces =
                 rest.match_indices(' ').map(|(at, _)| at).filter(|at| !clings(&rest[at + 1..]));
-            let end = match Some(rest.len()).filter(fits).or_else(|| spaces.take_while(fits).last())
+            // A statement reads best with its whole condition on one line.
+            let clause =
+                || rest.find(" WHERE ").filter(|at| fits(at) && measure(&rest[at + 1..]) <= most);
+            let end = match Some(rest.len())
+                .filter(fits)
+                .or_else(clause)
+                .or_else(|| spaces.take_while(fits).last())
             {
                 Some(end) => end,
                 None if x > 0 => 0,

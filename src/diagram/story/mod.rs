@@ -68,7 +68,7 @@ pub struct StoryView {
 /// Lays out a run for the story.
 pub fn layout_story(run: &Run, options: &StoryLayout) -> Picture {
     let plot = plot::plot(run, &options.told, run.end);
-    draw(&plot, lanes::frame(&plot, options.width), options, 0, None).0
+    draw(&plot, lanes::frame(&plot, options.width), options, Extent::default(), None).0
 }
 
 /// Lays out a run for the page.
@@ -99,7 +99,8 @@ pub fn layout_story_view(
         canvas.rows(extent, stop);
         canvas.needed_height()
     };
-    let close_rows = stop.map_or(0, |stop| fit::fit(&mut plot, stop, &relevance, &height));
+    let fitted =
+        stop.map_or_else(Extent::default, |stop| fit::fit(&mut plot, stop, &relevance, &height));
     // Folds open only now, so that opening one does not close others.
     let mut for_room = Vec::new();
     for (index, (row, repeat)) in plot.rows.iter_mut().zip(repeats).enumerate() {
@@ -114,7 +115,7 @@ pub fn layout_story_view(
     for index in for_room {
         plot.rows[index].fold = Some(FoldKind::ForRoom);
     }
-    let (picture, rows) = draw(&plot, frame, options, close_rows, stop);
+    let (picture, rows) = draw(&plot, frame, options, fitted, stop);
     (picture, StoryRows { texts, ..rows })
 }
 
@@ -122,11 +123,11 @@ fn draw(
     plot: &Plot,
     frame: Picture,
     options: &StoryLayout,
-    close_rows: usize,
+    fitted: Extent,
     stop: Option<&StoryStop>,
 ) -> (Picture, StoryRows) {
     let mut canvas = Canvas::new(plot, frame, options.height, options.tokens);
-    canvas.rows(Extent { rows: plot.rows.len(), close_rows }, stop);
+    canvas.rows(Extent { rows: plot.rows.len(), ..fitted }, stop);
     canvas.end_rows();
     sort_shared(&mut canvas.picture);
     canvas.strays();

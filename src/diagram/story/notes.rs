@@ -118,7 +118,10 @@ impl Canvas<'_> {
         let shape = icon_shape(note.sign, at).unwrap_or(Shape::Dot { at, radius: 3 });
         let reach = shape.icon().map_or(0, |icon| icon.1);
         // These words name their client, and change nothing on its lane.
-        if !(note.strong && note.bearing == Bearing::Concludes) {
+        let (concludes, is_dot) = (note.bearing == Bearing::Concludes, note.sign == SignKind::Bare);
+        let needs_no_sign = concludes && (note.strong || is_dot)
+            || is_dot && note.strong && note.role == Role::Hold;
+        if !needs_no_sign {
             self.put(note.event, note.role, note.at, shape);
         }
         reach

@@ -78,9 +78,9 @@ pub struct Fold {
 }
 
 impl StoryRows {
-    /// The place of a row, unless it is folded.
+    /// The row's box in pixels. A folded row has none, and neither has a note that only explains a bar.
     pub fn area_of(&self, text: &RowText) -> Option<Area> {
-        *self.areas.get(text.row)?
+        self.areas.get(text.row).copied().flatten()
     }
 
     /// The text of the row with this index.

@@ -1,6 +1,6 @@
 //! Stacks the rows, with folds and long waits between them.
 
-use lockscope_core::sim::{Micros, sort_by_key};
+use lockscope_core::sim::{Micros, What, sort_by_key};
 use lockscope_narrate as narrate;
 
 use super::canvas::Canvas;
@@ -8,7 +8,7 @@ use super::fit::Extent;
 use super::labels::{Font, Piece};
 use super::levels::{BELOW, NOBODY};
 use super::plot::evidence::StoryStop;
-use super::plot::model::{Content, Instant, Row};
+use super::plot::model::{Content, Instant, Note, Row};
 use crate::palette::Role;
 use crate::picture::{Knot, Point, Shape};
 
@@ -26,6 +26,8 @@ const MOST_SPARE: i32 = 8;
 const GROUP_SPARE: i32 = 7;
 /// A tall stage doubles that, so that this many calls fill it.
 const GROUP_CALLS: i32 = 10;
+/// This many statements of a session fill it, because they often take two lines.
+const STATEMENTS: i32 = 6;
 /// The room for the end of a bar that no row shows.
 const BAR_END: i32 = 4;
 /// The room under the last row.
@@ -44,7 +46,8 @@ impl Canvas<'_> {
                 self.add_level(stop, NOBODY, self.line);
             }
             self.end_bars_before(row.opens.at);
-            let (is_close, top) = (self.tops.len() < extent.close_rows, self.line);
+            let close_gap = (self.tops.len() < extent.close_rows).then_some(extent.close_gap);
+            let top = self.line;
             match (&row.content, row.fold) {
                 (_, Some(kind)) => self.fold(rows, kind),
                 (Content::Silent, _) => {
@@ -53,11 +56,11 @@ impl Canvas<'_> {
                     self.newest.push((row.when, None));
                 }
                 (Content::Call(call), _) => {
-                    self.wait(row, gap, is_close);
+                    self.wait(row, gap, close_gap);
                     self.call(row, call);
                 }
                 (Content::Note(note), _) => {
-                    self.wait(row, gap, is_close);
+                    self.wait(row, gap, close_gap);
                     self.note(&plot.notes[*note]);
                 }
             }
@@ -89,22 +92,30 @@ impl Canvas<'_> {
         self.stress_the_newest();
     }
 
+    /// The room that a tall stage adds above each row.
+    fn spare_above_row(&self) -> i32 {
+        let (names, height) = (self.plot.run.names(), self.visible - USUAL_RUN.1);
+        // The calls to a group never fit at once, so they need not stand close. Nor do statements.
+        if names.group.is_some() || names.deployment.is_consensus() {
+            (height / GROUP_CALLS).clamp(GROUP_SPARE, 2 * GROUP_SPARE)
+        } else if self.plot.system.is_some_and(|system| system.session_noun().is_some()) {
+            (height / STATEMENTS).clamp(0, 3 * GROUP_SPARE)
+        } else {
+            (height / USUAL_RUN.0).clamp(0, MOST_SPARE)
+        }
+    }
+
     /// Shows the time that has passed before a row.
-    fn wait(&mut self, row: &Row, gap: Micros, is_close: bool) {
-        let spare = ((self.visible - USUAL_RUN.1) / USUAL_RUN.0).clamp(0, MOST_SPARE);
-        // The calls to a group never fit at once, so they need not stand close.
-        let names = self.plot.run.names();
-        let of_group =
-            ((self.visible - USUAL_RUN.1) / GROUP_CALLS).clamp(GROUP_SPARE, 2 * GROUP_SPARE);
-        let spare =
-            if names.group.is_some() || names.deployment.is_consensus() { of_group } else { spare };
-        let room = spare + if gap >= NOTABLE { 3 } else { 0 };
-        if !is_close && (gap > Micros::ZERO || row.call().is_some()) {
+    fn wait(&mut self, row: &Row, gap: Micros, close_gap: Option<i32>) {
+        let room = self.spare_above_row() + if gap >= NOTABLE { 3 } else { 0 };
+        let room = room.min(close_gap.unwrap_or(room));
+        let is_handover = self.plot.notes_of(row).any(Note::is_handover);
+        if gap > Micros::ZERO || row.call().is_some() || is_handover {
             self.line += room;
             self.gutters.iter_mut().for_each(|gutter| gutter.floor += room);
         }
         let names_time = self.plot.notes_of(row).any(|note| note.names_time);
-        if gap >= IDLE && !names_time && !is_close {
+        if gap >= IDLE && !names_time && close_gap.is_none() {
             let seconds = Micros::from_secs((gap.0 + 500_000) / 1_000_000);
             let words =
                 Piece::new(&format!("{} pass", narrate::span(seconds)), Font::Plain, Role::Muted);
@@ -131,12 +142,26 @@ impl Canvas<'_> {
         (gap.0.min(LONGEST_TURN.0) * 3 * thin as u64 / LONGEST_TURN.0).max(1) as i32
     }
 
+    /// A lesson may stop at a reply's arrival, in the instant in which the next request leaves.
+    fn end_of_tint(&self, from: Instant, next: Instant) -> Micros {
+        let plot = self.plot;
+        let arrivals = plot
+            .told
+            .iter()
+            .filter(|id| matches!(plot.run.record.event(**id).what, What::Deliver(_)));
+        let stops_there =
+            arrivals.map(|id| plot.instant(*id)).any(|stop| stop.at == next.at && stop < next);
+        if stops_there && from.at < next.at { next.just_after().at } else { next.at }
+    }
+
     /// A tint on each call, for as long as nothing newer has happened.
     fn stress_the_newest(&mut self) {
         let mut all = std::mem::take(&mut self.newest);
         sort_by_key(&mut all, |(from, _)| from.at);
         for (index, (from, area)) in all.iter().enumerate() {
-            let until = all.get(index + 1).map_or(self.plot.run.end, |(next, _)| next.at);
+            let until = all
+                .get(index + 1)
+                .map_or(self.plot.run.end, |(next, _)| self.end_of_tint(*from, *next));
             if let Some(area) = area.filter(|_| from.at < until) {
                 self.stand(from.event, Role::Hold, [from.at, until], Shape::Fog { area });
             }

@@ -2,8 +2,9 @@
 
 use lockscope_core::internal::{Check, commits};
 use lockscope_core::judge::{Operation, Testimony};
-use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, MsgId, ProcId, Table, sort};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Instr, MsgId, ProcId, Table, sort};
+use lockscope_core::systems::{Condition, Op};
 use lockscope_narrate as narrate;
 
 use super::labels::{Font, Piece};
@@ -225,9 +226,12 @@ impl Wording<'_> {
         if let Some(Testimony::Serve(.., value)) = self.cause(id) {
             label.gloss = value.to_string();
         }
-        // A lock's random value is no token, and means nothing to the storage.
+        // A lock's random value is no token, and matters only to a storage that compares it.
         let operation = said.and_then(Testimony::operation);
-        let is_value = operation.is_some_and(|op| run.carries_lock_value(op));
+        let is_value = operation.is_some_and(|op| {
+            run.carries_lock_value(op)
+                && !matches!(run.check(run.record.sending(id)), Check::Token(_))
+        });
         if let Some(token) = token.filter(|_| self.shows_tokens && !is_value) {
             let named = if run.has_ordered_tokens() || said.is_none() {
                 narrate::named_token(run, operation, token)
@@ -260,11 +264,13 @@ impl Wording<'_> {
     fn version(&self, id: MsgId) -> Option<u32> {
         let run = self.plot.run;
         let sending = run.record.sending(id);
-        let compares = || run.check_at(self.plot.time(sending)) == Check::Version;
+        let compares = |op: &Operation| {
+            run.check(sending) == Check::Version || always_names_version(run, op.section.client)
+        };
         match run.record.event(sending).note().or(self.cause(id))? {
-            Testimony::Write(op, _) if compares() => self.known_version(op, sending),
-            Testimony::Serve(_, version, _) | Testimony::Accept(_, _, version, _) => {
-                compares().then_some(*version)
+            Testimony::Write(op, _) if compares(op) => self.known_version(op, sending),
+            Testimony::Serve(op, version, _) | Testimony::Accept(op, _, version, _) => {
+                compares(op).then_some(*version)
             }
             _ => None,
         }
@@ -285,6 +291,19 @@ impl Wording<'_> {
         }
         None
     }
+}
+
+/// Whether a client writes, and only ever `where version`.
+fn always_names_version(run: &Run, client: ProcId) -> bool {
+    let lines =
+        run.compiled.plan.procs[usize::from(client.0)].tasks.iter().flat_map(|task| &task.lines);
+    let mut writes = lines
+        .filter_map(|line| match &line.instr {
+            Instr::Call(Op::Write { condition, .. }) => Some(condition.as_deref()),
+            _ => None,
+        })
+        .peekable();
+    writes.peek().is_some() && writes.all(|condition| matches!(condition, Some(Condition::Version)))
 }
 
 fn plain(words: &str) -> Piece {

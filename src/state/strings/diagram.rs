@@ -56,7 +56,7 @@ pub fn story_picture_name(newest: Option<&str>) -> String {
 }
 
 pub fn enlarge(picture: &str) -> String {
-    format!("{ENLARGE} the {}", picture.to_lowercase())
+    format!("{ENLARGE} the {}", picture.to_ascii_lowercase())
 }
 
 /// `delayed` names the messages whose lines come down from those rows.

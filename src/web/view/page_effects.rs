@@ -102,7 +102,7 @@ pub fn use_preferences(props: &StateProps) {
     });
 }
 
-/// Tells the root element of the class view, which enlarges the whole page and hides its header.
+/// Sets `data-class-view` on `<html>` while a teacher presents. The style then enlarges the page, and hides its header.
 #[hook]
 pub fn use_class_view(is_on: bool) {
     let mark = |is_on| {

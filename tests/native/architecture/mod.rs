@@ -15,7 +15,7 @@ const LAYERS: [(&str, &str); 4] = [
     ),
     (
         "src/cluster",
-        "program tiers partition traffic waiting_cost row_fault hand offer tempo fix scene markup shapes remarks caption conclusion cluster released lib",
+        "program tiers partition traffic waiting_cost row_fault hand offer tempo fix scene markup shapes remarks status caption conclusion cluster released lib",
     ),
     ("src/web", "browser view lib"),
 ];

@@ -8,7 +8,7 @@ use lockscope::lesson::{Lesson, anchor};
 use lockscope::run::Run;
 use lockscope::sim::Micros;
 use lockscope_cluster::scene::Scene;
-use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_cluster::{Cluster, Moment, Options, Status};
 
 use super::support::{has, lacks, text, with_class};
 use crate::run::random_scripts::script;
@@ -121,12 +121,20 @@ fn a_renewal_leaves_when_the_timer_on_its_card_runs_out() {
     assert!(checked > 3, "{checked}");
 }
 
+fn at_part(lesson: &Lesson, part: &str) -> (Cluster, Moment) {
+    let part = lesson.beats.iter().find(|beat| beat.id == part).expect(part);
+    let cluster = cluster_of(lesson, &part.variant);
+    let event = anchor(cluster.run(), &part.at.text).expect("its event");
+    let moment = Moment::of_event(cluster.run(), event.0);
+    (cluster, moment)
+}
+
 /// The words of the cluster and of the current steps at a part of a lesson.
 fn words_at(lesson: &Lesson, part: &str) -> String {
-    let part = lesson.beats.iter().find(|beat| beat.id == part).expect(part);
-    let (cluster, options) = (cluster_of(lesson, &part.variant), Options::default());
-    let moment =
-        Moment::of_event(cluster.run(), anchor(cluster.run(), &part.at.text).expect("its event").0);
+    let ((cluster, moment), options) = (
+        at_part(lesson, part),
+        Options { clocks: lesson.id == "clocks-lie", ..Options::default() },
+    );
     let steps = cluster.steps(moment, &options).expect("steps");
     let current = String::from_iter(with_class(&steps, "is-in-use").into_iter().map(text));
     format!("{} {current}", text(&cluster.picture(moment, &options)))
@@ -136,7 +144,11 @@ fn words_at(lesson: &Lesson, part: &str) -> String {
 fn a_part_shows_what_its_words_name() {
     let all = Vec::from_iter(lessons().into_iter().chain(cases()));
     for (id, part, wanted) in [
-        ("etcd", "refused", &["A’s key lock created at revision 2", "B watches", "B’s lease"][..]),
+        (
+            "etcd",
+            "refused",
+            &["A’s key \"lock\" created at revision 2", "B watches", "B’s lease"][..],
+        ),
         ("postgresql", "in-turn", &["A’s advisory lock", "ends with the transaction", "B waits"]),
         ("postgresql", "row", &["row locked by A B waits"]),
         (
@@ -145,6 +157,9 @@ fn a_part_shows_what_its_words_name() {
             &["taken by A held by the session", "session 1 idle in the pool"],
         ),
         ("flash-sale", "no-row", &["0 was 1 committed by A", "Matched no row"]),
+        ("clocks-lie", "boot", &["boot-time 13.2"]),
+        ("clock-a-year-ahead", "set", &["clock +8760"]),
+        ("sorted-by-whole-name", "sorted", &["7205…lock-0", "1441…lock-1"]),
         ("fail-over-forgets", "under-way", &["replication is cut from Redis A to Redis B"]),
         ("leaders-and-cron", "one-job", &["Lease holder A", "Is the leader"]),
     ] {
@@ -174,5 +189,23 @@ fn a_step_lasts_until_the_next_marker_and_a_repeated_name_is_the_same_step() {
         has(&steps, &format!("{current} . In this step: A"));
         has(&steps, "Program of B");
         lacks(&steps, "3 Pay");
+    }
+}
+
+#[test]
+fn the_line_under_the_pictures_speaks_of_the_lessons_subject() {
+    let all = lessons();
+    for (id, part, wanted) in [
+        ("contention", "backoff", "190 refused requests to make 20 grants"),
+        ("herd", "crowd", "49 notifications"),
+        ("without-a-lock", "lost", "to A is lost"),
+        ("partitioned-queue", "together", "A has “P1”"),
+        ("saga", "compensation", "A has sent alice = 90"),
+        ("flash-sale", "no-row", "A got the row first"),
+        ("etcd", "refused", "A has the lock. B watches the key"),
+    ] {
+        let (cluster, moment) = at_part(all.iter().find(|lesson| lesson.id == id).expect(id), part);
+        let (Status::Locks(words) | Status::News(words)) = cluster.status(moment);
+        has(&words, wanted);
     }
 }

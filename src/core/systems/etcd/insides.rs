@@ -1,5 +1,6 @@
 //! What the cluster draws inside an etcd server: its revision, and leases with their keys and watches.
 
+use super::labels::lease_name;
 use super::lessor::seconds;
 use super::protocol::LeaseId;
 use super::state::Server;
@@ -13,7 +14,7 @@ impl Server {
             // Only the leader knows when a lease expires.
             let expiry = memory.lessor.as_ref().and_then(|lessor| lessor.expiry(*id));
             Session {
-                id: format!("{id:x}"),
+                id: lease_name(*id),
                 client: memory.owners.get(id).copied(),
                 state: "",
                 timer: expiry
@@ -24,7 +25,7 @@ impl Server {
         let watches = memory.watchers.iter().filter_map(|watcher| {
             let watched = watcher.watch.keys.key();
             let lock = self.config.locks.iter().position(|name| **name == **watched)?;
-            Some(LockWait { lock: lock as u16, client: watcher.by, verb: "watches" })
+            Some(LockWait { lock: lock as u16, client: watcher.by, is_watch: true })
         });
         Insides {
             summary: Some(format!("revision {}", store.revision)),

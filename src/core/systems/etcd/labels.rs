@@ -1,6 +1,6 @@
 //! etcd's calls and replies, as the pictures name them.
 
-use super::protocol::{Field, Keys, Op, Packet, Reply, Request, Response};
+use super::protocol::{Field, Keys, LeaseId, Op, Packet, Reply, Request, Response};
 use crate::judge::Testimony;
 use crate::systems::Body;
 use crate::systems::label::Label;
@@ -22,14 +22,22 @@ fn call(request: &Request) -> Option<Label> {
         Request::Txn(txn) => {
             let (compare, then) = txn.compare.first().zip(txn.success.first())?;
             let condition = match (compare.field, compare.number) {
-                (Field::Lease, lease) => format!("if its lease is {lease:x}"),
+                (Field::Lease, lease) => format!("if its lease is {}", lease_name(lease)),
                 (_, 0) => "if absent".into(),
                 (_, revision) => format!("if of revision {revision}"),
             };
-            Label::new(&format!("txn {}", operation(then)), &condition)
+            let lease = match then {
+                Op::Put(put) if put.lease != 0 => format!("\nwith lease {}", lease_name(put.lease)),
+                _ => String::new(),
+            };
+            Label::new(&format!("txn {}", operation(then)), &(condition + &lease))
         }
-        Request::Grant { ttl, .. } => Label::new(&format!("lease grant {ttl}"), ""),
-        Request::Watch(watch) => Label::new(&format!("watch {}", watch.keys.key()), ""),
+        Request::Grant { ttl, .. } => Label::new("lease grant", &format!("for {ttl} s")),
+        Request::Watch(watch) => {
+            let start = (watch.start_revision > 0)
+                .then(|| format!("from revision {}", watch.start_revision));
+            Label::new(&format!("watch {}", watch.keys.key()), &start.unwrap_or_default())
+        }
         _ => return None,
     })
 }
@@ -51,12 +59,26 @@ fn result(reply: &Reply) -> Option<Label> {
         }
         Response::Range { kvs, .. } => kvs.first().map_or("no key", |kv| &kv.key).into(),
         Response::Txn { succeeded: true, .. } => format!("revision {}", reply.revision),
+        Response::Txn { responses, .. } if responses.iter().any(has_key) => {
+            "failed: key exists".into()
+        }
         Response::Txn { .. } => "failed".into(),
-        Response::Lease { id, ttl: 1.. } => format!("lease {id:x}"),
+        Response::Lease { id, ttl: 1.. } => format!("lease {}", lease_name(*id)),
         Response::Locked(key) => key.to_string(),
-        Response::Watching => "watching".into(),
-        Response::Done | Response::Put(_) | Response::Delete(_) => "OK".into(),
+
+        Response::Done | Response::Watching | Response::Put(_) | Response::Delete(_) => "OK".into(),
         _ => return None,
     };
     Some(Label::new("", &words))
+}
+
+fn has_key(response: &Response) -> bool {
+    matches!(response, Response::Range { kvs, .. } if !kvs.is_empty())
+}
+
+/// `#5` for `a00005`, and `#b5` for `b00005`. An id begins with the letter of the server that made it.
+pub(super) fn lease_name(id: LeaseId) -> String {
+    let digits = format!("{id:x}");
+    let (server, count) = digits.split_at(1);
+    format!("#{}{}", server.trim_start_matches('a'), count.trim_start_matches('0'))
 }

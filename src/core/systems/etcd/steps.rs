@@ -26,7 +26,7 @@ const SINGLE_KEY: [Step; 5] = [
     ),
     Step::new(Activity::Hold, ["Created? Hold", "the lock", ""]),
     Step {
-        detail_on_card: "for the key to go",
+        detail_on_card: "watches the key",
         ..Step::new(
             Activity::Watch,
             [

@@ -68,7 +68,7 @@ impl Server {
     }
 
     /// The client that has locked a row. Programs take only exclusive row locks.
-    fn locker(&self, table: TableId, slot: usize) -> Option<ProcId> {
+    pub(super) fn locker(&self, table: TableId, slot: usize) -> Option<ProcId> {
         let held =
             self.db.held_locks().iter().find(|held| held.tag == LockTag::Row(table, slot))?;
         self.client_of(held.session)

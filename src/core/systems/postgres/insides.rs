@@ -18,7 +18,7 @@ impl Server {
         let waiting = self.connections.iter().filter(|connection| connection.waits);
         let waits = waiting.filter_map(|connection| {
             let Command::Lock(hold, _) = connection.inbox.first()?.command else { return None };
-            Some(LockWait { lock: hold.lock.0, client: connection.client, verb: "waits" })
+            Some(LockWait { lock: hold.lock.0, client: connection.client, is_watch: false })
         });
         Insides {
             summary: self.serves().then(|| self.summary(&sessions)),
@@ -103,6 +103,7 @@ impl Server {
                 settled: state.committed.filter(|_| changed.is_none()).map(values),
                 before: changed.and(state.committed).map(values),
                 writer: None,
+                locked_by: self.locker(table, state.slot),
                 waiting: waiting.filter_map(|request| self.client_of(request.session)).collect(),
             })
         });

@@ -71,10 +71,14 @@ fn result(reply: &Reply) -> String {
     }
 }
 
-/// `lock-7` for `da00-lock-0000000007`.
+/// `lock-7` for `da00-lock-0000000007`. A session id in front keeps its first digits, because
+/// they decide the order for a client that sorts by name.
 pub(super) fn znode(name: &str) -> String {
     let stem = name.strip_suffix(digits_of(name)).and_then(|stem| stem.strip_suffix('-'));
     match stem.and_then(|stem| stem.rsplit('-').next()).zip(number_of(name)) {
+        Some((kind, number)) if let Some(session) = name.strip_prefix("x-") => {
+            format!("{session:.4}…{kind}-{number}")
+        }
         Some((kind, number)) => format!("{kind}-{number}"),
         None => name.into(),
     }

@@ -2,8 +2,8 @@
 
 use lockscope_core::internal::Check;
 use lockscope_core::judge::{
-    Ask, Ballot, EventSpec, Grant, OwnEvent, Rejection, ServerRole, SessionState, Testimony,
-    TruthEnd, Unmet,
+    Ask, Ballot, EventSpec, Finding, Grant, OwnEvent, Rejection, ServerRole, SessionState,
+    Testimony, TruthEnd, Unmet,
 };
 use lockscope_core::run::event;
 use lockscope_core::run::why::{forgotten, is_deleted_by_hand, is_presumed};
@@ -146,18 +146,28 @@ impl Plot<'_> {
                 )
             );
         let wanted = !minor && (sign.needed || !self.crowd) || self.told.contains(&sign.event);
-        wanted && !has_own_words && !sign.words.is_empty()
+        wanted
+            && !has_own_words
+            && !self.is_about_unused_order(sign.event)
+            && !sign.words.is_empty()
     }
 
-    /// Whether an event only does what its client's request says, as a commit under `COMMIT` does.
+    /// A storage that takes claims compares values only for equality, so a lower one is no news.
+    fn is_about_unused_order(&self, id: EventId) -> bool {
+        let found = Vec::from_iter(
+            self.run.judgement.findings.iter().filter(|finding| finding.event() == id),
+        );
+        matches!(found[..], [Finding::TokenRegress { .. }])
+            && !self.run.has_ordered_tokens()
+            && matches!(self.run.check(id), Check::Claim | Check::LastClaim)
+    }
+
+    /// Whether an event only does what its client's request and reply say, as a commit under `COMMIT` does.
     fn is_evident(&self, id: EventId) -> bool {
         let (record, evident) =
             (&self.run.record, self.system.map_or(&[][..], |system| system.evident_events()));
         let Some(Testimony::Own(reported)) = record.event(id).note() else { return false };
-        evident.iter().any(|spec| spec.kind == reported.spec.kind)
-            && self
-                .request(id)
-                .is_some_and(|request| Some(record.message(request).from) == reported.client)
+        evident.iter().any(|spec| spec.kind == reported.spec.kind) && self.request(id).is_some()
     }
 
     /// Whether a sign only follows from a session's failure that its lane shows in the same instant.

@@ -15,6 +15,7 @@ mod outages;
 mod pairs;
 mod queue;
 mod repeats;
+mod row_lock;
 mod rows;
 mod statuses;
 mod told;
@@ -68,6 +69,7 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], horizon: Micros) -> Plot<
     plot.tell_restart_delays();
     plot.keys(horizon);
     plot.bars_after_a_failover(horizon);
+    plot.row_lock(horizon);
     plot.other_bars();
     plot.stored_values();
     if crowd {

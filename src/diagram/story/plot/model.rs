@@ -103,6 +103,14 @@ impl Note {
         Instant { at: self.at, event: self.event }
     }
 
+    /// Whether a server gives a waiting client its turn: “B gets the row lock”.
+    pub fn is_handover(&self) -> bool {
+        self.strong
+            && self.role == Role::Hold
+            && self.bearing == Bearing::Happens
+            && self.message.is_none()
+    }
+
     pub fn stress(&mut self, role: Role) -> &mut Note {
         (self.role, self.strong) = (role, true);
         self

@@ -39,6 +39,7 @@ impl Plot<'_> {
         }
     }
 
+    /// The downtimes of all crashed nodes, clients too, and then the servers' restart delays.
     fn outages(&self) -> impl Iterator<Item = Outage> {
         let downs = self.spans.downs.iter().map(|down| {
             let [from, to] = self.ends_of(down);

@@ -346,7 +346,7 @@ impl Builder<'_> {
         self.show_departures(&|waiting| waiting == id);
         let Some(row) = self.row_of(id) else { return };
         let is_prompt = self.is_recent(self.plot.sent(id).at);
-        if is_prompt && (row + 1 == self.placed.rows.len() || self.plot.has_note(self.now.event)) {
+        if is_prompt && (row + 1 == self.placed.rows.len() || self.plot.is_marked(self.now.event)) {
             self.placed.lost_at_once.insert(id);
         } else {
             self.place(id, Leg::Loss, None);

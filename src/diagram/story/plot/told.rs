@@ -2,6 +2,7 @@
 
 use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
+use lockscope_core::run::why::is_presumed;
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{Event, EventId, MsgId, Outcome, What};
 use lockscope_narrate as narrate;
@@ -19,7 +20,7 @@ impl Plot<'_> {
             self.want(event.message().or(heard).or(self.request(id)));
             // An arrow already says what it is, and what its client learns.
             let arrow = match (&event.what, event.note()) {
-                _ if self.has_note(id) => continue,
+                _ if self.is_marked(id) => continue,
                 (What::End(0), _) => continue,
                 (What::Send(message, _) | What::Deliver(message), _) => Some(*message),
                 (_, Some(Testimony::Learn(_) | Testimony::Told(..) | Testimony::Answer(..))) => {
@@ -34,9 +35,11 @@ impl Plot<'_> {
         }
     }
 
-    pub fn has_note(&self, id: EventId) -> bool {
+    /// Whether the event has a note, or another event's mark shows it. A note dated after its event
+    /// does not count: “answers again” belongs to a restart, but does not show it.
+    pub fn is_marked(&self, id: EventId) -> bool {
         self.notes.iter().any(|note| note.event == id && note.at <= self.time(id))
-            || self.shared.iter().any(|s| s.0 == id)
+            || self.shared.iter().any(|(event, _)| *event == id)
     }
 
     /// Gives an event a note, under the request that it answers if there is one.
@@ -113,6 +116,7 @@ fn statement(run: &Run, note: &Testimony, client: &str) -> Option<String> {
         Testimony::Grant { .. } if run.mechanism() == Mechanism::Quorum => {
             format!("most nodes have {client}’s key")
         }
+        Testimony::Believe(_, grant, _) if is_presumed(run, grant.0) => "acts as the holder".into(),
         Testimony::Extend(..) => format!("renews {client}’s lock"),
         Testimony::Line(_, seats) => format!("{} in the queue", seats.len()),
         Testimony::Watched { .. } => format!("sets {client}’s watch"),

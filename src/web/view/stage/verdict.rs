@@ -1,6 +1,6 @@
 //! The line under the picture: the verdict in a few words, or else who holds the lock.
 
-use lockscope_core::sim::EventId;
+use lockscope_cluster::Status;
 use lockscope_narrate::{self as narrate, Headline, Tone, isolated};
 use lockscope_state::action::PageAction;
 use lockscope_state::{Action, strings};
@@ -48,14 +48,10 @@ fn content(props: &StateProps, event: u32) -> Html {
         (None, None) if let Some(beat) = state.stage_beat() => {
             html! { <p>{ isolated(&beat.caption.title) }</p> }
         }
-        (None, None) => {
-            let holders = narrate::holders(&state.show.run, EventId(event), state.head.at);
-            // A run without a lock has no holders.
-            if holders.is_empty() {
-                return sentence(state.show.cluster().latest_news(state.head.moment()));
-            }
-            html! { <p>{ isolated(&holders) }</p> }
-        }
+        (None, None) => match state.show.cluster().status(state.head.moment()) {
+            Status::Locks(words) => html! { <p>{ isolated(&words) }</p> },
+            Status::News(words) => html! { <p class="sentence is-news">{ isolated(&words) }</p> },
+        },
     }
 }
 

@@ -5,9 +5,11 @@ use std::rc::Rc;
 
 use lockscope::diagram::{Mark, Picture, Shape, StoryLayout};
 use lockscope::judge::Testimony;
-use lockscope::run::{NodeKind, Run};
+use lockscope::run::{NodeKind, Run, event};
 use lockscope::sim::{EventId, Micros, ProcId, What};
+use lockscope_cluster::scene::Scene;
 use lockscope_cluster::{Cluster, Moment};
+use lockscope_core::internal::RowNote;
 use lockscope_diagram::{StoryRows, StoryView, hue_class, is_crowd, layout_story_view, mark_hue};
 use lockscope_narrate::account::Belief;
 
@@ -111,9 +113,14 @@ impl Drawn {
         let times =
             BTreeSet::from_iter(edges.chain((1..8).map(|i| Micros(self.run.end.0 * i / 8))));
         let cluster = Cluster::of(self.run.clone());
+        let row = self.first_awaited_row(&cluster);
         let every = (times.len() / 60) | 1;
         for at in times.into_iter().step_by(every).filter(|at| *at < self.run.end) {
-            let (drawn, shown) = (self.bars_at(&bars, at), self.holders_in(&cluster, at));
+            let (drawn, mut shown) = (self.bars_at(&bars, at), self.holders_in(&cluster, at));
+            if let Some((server, row)) = &row {
+                let holder = holder_of_row(&cluster.scene(Moment::at(&self.run, at)), *server, row);
+                shown.extend(holder.map(|holder| (*server, hue_class(&self.run, holder))));
+            }
             if drawn != shown {
                 return Err(format!(
                     "at {at}, the bars are {drawn:?}, but the cluster has {shown:?}"
@@ -121,6 +128,21 @@ impl Drawn {
             }
         }
         Ok(())
+    }
+
+    /// In a run without other locks, this row of this server has a bar.
+    fn first_awaited_row(&self, cluster: &Cluster) -> Option<(ProcId, RowNote)> {
+        let (events, judgement) = (&self.run.record.events, &self.run.judgement);
+        let wait = events
+            .iter()
+            .position(|event| event::kind(event) == "row-wait")
+            .filter(|_| judgement.metrics.attempts == 0 && judgement.verdict.grants == 0)?;
+        cluster.scene(Moment::of_event(&self.run, wait as u32)).servers.iter().find_map(|server| {
+            Some((
+                server.node,
+                server.insides.rows.iter().find(|row| !row.waiting.is_empty())?.clone(),
+            ))
+        })
     }
 
     /// Each lane that has a bar at the playhead, with the bar's hue, or `stale`.
@@ -185,5 +207,17 @@ impl Drawn {
             Some(row) => Err(format!("at {changed}, {:?} became {:?}", old.get(row), new.get(row))),
             None => Ok(()),
         }
+    }
+}
+
+/// Whom the cluster names as “locked by”.
+fn holder_of_row(scene: &Scene, server: ProcId, row: &RowNote) -> Option<ProcId> {
+    let server =
+        scene.servers.iter().find(|shown| shown.node == server && !shown.condition.is_down)?;
+    match row.table {
+        Some(table) => {
+            server.tables[table].rows.iter().find(|shown| shown.values[0] == row.id)?.locked_by
+        }
+        None => server.values[row.id as usize].locked_by,
     }
 }

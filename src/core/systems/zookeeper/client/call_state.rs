@@ -16,8 +16,9 @@ pub(super) struct NamedCalls {
     /// The program has made such a call, so `await` is its watcher's latch.
     pub is_used: bool,
     pub open: Vec<OpenCall>,
-    /// The znodes that the client has created, and the first with each number.
+    /// The znodes that the client knows it has created, in the order in which it learned of them.
     pub created: Vec<Path>,
+    /// The same by lock and sequence number, which is how a program names them. If a number repeats, the first stays.
     pub by_number: Table<(LockId, i32), Path>,
     /// The znodes of the last listing.
     pub listed: Vec<Path>,
@@ -46,7 +47,7 @@ impl NamedCalls {
         self.open.iter().find(|open| open.number == request).map(|open| open.task)
     }
 
-    pub fn add_own(&mut self, lock: LockId, path: &Path) {
+    pub fn record_own_znode(&mut self, lock: LockId, path: &Path) {
         self.created.push(path.clone());
         if let Some(number) = number_of(path.name()) {
             self.by_number.entry((lock, number)).or_insert(path.clone());

@@ -50,7 +50,7 @@ impl ZooKeeperClient {
         cx.set_local(into, number_of(path.name()).map_or(NO_NUMBER, i64::from));
         if !self.named.created.contains(&path) {
             // The reply to its `create` was lost, so the client's wait begins anew here.
-            self.named.add_own(lock, &path);
+            self.named.record_own_znode(lock, &path);
             self.place(lock).wants = true;
             cx.note(Testimony::Ask { lock, ask: Ask::Acquire, first: true, within: None });
             cx.note(Testimony::Answer(lock, Ask::Find, Outcome::Ok));
@@ -138,7 +138,7 @@ impl ZooKeeperClient {
         match (request, reply) {
             (_, Some(Reply::Created(path, _))) => {
                 result = number_of(path.name()).map_or(NO_NUMBER, i64::from);
-                self.named.add_own(lock, path);
+                self.named.record_own_znode(lock, path);
             }
             (Request::Exists { path, .. }, Some(Reply::Error(_))) => {
                 let text = Some(znode(path.name()).into());
