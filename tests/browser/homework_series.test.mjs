@@ -7,7 +7,7 @@ import { ALL_CASES, page } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { TODAY, openToday } from "./story.mjs";
 
-const SEEDS = Array.from({ length: ALL_CASES ? 20 : 2 }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: ALL_CASES ? 20 : 1 }, (_, index) => index + 1);
 const STEPS = 40;
 const MOST_TABS = 3;
 const [PROBLEM, EXERCISE] = ["take-turns", "break-it.2.help"];

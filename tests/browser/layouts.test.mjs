@@ -1,6 +1,7 @@
 // Each kind of page at each size of the four layouts: what the layout promises is there, and no text is cut off or covered.
 //
-// A laptop and a phone also go through the core. ALL_CASES=1 takes every part of every lesson and case there.
+// A laptop and a phone see every kind, and go through the core. The other sizes take turns with the tabs and the lessons.
+// ALL_CASES=1 takes every kind at every size, and every part of every lesson and case on laptop and phone.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -8,7 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { brokenPromises, hiddenTexts } from "./frame_flaws.mjs";
 import { CORE } from "./lesson_page.mjs";
-import { ALL_CASES, DIST, go, page, painted, shot } from "./lib.mjs";
+import { ALL_CASES, DIST, go, page, painted, sample, shot } from "./lib.mjs";
 import { button, live } from "./playground.mjs";
 import { flaws, smallLabels } from "./stage_flaws.mjs";
 import { CASE_IDS, LESSON_IDS, TODAY, eachSlide, storyAddress } from "./story.mjs";
@@ -28,6 +29,7 @@ const SIZES = [
   { layout: "low", width: 320, height: 256 },
 ];
 const PROJECTORS = [{ layout: "wide", width: 1920, height: 1080, least: 21 }, { layout: "medium", width: 1024, height: 768, least: 15 }];
+const TABS = ["Lease", "ZooKeeper", "Redlock"];
 const STAGES = [
   "lease-expiration.html", "zookeeper-recipe.html#part=notified", "redlock.html#part=question.1", "fencing-tokens.html#level=help",
   "flash-sale.html#part=waits", "born-expired.html#part=slow", "problem-redlock-by-hand.html", "sandbox.html",
@@ -72,9 +74,9 @@ async function toNextStop(view, control) {
   await view.locator(".play:not([data-playing])").waitFor();
 }
 
-/** Looks at each stop of the first scenario in each tab. */
-async function guidedRounds(view, look, prepare = () => {}) {
-  for (const name of ["Lease", "ZooKeeper", "Redlock"]) {
+/** Looks at each stop of the first scenario in these tabs. */
+async function guidedRounds(view, look, tabs, prepare = () => {}) {
+  for (const name of tabs) {
     await view.goto(`${TODAY.url}index.html`);
     await live(view);
     await prepare();
@@ -87,11 +89,12 @@ async function guidedRounds(view, look, prepare = () => {}) {
   }
 }
 
-for (const size of SIZES) {
+for (const [index, size] of SIZES.entries()) {
+  const shareOf = (cases) => ([LAPTOP, PHONE].includes(size) ? cases : sample(cases, 3, index % 3));
   at(size, "each kind of page", async ({ view, look }) => {
-    await guidedRounds(view, look);
+    await guidedRounds(view, look, shareOf(TABS));
     assert.equal(await view.locator(".has-both").count(), size.layout === "wide" ? 1 : 0);
-    for (const address of STAGES) {
+    for (const address of shareOf(STAGES)) {
       await view.goto(`${TODAY.url}lessons/${address}`);
       await view.locator(".stage[data-run-hash]").waitFor();
       await look(address);
@@ -101,7 +104,7 @@ for (const size of SIZES) {
     await view.locator("#report p").first().waitFor({ timeout: 120_000 });
     await view.locator("#timeline").dispatchEvent("keydown", { key: "End" });
     await look("an attack");
-    for (const address of OTHER_PAGES) {
+    for (const address of shareOf(OTHER_PAGES)) {
       await view.goto(TODAY.url + address);
       await look(address);
     }
@@ -115,7 +118,7 @@ for (const size of PROJECTORS) {
       assert.equal(await tab.locator(".panel-body").evaluate((body) => body.scrollHeight - body.clientHeight), 0, place);
       assert.ok(await tab.locator(".algorithm li:visible").count() >= 5, place);
     };
-    await guidedRounds(tab, withSteps, () => button(tab, "Present").click());
+    await guidedRounds(tab, withSteps, TABS, () => button(tab, "Present").click());
     await go(tab, "#/lesson/redlock?part=split&present=1");
     await withSteps("a split vote");
   });
@@ -171,7 +174,7 @@ for (const size of [LAPTOP, PHONE]) {
       const draw = () => (state = state * 48_271 % 2_147_483_647) / 2_147_483_647;
       await tab.goto(`${TODAY.url}index.html?${seed}#/play?edition=4&part=free&time=4s&run=${FREE_RUNS[seed % FREE_RUNS.length]}`);
       await live(tab);
-      for (let press = 0; press < 20; press += 1) {
+      for (let press = 0; press < (ALL_CASES ? 20 : 6); press += 1) {
         do await tab.evaluate(pressAt, draw());
         while (await tab.locator(".fault-menu").count());
         for (let steps = Math.floor(draw() * 4); steps > 0; steps -= 1) await tab.locator("#timeline").press("ArrowRight");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
-import { page, shot } from "./lib.mjs";
+import { page, sample, shot } from "./lib.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
 import { openToday } from "./story.mjs";
 
@@ -111,8 +111,9 @@ test("Play runs the text in the editor, and an older picture says that it is old
   assert.equal(await hash(), ofSolution);
 }));
 
-test("every starter is broken on its page", page(async ({ open }) => {
-  for (const problem of PROBLEMS) {
+test("a starter is broken on its page", page(async ({ open }) => {
+  // The stage `problems` attacks all of them natively.
+  for (const problem of sample(PROBLEMS, 4, 1)) {
     const tab = await openProblem(open, problem, [], { viewport: { width: 1280, height: 720 } });
     assert.match(await attack(tab), /breaks? your program|Your program fails/, problem.id);
     await tab.close();

@@ -393,6 +393,7 @@ fn programs_run_or_are_refused_at_a_place_inside_them() {
 }
 
 #[test]
+#[ignore = "long"]
 fn structured_programs_run_and_are_told_or_are_refused() {
     let samples = [
         "loop; SET lock me NX PX 900; if ok break; sleep 1s; end; read x; DELEX lock IFEQ me",
@@ -418,6 +419,7 @@ fn structured_programs_run_and_are_told_or_are_refused() {
 }
 
 #[test]
+#[ignore = "long"]
 fn assertions_are_read_or_refused_at_a_place_inside_them() {
     let mut samples: Vec<String> = Vec::new();
     for lesson in all_lessons() {

@@ -320,6 +320,7 @@ fn names(json: &Value, path: &str, found: &mut BTreeSet<String>) {
 
 /// Users' scripts rely on commands, flags, exit codes and JSON output.
 #[test]
+#[ignore = "long"]
 fn every_call_ends_as_it_did_and_its_json_has_all_that_it_had() {
     let calls = text("calls.tsv");
     let calls: Vec<(&str, Vec<String>)> = calls

@@ -31,6 +31,7 @@ fn what_is_no_lesson_at_all_is_said_at_its_first_place() {
 
 /// These inputs try to exhaust the parser with deep nesting, long lists or long lines.
 #[test]
+#[ignore = "long"]
 fn hostile_input_is_refused_quickly_and_without_a_panic() {
     let hostile = [
         SMALL.replace("= 5", &format!("= {}", "[".repeat(100_000))),

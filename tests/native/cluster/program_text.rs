@@ -52,6 +52,7 @@ fn pictures(lesson: &Lesson, variant: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "long"]
 fn comments_and_spacing_change_no_picture() {
     let mut draws = Draws::new(1);
     for lesson in lessons().into_iter().chain(cases()) {

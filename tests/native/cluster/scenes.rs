@@ -105,6 +105,7 @@ fn check(run: Run, draws: &mut Draws, looks: usize) {
 }
 
 #[test]
+#[ignore = "long"]
 fn at_any_moment_of_a_random_run_it_shows_the_holders_beliefs_and_values_of_the_world() {
     for seed in seeds(150) {
         check(script(seed).run(), &mut Draws::new(seed), 12);

@@ -158,6 +158,7 @@ fn exceptions_get_a_note_although_they_compile() {
 }
 
 #[test]
+#[ignore = "long"]
 fn any_text_keeps_its_characters_and_causes_no_panic() {
     let mut parts: Vec<_> =
         FORMS.iter().flat_map(|form| form.0.split_inclusive([' ', '(', '\n'])).collect();

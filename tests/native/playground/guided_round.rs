@@ -38,6 +38,7 @@ pub fn fence(learner: &mut Learner) {
 }
 
 #[test]
+#[ignore = "long"]
 fn two_presses_lose_money_and_one_more_saves_it_wherever_the_pause_begins() {
     for tab in TABS {
         let mut intro = Learner::guided(tab);

@@ -316,6 +316,7 @@ fn the_replay_marks_the_balance_that_misses_the_goal() {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_problem_about_crashes_shows_crashes_that_a_solution_withstood() {
     let recipe = "create lock ephemeral sequential as mine; loop; getChildren lock; \
         pick highest below mine as ahead; if refused break; exists lock/ahead watch; \

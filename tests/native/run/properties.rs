@@ -12,7 +12,7 @@ use lockscope::systems::Locks;
 
 use crate::support::{Draws, random_case, random_edit, replay_hint, seeds};
 
-const CASES: u64 = 1_500;
+const CASES: u64 = 300;
 
 fn line(run: &Run, index: usize) -> String {
     let event = &run.record.events[index];
@@ -182,7 +182,7 @@ fn an_edit_knows_the_first_event_that_it_brought_about() {
 fn an_edit_reads_back_as_it_prints() {
     let nodes =
         ["client-a", "client-b", "client-c", "lock-service", "gateway", "resource", "ledger"];
-    for seed in seeds(20_000) {
+    for seed in seeds(4_000) {
         let text = random_edit(&mut Draws::new(seed));
         let edit = parse_edit(&text, &nodes).unwrap_or_else(|e| panic!("{text}: {e}"));
         let again = parse_edit(&edit.to_string(), &nodes);

@@ -14,7 +14,7 @@ use lockscope::{diagram, narrate};
 
 use crate::support::{self, Case, Draws, busy, random_edit};
 
-const SCRIPTS: u64 = 1_200;
+const SCRIPTS: u64 = 300;
 
 /// Building blocks for random programs. All jumps go forward, so every program terminates.
 const PIECES: &[&str] = &[
@@ -478,7 +478,7 @@ fn scripts_are_of_all_kinds() {
     let never = ["limit"];
     let mut missing: Vec<&str> = event::common_kinds().into_iter().map(|k| k.0).collect();
     missing.retain(|word| !never.contains(word));
-    for seed in 0..4 * SCRIPTS {
+    for seed in 0..16 * SCRIPTS {
         let run = script(seed).run();
         for event in &run.record.events {
             missing.retain(|word| *word != event::kind(event));

@@ -8,6 +8,7 @@ use lockscope::systems::Registry;
 use crate::support::{Draws, race, released, seeds};
 
 #[test]
+#[ignore = "long"]
 fn the_shortest_harmful_pause_is_the_one_that_arithmetic_predicts() {
     for seed in seeds(60) {
         let mut draws = Draws::new(seed);

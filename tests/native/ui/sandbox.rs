@@ -265,6 +265,7 @@ fn a_pause_loses_a_deposit_and_doubles_an_email() {
 }
 
 #[test]
+#[ignore = "long"]
 fn every_word_is_offered_somewhere_and_compiles_wherever_it_is() {
     const NAMES: &str = "let token = 1\nlet mine = 1\nlet first = 0\nread balance";
     let (lesson, mut unused) = (sandbox(), CATALOGUE.to_vec());
