@@ -98,7 +98,7 @@ pub(crate) fn news(
         Testimony::Own(decision) if decision.spec.kind == NO_ROW => {
             let client = decision.client?;
             let rival = awaited_rival(run, client, event.at);
-            let reason = rival.map_or("no row matches".into(), |rival| {
+            let reason = rival.map_or("No row matches".into(), |rival| {
                 format!("{} got the row first", name(rival))
             });
             Some(format!("{reason}, so {}’s statement changes nothing.", name(client)))

@@ -207,6 +207,10 @@ impl State {
 
     /// The client whose button the run waits for.
     pub(super) fn invited(&self) -> Option<ProcId> {
+        // A ring on “Wake” would tell that the pause ends before anything else happens.
+        if self.lesson.is_quiz() {
+            return None;
+        }
         let own = self.awaited_act().map(|(act, _)| act);
         let story = || self.story_act().filter(|act| !self.is_moving() && self.story_does(*act));
         let (Act::Pause(node) | Act::Wake(node)) = own.or_else(story)? else { return None };
