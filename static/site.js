@@ -18,7 +18,7 @@ if (!built.modules && performance.getEntriesByType("navigation")[0]?.type !== "r
 /** The full URL of a file of the site. */
 export const fileUrl = (path) => new URL(path, ROOT).href;
 
-/** An element with these properties and children. It leaves out a child such as `false`. */
+/** An element with these properties and children. Strings become text, never markup, and `false` is left out. */
 export function element(name, properties = {}, ...children) {
   const node = Object.assign(document.createElement(name), properties);
   node.append(...children.filter(Boolean));

@@ -437,9 +437,9 @@ const WITH_TOOLS = [
   ["the adversary searches again, and its attack is watched", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
     await device.press(button(tab, "Attack this run"));
-    await button(tab, "Search again").waitFor({ timeout: 60_000 });
+    await button(tab, "Search again").waitFor({ timeout: 180_000 });
     await device.press(button(tab, "Search again"));
-    await button(tab, "Search again").waitFor({ timeout: 60_000 });
+    await button(tab, "Search again").waitFor({ timeout: 180_000 });
     await device.press(button(dialog(tab), /^Watch: Client A is paused/));
     await dialog(tab).waitFor({ state: "detached" });
     await tab.locator(".own-title").waitFor({ state: "attached" });

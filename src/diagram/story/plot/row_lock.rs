@@ -83,7 +83,8 @@ impl Plot<'_> {
 
     /// Rewords the note that the waiter's statement goes on.
     fn tell_handover(&mut self, event: EventId, holder: ProcId, values: Option<String>) {
-        let recheck = values.map(|values| format!("\nits WHERE is tested again, with {values}"));
+        let recheck =
+            values.map(|values| format!("\nits statement checks the row again: {values}"));
         let words =
             format!("{} gets the row lock{}", self.name(holder), recheck.unwrap_or_default());
         if let Some(note) = self.notes.iter_mut().find(|note| note.event == event) {
