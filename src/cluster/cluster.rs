@@ -206,7 +206,11 @@ impl Cluster {
 
     /// The line under a lesson's pictures, for as long as the run has no verdict.
     pub fn status(&self, moment: Moment) -> Status {
-        if let Some(cost) = self.tiers.is_crowd.then(|| self.cost.summary(moment)).flatten() {
+        // A client that only thinks it has the lock matters more than the cost of waiting.
+        if self.tiers.is_crowd
+            && Account::at(&self.run, moment).stale().next().is_none()
+            && let Some(cost) = self.cost.summary(moment)
+        {
             return Status::Locks(cost);
         }
         let Some(holders) = status::of_locks(&self.run, moment) else {
