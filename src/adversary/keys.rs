@@ -69,6 +69,7 @@ impl Keys {
         Set::from_iter(left.map(|key| (key.node, key.set))).len()
     }
 
+    /// Updates the keys with the run's next event, and checks a write when its reply arrives.
     pub fn hear(&mut self, event: &Event<Testimony>) {
         let &Event { at, node, .. } = event;
         match event.what {
@@ -129,6 +130,7 @@ impl Keys {
         self.latest.get(&client).copied().unwrap_or_default()
     }
 
+    /// Records how a node's key has ended. A key that its own client has unlocked is forgotten.
     fn end_key(&mut self, node: ProcId, lock: LockId, how: Option<TruthEnd>) {
         let Some(index) = self.stored(node, lock) else { return };
         let key = self.keys[index];
@@ -152,6 +154,8 @@ impl Keys {
             .extend(settled.filter(|key| key.fate != Fate::TakenAway && key.expires > last_reply));
     }
 
+    /// Notes the client as an unlocked writer, unless a quorum of its keys has lasted since its
+    /// read.
     fn check_write(&mut self, client: ProcId, now: Micros) {
         let since = self.latest_of(client).read.unwrap_or(now);
         let valid = self

@@ -13,6 +13,7 @@ use crate::strike::Strike;
 /// That is enough for a loop that asks seven nodes one by one, and then decides.
 const INSTRUCTIONS: usize = 9;
 
+/// The longest delay of the message at `place` after which its client still goes on as usual.
 /// `before` is the run just before the delayed message. `None` if its client never reads the clock,
 /// or accepts every delay or none.
 pub(crate) fn longest_accepted(arena: &Arena, before: &Fork, place: Strike) -> Option<Micros> {
@@ -43,6 +44,7 @@ pub(crate) fn longest_accepted(arena: &Arena, before: &Fork, place: Strike) -> O
     (accepted > 0).then(|| length(accepted))
 }
 
+/// Simulates on, and returns the verbs of the next instructions that the client executes.
 fn next_instructions(arena: &Arena, mut fork: Fork, client: ProcId) -> Vec<&'static str> {
     let mut verbs = Vec::new();
     arena.counted(&mut fork.world, |world| {

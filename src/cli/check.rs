@@ -95,6 +95,7 @@ impl CheckTotals {
         self.folder(path);
     }
 
+    /// Checks a folder's lessons, playground, course, terms, quiz and problems, in that order.
     fn folder(&mut self, path: &str) {
         let folder = Folder::Disk(path.into());
         let mut found = match folder.list() {
@@ -150,7 +151,8 @@ impl CheckTotals {
         }
     }
 
-    /// Each instance counts as one assertion. Returns whether the folder has a quiz.
+    /// Checks a folder's quiz, and prints what blind guessing would score. Each instance counts as
+    /// one assertion. Returns whether the folder has a quiz.
     fn quiz(&mut self, folder: &Folder) -> bool {
         match Bank::of_folder(folder, &built_in::lessons()) {
             Ok(None) => return false,
@@ -163,7 +165,10 @@ impl CheckTotals {
                 let BlindScores { chance, same_place, longest } = bank.blind_scores();
                 self.passed += instances;
                 self.say(&format!("{file}: {instances} instances of {templates} templates passed"));
-                self.say(&format!("{file}: guessing scores {chance:.0} %, the same place {same_place:.0} %, the longest answer {longest:.0} %"));
+                self.say(&format!(
+                    "{file}: guessing scores {chance:.0} %, the same place {same_place:.0} %, \
+                     the longest answer {longest:.0} %"
+                ));
             }
             Err(errors) => {
                 self.failed += 1;

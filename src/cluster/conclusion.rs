@@ -63,7 +63,9 @@ fn last_change(run: &Run) -> Micros {
     changes.max().unwrap_or_default()
 }
 
-/// A bystander that already had the lock says nothing about the fault.
+/// Whether an event is an accepted write that the fault could have affected: the fault has hit its
+/// writer, or the write rests on no earlier grant. A bystander that already had the lock says
+/// nothing about the fault.
 fn is_write_after(run: &Run, event: u32, fault: EventId) -> bool {
     let Some(Testimony::Accept(write, ..)) = run.record.event(EventId(event)).note() else {
         return false;
@@ -75,6 +77,7 @@ fn is_write_after(run: &Run, event: u32, fault: EventId) -> bool {
         || write.grant.is_none_or(|grant| grant > Grant(fault))
 }
 
+/// A fault's name in a sentence, such as `pause of 3 s` or `lost message`.
 fn noun(fault: &Edit) -> String {
     match (fault.fault.word, fault.lasts) {
         ("pause" | "delay", Some(lasts)) => {

@@ -19,7 +19,8 @@ pub enum Status {
     News(String),
 }
 
-/// Nothing before the first grant, or if a message has just been lost.
+/// The sentence on who holds which lock. Nothing before the first grant, or if a message has just
+/// been lost.
 pub(crate) fn of_locks(run: &Run, moment: Moment) -> Option<String> {
     let last = EventId(moment.event?);
     if matches!(run.record.event(last).what, What::Lose(_))

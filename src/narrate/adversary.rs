@@ -188,6 +188,7 @@ pub fn answer(search: &Search) -> String {
     }
 }
 
+/// Says that a search has found no attack, and why that is no pass.
 fn partial_answer(search: &Search, gap: Gap) -> String {
     let found = format!("No attack found in {}", runs(search));
     let ended_early = |how: &str| {

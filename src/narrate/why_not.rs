@@ -232,7 +232,8 @@ impl Narrator<'_> {
         Some(self.end_of_holders(&who, &holders, last, by_clock))
     }
 
-    /// `who` names the holders that are in a client's way.
+    /// Says who holds a lock, and what will free it: a release, an expiry, a session's end or only
+    /// a deletion. `who` names the holders that are in a client's way.
     fn end_of_holders(
         &self,
         who: &[String],

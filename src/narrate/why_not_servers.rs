@@ -78,9 +78,15 @@ impl Narrator<'_> {
         let up = |server: &ProcId| !world.is_down(*server) && world.halt(*server).is_none();
         let meet = |a: ProcId, b: ProcId| a == b || !(world.is_cut(a, b) || world.is_cut(b, a));
         let around = |node| servers.iter().filter(|s| up(s) && meet(node, **s)).count();
-        let there = match names.deployment.is_independent() {
-            true => around(node),
-            false => servers.iter().filter(|s| up(s)).map(|s| around(*s)).max().unwrap_or(0),
+        let there = if names.deployment.is_independent() {
+            around(node)
+        } else {
+            servers
+                .iter()
+                .filter(|server| up(server))
+                .map(|server| around(*server))
+                .max()
+                .unwrap_or(0)
         };
         let (all, need) = (servers.len(), servers.len() / 2 + 1);
         if there >= need {
@@ -91,11 +97,10 @@ impl Narrator<'_> {
             let which = if why.is_empty() { "the servers" } else { "the others" };
             why.push(format!("the links between {which} are cut"));
         }
-        let needs = match names.deployment.is_independent() {
-            true => format!("The lock needs {need} of the {all} {}", group.name),
-            false => {
-                format!("A commit needs {need} of the {all} servers to be connected")
-            }
+        let needs = if names.deployment.is_independent() {
+            format!("The lock needs {need} of the {all} {}", group.name)
+        } else {
+            format!("A commit needs {need} of the {all} servers to be connected")
         };
         let words =
             format!("{} is waiting for a quorum. {needs}, but {}.", self.name(node), and(&why));

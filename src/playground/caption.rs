@@ -22,7 +22,7 @@ pub struct Words {
 }
 
 /// Whether a link's only note says that newer rules leave its run as it was.
-fn is_only_older(notes: &[String]) -> bool {
+fn only_rules_differ(notes: &[String]) -> bool {
     let [note] = notes else { return false };
     (1..RULES).any(|then| *note == strings::other_rules(then, RULES, true))
 }
@@ -32,7 +32,7 @@ pub fn words(play: &Play) -> Words {
     let state = &play.state;
     let mut caption = state.caption();
     // A teacher's link to a stop must still show the teacher's words.
-    if let Some(stop) = play.reached_stop().filter(|_| is_only_older(&state.notices.notes)) {
+    if let Some(stop) = play.reached_stop().filter(|_| only_rules_differ(&state.notices.notes)) {
         let mut words = of_stop(play, stop, caption);
         words.caption.text +=
             " (The rules have changed since this link was made, but not its run.)";

@@ -27,12 +27,12 @@ impl Play {
 
     /// Whether the scenario asks for something that only the sequence diagram has.
     pub fn needs_diagram(&self) -> bool {
-        self.scenario().is_some_and(|own| own.needs_diagram)
+        self.scenario().is_some_and(|scenario| scenario.needs_diagram)
     }
 
     /// The scenario's stops in the run on screen.
     pub(crate) fn stops(&self) -> impl DoubleEndedIterator<Item = &Stop> {
-        let all = self.scenario().into_iter().flat_map(|own| &own.stops);
+        let all = self.scenario().into_iter().flat_map(|scenario| &scenario.stops);
         let ttl = self.state.ttl().map(|(_, ttl)| ttl.0).unwrap_or_default();
         all.filter(move |stop| stop.run == self.state.show.hash() && stop.ttl == ttl)
     }
@@ -76,6 +76,8 @@ impl Play {
         (is_retimed && !state.playback.playing).then_some(&stop.ask)
     }
 
+    /// Whether time stands at the last stop, with no press left. Away from the stops, an open
+    /// question or a rejected write ends a scenario too.
     pub(crate) fn is_scenario_over(&self) -> bool {
         let last = self.scenario().and_then(|scenario| scenario.stops.last());
         match self.reached_stop().zip(last) {

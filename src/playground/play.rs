@@ -200,7 +200,8 @@ impl Play {
         self.stop_ahead().filter(|stop| is_offered && stop.act() == Some(act))
     }
 
-    /// While a scenario asks for a number, each new one shows what comes of it.
+    /// Moves to the run's first harm or rejection, or else to its conclusion, if a question is
+    /// open. While a scenario asks for a number, each new one shows what comes of it.
     fn at_answer(self) -> Play {
         let outcome = self.state.show.cluster().outcomes().first().copied();
         let answer = outcome.or_else(|| Some(self.state.conclusion()?.event));
@@ -214,6 +215,8 @@ impl Play {
         }
     }
 
+    /// Applies an action of the stage. It hides notices that the learner has moved on from, and
+    /// starts time after a press that the caption has asked for.
     fn reduce(&self, action: Action) -> Play {
         let is_asked = matches!(action, Action::Hand(act, _) if Some(act) == self.asked_act());
 

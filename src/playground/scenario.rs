@@ -119,7 +119,8 @@ impl Playground {
 }
 
 impl Stop {
-    /// Each beat lasts until the next one, or until this stop.
+    /// The captions on the way to this stop, as the player takes them. Each beat lasts until the
+    /// next one, or until this stop.
     pub fn stage_beats(&self) -> impl Iterator<Item = StageBeat> {
         self.beats.iter().enumerate().map(|(index, beat)| StageBeat {
             events: beat.event..self.beats.get(index + 1).map_or(self.event, |next| next.event),

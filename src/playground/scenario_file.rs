@@ -102,6 +102,7 @@ impl Playground {
         Ok(warnings)
     }
 
+    /// Checks one scenario, plays it through, and keeps it.
     fn add(&mut self, written: &Spanned<WrittenScenario>) -> Result<(), Mistake> {
         let WrittenScenario { title, tab, .. } = written.get_ref();
         let Some(tab) = tab.as_ref().filter(|_| !title.is_empty()) else {

@@ -57,7 +57,8 @@ impl WrittenStop {
 }
 
 impl WrittenBeat {
-    /// The beat, if its event is one of the `free` ones.
+    /// Checks a written beat, and finds its event. That must lie in `free`: after the beat before
+    /// it, and before its stop.
     fn placed(&self, run: &Run, free: Range<u32>) -> Result<Beat, String> {
         let id = event_at(run, &self.at)?;
         let (happened, words) = (run.record.event(id), self.says.split_whitespace().count());
@@ -126,7 +127,7 @@ impl Playing {
         })
     }
 
-    /// Goes to a stop, and does its press.
+    /// Goes to a stop, tests its assertions, places its beats, and does its press.
     pub fn pass(&mut self, stop: &Spanned<WrittenStop>) -> Result<Stop, Mistake> {
         let (written, since) = (stop.get_ref(), self.since.min(self.moment.at));
         let place = written.at.as_ref().map_or(stop.span(), Spanned::span);
@@ -206,6 +207,7 @@ impl Playing {
         Ok(act.text())
     }
 
+    /// Reads a press such as `pause client-a`. `hold` takes the message that `event` sends.
     fn act(&self, words: &str, event: EventId) -> Result<Act, String> {
         let (run, (verb, id)) = (&self.run, words.split_once(' ').unwrap_or((words, "")));
         let message = |event| run.record.event(event).message();

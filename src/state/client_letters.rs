@@ -30,6 +30,8 @@ pub fn pieces(text: &str) -> Vec<Piece<'_>> {
     pieces
 }
 
+/// Whether an `A` between these texts is the article: it begins a sentence, and no verb or the like
+/// follows.
 fn is_article(before: &str, after: &str) -> bool {
     let before = before.trim_end();
     let begins_sentence = !before.ends_with(|last: char| last.is_alphanumeric() || last == ',');

@@ -125,7 +125,8 @@ pub fn page(state: &State, PrintedMoment { head, caption }: &PrintedMoment) -> E
     )
 }
 
-/// Each page is a stop, so that earlier rows fold until the diagram fits.
+/// The state at a playhead, laid out for the size of a printed page. Each page is a stop, so that
+/// earlier rows fold until the diagram fits.
 fn stopped_at(state: &State, head: Playhead) -> State {
     let stop = state.show.last_stop.iter().filter(|stop| Some(stop.event.0) == head.event);
     let evidence = Vec::from_iter(stop.flat_map(|stop| &stop.evidence).map(|event| event.0));

@@ -42,6 +42,7 @@ pub fn fault_groups(run: &Run, exchanges: &[Exchange], server: usize) -> Vec<Fau
     groups
 }
 
+/// The places around a call at which its client can be paused. `None` for a call between servers.
 fn pauses(run: &Run, exchanges: &[Exchange]) -> Option<FaultGroup> {
     let (record, request) = (&run.record, exchanges[0].request);
     let arrival = |reply: &MsgId| record.message(*reply).delivered;

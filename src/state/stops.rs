@@ -12,8 +12,9 @@ use super::shown_run::same_until;
 const QUESTION: i32 = 40;
 
 impl State {
-    /// A stop's folds stay while the run goes on, also after a press, so that no row jumps.
-    /// A learner who goes back gets the rows one by one.
+    /// Chooses the stop for which the diagram folds its rows, after an action has changed `before`.
+    /// A stop's folds stay while the run goes on, also after a press, so that no row jumps. A
+    /// learner who goes back gets the rows one by one.
     pub(super) fn follow_stops(&mut self, before: &State) {
         let (run, earlier_run) = (&self.show.run, &before.show.run);
         let last = before.show.last_stop.clone().filter(|stop| {
@@ -67,7 +68,8 @@ impl State {
         }
     }
 
-    /// Rows must not fold under a learner who steps through them.
+    /// The playhead's moment as a stop without evidence, while time stands. Rows must not fold
+    /// under a learner who steps through them.
     fn resting_place(&self) -> Option<StoryStop> {
         let rests = !self.playback.playing && !self.stage.stepped;
         let event = EventId(self.head.event.filter(|_| rests)?);

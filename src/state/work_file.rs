@@ -132,7 +132,8 @@ pub fn open(
     Ok(Opened { runs, has_news, conflicts: merge.conflicts, is_stored })
 }
 
-/// The reader of the runs reports a file that is no JSON.
+/// The entries of a file's field `stored`, after checking each. The reader of the runs reports a
+/// file that is no JSON.
 fn read_entries(file: &[u8]) -> Result<Entries, String> {
     let document = Json::parse(String::from_utf8_lossy(file).trim_start_matches('\u{feff}')).ok();
     let fields = match document.as_ref().and_then(|document| document.get(FIELD)) {
@@ -188,7 +189,8 @@ impl Merge<'_> {
         self.storage.set(key, &merged)
     }
 
-    /// The older text is stored first, so that a full storage loses neither.
+    /// Makes the newer of two texts the draft, and keeps the older as a conflict. Returns whether
+    /// there was room. The older text is stored first, so that a full storage loses neither.
     fn keep_both(&mut self, key: &str, present: &str, text: &str) -> bool {
         let name = &key[DRAFT.len()..];
         let is_file_newer = changed_ms(self.theirs, name) > changed_ms(self.here, name);
@@ -238,7 +240,8 @@ fn changed_ms(entries: &Entries, name: &str) -> u64 {
     entries.get(&key).or(shared).map_or(0, |time| millis(time))
 }
 
-/// Earlier releases did not note the time of an answer. The day on which it is due then stands in.
+/// Merges two JSON objects of interview dates. For each question, the later answer wins. Earlier
+/// releases did not note the time of an answer. The day on which it is due then stands in.
 fn later_reviews(present: &str, theirs: &str) -> String {
     let (Ok(Json::Object(mut reviews)), Ok(Json::Object(more))) =
         (Json::parse(present), Json::parse(theirs))

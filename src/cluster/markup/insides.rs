@@ -23,6 +23,7 @@ impl ShapePainters {
 }
 
 impl Painter<'_> {
+    /// A server's queues, then its tables, then its sessions.
     fn insides(&self, server: &Server) -> Vec<Element> {
         let empty = if server.is_out_of_reach { DOWN } else { "empty queue" };
         let queues = server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries, empty));

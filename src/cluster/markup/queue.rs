@@ -45,8 +45,9 @@ impl Painter<'_> {
         self.tiers.system?.queue_path(self.run.names().lock(lock))
     }
 
-    /// Each entry stands above its client, unless that would break the order of the queue. Watches
-    /// would then point both ways, and look like a circle.
+    /// Gives each shown entry of a queue its column. Each entry stands above its client, unless
+    /// that would break the order of the queue. Watches would then point both ways, and look like a
+    /// circle.
     fn places<'e>(&self, queue: &'e [Entry]) -> Places<'e> {
         let is_back =
             |client| queue.iter().any(|entry| entry.client == client && entry.gone.is_none());

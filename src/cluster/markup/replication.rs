@@ -8,7 +8,8 @@ use super::painter::Painter;
 use crate::scene::{Replication, Server};
 
 impl Painter<'_> {
-    /// The room stays after a failover, so that the servers do not move.
+    /// The strip above the servers that holds these wires. The room stays after a failover, so that
+    /// the servers do not move.
     pub fn replication(&self) -> Element {
         let has_replicas = self.tiers.clients > 0
             && self.tiers.rows[0].len() > 1
@@ -23,6 +24,7 @@ impl Painter<'_> {
         )
     }
 
+    /// The wire from a replica's primary, labelled with its state. `None` for any other server.
     fn wire_to_replica(&self, replica: &Server) -> Option<Element> {
         let (row, primary, state) =
             (&self.tiers.rows[0], replica.insides.primary?, replica.replication?);

@@ -34,6 +34,7 @@ fn column_of(columns: &Columns, client: ProcId) -> Option<usize> {
 }
 
 impl Painter<'_> {
+    /// The whole grid. `noun` is the system's word for a session, such as `lease`.
     pub fn sessions(&self, server: &Server, noun: &str) -> Element {
         let (columns, locks) = (self.columns(server), server.keys.len());
         let has_pool = server.insides.has_pool;
@@ -64,7 +65,8 @@ impl Painter<'_> {
         tag("div", &class.concat(), parts).with("style", format!("--places:{}", columns.len()))
     }
 
-    /// A watch passes its client's lease on the side that is farther from the key.
+    /// The class that makes room in a column for the arrow of its client's watch, or nothing. A
+    /// watch passes its client's lease on the side that is farther from the key.
     fn side_of_watch(&self, server: &Server, column: usize) -> &'static str {
         let client = self.scene.clients[column].node;
         let watch = server.insides.waits.iter().find(|wait| wait.is_watch && wait.client == client);
@@ -76,6 +78,7 @@ impl Painter<'_> {
         }
     }
 
+    /// Sorts a server's sessions into as many columns as there are clients.
     fn columns<'s>(&self, server: &'s Server) -> Columns<'s> {
         let mut columns = vec![Vec::new(); self.scene.clients.len()];
         for (index, session) in server.insides.sessions.iter().enumerate() {
@@ -136,6 +139,7 @@ impl Painter<'_> {
         parts
     }
 
+    /// The card of a lock that hangs on a session: `A’s key`, with its name and a detail or token.
     fn held_lock(&self, key: &Key, lock: &SessionLock, has_pool: bool) -> Element {
         let who = self.name(lock.client);
         let (title, detail) = if has_pool {
@@ -159,6 +163,7 @@ impl Painter<'_> {
         tag("div", &class, [tag("p", "", [words("key-title", &title), name]), detail])
     }
 
+    /// The card of one session: its user, its state and its countdown.
     fn session(&self, session: &Session, noun: &str, has_pool: bool) -> Element {
         let user = session.client.map(|client| self.name(client));
         let (owner, state) = match user {

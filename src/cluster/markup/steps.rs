@@ -34,6 +34,7 @@ pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], shows_tokens: bool) -
     tag("div", "algorithm", list("Steps of the algorithm", items))
 }
 
+/// The lists of the steps that an author has named, with each client's badge on its current one.
 /// Tasks with the same names share a list. A main program without names keeps its lines.
 fn named_steps(run: &Run, tiers: &Tiers, clients: &[Client]) -> Element {
     let names_of = |client: &Client, task: usize| {
@@ -93,8 +94,8 @@ fn lines_of<'r>(run: &'r Run, client: &Client) -> &'r [String] {
     run.names().programs[usize::from(client.node.0)].first().map_or(&[], Vec::as_slice)
 }
 
-/// Clients share a list if their lines begin with the same words. So deposits of $10 and of $20
-/// share one, and an outbox's relay has its own.
+/// The lines of the clients' programs, as titled lists. Clients share a list if their lines begin
+/// with the same words. So deposits of $10 and of $20 share one, and an outbox's relay has its own.
 fn programs(run: &Run, clients: Vec<&Client>) -> Vec<Element> {
     let verbs = |client| lines_of(run, client).iter().map(|line| line.split_whitespace().next());
     let mut groups: Vec<Vec<&Client>> = Vec::new();
@@ -119,7 +120,8 @@ fn names(run: &Run, clients: &[&Client]) -> String {
     Vec::from_iter(clients.iter().map(|client| client.name.as_str())).join(", ")
 }
 
-/// A line that differs between the clients stands once for each text, and says whose it is.
+/// The list items for the line with this index. A line that differs between the clients stands once
+/// for each text, and says whose it is.
 fn versions_of_line(run: &Run, group: &[&Client], index: usize) -> Vec<Element> {
     let (mut items, mut rest) = (Vec::new(), group.to_vec());
     while let Some(first) = rest.first() {

@@ -12,6 +12,8 @@ use crate::scene::Server;
 const ROWS: usize = 3;
 
 impl Painter<'_> {
+    /// The last rows of the server's table with this index, under a caption that says if there are
+    /// more.
     pub fn table(&self, server: &Server, index: usize) -> Element {
         let table = &server.tables[index];
         let cell = |kind, text: &str| tag(kind, "", [words("", text)]);
@@ -31,6 +33,7 @@ impl Painter<'_> {
         tag("div", &class, [tag("table", "", [cell("caption", &caption), tag("tbody", "", rows)])])
     }
 
+    /// A row's values, and a last cell that says who has written it, locks it or waits for it.
     fn table_row(&self, row: &TableRow, note: Option<&RowNote>) -> Element {
         let before = note.and_then(|note| note.before.as_ref());
         let values = row.values.iter().enumerate().map(|(column, value)| {

@@ -79,7 +79,9 @@ impl Teller<'_> {
         }
     }
 
-    /// A session of 4 s that ends after 5.1 s looks like a mistake, unless its server's tick is named.
+    /// The words " at the next tick after its 4 s timeout", if that is why a client's session ended
+    /// late. A session of 4 s that ends after 5.1 s looks like a mistake, unless its server's tick
+    /// is named.
     fn at_next_tick(&self, node: ProcId) -> Option<String> {
         for id in (0..self.id.0).rev().map(EventId) {
             let event = self.run.record.event(id);
@@ -104,6 +106,7 @@ impl Teller<'_> {
         self.surprise(format!("{who} got a quorum, but too late."), text);
     }
 
+    /// Tells whether a client has found its queue entry after a lost reply to `create`.
     pub fn looks_for_entry(&mut self, node: ProcId, is_found: bool) {
         let Mechanism::Queue(entry) = self.run.mechanism() else { return };
         let who = self.name(node);

@@ -126,7 +126,8 @@ impl Reading<'_> {
             && !state.is_halted()
     }
 
-    /// A typed program counts by itself and reports no failure, so its votes have to tell.
+    /// How a client's attempt at a majority lock stands. A typed program counts by itself and
+    /// reports no failure, so its votes have to tell.
     fn attempt(&self, node: ProcId, votes: &[Option<bool>]) -> Attempt {
         if votes.is_empty() {
             Attempt::Current

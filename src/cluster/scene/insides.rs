@@ -24,6 +24,8 @@ impl ShapeReaders {
 }
 
 impl Reading<'_> {
+    /// Fills in a server's queues, tables, partitions, sessions and replication. `informed` is the
+    /// node whose state the picture shows for it, such as a group's leader.
     fn read_insides(&self, server: &mut Server, informed: Option<ProcId>) {
         if self.tiers.has_queue {
             let facts = informed.map_or(&[][..], |node| self.facts(node));

@@ -46,7 +46,9 @@ impl Reading<'_> {
         server.members = self.tiers.group.iter().map(|node| self.member(*node)).collect();
         let informed = self.best_informed(&server.members);
         // A leader that is cut off does not know of its successor.
-        for old in server.members.iter_mut().filter(|own| own.leads && Some(own.node) != informed) {
+        for old in
+            server.members.iter_mut().filter(|member| member.leads && Some(member.node) != informed)
+        {
             old.condition.notes.push("replaced".into());
         }
         informed

@@ -18,7 +18,8 @@ const BESIDE: i32 = 4;
 const AT_SERVER: i32 = 7;
 
 impl Canvas<'_> {
-    /// Messages to or from several servers are one arrow.
+    /// Draws a row's arrow at the height `y`: all of it, or only the half that leaves, arrives or
+    /// is lost. Messages to or from several servers are one arrow.
     pub(super) fn arrow_of_row(&mut self, row: &Row, call: &Call, y: i32) {
         let (plot, first) = (self.plot, call.messages[0]);
         if call.leg == Leg::Whole && !plot.is_request(first) {
@@ -45,7 +46,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// Several dashed lines on one row would look solid, so the nearest server's stands for all.
+    /// Draws one dashed arrow for a row's replies. Several dashed lines on one row would look
+    /// solid, so the nearest server's stands for all.
     pub(super) fn arrow_of_replies(&mut self, replies: &[MsgId], y: i32) {
         let plot = self.plot;
         let rank = |id: &MsgId| (plot.arrives_at_once(*id), plot.run.record.message(*id).from);

@@ -65,6 +65,8 @@ impl Canvas<'_> {
         }
     }
 
+    /// Records that a row's messages leave or take effect at the height `y`. Bars and playhead use
+    /// that.
     fn add_levels(&mut self, row: &Row, call: &Call, y: i32) {
         let record = &self.plot.run.record;
         let sender = record.message(call.messages[0]).from;
@@ -80,8 +82,9 @@ impl Canvas<'_> {
         }
     }
 
-    /// The row's marks carry the sending of its first message. They also show that of its twins, and
-    /// the effect, for which they wait if they could not appear before its time.
+    /// Registers the further events that a row's marks stand for. A mark has only one event, the
+    /// sending of the row's first message. But it also shows the other requests of a broadcast, and
+    /// the call's effect if that comes in the instant in which the row appears.
     fn share_marks(&mut self, row: &Row, call: &Call) {
         let plot = self.plot;
         let shown = plot.sent(call.messages[0]).event;

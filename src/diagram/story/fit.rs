@@ -18,8 +18,9 @@ pub(super) struct Extent {
     pub close_gap: i32,
 }
 
-/// First moves the rows up to the stop together. If that is not enough, folds the routine ones,
-/// oldest first, and then the context.
+/// Makes the rows up to a stop fit its height. `height` measures a trial layout. First moves the
+/// rows up to the stop together. If that is not enough, folds the routine ones, oldest first, and
+/// then the context.
 pub(super) fn fit(
     plot: &mut Plot,
     stop: &StoryStop,
@@ -38,6 +39,7 @@ pub(super) fn fit(
     sort_by_key(&mut order, |row| relevance[*row]);
     let (mut fewest, mut enough) = (order.len().saturating_sub(most), order.len());
     let (close, mut left_over) = (Extent { close_rows: rows, ..roomy }, None);
+    // A binary search finds the fewest rows that must fold.
     while fewest < enough {
         let count = (fewest + enough) / 2;
         fold(&mut plot.rows[..rows], &before, &order, count);
@@ -53,7 +55,8 @@ pub(super) fn fit(
     Extent { close_gap: left_over.unwrap_or(0) / open_rows.max(1), ..close }
 }
 
-/// Folds the first rows of an order. Repeated calls beside them join their fold.
+/// Restores the folds of `before`, and then folds the first `count` rows of `order`. Repeated calls
+/// beside them join their fold.
 fn fold(rows: &mut [Row], before: &[Option<FoldKind>], order: &[usize], count: usize) {
     for (row, fold) in rows.iter_mut().zip(before) {
         row.fold = *fold;

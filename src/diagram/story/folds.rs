@@ -24,7 +24,8 @@ pub(super) struct Count {
     pub wordings: [String; 3],
 }
 
-/// The count of repeated calls rises as they happen. A fold at a stop has only rows of the past.
+/// The labels of a fold, such as `+ 6 repeated calls of B: SET`, each in three lengths. The count
+/// of repeated calls rises as they happen. A fold at a stop has only rows of the past.
 pub(super) fn counts(plot: &Plot, rows: &[Row]) -> Vec<Count> {
     let repeats = rows[0].fold == Some(FoldKind::Repeat);
     let (mut counts, mut nodes, mut kinds) = (Vec::new(), Set::<ProcId>::new(), Vec::new());
@@ -106,7 +107,8 @@ impl Canvas<'_> {
         self.folds.push(Fold { rows, area, names: names.collect() });
     }
 
-    /// Each count takes the place of the one before it.
+    /// Writes the longest wording of each count that fits into the fold's box. Each count takes the
+    /// place of the one before it.
     fn write_counts(&mut self, counts: &[Count], first: Instant, room: &Placed) {
         let (area, size) = (room.area, self.picture.style.text());
         for (index, count) in counts.iter().enumerate() {

@@ -70,8 +70,9 @@ impl Levels {
         self.all.get(self.all.partition_point(|level| level.when <= when))
     }
 
-    /// The height of a change on a node's lane. The next row takes it if that row shows its step:
-    /// a client gives up its lock one event before it sends the release.
+    /// The height at which a bar begins or ends. That is the last row up to `when`, or else the
+    /// next row of the same time, if that row shows the change. For example, a client gives up its
+    /// lock one event before it sends the release.
     pub fn height(&self, when: Instant, node: Option<ProcId>) -> i32 {
         let before = self.before(when);
         let is_earlier = before.when.at < when.at;
@@ -93,7 +94,8 @@ impl Levels {
         (next.when.at == now.at).then(|| next.y.min(self.before(now).foot + BELOW))
     }
 
-    /// The way of the playhead, which ends at this knot.
+    /// The pairs of time and height between which the playhead moves, up to `end`. A time gets two:
+    /// above its rows just before it, and below them once it has come.
     pub fn knots(&self, end: Knot) -> Vec<Knot> {
         let mut knots: Vec<Knot> = Vec::new();
         let (above, below) = if self.is_dense { (1, 0) } else { (ABOVE, BELOW) };

@@ -119,6 +119,7 @@ pub fn layout_story_view(
     (picture, StoryRows { texts, ..rows })
 }
 
+/// Draws a plot whose folds are decided, and sorts the marks from back to front.
 fn draw(
     plot: &Plot,
     frame: Picture,

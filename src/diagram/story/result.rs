@@ -11,6 +11,7 @@ use crate::picture::Area;
 
 /// A row's place reaches this far beyond its marks.
 const ROW_PADDING: i32 = 3;
+/// An edge moves down by about this many pixels at most, to get clear of overlapping rows.
 const MOST_PASSED: i32 = 30;
 
 /// The rows of a diagram: as text, and with their places.

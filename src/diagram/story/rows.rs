@@ -142,7 +142,8 @@ impl Canvas<'_> {
         (gap.0.min(LONGEST_TURN.0) * 3 * thin as u64 / LONGEST_TURN.0).max(1) as i32
     }
 
-    /// A lesson may stop at a reply's arrival, in the instant in which the next request leaves.
+    /// When the newest row loses its highlight: as the `next` row begins. A lesson may stop at a
+    /// reply's arrival in that very instant, and the highlight then lasts just past it.
     fn end_of_tint(&self, from: Instant, next: Instant) -> Micros {
         let plot = self.plot;
         let arrivals = plot

@@ -59,7 +59,7 @@ impl Canvas<'_> {
         // When and where the last bar of each column ends.
         let mut columns: Table<ProcId, [(Micros, i32); 3]> = Table::new();
         for bar in &self.plot.bars {
-            if self.is_in_a_fold(bar) {
+            if self.hide_in_fold(bar) {
                 continue;
             }
             let ends = columns.entry(bar.node).or_default();
@@ -85,9 +85,9 @@ impl Canvas<'_> {
         }
     }
 
-    /// Whether a bar begins and ends within a fold. The key of a repeated attempt then shows only
-    /// while it lasts, as its holder's letter beside that fold.
-    fn is_in_a_fold(&mut self, bar: &Bar) -> bool {
+    /// Returns whether a bar begins and ends within a fold, and so is not drawn. For the key of a
+    /// repeated attempt, it puts the holder's letter beside that fold while the key lasts.
+    fn hide_in_fold(&mut self, bar: &Bar) -> bool {
         let Some(fold) = self.folds.iter().find(|fold| fold.rows.hide(bar)) else { return false };
         if let (Standing::Keeps(client), FoldKind::Repeat) = (bar.standing, fold.rows.kind) {
             let left = self.x(bar.node) - HOLDER.0 / 2;

@@ -15,6 +15,7 @@ use super::wording::{GIVES, Wording};
 /// Words that join a row at an instant.
 type Addition = (Instant, String);
 
+/// One text for each row or fold that has words.
 pub(super) fn texts(wording: Wording) -> Vec<RowText> {
     let plot = wording.plot;
     let mut next_row = 0;
@@ -34,6 +35,7 @@ pub(super) fn texts(wording: Wording) -> Vec<RowText> {
     texts.filter(|text| !text.versions.is_empty()).collect()
 }
 
+/// A call's request and reply, for each server that it goes to.
 fn exchanges(plot: &Plot, call: &Call) -> Vec<Exchange> {
     let first = plot.pairs.call(call.messages[0]);
     if !plot.is_request(first) {
@@ -49,6 +51,7 @@ fn exchanges(plot: &Plot, call: &Call) -> Vec<Exchange> {
     plot.pairs.broadcast(first).map(exchange).collect()
 }
 
+/// A row's text at each instant at which it grows: `A: read`, and then `A: read gives 100`.
 fn versions(wording: Wording, row: &Row) -> Vec<(Instant, String)> {
     let mut additions = row.call().map(|call| of_call(wording, row, call)).unwrap_or_default();
     for note in wording.plot.notes_of(row).filter(|note| !note.words.is_empty()) {
@@ -66,6 +69,7 @@ fn versions(wording: Wording, row: &Row) -> Vec<(Instant, String)> {
     instants.into_iter().map(version).collect()
 }
 
+/// A call's label, its outcome and any loss, each with the instant from which it is known.
 fn of_call(wording: Wording, row: &Row, call: &Call) -> Vec<Addition> {
     let plot = wording.plot;
     let mut additions = vec![(row.opens, joined(&wording.label(row, call)))];

@@ -78,7 +78,8 @@ impl Wording<'_> {
             .all(|other| plot.pairs.first_twin(other) == plot.pairs.first_twin(id))
     }
 
-    /// Whose a message is. Between two clients, the arrow's end says enough.
+    /// The words before a label that say whose message it is: `A:` or `to B:`. `None` where the
+    /// arrow says enough, as in most runs with only two clients.
     fn party(&self, id: MsgId) -> Option<String> {
         let (plot, names) = (self.plot, self.plot.run.names());
         let message = plot.run.record.message(id);
@@ -124,6 +125,7 @@ impl Wording<'_> {
         Some(outcome)
     }
 
+    /// The requests of a broadcast that servers have dropped during this row, although they are up.
     /// A server that has restarted knows no earlier connection, so a broadcast seems to skip it.
     fn lost_at_running_servers(&self, row: &Row, call: &Call) -> Vec<MsgId> {
         let (plot, record) = (self.plot, &self.plot.run.record);
@@ -160,10 +162,13 @@ impl Wording<'_> {
             }
             Leg::Departure => vec![muted("(sent)")],
             _ if !plot.is_with_a_voter(first) => return None,
-            _ if plot.is_request(first) && call.messages.len() == plot.server_count() => {
-                return None;
+            _ if plot.is_request(first) => {
+                let reaches_all = call.messages.len() == plot.server_count();
+                if reaches_all {
+                    return None;
+                }
+                vec![plain(&format!("at {}", servers()))]
             }
-            _ if plot.is_request(first) => vec![plain(&format!("at {}", servers()))],
             Leg::Whole => self.answers(&call.messages),
             Leg::Arrival | Leg::Loss => vec![plain(&format!("from {}", servers()))],
         };

@@ -20,7 +20,9 @@ impl Account<'_> {
         Registry::standard().find(&compiled.scenario.system)?.restart_delay(&compiled.settings)
     }
 
-    /// Takes a restart, or an event after which the node's clock may run at another rate.
+    /// Works out when a server's restart delay ends in true time. The server measures it with its
+    /// own clock. Takes a restart, or an event after which the node's clock may run at another
+    /// rate.
     pub(super) fn time_restart_delay(&mut self, id: EventId, event: &Event<Testimony>) {
         let Some(delay) = self.restart_delay(event.node) else { return };
         let clock = self.run.world_at(id).clocks(event.node).mono;

@@ -20,6 +20,8 @@ impl<'r> Account<'r> {
             .is_some_and(|seat| self.is_old_entry(lock, seat.number))
     }
 
+    /// Keeps each lock's queue, and marks a client's entries as old when it restarts or begins a
+    /// session.
     pub(super) fn follow_queues(&mut self, event: &'r Event<Testimony>) {
         match (&event.what, event.note()) {
             (_, Some(Testimony::Line(lock, seats))) => {

@@ -51,7 +51,8 @@ pub(super) struct Waiter {
 }
 
 impl<'r> Narrator<'r> {
-    /// `None` for a client that is down, or that has ended after using its lock.
+    /// A client with the state of the run at the moment that explains its wait. `None` for a client
+    /// that is down, or that has ended after using its lock.
     pub(super) fn waiter(&self, client: ProcId) -> Option<Waiter> {
         let now = self.last()?;
         let at = |last, has_given_up| Waiter {
@@ -84,7 +85,8 @@ impl<'r> Narrator<'r> {
         events.filter_map(|(id, event)| Some((id, event.note()?)))
     }
 
-    /// The nearest obstacle comes first, and each further one explains it.
+    /// What keeps a client from going on. A silent peer, a locked row or a vain `await` explains it
+    /// alone. The nearest obstacle comes first, and each further one explains it.
     pub(super) fn obstacles(&self, waiter: &Waiter) -> Vec<Obstacle<'r>> {
         let mut blockers = self.judged.blockers.iter();
         let row = blockers
@@ -173,6 +175,7 @@ impl<'r> Narrator<'r> {
         (!is_answered || self.run.names().member(request.to).is_some()).then_some(request.to)
     }
 
+    /// The obstacle if the node that a client waits for cannot answer, or its group has no quorum.
     fn silence(&self, waiter: &Waiter) -> Option<Obstacle<'r>> {
         let &Waiter { client, last, ref world, .. } = waiter;
         let (names, peer) = (self.run.names(), self.peer(waiter)?);
@@ -192,7 +195,8 @@ impl<'r> Narrator<'r> {
         gets_no_answer.then_some(Obstacle::Silence(peer))
     }
 
-    /// Finds an `await` that nothing will end.
+    /// Finds an `await` that nothing will end. It goes back through the events to the client's last
+    /// notification or watch, which tells why.
     fn vain_wait(
         &self,
         &Waiter { client, last, ref world, .. }: &Waiter,
@@ -234,6 +238,8 @@ impl<'r> Narrator<'r> {
         Some(Obstacle::NoWatch)
     }
 
+    /// Why a client does not get a lock: its vote, the holder, why that one keeps it, and a release
+    /// that has missed. Without any of those, a server's last refusal.
     fn obstacles_at_lock(&self, waiter: &Waiter, lock: LockId) -> Vec<Obstacle<'r>> {
         let (mut found, mut owners) = (Vec::new(), Vec::new());
         if let Some(vote) = self.telling_vote(waiter.client, lock, waiter.last) {
@@ -290,7 +296,7 @@ impl<'r> Narrator<'r> {
         matches!(previous, Some((_, Testimony::Keep { .. })))
     }
 
-    /// The same, unless a later release has freed the client's lock.
+    /// Like [`Self::missed_release`], unless a later release has freed the client's lock.
     fn lasting_missed_release(&self, owner: ProcId, last: EventId) -> Option<EventId> {
         let id = self.missed_release(owner, last)?;
         let mut since = between(self.run, id, last).filter_map(|(_, event)| event.note());

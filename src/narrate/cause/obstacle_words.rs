@@ -83,6 +83,7 @@ impl Narrator<'_> {
         explained.collect()
     }
 
+    /// The request that has caused an obstacle, if a single one has.
     fn request_behind(&self, waiter: ProcId, obstacle: &Obstacle) -> Option<Request> {
         let (client, event) = match *obstacle {
             Obstacle::VanishedEntry(event) | Obstacle::Refusal(event) => (waiter, event),
@@ -162,6 +163,8 @@ impl Narrator<'_> {
         format!("At {}, {said}", moment(self.run.record.event(event).at))
     }
 
+    /// `B needs an answer from Redis, which is down.` For a group of servers, it speaks of the
+    /// quorum.
     fn silence_in_words(
         &self,
         &Waiter { client, last, ref world, has_given_up }: &Waiter,
@@ -195,6 +198,8 @@ impl Narrator<'_> {
         }
     }
 
+    /// `At 2 s, B gets 2 of 5 votes, and needs 3.` Further sentences say why the other votes are
+    /// missing.
     fn vote_in_words(&self, waiter: &Waiter, vote: &Vote) -> String {
         let (who, Vote { yes, nodes, .. }) = (self.name(waiter.client), vote);
         let at = moment(self.run.record.event(vote.request).at);
@@ -225,6 +230,7 @@ impl Narrator<'_> {
         if clauses.is_empty() { String::new() } else { format!(" {}.", and(&clauses)) }
     }
 
+    /// Says how the grant `truth` is in a client's way, and what would end it.
     fn holder_in_words(&self, waiter: &Waiter, truth: &Interval) -> Option<String> {
         let &Waiter { client, last, ref world, has_given_up } = waiter;
         let (who, holder, lock) =
@@ -300,10 +306,12 @@ impl Narrator<'_> {
         })
     }
 
+    /// `B needs a row, and A keeps it.` The blocker can be the client itself, in another task or
+    /// before a crash.
     fn blocked_by(&self, client: ProcId, blocker: ProcId) -> String {
-        let mut own = self.events.iter().rev().filter_map(|event| event.note());
-        let wait = own.find_map(|note| match note {
-            Testimony::Own(own) => own.wait_of(client),
+        let mut notes = self.events.iter().rev().filter_map(|event| event.note());
+        let wait = notes.find_map(|note| match note {
+            Testimony::Own(reported) => reported.wait_of(client),
             _ => None,
         });
         let what = if wait == Some(WaitFor::Pool) { "a session of the pool" } else { "a row" };
@@ -317,10 +325,12 @@ impl Narrator<'_> {
             return format!("{who} needs {what}, and another of its own tasks keeps it.");
         }
         let has_ended = !self.run.cut_off.contains(&blocker) && self.tells_all();
-        let state = match self.account().node(blocker).is_down() {
-            true => " although it is down",
-            false if has_ended => " although it has ended",
-            false => "",
+        let state = if self.account().node(blocker).is_down() {
+            " although it is down"
+        } else if has_ended {
+            " although it has ended"
+        } else {
+            ""
         };
         format!("{who} needs {what}, and {other} keeps it{state}.")
     }

@@ -33,6 +33,8 @@ pub(super) enum Retention {
 }
 
 impl Narrator<'_> {
+    /// The first reason that applies, from the program's mistakes down to a plain TTL. `truth` is
+    /// the time for which the servers have a client as the holder.
     pub(super) fn retention(&self, truth: &Interval) -> Option<Retention> {
         let (holder, last) = (truth.client, self.last()?);
         let renewals =
@@ -75,6 +77,8 @@ impl Narrator<'_> {
         }
     }
 
+    /// Whether the holder of a reentrant lock has released it, but less often than it has acquired
+    /// it.
     fn has_outer_hold(&self, truth: &Interval, last: EventId) -> bool {
         let [acquires, releases] = [Ask::Acquire, Ask::Release].map(|ask| {
             let since = self.notes_of(truth.client, last).take_while(|(id, _)| *id > truth.began);
@@ -111,6 +115,7 @@ impl Narrator<'_> {
         })?
     }
 
+    /// When a running server will end a client's session, unless it hears from that client.
     pub(super) fn session_end(&self, client: ProcId) -> Option<Micros> {
         let world = self.run.world_at(self.last()?);
         let servers =

@@ -76,6 +76,8 @@ impl<'r> Narrator<'r> {
         by_experiment(&self.strikes(last), &lasts, &is_needed)
     }
 
+    /// The lost locks and the faults behind a run's verdict. If no loss leads to a fault, runs
+    /// without each fault decide.
     fn cause_of_finding(&self, ending: Ending) -> Cause<'r> {
         let finding = self.deciding_finding(ending);
         let symptom = finding.map(|finding| self.symptom(finding));
@@ -319,7 +321,8 @@ impl<'r> Narrator<'r> {
     }
 }
 
-/// The faults that a result needs. Those that are near it are tried first.
+/// The faults that a result needs. `is_needed` says whether the result goes away without the given
+/// ones. Those for which `is_near` holds are tried first.
 fn by_experiment<'r>(
     all: &[Strike<'r>],
     is_near: &dyn Fn(&Strike) -> bool,

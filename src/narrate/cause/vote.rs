@@ -51,7 +51,8 @@ impl Narrator<'_> {
         votes.into_iter().min_by_key(|vote| !vote.is_quorum())
     }
 
-    /// `None` for an attempt that is still under way.
+    /// Counts the answers to the attempt that begins with `request`, up to the client's own
+    /// decision. `None` for an attempt that is still under way.
     fn vote(&self, request: EventId, lock: LockId) -> Option<Vote> {
         let asked = self.run.record.event(request);
         let (mut yes, mut refusals) = (0, Table::<ProcId, Set<ProcId>>::new());

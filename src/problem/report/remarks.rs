@@ -8,6 +8,7 @@ use lockscope_core::systems::{Body, Registry};
 use super::scene::Scene;
 
 impl Scene<'_> {
+    /// The problem's text for each habit that this run shows.
     pub fn remarks(&self) -> Vec<String> {
         let texts = &self.problem.remarks;
         let has_unchecked =

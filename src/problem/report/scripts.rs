@@ -37,6 +37,7 @@ impl Scene<'_> {
         })
     }
 
+    /// Words the first error reply that the program has caused, and marks its line in the editor.
     fn error_reply(&mut self) -> Option<CallError> {
         let (run, messages) = (self.run, &self.run.record.messages);
         let index = messages.iter().position(|reply| OWN_ERRORS.contains(&reply.body.name))?;

@@ -54,7 +54,8 @@ impl Areas<'_> {
         links.into_iter().flatten().collect()
     }
 
-    /// The start page has several areas, so its script marks the current one.
+    /// The area that the page at this path belongs to. The start page has several areas, so its
+    /// script marks the current one.
     fn area_of(&self, path: &str) -> Option<Area> {
         let id = path.trim_start_matches("lessons/").trim_end_matches(".html");
         if path == Tool::Interview.page() {

@@ -35,7 +35,8 @@ pub fn header(home: &str) -> String {
     )
 }
 
-/// The hits stand on the start page, so other pages lead to its field.
+/// The search field on the start page, and elsewhere a link. The hits stand on the start page, so
+/// other pages lead to its field.
 fn search(home: &str) -> Element {
     let field = if home.is_empty() {
         Element::new("input")

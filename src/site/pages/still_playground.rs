@@ -38,7 +38,8 @@ fn main_button(play: &Play) -> Element {
     }
 }
 
-/// The style sheet shows at most one of the notes, in the caption's place.
+/// The first caption, and a note each for an early press, a failed download and a browser without
+/// scripts. The style sheet shows at most one of the notes, in the caption's place.
 fn caption(play: &Play) -> Element {
     let note = |class, title, text| {
         tag("p", class, [text_tag("strong", "", title), text_tag("span", "", text)])

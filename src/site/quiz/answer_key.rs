@@ -69,7 +69,9 @@ pub fn answer_key(bank: &Bank, lessons: &[Lesson]) -> String {
 }
 
 impl Key {
-    /// A wrong answer whose idea the quiz lacks is an idea of its own, which leads back to its question.
+    /// Simulates a lesson's question, and records the idea behind each of its wrong answers. A
+    /// wrong answer whose idea the quiz lacks is an idea of its own, which leads back to its
+    /// question.
     fn add_prediction(&mut self, bank: &Bank, lesson: &Lesson, index: usize) {
         let question = &lesson.predictions[index];
         let run = lesson.compile(&question.variant, &[]).ok().map(Run::of);

@@ -7,7 +7,7 @@ use lockscope_lesson::{Lesson, misconception, plain_toml};
 use serde_json::json;
 
 use super::file::{Idea, Mistake, QuizFile};
-use super::instance::{Instance, empty_round, instances, lesson_named};
+use super::instance::{Instance, empty_round, instances, newest_edition_of};
 use crate::files::Files;
 use crate::folder::{Folder, QUIZ_FILE};
 use crate::pages::tools::scenario_page;
@@ -51,7 +51,9 @@ impl Bank {
         Bank::read(&folders, &lessons, &mut Vec::new()).map(Some)
     }
 
-    /// The author's folder comes first. Its templates may name the ideas of the built-in one.
+    /// Reads the quiz of each folder. A mistake in the first is an error, and one in a later folder
+    /// a warning. The author's folder comes first. Its templates may name the ideas of the built-in
+    /// one.
     pub(crate) fn read(
         folders: &[&Folder],
         lessons: &[Lesson],
@@ -147,7 +149,8 @@ impl Bank {
         }
     }
 
-    /// A round takes each template equally often, so each has the same weight here.
+    /// What three ways of guessing would score. A round takes each template equally often, so each
+    /// has the same weight here.
     pub fn blind_scores(&self) -> BlindScores {
         let score = |chosen: &dyn Fn(&Instance) -> Vec<usize>| {
             let of_instance = |instance: &Instance| {
@@ -189,7 +192,8 @@ fn mean(values: impl ExactSizeIterator<Item = f64>) -> f64 {
     values.sum::<f64>() / count as f64
 }
 
-/// A folder may be older than the quiz, and have a file of that name for another purpose.
+/// The text of a folder's quiz, if it has one. A folder may be older than the quiz, and have a file
+/// of that name for another purpose.
 fn source_of(folder: &Folder) -> Result<Option<String>, String> {
     Ok(folder
         .text(QUIZ_FILE)?
@@ -197,8 +201,10 @@ fn source_of(folder: &Folder) -> Result<Option<String>, String> {
         .map(|text| plain_toml(&text)))
 }
 
+/// Checks that an idea's lesson and part exist, and that it has a belief of its own or a built-in
+/// one.
 fn check_idea(id: &str, idea: &Idea, lessons: &[Lesson]) -> Result<(), Mistake> {
-    let lesson = lesson_named(lessons, &idea.lesson)?;
+    let lesson = newest_edition_of(lessons, &idea.lesson)?;
     if let Some(part) =
         idea.part.as_ref().filter(|part| lesson.beats.iter().all(|beat| beat.id != *part.get_ref()))
     {

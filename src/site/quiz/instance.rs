@@ -1,5 +1,7 @@
 //! Simulates a template with one choice of numbers, and lets the run decide the answer.
 
+use std::collections::BTreeSet;
+
 use lockscope_core::run::{Run, Scenario};
 use lockscope_core::sim::{EventId, Table};
 use lockscope_lesson::quiz::{QUIZ, changed_variant};
@@ -58,8 +60,8 @@ pub fn empty_round() -> Lesson {
     }
 }
 
-/// The lesson that a text names.
-pub fn lesson_named<'l>(lessons: &'l [Lesson], id: &Text) -> Result<&'l Lesson, Mistake> {
+/// The newest edition of the lesson that a text names.
+pub fn newest_edition_of<'l>(lessons: &'l [Lesson], id: &Text) -> Result<&'l Lesson, Mistake> {
     let found =
         lessons.iter().find(|lesson| lesson.id == *id.get_ref() && lesson.newest_edition.is_none());
     found.ok_or_else(|| Mistake::of(id, format!("there is no lesson `{}`", id.get_ref())))
@@ -77,7 +79,7 @@ pub fn instances(
             format!("found {} answers, expected 2 to 4", template.answers.len()),
         ));
     }
-    let setting = lessons_scene(template, lesson_named(lessons, &template.lesson)?)?;
+    let setting = lessons_scene(template, newest_edition_of(lessons, &template.lesson)?)?;
     let make = |numbers: &Numbers| {
         let made = Maker { template, numbers, is_idea }.instance(&setting);
         made.map_err(|mistake| Mistake {
@@ -138,6 +140,8 @@ struct Maker<'m> {
 }
 
 impl Maker<'_> {
+    /// Simulates the question's run, tests the template's assertions, and fills in its texts. It
+    /// refuses a question whose answer is already in the picture, or that has two equal answers.
     fn instance(&self, scene: &Variant) -> Result<Instance, Mistake> {
         let Maker { template, numbers, .. } = self;
         let id = numbers.instance_id(template);
@@ -160,8 +164,8 @@ impl Maker<'_> {
             ));
         };
         let stop = self.event(&template.at, &asked.run)?;
-        if self.event(shown, &changed.as_ref().unwrap_or(&asked).run)? <= stop && changed.is_none()
-        {
+        let answering_event = self.event(shown, &changed.as_ref().unwrap_or(&asked).run)?;
+        if answering_event <= stop && changed.is_none() {
             return Err(Mistake::of(
                 shown,
                 "this event is in the picture when the question is asked, expected one after `at`",
@@ -173,9 +177,8 @@ impl Maker<'_> {
             .enumerate()
             .map(|(index, choice)| self.answer(choice, index == right));
         let answers: Vec<Answer> = answers.collect::<Result<_, _>>()?;
-        if (1..answers.len())
-            .any(|index| answers[..index].iter().any(|earlier| earlier.text == answers[index].text))
-        {
+        let distinct_texts = BTreeSet::from_iter(answers.iter().map(|answer| &answer.text));
+        if distinct_texts.len() < answers.len() {
             return Err(Mistake::of(
                 &template.id,
                 "two answers have the same text, expected a `require` that rules this out",
@@ -255,6 +258,7 @@ impl Maker<'_> {
         Ok(decision)
     }
 
+    /// Turns a template's choice into a lesson's answer. A wrong one names the idea behind it.
     fn answer(&self, choice: &Choice, is_right: bool) -> Result<Answer, Mistake> {
         let named = choice.idea.as_ref().unwrap_or(&self.template.idea);
         let idea = self.numbers.fill(named)?;
@@ -276,7 +280,8 @@ impl Maker<'_> {
         })
     }
 
-    /// An error in the changed scenario gets the place of `blamed`.
+    /// Applies a change to a variant, with this instance's numbers, and runs it. An error in the
+    /// changed scenario gets the place of `blamed`.
     fn simulate(
         &self,
         mut variant: Variant,

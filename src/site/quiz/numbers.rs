@@ -49,6 +49,7 @@ impl Numbers {
         Ok(chosen)
     }
 
+    /// Each way to take one number from each list in the template's `values`.
     fn combinations(template: &Template) -> Result<Vec<Numbers>, Mistake> {
         let mut all = vec![Vec::new()];
         for list in template.values.values() {

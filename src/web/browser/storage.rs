@@ -236,6 +236,7 @@ pub fn import(bytes: &[u8], page: Option<&StateProps>) -> String {
     came.map_or_else(|refusal| refusal, |opened| summary(&opened, &key))
 }
 
+/// Tells the learner what opening a file of work has added.
 fn summary(opened: &Opened, open_lesson: &str) -> String {
     use strings::work_file::{BOTH_KEPT, LOADED, NO_ROOM, PROGRESS_ADDED};
     let runs = import_summary(&opened.runs, open_lesson, keeping().is_none());

@@ -282,7 +282,7 @@ fn use_address(play: &Play, tab: usize, is_in_sight: bool) {
 fn scenario_choice(StageProps { tabs, change, .. }: &StageProps, play: &Play) -> Html {
     let all = tabs.file.iter().flat_map(|file| file.scenarios_of(tabs.shown));
     let (options, change) =
-        (Vec::from_iter(all.map(|own| (own.0.into(), own.1.into()))), change.clone());
+        (Vec::from_iter(all.map(|(name, title)| (name.into(), title.into()))), change.clone());
     html! {
         if !options.is_empty() {
             <Choice

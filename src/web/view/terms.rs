@@ -29,6 +29,7 @@ struct Marker<'s> {
 }
 
 impl Marker<'_> {
+    /// Marks the terms in all running text below a node.
     fn visit(&mut self, node: &mut VNode) {
         let is_hidden = |(name, _): (&str, &str)| matches!(name, "popover" | "aria-hidden");
         match node {
@@ -47,6 +48,7 @@ impl Marker<'_> {
         }
     }
 
+    /// A text with a button on each term that is not marked yet. `None` if it has no such term.
     fn mark(&mut self, text: &str) -> Option<Html> {
         let (mut pieces, mut done) = (Vec::new(), 0);
         for found in find_terms(text, self.system).iter().map(FoundTerm::unchecked_from_js) {

@@ -22,6 +22,7 @@ pub fn translatable(mut view: Html) -> Html {
     view
 }
 
+/// Wraps each text below a node, except in code and in elements that set `translate` themselves.
 fn wrap_texts(node: &mut VNode) {
     match node {
         VNode::VText(text) if has_word(&text.text) => *node = wrapped(&text.text),
@@ -46,8 +47,8 @@ fn has_word(text: &str) -> bool {
     text.chars().filter(|letter| letter.is_alphabetic()).nth(1).is_some()
 }
 
-/// Neighbours are parts of one sentence. An emptied text keeps its place, because Yew pairs
-/// children by their positions.
+/// Moves each run of neighbouring texts into its last one. Neighbours are parts of one sentence. An
+/// emptied text keeps its place, because Yew pairs children by their positions.
 fn join_texts(children: &mut [VNode]) {
     for index in 1..children.len() {
         if let [VNode::VText(first), VNode::VText(second)] = &mut children[index - 1..=index] {
@@ -56,6 +57,7 @@ fn join_texts(children: &mut [VNode]) {
     }
 }
 
+/// A text in an element that may be translated, except for the clients' letters.
 fn wrapped(text: &str) -> VNode {
     let mut wrapper = VTag::new(WRAPPER);
     wrapper.key = Some(text.into());

@@ -26,7 +26,8 @@ impl Judge {
         }
     }
 
-    /// A program without a `locked` line shows only by its work that it has stopped waiting.
+    /// Ends a client's wait for a lock when it reads or writes, if the servers have given it that
+    /// lock. A program without a `locked` line shows only by its work that it has stopped waiting.
     pub(super) fn acts_on_data(&mut self, at: Micros, op: &Operation) {
         let (lock, client) = (op.lock, op.section.client);
         if op.grant.is_some() || self.setup.declarers.contains(&client) {
@@ -94,7 +95,9 @@ impl Judge {
         self.setup.declarers.contains(&client) || self.setup.writers.contains(&client)
     }
 
-    /// Finds the clients that poll or watch a lock, and will ask for it only once it looks free.
+    /// Adds to `stalled` the idle clients that poll or watch a lock whose holder has stopped
+    /// working. They would ask for it only once it looks free, so no failed `acquire` shows their
+    /// wait.
     fn close_looks(&self, end: Micros, stalled: &mut Table<ProcId, Stall>) {
         let is_idle = |client| {
             self.has_use_for_a_lock(client) && self.runs(client) && !self.works(client, end)

@@ -8,6 +8,7 @@ use crate::sim::insides::{Insides, LockWait, Session, SessionLock, Timer};
 use crate::sim::{Clocks, Micros};
 
 impl Server {
+    /// The revision, each lease as a session, and each watch on a lock's key as a wait.
     pub(super) fn shown_insides(&self, now: Micros, clocks: &Clocks) -> Insides {
         let (memory, store) = (&self.memory, &self.memory.store);
         let leases = store.leases.iter().map(|(id, ttl)| {
@@ -35,7 +36,8 @@ impl Server {
         }
     }
 
-    /// The keys of a mutex are left out, because the cluster draws them as a queue.
+    /// The lock keys that are attached to a lease. The keys of a mutex are left out, because the
+    /// cluster draws them as a queue.
     fn keys_of(&self, lease: LeaseId) -> Vec<SessionLock> {
         let attached = self.memory.store.live.values().filter(|record| record.lease == lease);
         let keys = attached.filter_map(|record| {

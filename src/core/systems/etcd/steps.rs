@@ -61,6 +61,7 @@ const QUEUE: [Step; 6] = [
     RELEASE,
 ];
 
+/// The steps of the chosen recipe, without those that the settings switch off.
 pub(super) fn steps(settings: &Settings) -> Vec<Step> {
     let is_single = settings.choice("lock.recipe") == "txn";
     let mut steps = if is_single { SINGLE_KEY.to_vec() } else { QUEUE.to_vec() };

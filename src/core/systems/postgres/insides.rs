@@ -33,6 +33,7 @@ impl Server {
         }
     }
 
+    /// The words beside the server's name: its role, its pool's mode, or else its isolation level.
     /// A `BEGIN` can name a level of its own, so the open transactions come before the setting.
     fn summary(&self, sessions: &[SessionId]) -> String {
         if self.peer.is_some() {
@@ -85,6 +86,7 @@ impl Server {
         }
     }
 
+    /// The values, the lock's holder and the waiters of each row that the cluster shows of a table.
     fn row_notes(&self, table: TableId) -> Vec<RowNote> {
         let is_of_cells = table == self.cell_table();
         let earlier = if is_of_cells {
@@ -118,6 +120,7 @@ struct Change<'e> {
     transaction: Option<ConnId>,
 }
 
+/// Adds to each committed row who has written it, and which values it had before.
 pub(super) fn add_row_history(
     settings: &Settings,
     past: &[Event<Testimony>],
@@ -141,6 +144,7 @@ pub(super) fn add_row_history(
     }
 }
 
+/// The changes of rows that are committed after these events, in the order of their commits.
 fn committed_changes(past: &[Event<Testimony>]) -> Vec<Change<'_>> {
     let (mut open, mut committed) = (Vec::new(), Vec::new());
     for event in past {

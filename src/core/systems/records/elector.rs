@@ -417,6 +417,8 @@ impl LockClient for Elector {
         }
     }
 
+    /// A countdown for each election. A standby counts to its takeover. A leader counts to its next
+    /// renewal, or to its deadline while it tries to renew.
     fn timers(&self, now: Micros, clocks: &Clocks) -> Vec<LibraryTimer> {
         let timer = |(lock, election): (&LockId, &Election)| {
             if !election.leads {

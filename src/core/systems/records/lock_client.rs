@@ -298,6 +298,7 @@ impl LockClient for DynamoLockClient {
         self.items.get(&self.awaited.get(number)?.0)?.task
     }
 
+    /// A countdown for each lock: to a waiter's takeover, or to the holder's next heartbeat.
     fn timers(&self, now: Micros, clocks: &Clocks) -> Vec<LibraryTimer> {
         let timer = |(lock, item): (&LockId, &Item)| {
             if item.held.is_none() {

@@ -64,6 +64,8 @@ impl RedisClient {
         }
     }
 
+    /// The countdown to the watchdog's next renewal. It stands at zero while a renewal is under
+    /// way.
     pub(super) fn watchdog_timer(&self, now: Micros, clocks: &Clocks) -> Option<LibraryTimer> {
         let span = self.watchdog_period()?;
         let (until, due) = match self.open.deadline(|open| open.step == CallPurpose::WatchdogRest) {

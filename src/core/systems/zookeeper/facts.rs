@@ -72,7 +72,8 @@ impl Server {
         facts
     }
 
-    /// A client that has restarted has two sessions, so each entry needs its own.
+    /// The session of an ephemeral znode, with its expiry. Only the leader knows that. A client
+    /// that has restarted has two sessions, so each entry needs its own.
     fn session_of_entry(&self, owner: ZnodeOwner, now: Micros, clocks: &Clocks) -> Option<Fact> {
         let ZnodeOwner::Session(session) = owner else { return None };
         let (_, end, span, _) =

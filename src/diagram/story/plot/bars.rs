@@ -77,7 +77,7 @@ impl Plot<'_> {
         let ends = |id| {
             self.run.record.event(id).note().and_then(Testimony::earlier_grant) == Some(hold.grant)
         };
-        let end = self.notes.iter().find(|own| own.at == bar.from.at && ends(own.event));
+        let end = self.notes.iter().find(|note| note.at == bar.from.at && ends(note.event));
         let event = end.filter(|_| believes.is_none()).map_or(bar.event, |own| own.event);
         let role = if ends(event) { Role::Hold } else { Role::Ink };
         let note = self.say(event, &words);
@@ -112,7 +112,8 @@ impl Plot<'_> {
         });
     }
 
-    /// A client may write although it has released its lock, or has learned of its loss.
+    /// Adds an empty bar from the end of a client's lock to each later read or write of the same
+    /// section. A client may write although it has released its lock, or has learned of its loss.
     fn work_after_the_lock(&mut self) {
         let mut closed = Table::new();
         for (id, event) in (0..).map(EventId).zip(&self.run.record.events) {

@@ -47,6 +47,7 @@ impl Plot<'_> {
         EventId(commit.events.start.0 - u32::from(commit.events.is_empty()))
     }
 
+    /// The last three cases of the table above. `None` if the request never takes effect.
     fn effect_without_commit(&self, request: MsgId) -> Option<EventId> {
         let message = self.run.record.message(request);
         let asks_a_group = self.run.names().deployment.is_consensus()

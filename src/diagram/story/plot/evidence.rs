@@ -81,7 +81,9 @@ impl Plot<'_> {
         })
     }
 
-    /// A stale write is explained by the read that it rests on, and by the other client's write.
+    /// Adds the events that explain a harmful or rejected write to `evidence`, and lesser ones to
+    /// `context`. A stale write is explained by the read that it rests on, and by the other
+    /// client's write.
     fn add_causes(
         &self,
         outcome: EventId,
@@ -122,6 +124,7 @@ impl Plot<'_> {
         }
     }
 
+    /// Those of these events that have happened by `now`, with the calls that they belong to.
     fn subjects(&self, events: &[EventId], now: Instant) -> Subjects {
         let mut subjects = Subjects::default();
         for id in events.iter().copied().filter(|id| *id <= now.event) {
@@ -148,7 +151,8 @@ impl Plot<'_> {
         subjects
     }
 
-    /// The rows of one call go together, with the conclusion that its client draws.
+    /// Whether a row shows one of the subjects' calls or events. The rows of one call go together,
+    /// with the conclusion that its client draws.
     fn is_about(&self, row: &Row, subjects: &Subjects) -> bool {
         let has_call = |row: &Row| {
             let first = row.call().map(|call| self.pairs.call(call.messages[0]));

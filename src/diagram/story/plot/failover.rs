@@ -20,6 +20,8 @@ struct Kept {
 }
 
 impl Plot<'_> {
+    /// Ends the servers' bars at the first takeover. From there it simulates the run again, and
+    /// keeps a bar open for as long as a server has a lock in a client's name.
     pub(super) fn bars_after_a_failover(&mut self, horizon: Micros) {
         let run = self.run;
         let mut events = run.record.events.iter();
@@ -69,7 +71,8 @@ impl Plot<'_> {
         all
     }
 
-    /// A bar has the hue of its event's client, so it takes that client's last event.
+    /// Adds a server's bar without a length yet, and returns its index. A bar has the hue of its
+    /// event's client, so it takes that client's last event.
     fn begin_bar(&mut self, kept: Kept, from: Instant) -> usize {
         let past = &self.run.record.events[..from.event.0 as usize];
         let event =

@@ -20,6 +20,7 @@ struct Key {
 }
 
 impl Plot<'_> {
+    /// Follows each key through the events up to `horizon`, and adds its bar when it ends.
     pub(super) fn keys(&mut self, horizon: Micros) {
         let run = self.run;
         let (mut live, mut expired) = (Vec::<Key>::new(), Vec::new());
@@ -70,7 +71,8 @@ impl Plot<'_> {
         self.bars.push(Bar { node: key.server, event: key.set, standing, from, to });
     }
 
-    /// No event reports the expiry of a key that nobody asks for.
+    /// Moves the keys whose TTL is over from `live` to `expired`, and adds their bars. No event
+    /// reports the expiry of a key that nobody asks for.
     fn expire_keys(&mut self, live: &mut Vec<Key>, expired: &mut Vec<Key>, now: Instant) {
         let mut unnoticed = Vec::new();
         for key in live.extract_if(.., |key| key.expires.is_some_and(|end| end < now)) {
@@ -86,7 +88,8 @@ impl Plot<'_> {
         live.append(&mut unnoticed);
     }
 
-    /// The keys of one attempt expire within milliseconds, so they share a note.
+    /// Empties `expired` into notes such as "A’s key has expired on Redis 4, 5". The keys of one
+    /// attempt expire within milliseconds, so they share a note.
     fn tell_expiries(&mut self, expired: &mut Vec<Key>) {
         if expired.is_empty() || self.crowd {
             return expired.clear();

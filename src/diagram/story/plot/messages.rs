@@ -19,7 +19,8 @@ impl Plot<'_> {
             && self.is_service(message.from) != self.is_service(message.to)
     }
 
-    /// Pings, the first `connect`, closed sockets and the talk among a group's servers stay out.
+    /// Whether a message gets an arrow. One that a fault or a lesson concerns always does. Pings,
+    /// the first `connect`, closed sockets and the talk among a group's servers stay out.
     pub(super) fn shows(&self, id: MsgId) -> bool {
         let (record, names) = (&self.run.record, self.run.names());
         let message = record.message(id);
@@ -41,7 +42,8 @@ impl Plot<'_> {
         message.body.request != 0 || record.event(message.sent).note().is_some()
     }
 
-    /// The end of a bar already shows that.
+    /// Whether a reply says no more than that a release has worked. The end of a bar already shows
+    /// that.
     pub(super) fn only_confirms_a_release(&self, request: MsgId, reply: MsgId) -> bool {
         let record = &self.run.record;
         let asked = record.event(record.sending(self.pairs.first_twin(request))).note();

@@ -9,7 +9,7 @@ use super::draft::Plot;
 use super::model::{Bar, Instant, Outage, Standing};
 
 impl Plot<'_> {
-    /// Brings the restart delays up to the account.
+    /// Begins, moves or ends each server's restart delay, as the account has it at its moment.
     pub(super) fn update_restart_delays(&mut self, account: &Account) {
         let now = Instant::of_moment(account.moment());
         for node in self.run.names().of_kind(NodeKind::Service) {
@@ -24,6 +24,7 @@ impl Plot<'_> {
         }
     }
 
+    /// Says at a restart that the server stays silent, and adds a note where it answers again.
     pub(super) fn tell_restart_delays(&mut self) {
         for Outage { node, from, to } in self.restart_delays.clone() {
             if let Some(restart) = self.notes.iter_mut().find(|note| note.event == from.event) {
@@ -52,7 +53,8 @@ impl Plot<'_> {
         self.outages().any(|out| out.node == server && (out.from..out.to).contains(&when))
     }
 
-    /// A server shows no key during an outage. A key that has survived gets a new bar after it.
+    /// Ends a server's bars where an outage begins. A server shows no key during an outage. A key
+    /// that has survived gets a new bar after it.
     pub(super) fn interrupt_bars(&mut self) {
         for outage in Vec::from_iter(self.outages()) {
             let mut revived = Vec::new();

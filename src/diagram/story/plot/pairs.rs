@@ -52,6 +52,7 @@ impl Pairs {
         pairs
     }
 
+    /// Links *twins*: the requests of one name that a node sends to several servers in one instant.
     fn find_broadcasts(&mut self, run: &Run) {
         let (record, names) = (&run.record, run.names());
         let mut previous = None;
@@ -73,7 +74,8 @@ impl Pairs {
         }
     }
 
-    /// A server without a leader answers `connect` by closing the connection, which has no number.
+    /// Pairs a request with the closing of its connection, if that is its only answer. A server
+    /// without a leader answers `connect` that way, and such a message has no request number.
     fn find_hang_ups(&mut self, run: &Run) {
         let record = &run.record;
         for (id, message) in (0..).map(MsgId).zip(&record.messages) {

@@ -9,6 +9,8 @@ use crate::scene::names::session;
 use crate::scene::signs::SignKind;
 
 impl Plot<'_> {
+    /// Compares each state of a queue with the one before, and tells which entry has gone. It also
+    /// gives a row to each call that may end a queued client's session.
     pub(super) fn deleted_entries(&mut self) {
         let run = self.run;
         let (mut lapsed, mut queues) = (Table::new(), Table::new());
@@ -36,15 +38,17 @@ impl Plot<'_> {
         }
     }
 
-    /// Such a call, like `closeSession`, is about to take its client out of the queue. It gets its
-    /// row when it leaves, so that a fault that stops it later removes no row.
+    /// Whether a message is a named call without a request number, and no heartbeat. Such a call,
+    /// like `closeSession`, is about to take its client out of the queue. It gets its row when it
+    /// leaves, so that a fault that stops it later removes no row.
     fn awaits_no_reply(&self, id: MsgId) -> bool {
         let message = self.run.record.message(id);
         let is_heartbeat = self.run.names().deployment.beats().contains(&message.body.name);
         message.body.request == 0 && !is_heartbeat && !self.crowd && self.run.label(id).is_some()
     }
 
-    /// `lapsed` is the number of the owner's last session that has timed out.
+    /// Says "lock-0 is deleted" at the call or the expiry that has caused it, unless that call
+    /// names the entry. `lapsed` is the number of the owner's last session that has timed out.
     fn tell_deletion(&mut self, change: EventId, gone: &Seat, lapsed: Option<u16>) {
         let run = self.run;
         let Some(commit) = self.commit_at(change) else { return };

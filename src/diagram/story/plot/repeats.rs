@@ -15,6 +15,9 @@ struct Routine {
 }
 
 impl Plot<'_> {
+    /// Marks the rows of each call whose outline its client has had before, with no news since. An
+    /// *outline* is a text that is equal for equal calls. A call's later rows fold only with its
+    /// first.
     pub(super) fn fold_repeats(&mut self) {
         let record = &self.run.record;
         let mut is_needed = vec![false; self.rows.len()];
@@ -42,7 +45,7 @@ impl Plot<'_> {
                 sort(&mut outline);
                 let client = record.message(call.messages[0]).from;
                 self.is_client(client)
-                    && routines[usize::from(client.0)].has(outline.concat())
+                    && routines[usize::from(client.0)].record(outline.concat())
                     && !is_needed[index]
             } else {
                 row.origin.is_some_and(|origin| origin >= fold_start)
@@ -55,6 +58,8 @@ impl Plot<'_> {
         }
     }
 
+    /// Whether a row must stay open even as a repeat: a fault or the lesson concerns it, it has a
+    /// strong note, or it wins a vote.
     fn is_needed(&self, row: &Row) -> bool {
         match &row.content {
             Content::Call(call) => {
@@ -115,11 +120,14 @@ fn has_news(event: &Event<Testimony>) -> Option<ProcId> {
 }
 
 impl Routine {
-    /// Takes the next call. A new one after repetitions begins a new routine, which is shown whole.
-    fn has(&mut self, outline: String) -> bool {
+    /// Records the next call, and returns whether it is a repeat. A new call after repeats begins a
+    /// new routine, which is shown whole.
+    fn record(&mut self, outline: String) -> bool {
         let is_known = self.outlines.contains(&outline);
         if !is_known {
-            self.outlines.retain(|_| !self.is_repeating);
+            if self.is_repeating {
+                self.outlines.clear();
+            }
             self.outlines.push(outline);
         }
         self.is_repeating = is_known;

@@ -13,7 +13,8 @@ use super::model::{Bar, Instant, Standing};
 use crate::palette::Role;
 
 impl Plot<'_> {
-    /// No event reports that an update locks its row, so this follows the server's state.
+    /// Simulates the run again, and begins a new bar whenever that row's lock changes hands. No
+    /// event reports that an update locks its row, so this follows the server's state.
     pub(super) fn row_lock(&mut self, horizon: Micros) {
         let Some((server, mut row)) = self.first_awaited_row() else { return };
         // The empty bars would say that these clients work without any lock.
@@ -61,7 +62,8 @@ impl Plot<'_> {
         }
     }
 
-    /// The server and its row. Beside the bar of an advisory lock, a second kind would mislead.
+    /// The first table row that a client waits for, with its server. `None` in a crowd, and if the
+    /// run has other locks: beside their bars, a second kind would mislead.
     fn first_awaited_row(&self) -> Option<(ProcId, RowNote)> {
         let run = self.run;
         if self.crowd || run.judgement.metrics.attempts > 0 || run.judgement.verdict.grants > 0 {
@@ -94,7 +96,7 @@ impl Plot<'_> {
     }
 }
 
-/// `seats = 0`. The row of a cell has no columns to name.
+/// A row's committed values without its id: `seats = 0`. The row of a cell has no columns to name.
 fn committed_values(row: &RowNote, facts: &[Fact]) -> Option<String> {
     let mut tables = facts.iter().filter_map(|fact| match fact {
         Fact::Table { columns, .. } => Some(columns),

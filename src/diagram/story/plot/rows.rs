@@ -134,6 +134,8 @@ impl Builder<'_> {
         self.now = to;
     }
 
+    /// Takes the run's next event. A request that leaves only waits, because its row stands where
+    /// it takes effect.
     fn hear(&mut self, what: &What<Testimony>) {
         let plot = self.plot;
         match *what {
@@ -294,7 +296,8 @@ impl Builder<'_> {
         }
     }
 
-    /// A server that has waited for something else, such as another client's release, answers below it.
+    /// Whether a reply can share the row of its request. A server that has waited for something
+    /// else, such as another client's release, answers below it.
     fn follows_from_row(&mut self, reply: MsgId, request: MsgId, row: usize) -> bool {
         let (plot, message) = (self.plot, self.plot.run.record.message(reply));
         let Progress { is_under_way, commit_end, .. } = *self.progress(request);
@@ -313,7 +316,8 @@ impl Builder<'_> {
         }
     }
 
-    /// A reply needs a row for its arrival if it is late, or if its client has done something since.
+    /// Takes the arrival of a reply or a notification. A reply needs a row for its arrival if it is
+    /// late, or if its client has done something since.
     fn receive(&mut self, id: MsgId) {
         let Some(mut row) = self.row_of(id) else { return };
         let (plot, record) = (self.plot, &self.plot.run.record);
@@ -338,6 +342,8 @@ impl Builder<'_> {
         self.record_activity(receiver, row, called);
     }
 
+    /// Takes the loss of a message. It gets a row of its own, unless the row on which it left can
+    /// show it.
     fn lose(&mut self, id: MsgId) {
         // The server that a broadcast misses keeps its empty circle.
         if self.plot.pairs.is_broadcast(id) {

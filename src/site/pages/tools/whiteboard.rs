@@ -104,6 +104,7 @@ impl Whiteboard {
         Ok(self.x_of_lane(lane.ok_or_else(|| format!("no lane has the node `{id}`"))?))
     }
 
+    /// Finds a row's events in the run, and from them its arrows and its token.
     fn place(&self, row: &Row, run: &Run) -> Result<PlacedRow, String> {
         let events: Vec<EventId> =
             row.at.iter().map(|name| anchor(run, name)).collect::<Result<_, _>>()?;
@@ -158,6 +159,7 @@ fn ends(run: &Run, id: EventId, drawn: Drawn) -> Vec<[ProcId; 2]> {
 }
 
 impl PlacedRow {
+    /// The row's arrows or dots at the height `y`, and its words.
     fn draw(&self, y: usize) -> Vec<Element> {
         let is_note = self.strokes.iter().all(|stroke| stroke.from == stroke.to);
         let line = if is_note { y - 8 } else { y };

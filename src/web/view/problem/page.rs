@@ -127,7 +127,8 @@ fn tabs(shown: &UseStateHandle<Tab>, has_result: bool) -> Html {
     html! { <div class="picture-tabs problem-tabs" id="problem-tabs">{ for all.map(button) }</div> }
 }
 
-/// The other tabs stay in the page, so that the hints keep their count.
+/// The content of the tabs *Task*, *Hints* and *Result*. The other tabs stay in the page, so that
+/// the hints keep their count.
 fn words(tab: Tab, packed: &Shared<PackedProblem>, answer: &Answer<'_>, is_wide: bool) -> Html {
     html! {
         <section class="problem-words" aria-label={tab.name()} tabindex="0">

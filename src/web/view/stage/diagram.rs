@@ -324,7 +324,8 @@ fn use_news_in_sight(
     Scrolling { stretch, hints, onscroll, onfocusout: back_to_the_news(state, nodes, news) }
 }
 
-/// Tab scrolls up to each fold and field. When the focus goes on, the newest rows come back.
+/// The handler that scrolls back to the newest rows when the focus leaves the diagram. The Tab key
+/// has scrolled up to each fold and field on its way through.
 fn back_to_the_news(
     state: &Shared<State>,
     nodes: &Nodes,

@@ -74,7 +74,7 @@ fn past_rows(state: &State) -> Html {
     html! { <div style={placed(Area { left: 0, top, right: picture.width, bottom }, top)} /> }
 }
 
-/// Tab reaches the newest one.
+/// An invisible button over each row between two heights. The Tab key reaches only the newest one.
 fn buttons(state: &State, (top, bottom): (i32, i32)) -> Html {
     let (rows, pending) = (state.story_rows(), state.pending_events());
     let mut buttons = Vec::new();
@@ -104,6 +104,7 @@ fn buttons(state: &State, (top, bottom): (i32, i32)) -> Html {
     buttons.into_iter().rev().collect()
 }
 
+/// Lets the arrow keys go from one row's button to the next.
 fn move_focus(event: KeyboardEvent) {
     let button = event.target_unchecked_into::<Element>();
     let next = match event.key().as_str() {

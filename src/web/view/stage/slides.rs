@@ -48,7 +48,8 @@ struct Printing {
 }
 
 impl Printing {
-    /// The slides come first in the page, because the hidden stage has SVG patterns with the same ids.
+    /// Adds an element to the page, into which the slides are rendered. The slides come first in
+    /// the page, because the hidden stage has SVG patterns with the same ids.
     fn of(slides: &Element) -> Option<Printing> {
         let document = browser::document()?;
         let host = document.create_element("div").ok()?;
