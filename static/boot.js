@@ -34,7 +34,8 @@ async function askFor(id) {
 
 /** The place in the lesson's text that the address names, such as `#read` or a footnote. */
 function placeInText() {
-  const id = built.lesson && CSS.escape(location.hash.slice(1));
+  // A query such as `#part=lost` names no place, and searching the whole text would slow each press.
+  const id = built.lesson && !location.hash.includes("=") && CSS.escape(location.hash.slice(1));
   return id ? staticPart.querySelector(`#read#${id}, #read #${id}`) : null;
 }
 

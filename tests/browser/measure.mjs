@@ -1,13 +1,13 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 // Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
-//     cargo xtask build && node tests/browser/measure.mjs [line | start | core | cluster | frames | long | crowd | sweep | adversary | problems | grading]
+//     cargo xtask build && node tests/browser/measure.mjs [line | start | core | phone | cluster | frames | long | crowd | sweep | adversary | problems | grading]
 
 import { classOf } from "./homework.mjs";
 import { CORE } from "./lesson_page.mjs";
 import { DIST, TESTED, launch } from "./lib.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
-import { compressingHost, slowDown } from "./slow_line.mjs";
+import { compressingHost, slowDown, slowProcessor } from "./slow_line.mjs";
 import { showTools, tool } from "./workbench.mjs";
 
 /** Serves the released lessons, so that figures of different versions compare. */
@@ -20,6 +20,7 @@ const percentile = (values, share) => {
 
 const browser = await launch();
 const wide = { viewport: { width: 1280, height: 800 } };
+const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, serviceWorkers: "block" };
 
 /** Runs in the page before its scripts. Presses the main button as soon as it exists, and notes when the press arrives and when the story has reacted. */
 function pressAtOnce() {
@@ -105,16 +106,17 @@ async function pausesAndWakes(client) {
 
 /** Runs in the page. Presses the main button up to the summary, and returns the milliseconds from each press to the end of its frame. */
 async function pressesThroughStory() {
-  const times = [];
+  const [times, place] = [[], () => JSON.stringify(document.querySelector("#lesson").dataset)];
   while (!document.querySelector(".story-end")) {
     await new Promise((next) => { setTimeout(next, 300); });
-    const start = performance.now();
+    const [before, start] = [place(), performance.now()];
     document.querySelector("#main").click();
     await Promise.resolve();
     // A pointer event makes the page finish rendering.
     dispatchEvent(new PointerEvent("pointerdown"));
     await new Promise((next) => { requestAnimationFrame(() => setTimeout(next)); });
-    times.push(performance.now() - start);
+    // A new question ignores the button for a moment. Those presses would flatter the median.
+    if (place() !== before) times.push(performance.now() - start);
   }
   return times;
 }
@@ -325,6 +327,26 @@ const parts = {
       await tab.goto(`${site.url}lessons/${id}.html`);
       await tab.locator("#main:focus").waitFor();
       toldPresses(`in ${id}`, await tab.evaluate(pressesThroughStory));
+      await tab.close();
+    }
+    await site.close();
+  },
+  async phone() {
+    const site = await compressingHost(DIST);
+    for (const run of ["base", "zookeeper", "redlock"]) {
+      const tab = await browser.newPage(phone);
+      await tab.goto(`${site.url}#/play?edition=3&run=${run}&time=3s&part=free`);
+      await tab.getByRole("button", { name: "Play", exact: true }).click();
+      await slowProcessor(tab);
+      toldPresses(`on a phone in the tab ${run}`, await tab.evaluate(pausesAndWakes, "A"));
+      await tab.close();
+    }
+    for (const id of CORE) {
+      const tab = await browser.newPage(phone);
+      await tab.goto(`${site.url}lessons/${id}.html`);
+      await tab.locator("#main:focus").waitFor();
+      await slowProcessor(tab);
+      toldPresses(`on a phone in ${id}`, await tab.evaluate(pressesThroughStory));
       await tab.close();
     }
     await site.close();

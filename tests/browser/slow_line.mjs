@@ -30,5 +30,11 @@ export async function slowDown(tab) {
   await session.send("Network.emulateNetworkConditions", {
     offline: false, latency: 150, downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8,
   });
+  await slowProcessor(tab);
+}
+
+/** Gives a tab a quarter of the processor's speed, which stands for a phone. */
+export async function slowProcessor(tab) {
+  const session = await tab.context().newCDPSession(tab);
   await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
 }
