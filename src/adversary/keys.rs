@@ -3,7 +3,7 @@
 //! The judge knows who holds the lock. These goals ask what a program is to blame for, so a key
 //! that a crash or somebody else's request takes away still counts for its client.
 
-use lockscope_core::judge::{Ask, LockId, Testimony, TruthEnd};
+use lockscope_core::judge::{Ask, LockId, Section, Testimony, TruthEnd};
 use lockscope_core::sim::{Event, Micros, ProcId, Set, Table, What};
 
 use crate::strike::Strike;
@@ -42,6 +42,8 @@ pub(crate) struct Keys {
     keys: Vec<Key>,
     latest: Table<ProcId, Latest>,
     left: Vec<Key>,
+    /// The sections that wait for the reply to a write. A failed read ends in the same event.
+    writing: Set<Section>,
     unlocked_writers: Vec<ProcId>,
 }
 
@@ -115,7 +117,11 @@ impl Keys {
                 self.latest.entry(node).or_default().release = Some(at)
             }
             Some(Testimony::Read(_)) => self.latest.entry(node).or_default().read = Some(at),
-            Some(Testimony::Told(..)) => self.check_write(node, at),
+            Some(Testimony::Write(write, _)) => _ = self.writing.insert(write.section),
+            Some(Testimony::Told(section, _)) if self.writing.contains(section) => {
+                self.writing.remove(section);
+                self.check_write(node, at);
+            }
             _ => {}
         }
     }
@@ -135,7 +141,8 @@ impl Keys {
         let Some(index) = self.stored(node, lock) else { return };
         let key = self.keys[index];
         // The late unlock of an earlier attempt can delete a key too.
-        let is_meant = self.latest_of(key.client).release >= Some(key.set);
+        let is_meant =
+            self.latest_of(key.client).release.is_some_and(|unlocked_at| unlocked_at >= key.set);
         match how {
             Some(TruthEnd::Released) if is_meant => _ = self.keys.swap_remove(index),
             Some(TruthEnd::Expired(expires)) => {
@@ -162,7 +169,8 @@ impl Keys {
             .keys
             .iter()
             .filter(|key| key.client == client && key.set <= since && now < key.expires);
-        if valid.count() < self.quorum {
+        let keys_of = |lock| valid.clone().filter(|key| key.lock == lock).count();
+        if valid.clone().all(|key| keys_of(key.lock) < self.quorum) {
             self.unlocked_writers.push(client);
         }
     }

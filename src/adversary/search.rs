@@ -132,8 +132,8 @@ impl Search {
         self.gap().map_or(SearchOutcome::Withstood, SearchOutcome::Undecided)
     }
 
-    /// Why the search has not tried everything, or `None` if it has. Pairs of faults are never
-    /// tried in all rounds of a loop, so leaving out more of them is no gap.
+    /// Why a search without an attack is undecided. Pairs of faults are never tried in all rounds
+    /// of a loop, so leaving out more of them is no gap.
     fn gap(&self) -> Option<Gap> {
         if !self.is_over() {
             Some(Gap::Stopped)

@@ -225,3 +225,14 @@ fn computing_uses_up_the_budget_too() {
     assert!(plain.has_passed());
     assert!(!searched(&Brief { budget: 2 * plain.events(), ..busy }).is_complete());
 }
+
+#[test]
+fn only_a_write_without_a_quorum_is_unlocked() {
+    let is_blamed = |program: &str, faults| {
+        let case = Case::new(&[("x", 0)]).system("redlock").client("client-a", "0s", program);
+        !searched(&brief(&case, faults, 1, "unlocked_writes(client-a) > 0")).attacks.is_empty()
+    };
+    assert!(!is_blamed("read x", "drop"));
+    assert!(!is_blamed("SET lock 1 NX on all; write x = 1", "kill"));
+    assert!(is_blamed("SET lock 1 NX on 1; SET lock 1 NX on 2; write x = 1", "kill"));
+}
