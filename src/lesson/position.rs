@@ -13,6 +13,16 @@ pub struct SourcePosition {
     pub column: usize,
 }
 
+impl SourcePosition {
+    /// The position of the byte with this offset in a text.
+    #[doc(hidden)]
+    pub fn of_byte(text: &str, offset: usize) -> SourcePosition {
+        let mut lines = text[..text.floor_char_boundary(offset)].rsplit('\n');
+        let column = lines.next().unwrap_or_default().chars().count() + 1;
+        SourcePosition { line: lines.count() + 1, column }
+    }
+}
+
 impl fmt::Display for SourcePosition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.line, self.column)

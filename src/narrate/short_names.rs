@@ -1,4 +1,4 @@
-//! A node's name on a card, and in the words around the cards.
+//! A node's name in both pictures, and in the words around them.
 
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::ProcId;

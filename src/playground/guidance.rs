@@ -83,8 +83,9 @@ impl Play {
         match self.reached_stop().zip(last) {
             Some((stop, last)) => stop.press.is_empty() && std::ptr::eq(stop, last),
             None => {
-                self.open_question().is_some()
-                    || !self.state.playback.playing && self.state.caption().tone == Tone::Fenced
+                let rests_at_rejection =
+                    !self.state.playback.playing && self.state.caption().tone == Tone::Fenced;
+                self.open_question().is_some() || rests_at_rejection
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lockscope_core::sim::EventId;
-use lockscope_lesson::{Lesson, NextLesson, plain_toml};
+use lockscope_lesson::{Lesson, NextLesson, SourcePosition, plain_toml};
 use lockscope_state::own_edits;
 use serde::Deserialize;
 use toml::Spanned;
@@ -137,9 +137,7 @@ fn has_scenarios(text: &str) -> bool {
 }
 
 fn located(text: &str, Mistake { place, why }: &Mistake) -> String {
-    let before = text.get(..place.start).unwrap_or(text);
-    let column = before.chars().rev().take_while(|letter| *letter != '\n').count();
-    format!("{}:{}: {why}", before.matches('\n').count() + 1, column + 1)
+    format!("{}: {why}", SourcePosition::of_byte(text, place.start))
 }
 
 impl WrittenScenario {

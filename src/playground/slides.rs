@@ -15,6 +15,7 @@ impl Play {
             self.state.is_guided().then(|| self.in_scenario(self.scenario_name())).flatten();
         let Some(mut play) = start else { return of_run(&self.state) };
         let mut pages = Vec::new();
+        // `forward` is a clicker's press. At a stop it starts time, and while time runs it skips to the next stop.
         while play.reached_stop().or(play.stop_ahead()).is_some() {
             let (state, next) = (&play.state, play.forward());
             let moments = if state.playback.playing {
@@ -23,7 +24,7 @@ impl Play {
                 vec![PrintedMoment { head: state.head, caption: words(&play).caption }]
             };
             pages.extend(moments.iter().map(|moment| page(state, moment)));
-            // A scenario that only turns the switch on and off would never end.
+            // A scenario that only turns *Reject stale writes* on and off would never end.
             if play.is_scenario_over() || pages.len() >= MOST_PAGES {
                 break;
             }
@@ -31,7 +32,8 @@ impl Play {
         }
         let (tab, title) =
             (&self.state.lesson.variants[0].title, self.scenario_title().unwrap_or_default());
-        let rest = if pages.len() >= MOST_PAGES { " · The rest is left out" } else { "" };
+        let is_cut = pages.len() >= MOST_PAGES && !play.is_scenario_over();
+        let rest = if is_cut { " · The rest is left out" } else { "" };
         deck(&format!("{tab}: {title}{rest}"), pages)
     }
 }

@@ -42,7 +42,8 @@ fn values(run: &Run, world: &World<Locks>, client: ProcId) -> Vec<String> {
     let shown = locals.filter(|(name, value)| {
         let mut lines = names.programs[index].iter().flatten();
         let first_use = lines.position(|line| words(line).any(|word| word == &***name));
-        // Each local starts as 0, which means nothing before its first line has run.
+        // Each local starts as 0, and the world does not record which ones were set. So a 0 shows
+        // only while the main program is below the first line that names it.
         first_use.is_some_and(|line| **value != 0 || line < current_line)
     });
     shown.map(|(name, value)| format!("{name} = {value}")).collect()

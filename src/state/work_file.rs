@@ -132,7 +132,7 @@ pub fn open(
     Ok(Opened { runs, has_news, conflicts: merge.conflicts, is_stored })
 }
 
-/// The entries of a file's field `stored`, after checking each. The reader of the runs reports a
+/// The entries of a file's field `stored`, after checking each. `SavedStore::load` reports a
 /// file that is no JSON.
 fn read_entries(file: &[u8]) -> Result<Entries, String> {
     let document = Json::parse(String::from_utf8_lossy(file).trim_start_matches('\u{feff}')).ok();

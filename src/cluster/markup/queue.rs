@@ -52,7 +52,8 @@ impl Painter<'_> {
         let is_back =
             |client| queue.iter().any(|entry| entry.client == client && entry.gone.is_none());
         let shown = queue.iter().filter(|entry| {
-            entry.gone.is_none() || self.current(&entry.gone).is_some() && !is_back(entry.client)
+            let has_just_left = self.current(&entry.gone).is_some() && !is_back(entry.client);
+            entry.gone.is_none() || has_just_left
         });
         let are_above_clients = !self.tiers.is_crowd
             && shown.clone().is_sorted_by(|one, next| one.client < next.client);

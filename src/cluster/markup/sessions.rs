@@ -110,7 +110,7 @@ impl Painter<'_> {
         let tie = tag("p", &class.concat(), [words("", lock.tie), aloud(". ")]);
         let mut parts = vec![
             in_grid(
-                self.held_lock(key, lock, server.insides.has_pool),
+                self.lock_card(key, lock, server.insides.has_pool),
                 row..row + 1,
                 column..column + 1,
             ),
@@ -140,8 +140,9 @@ impl Painter<'_> {
     }
 
     /// The card of a lock that hangs on a session: `A’s key`, with its name and a detail or token.
-    fn held_lock(&self, key: &Key, lock: &SessionLock, has_pool: bool) -> Element {
+    fn lock_card(&self, key: &Key, lock: &SessionLock, has_pool: bool) -> Element {
         let who = self.name(lock.client);
+        // A pool may have lent the session to another client since.
         let (title, detail) = if has_pool {
             (format!("{} ", lock.noun), format!("taken by {who}"))
         } else {

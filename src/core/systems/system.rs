@@ -142,6 +142,11 @@ pub trait System: Sync {
     fn key_taken_by<'l>(&self, _line: &'l str) -> Option<&'l str> {
         None
     }
+    /// Whether a statement's script compares the value of a key.
+    #[doc(hidden)]
+    fn script_checks_owner(&self, _statement: &str) -> bool {
+        false
+    }
     /// Whether a statement's script takes a reply of 0 or 1 for false or true.
     #[doc(hidden)]
     fn script_tests_a_number(&self, _statement: &str) -> bool {

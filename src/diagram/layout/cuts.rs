@@ -1,13 +1,13 @@
 //! Places and labels network cuts.
 
 use lockscope_core::sim::ProcId;
+use lockscope_narrate::short_name;
 
 use super::composer::Composer;
 use super::labels::{LabelSlots, LabelText, Placement, blocks};
 use crate::palette::Role;
 use crate::picture::{Point, Shape};
 use crate::scene::model::CutSpan;
-use crate::scene::names::short;
 
 /// The distance of a cut from a grouped lane, and the length of its line.
 const NEAR: i32 = 10;
@@ -61,7 +61,7 @@ impl Composer<'_> {
             None if !taken => return,
             None => {
                 let arrow = if cut.both { "–" } else { "→" };
-                let (from, to) = (short(self.run, cut.from), short(self.run, cut.to));
+                let (from, to) = (short_name(self.run, cut.from), short_name(self.run, cut.to));
                 let way = format!("{from}{arrow}{to}");
                 let forms =
                     [vec![format!("{way} cut")], vec![way, "cut".into()], vec!["cut".into()]];
@@ -115,7 +115,7 @@ impl Composer<'_> {
         }
         let names: Vec<&str> =
             all.iter().filter_map(|node| self.run.names().member(*node)).collect();
-        let (names, client) = (names.join(", "), short(self.run, client));
+        let (names, client) = (names.join(", "), short_name(self.run, client));
         let way = match one_way(cut) {
             0 => format!("cut off from {client}"),
             1 => format!("cannot reach {client}"),

@@ -3,8 +3,8 @@
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::ProcId;
 
+use super::cut_names::{crowd_name, cut_short};
 use super::measures::{BarOffsets, HEADER, name_font};
-use super::short_names::{crowd_name, cut_short};
 use super::status_lines::{LaneStatuses, crowd_statuses, shorten};
 use crate::picture::{Area, GroupHeader, Lane, LaneStatus};
 use crate::scene::Scene;

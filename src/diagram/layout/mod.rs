@@ -3,6 +3,7 @@
 mod bars;
 mod composer;
 mod consensus;
+pub(super) mod cut_names;
 mod cuts;
 mod folds;
 mod group_slots;
@@ -15,7 +16,6 @@ mod overlaps;
 mod pauses;
 mod queue;
 mod retries;
-pub(super) mod short_names;
 pub(super) mod signs;
 mod status_lines;
 pub(super) mod time_axis;

@@ -3,13 +3,13 @@
 use lockscope_core::judge::Seat;
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, ProcId, Table};
+use lockscope_narrate::short_name;
 
 use super::composer::Composer;
 use super::labels::{LabelText, Placement, TextLine};
 use crate::palette::Role;
 use crate::picture::{Lane, Point, SEAT, Shape, seat_width};
 use crate::scene::crowd::BURST;
-use crate::scene::names::short;
 
 /// The number of queue entries to draw. The rest appear as a count.
 const DRAWN: usize = 6;
@@ -79,7 +79,8 @@ impl Composer<'_> {
             false => next.x - self.reach(next.node) - last.x - 14 - 30,
         };
         let widest = self.picture.lanes.iter().filter(|l| l.kind == NodeKind::Client);
-        let widest = widest.map(|l| seat_width(&short(self.run, l.node))).max().unwrap_or(SEAT);
+        let widest =
+            widest.map(|l| seat_width(&short_name(self.run, l.node))).max().unwrap_or(SEAT);
         usize::try_from(room / widest).unwrap_or(1).clamp(2, DRAWN)
     }
 
@@ -95,7 +96,7 @@ impl Composer<'_> {
             if self.scene.crowd && grows {
                 continue;
             }
-            let seat = |seat: &Seat| (short(self.run, seat.client), seat.holds);
+            let seat = |seat: &Seat| (short_name(self.run, seat.client), seat.holds);
             let all = state.seats.len();
             let shown = if all <= most + 1 { all } else { most };
             let seats: Vec<(String, bool)> = state.seats.iter().take(shown).map(seat).collect();

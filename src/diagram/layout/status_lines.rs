@@ -7,7 +7,7 @@ use lockscope_core::sim::{EventId, ProcId, Table, What};
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Account, Belief, Moment, WriteFate};
 
-use super::short_names::cut_short;
+use super::cut_names::cut_short;
 use crate::palette::Role;
 use crate::picture::LaneStatus;
 use crate::scene::Scene;

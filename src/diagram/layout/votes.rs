@@ -8,7 +8,6 @@ use super::labels::{LabelSlot, LabelSlots, LabelText, Placement, TextLine};
 use super::measures::{ASIDE, BARS};
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Point, Shape, Words};
-use crate::scene::names::short;
 use crate::scene::votes::VoteCount;
 
 impl Composer<'_> {
@@ -33,7 +32,7 @@ impl Composer<'_> {
         for record in &self.scene.held_by {
             let x = self.x(record.node);
             let (top, bottom) = (self.y(record.from), self.y(record.to));
-            let text = short(self.run, record.client);
+            let text = narrate::short_name(self.run, record.client);
             let at = |y: i32| Words {
                 strong: true,
                 halo: true,

@@ -3,13 +3,13 @@
 use lockscope_core::judge::Ballot;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Halt, ProcId};
+use lockscope_narrate::short_name;
 
 use super::primitives::{Dash, Element, Fill, Ink, Primitive, filled, pen, text};
 use super::shapes::paths;
 use super::story::styled;
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Mark, Picture, Point, Shape, Style, Words};
-use crate::scene::names::short;
 use crate::text_width::{SIZE, width};
 
 /// The height of the legend's rows.
@@ -233,7 +233,7 @@ pub(super) fn legend(run: &Run, picture: &Picture, right: i32, top: i32) -> (Vec
                 continue;
             }
             let words = if per_client {
-                caption.replace("{client}", &short(run, ProcId(whose)))
+                caption.replace("{client}", &short_name(run, ProcId(whose)))
             } else {
                 caption.to_string()
             };

@@ -1,4 +1,4 @@
-//! How labels name a client, a session and the value of a cell, and the order of the lanes.
+//! How labels name several nodes, a session and the value of a cell, and the order of the lanes.
 
 use lockscope_core::judge::CellId;
 use lockscope_core::run::{NodeKind, Run};
@@ -13,17 +13,10 @@ pub(crate) fn value(run: &Run, verb: &str, cell: CellId, value: i64) -> String {
     }
 }
 
-/// A client's name where there is little room: `A` for `Client A`.
-pub(crate) fn short(run: &Run, node: ProcId) -> String {
-    let node = run.names().node(node);
-    let short = node.label.strip_prefix("Client ").filter(|_| node.kind == NodeKind::Client);
-    short.unwrap_or(&node.label).to_string()
-}
-
 /// Names a session: `A’s session`. Adds an ordinal if the client had several sessions before the
 /// event.
 pub(crate) fn session(run: &Run, client: ProcId, which: u16, event: EventId) -> String {
-    let (who, noun) = (short(run, client), run.names().wording.untimed_grant);
+    let (who, noun) = (narrate::short_name(run, client), run.names().wording.untimed_grant);
     let before = event.0.checked_sub(1).map(EventId);
     if which > 1 || before.is_some_and(|last| run.has_had_two_sessions(client, last)) {
         return format!("{who}’s {} {noun}", narrate::ordinal(which));
@@ -41,7 +34,7 @@ pub(crate) fn task_name(run: &Run, node: ProcId, task: usize) -> String {
 pub(crate) fn listed(run: &Run, nodes: &[ProcId]) -> String {
     let names = run.names();
     let others = nodes.iter().filter(|node| names.member(**node).is_none());
-    let mut parts: Vec<String> = others.map(|node| short(run, *node)).collect();
+    let mut parts: Vec<String> = others.map(|node| narrate::short_name(run, *node)).collect();
     let members: Vec<&str> = nodes.iter().filter_map(|node| names.member(*node)).collect();
     if let Some(group) = names.group.filter(|_| !members.is_empty()) {
         let all = members.len() == names.of_kind(NodeKind::Service).count();

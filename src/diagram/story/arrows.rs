@@ -46,8 +46,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// Draws one dashed arrow for a row's replies. Several dashed lines on one row would look
-    /// solid, so the nearest server's stands for all.
+    /// Draws one dashed arrow for a row's replies, because several would look solid. It takes the
+    /// nearest server's, and prefers one that arrives at once.
     pub(super) fn arrow_of_replies(&mut self, replies: &[MsgId], y: i32) {
         let plot = self.plot;
         let rank = |id: &MsgId| (plot.arrives_at_once(*id), plot.run.record.message(*id).from);

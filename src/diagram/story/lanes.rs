@@ -8,7 +8,7 @@ use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{MsgId, ProcId, What};
 
 use super::plot::Plot;
-use crate::layout::short_names::cut_short;
+use crate::layout::cut_names::cut_short;
 use crate::picture::{Area, GroupHeader, Lane, LaneStatus, Picture, Style};
 use crate::scene::names::lane_order;
 use crate::text_width::{fit, width};

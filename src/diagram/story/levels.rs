@@ -70,21 +70,20 @@ impl Levels {
         self.all.get(self.all.partition_point(|level| level.when <= when))
     }
 
-    /// The height at which a bar begins or ends. That is the last row up to `when`, or else the
-    /// next row of the same time, if that row shows the change. For example, a client gives up its
-    /// lock one event before it sends the release.
+    /// The height at which a bar on a node's lane begins or ends.
     pub fn height(&self, when: Instant, node: Option<ProcId>) -> i32 {
         let before = self.before(when);
-        let is_earlier = before.when.at < when.at;
-        let next = self.after(when);
-        let shows_it = |next: &&Level| {
-            next.when.at == when.at
-                && (is_earlier || Some(next.node) == node && Some(before.node) != node)
-        };
-        match next.filter(shows_it) {
-            Some(next) => next.y,
-            None if is_earlier => before.foot,
-            None => before.y,
+        let next_at_same_time = self.after(when).filter(|next| next.when.at == when.at);
+        if before.when.at < when.at {
+            // The change belongs to the first row of its time, or else stands under the last earlier row.
+            return next_at_same_time.map_or(before.foot, |next| next.y);
+        }
+        // Between two rows of one time, the node's own row wins. For example, a client gives up its
+        // lock one event before it sends the release.
+        let is_on_lane = |level: &Level| Some(level.node) == node;
+        match next_at_same_time {
+            Some(next) if is_on_lane(next) && !is_on_lane(&before) => next.y,
+            _ => before.y,
         }
     }
 

@@ -102,7 +102,8 @@ impl StoryRows {
         let mut edge = y;
         for area in self.areas.iter().flatten() {
             // A row of the other gutter may begin beside this one. Passing each such row would empty the picture.
-            if area.top < y || area.top + ROW_PADDING < edge && edge < y + MOST_PASSED {
+            let overlaps_edge = area.top + ROW_PADDING < edge && edge < y + MOST_PASSED;
+            if area.top < y || overlaps_edge {
                 edge = edge.max(area.bottom - ROW_PADDING);
             }
         }

@@ -79,6 +79,7 @@ impl Narrator<'_> {
                     yes = ballot.counts()[0] as usize;
                     break event.at;
                 }
+                // The same count for a command that a program sends `on all`.
                 Some(Testimony::Own(count)) if count.span.is_some() => {
                     yes = count.value? as usize;
                     break event.at;

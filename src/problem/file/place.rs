@@ -28,7 +28,10 @@ impl Flaw {
     }
 
     pub fn located(self, text: &str) -> Located {
-        Located { place: position(text, offset(text, &self.path)), message: self.message }
+        Located {
+            place: SourcePosition::of_byte(text, offset(text, &self.path)),
+            message: self.message,
+        }
     }
 }
 
@@ -47,16 +50,10 @@ pub(super) fn offset(text: &str, path: &str) -> usize {
     }
 }
 
-pub(super) fn position(text: &str, offset: usize) -> SourcePosition {
-    let mut lines = text[..text.floor_char_boundary(offset)].rsplit('\n');
-    let column = lines.next().unwrap_or_default().chars().count() + 1;
-    SourcePosition { line: lines.count() + 1, column }
-}
-
 /// A position inside the program at this path.
 pub(super) fn in_program(text: &str, path: &str, line: usize, at: usize) -> SourcePosition {
     let offset = offset(text, path);
-    let start = position(text, offset);
+    let start = SourcePosition::of_byte(text, offset);
     match ["'''\n", "\"\"\"\n"].iter().any(|quotes| text[offset..].starts_with(quotes)) {
         true => SourcePosition { line: start.line + 1 + line, column: at + 1 },
         false => start,

@@ -6,7 +6,7 @@ use lockscope_lesson::{Located, SourcePosition, scenario_without_clients};
 use super::assemble::problem;
 use super::example::Example;
 use super::form::Form;
-use super::place::{Flaw, in_program, offset, position};
+use super::place::{Flaw, in_program, offset};
 use super::trial::trial;
 use crate::attempt::RoleMistake;
 use crate::model::Problem;
@@ -29,7 +29,7 @@ impl ProblemFile {
     pub fn read(name: &str, bytes: &[u8]) -> Result<ProblemFile, Vec<Located>> {
         let (text, scenario) = scenario_without_clients(bytes)?;
         let form: Form = toml::from_str(&text).map_err(|error| {
-            let place = position(&text, error.span().map_or(0, |span| span.start));
+            let place = SourcePosition::of_byte(&text, error.span().map_or(0, |span| span.start));
             let message = error
                 .message()
                 .replace("unknown field", "found the key")
@@ -47,7 +47,7 @@ impl ProblemFile {
             }
             all.push(example);
         }
-        let lesson_place = position(&text, offset(&text, "lesson"));
+        let lesson_place = SourcePosition::of_byte(&text, offset(&text, "lesson"));
         if errors.is_empty() {
             Ok(ProblemFile { problem, examples: all, lesson_place })
         } else {
@@ -69,7 +69,7 @@ fn examples(
     form: &Form,
     problem: &Problem,
 ) -> Result<Vec<(Example, Vec<String>)>, Flaw> {
-    let place = |path: &str| position(text, offset(text, path));
+    let place = |path: &str| SourcePosition::of_byte(text, offset(text, path));
     let roles = || problem.roles.iter().map(|role| role.name.as_str());
     let paths = Vec::from_iter((0..roles().len()).map(|role| format!("role.{role}.starter")));
     let starter = Example {

@@ -21,17 +21,6 @@ impl Scene<'_> {
         ];
         applying.into_iter().flatten().cloned().collect()
     }
-
-    /// Whether a command looks at the key's value in the same step as it changes the key.
-    pub fn checks_owner(&self, request: &MessageInfo<Body>) -> bool {
-        if request.body.name != "EVAL" {
-            return request.body.name.ends_with("IFEQ");
-        }
-        let script = self
-            .line_of(request.sent)
-            .map(|line| self.script(request.from, line).to_ascii_lowercase());
-        script.is_some_and(|code| code.contains("get") || code.contains("ifeq"))
-    }
 }
 
 fn requests(run: &Run, kind: Ask) -> impl Iterator<Item = &MessageInfo<Body>> {

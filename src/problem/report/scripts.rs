@@ -1,8 +1,8 @@
 //! Finds a script or a Redis command that fails, and a script whose reply misleads its program.
 
 use lockscope_core::judge::{Ask, Reason, Testimony};
-use lockscope_core::sim::{EventId, Language, Outcome, ProcId, What, statements};
-use lockscope_core::systems::Registry;
+use lockscope_core::sim::{EventId, Language, MessageInfo, Outcome, ProcId, What, statements};
+use lockscope_core::systems::{Body, Registry};
 use lockscope_editor::MarkKind;
 use lockscope_narrate::adversary::{capital, request_of};
 use lockscope_narrate::span;
@@ -46,7 +46,9 @@ impl Scene<'_> {
         let earlier = run.record.events[..=reply.sent.0 as usize].iter().rev();
         let text =
             earlier.take_while(|event| event.at == at).find_map(|event| match event.note()? {
-                Testimony::Refuse(_, own, _, Reason::Error(text)) if *own == client => Some(text),
+                Testimony::Refuse(_, refused, _, Reason::Error(text)) if *refused == client => {
+                    Some(text)
+                }
                 _ => None,
             });
         // Only some errors have an event with their text. The values that were sent then show the mistake.
@@ -98,8 +100,18 @@ impl Scene<'_> {
         Some((request.sent, told + hint))
     }
 
+    /// Whether a command compares the key's value in the same step as it changes the key.
+    pub fn checks_owner(&self, request: &MessageInfo<Body>) -> bool {
+        if request.body.name != "EVAL" {
+            return request.body.name.ends_with("IFEQ");
+        }
+        let Some(line) = self.line_of(request.sent) else { return false };
+        let system = Registry::standard().find(&self.run.compiled.scenario.system);
+        system.is_some_and(|system| system.script_checks_owner(&self.script(request.from, line)))
+    }
+
     /// The script in this line.
-    pub fn script(&self, client: ProcId, line: usize) -> String {
+    fn script(&self, client: ProcId, line: usize) -> String {
         let all = statements(&self.run.names().programs[usize::from(client.0)][0]);
         let script = all.iter().find(|statement| {
             statement.language == Language::Lua && statement.lines.contains(&line)

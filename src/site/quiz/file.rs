@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lockscope_lesson::SourcePosition;
 use serde::Deserialize;
 use toml::Spanned;
 
@@ -21,9 +22,7 @@ impl Mistake {
 
     /// `LINE:COLUMN: MESSAGE`.
     pub fn located(&self, source: &str) -> String {
-        let before = &source[..source.floor_char_boundary(self.at)];
-        let column = before.chars().rev().take_while(|letter| *letter != '\n').count() + 1;
-        format!("{}:{column}: {}", before.split('\n').count(), self.message)
+        format!("{}: {}", SourcePosition::of_byte(source, self.at), self.message)
     }
 }
 

@@ -13,7 +13,7 @@ pub const PRINT: &str = "Print the long form";
 pub const HAND_OUT: &str = "Hand-out, two pages";
 pub const COPY_FRAME: &str = "Copy for a course page";
 pub const FRAME_COPIED: &str =
-    "Copied. Paste it into the HTML of your course page. Phones need a height of 500 or more.";
+    "Copied. Paste it into the HTML of your course page. Phones need a height of 512 or more.";
 pub const FRAME_OF_RUN_COPIED: &str = "Copied. Paste it into the HTML of your course page. The frame opens at this moment of your run.";
 pub const FRAME_IS_LOCAL: &str = "Copied, but this address works only on your computer. Put the site’s files on a web server, and copy the frame there.";
 pub const LINK_IS_LOCAL: &str = "Copied. This address works only on your computer.";

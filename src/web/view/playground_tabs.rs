@@ -19,12 +19,18 @@ pub struct Tabs {
     pub file: Option<Rc<Playground>>,
     plays: Vec<Option<Play>>,
     pub shown: usize,
-    /// The tab whose system is on its way, and whether that download has failed.
-    pub wanted: Option<(usize, bool)>,
+    pub wanted: Option<Download>,
+}
+
+/// The download of the system of a tab that the learner has pressed.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Download {
+    UnderWay { tab: usize },
+    Failed,
 }
 
 pub enum Change {
-    Wanted(usize, bool),
+    Wanted(Download),
     Show(Rc<Playground>, usize, Option<Play>),
     /// A tab's system has arrived. The learner may want another tab by now.
     Loaded(Rc<Playground>, usize),
@@ -65,10 +71,10 @@ impl Reducible for Tabs {
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
         let mut next = (*self).clone();
         let play = match change {
-            Change::Wanted(tab, has_failed) => {
-                return Rc::new(Tabs { wanted: Some((tab, has_failed)), ..next });
+            Change::Wanted(download) => {
+                return Rc::new(Tabs { wanted: Some(download), ..next });
             }
-            Change::Loaded(file, tab) if self.wanted == Some((tab, false)) => {
+            Change::Loaded(file, tab) if self.wanted == Some(Download::UnderWay { tab }) => {
                 return self.reduce(Change::Show(file, tab, None));
             }
             Change::Loaded(..) => return self,
@@ -86,7 +92,7 @@ impl Reducible for Tabs {
             Change::Stage(action) => self.play().map(|play| play.after(action)),
             Change::Press(press, now) => self.play().map(|play| play.press(press, now)),
         };
-        next.wanted.take_if(|(_, has_failed)| *has_failed);
+        next.wanted.take_if(|download| *download == Download::Failed);
         if let Some(place) = next.plays.get_mut(next.shown) {
             *place = play;
         }
@@ -99,11 +105,11 @@ pub fn open_tab(tab: usize, file: Rc<Playground>, to: UseReducerDispatcher<Tabs>
     if has_system(system_of(&file.lesson, tab)) {
         return to.dispatch(Change::Show(file, tab, None));
     }
-    to.dispatch(Change::Wanted(tab, false));
+    to.dispatch(Change::Wanted(Download::UnderWay { tab }));
     spawn_local(async move {
         to.dispatch(match load_system(system_of(&file.lesson, tab)).await {
             Ok(_) => Change::Loaded(file, tab),
-            Err(_) => Change::Wanted(tab, true),
+            Err(_) => Change::Wanted(Download::Failed),
         });
     });
 }

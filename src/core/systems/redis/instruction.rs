@@ -116,7 +116,7 @@ pub(super) struct NamedRequest {
     pub values: Vec<Text>,
     /// For a script, a stand-in that the server admits and postpones as it does any script.
     pub command: Rc<Command>,
-    /// Only the judge uses this.
+    /// What the command asks of a lock. The judge and the labels use it, and Redis does not.
     pub ask: Option<Ask>,
 }
 

@@ -86,6 +86,10 @@ impl System for Redis {
         statements
     }
 
+    fn script_checks_owner(&self, statement: &str) -> bool {
+        super::lua::checks_owner(statement)
+    }
+
     fn script_tests_a_number(&self, statement: &str) -> bool {
         super::lua::tests_a_number(statement)
     }
@@ -194,6 +198,10 @@ impl System for Redlock {
 
     fn cut(&self) -> Cut {
         statements
+    }
+
+    fn script_checks_owner(&self, statement: &str) -> bool {
+        super::lua::checks_owner(statement)
     }
 
     fn script_tests_a_number(&self, statement: &str) -> bool {

@@ -14,7 +14,7 @@ use lockscope_narrate::account::is_suspension;
 use super::findings::FindingIndex;
 use super::sign::{Sign, SignKind};
 use crate::palette::Role;
-use crate::scene::names::{session, short, value};
+use crate::scene::names::{session, value};
 
 /// The sign of a statement, if it has one.
 pub(super) fn of_testimony(
@@ -142,7 +142,11 @@ fn of_votes(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimony) 
         Testimony::Keep { of: None, ended: Some(TruthEnd::Removed(by)), .. }
             if *by != event.node =>
         {
-            make(SignKind::Notice, Role::Ink, &[&format!("{} deletes it", short(run, *by))])
+            make(
+                SignKind::Notice,
+                Role::Ink,
+                &[&format!("{} deletes it", narrate::short_name(run, *by))],
+            )
         }
         Testimony::Decline(_, _, Ask::Acquire | Ask::Renew) => {
             let message = asked(run, event)?;
@@ -269,13 +273,15 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     };
     if run.names().deployment.is_consensus() {
         let client = event::grantee(&run.record, grant);
-        let holder = client.map_or_else(String::new, |client| short(run, client));
+        let holder = client.map_or_else(String::new, |client| narrate::short_name(run, client));
         return match why {
             TruthEnd::Expired(_) => {
                 let ended = client.map(|client| lapsed(run, client, event));
                 format!("{} expires", ended.unwrap_or_default())
             }
-            TruthEnd::Removed(by) => format!("{} deletes {holder}’s entry", short(run, by)),
+            TruthEnd::Removed(by) => {
+                format!("{} deletes {holder}’s entry", narrate::short_name(run, by))
+            }
             // The client wrongly assumed a grant. Its queue entry is unchanged.
             _ if run.names().node(run.record.event(grant.0).node).kind == NodeKind::Client => {
                 "never held".into()
@@ -286,7 +292,7 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     if run.names().deployment.is_independent() {
         return match why {
             TruthEnd::Forgotten => "quorum lost".into(),
-            TruthEnd::Removed(by) => format!("{} ends quorum", short(run, by)),
+            TruthEnd::Removed(by) => format!("{} ends quorum", narrate::short_name(run, by)),
             _ => "quorum ends".into(),
         };
     }
@@ -296,9 +302,11 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
         TruthEnd::SessionEnded => "session ends".into(),
         TruthEnd::Released | TruthEnd::TransactionEnded => format!("{name} released"),
         TruthEnd::Removed(by) if event::is_overwrite(&run.record, event) => {
-            format!("{} overwrites {token}", short(run, by)).trim_end().into()
+            format!("{} overwrites {token}", narrate::short_name(run, by)).trim_end().into()
         }
-        TruthEnd::Removed(by) => format!("{} deletes {token}", short(run, by)).trim_end().into(),
+        TruthEnd::Removed(by) => {
+            format!("{} deletes {token}", narrate::short_name(run, by)).trim_end().into()
+        }
         TruthEnd::Forgotten => format!("{name} lost"),
     }
 }

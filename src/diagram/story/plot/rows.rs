@@ -213,8 +213,9 @@ impl Builder<'_> {
         let chosen = Vec::from_iter(self.waiting.iter().copied().filter(|id| is_chosen(*id)));
         let leaves = |id: &mut MsgId| {
             chosen.iter().any(|other| {
-                record.message(*other).from == record.message(*id).from && *id <= *other
-                    || plot.pairs.are_twins(*id, *other)
+                let is_sent_before =
+                    record.message(*other).from == record.message(*id).from && *id <= *other;
+                is_sent_before || plot.pairs.are_twins(*id, *other)
             })
         };
         let leaving = Vec::from_iter(self.waiting.extract_if(.., leaves));
@@ -342,8 +343,8 @@ impl Builder<'_> {
         self.record_activity(receiver, row, called);
     }
 
-    /// Takes the loss of a message. It gets a row of its own, unless the row on which it left can
-    /// show it.
+    /// Takes the loss of a message. Outside a broadcast it gets a row of its own, unless the row on
+    /// which it left can show it.
     fn lose(&mut self, id: MsgId) {
         // The server that a broadcast misses keeps its empty circle.
         if self.plot.pairs.is_broadcast(id) {
@@ -404,8 +405,8 @@ fn must_leave_before(plot: &Plot, request: MsgId, note: &Note) -> bool {
     {
         return false;
     }
-    note.node == message.from
-        || event::client(record, event) == Some(message.from)
-        || matches!(event.what, What::Cut(_))
-        || note.node == message.to && event.note().is_none()
+    let concerns_sender =
+        note.node == message.from || event::client(record, event) == Some(message.from);
+    let is_fault_of_receiver = note.node == message.to && event.note().is_none();
+    concerns_sender || is_fault_of_receiver || matches!(event.what, What::Cut(_))
 }
