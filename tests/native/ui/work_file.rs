@@ -149,3 +149,15 @@ fn the_older_of_two_setups_typed_last_joins_the_versions_that_the_sandbox_lists(
     assert_eq!(office.get("lockscope.draft.sandbox").as_deref(), Some("<new>"));
     assert!(office.get("lockscope.draft.versions.sandbox").expect("versions").contains("<old>"));
 }
+
+#[test]
+fn a_released_file_brings_all_that_it_has_stored() {
+    let file = include_str!("../../released/kept/0.6.0/lockscope-work.json");
+    let (here, json) = (Browser::default(), file.parse::<serde_json::Value>().expect("JSON"));
+    assert!(!here.open(file).expect("it opens").runs.is_empty());
+    let stored = json["stored"].as_object().expect("its entries");
+    assert!(stored.len() > 3);
+    for (key, text) in stored {
+        assert_eq!(here.get(key).as_deref(), text.as_str(), "{key}");
+    }
+}
