@@ -14,6 +14,7 @@ const OTHERS = ALL_CASES
   : ["efficiency-or-correctness", "lease-expiration", "fencing-tokens", "herd", "race-the-designs", "redlock-debate", "evicted"];
 /** A phone has the same markup in another layout, so it repeats only the checks of each region. */
 const ON_A_PHONE = ALL_CASES ? /./ : /first lesson|workbench/;
+const REGIONS = [".top", ".side-panel", ".stage", ".caption", ".transport", ".workbench"];
 const TABS = ["Change", "Inspect", "Runs", "More"];
 
 const at = (part, id = "break-it") => `#/lesson/${id}?edition=2&part=${part}`;
@@ -33,16 +34,22 @@ async function inBothSchemes(tab, within) {
   assert.ok((await sideways(tab)) <= 0, "nothing scrolls sideways");
 }
 
-/** Whether the page shows a kind of element in a kind of parent that is not in `seen`. Adds what it shows. */
-async function hasNewMarkup(tab, seen) {
-  const kinds = await tab.evaluate(() => {
+/**
+ * The selector of the regions that show a kind of element in a kind of parent that is not in `seen`. Adds what they show.
+ * It is empty if nothing is new, and `html` if something outside the regions is.
+ */
+async function regionsWithNewMarkup(tab, seen) {
+  const shown = await tab.evaluate((regions) => {
     const kind = (element) => [element.localName, ...element.classList, element.role, element.ariaPressed, element.ariaChecked].join();
-    const shown = [...document.querySelectorAll("body :not(svg, svg *)")].filter((element) => element.checkVisibility());
-    return shown.map((element) => `${kind(element.parentElement)} > ${kind(element)}`);
-  });
-  const before = seen.size;
-  for (const kind of kinds) seen.add(kind);
-  return seen.size > before;
+    const visible = [...document.querySelectorAll("body :not(svg, svg *)")].filter((element) => element.checkVisibility());
+    return visible.map((element) => ({
+      kind: `${kind(element.parentElement)} > ${kind(element)}`,
+      region: regions.find((selector) => element.closest(selector)) ?? "html",
+    }));
+  }, [".cluster-scroll", ".diagram-pane", ...REGIONS]);
+  const changed = new Set(shown.filter(({ kind }) => !seen.has(kind)).map(({ region }) => region));
+  for (const { kind } of shown) seen.add(kind);
+  return changed.has("html") ? "html" : [...changed].join();
 }
 
 const unfoldAll = (within) => within.locator("details").evaluateAll((all) => all.forEach((details) => { details.open = true; }));
@@ -67,12 +74,15 @@ async function throughLesson(tab, visit) {
   }
 }
 
-/** Checks each slide of these lessons that has new markup. */
+/** Checks the new markup of each slide of these lessons. */
 async function eachKindOfSlide(visit, ids) {
   const [tab, seen] = [await visit(""), new Set()];
   for (const id of ids) {
     await go(tab, storyAddress(id));
-    await throughLesson(tab, async () => (await hasNewMarkup(tab, seen)) && inBothSchemes(tab));
+    await throughLesson(tab, async () => {
+      const regions = await regionsWithNewMarkup(tab, seen);
+      if (regions) await inBothSchemes(tab, ALL_CASES ? "html" : regions);
+    });
   }
 }
 
@@ -173,7 +183,7 @@ test("the lessons can be read without the program, and axe-core passes each kind
     assert.ok((await shell.locator("svg").count()) > 2, `${href} has its pictures`);
     assert.ok((await sideways(shell)) <= 0, href);
     // axe-core needs scripts.
-    if (await hasNewMarkup(shell, seen)) await scripted.goto(href).then(() => accessible(scripted));
+    if (await regionsWithNewMarkup(shell, seen)) await scripted.goto(href).then(() => accessible(scripted));
   }
 }));
 
@@ -193,8 +203,6 @@ test("the check finds a nameless button, and faint text also where an exemption 
 }));
 
 // ---- Focus ---------------------------------------------------------------------------------------------------------
-
-const REGIONS = [".top", ".side-panel", ".stage", ".caption", ".transport", ".workbench"];
 
 /** Presses Tab from `first` to the end of the page. Each stop must be in sight, with a wide ring. Returns the regions passed. */
 async function tabThrough(tab, first) {

@@ -263,6 +263,7 @@ fn routes(page: &str, lesson: &Lesson) -> impl Iterator<Item = String> + use<> {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_long_log_is_cut_to_a_few_pages_and_says_so() {
     for (lesson, page) in pages() {
         // The log stands twice: for the screen and for paper.

@@ -359,6 +359,7 @@ fn runs_with_strange_edits_come_to_an_end() {
 }
 
 #[test]
+#[ignore = "long"]
 fn programs_run_or_are_refused_at_a_place_inside_them() {
     let mut samples: Vec<String> = Vec::new();
     for n in 0..40 {
@@ -463,6 +464,7 @@ fn lesson_files_are_read_or_refused_at_places_inside_them() {
 }
 
 #[test]
+#[ignore = "long"]
 fn packed_lessons_open_or_are_refused() {
     let samples: Vec<String> = all_lessons().iter().map(lesson::pack).collect();
     fuzz(250, |draws| {

@@ -16,7 +16,7 @@ const RELEASED_LESSONS: &str = "tests/released/lessons";
 pub enum Caching {
     /// It saves nothing.
     Online,
-    /// It saves all files at the first visit.
+    /// It saves all files after its first use.
     Offline,
 }
 

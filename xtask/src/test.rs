@@ -41,8 +41,8 @@ fn chosen(arguments: &[String]) -> Result<Vec<&'static Stage>, Failure> {
         [] => Ok(EVERYDAY.iter().collect()),
         ["--rest"] => Ok(REST.iter().collect()),
         ["--all"] => Ok(all.collect()),
-        // Released versions ran the unit tests as a stage of their own.
-        ["--only", "unit"] => Ok(all.filter(|stage| stage.name == "native").collect()),
+        // Released versions ran these as stages of their own.
+        ["--only", "unit" | "doctests"] => Ok(all.filter(|stage| stage.name == "native").collect()),
         ["--only", name] => match all.find(|stage| stage.name == name) {
             Some(stage) => Ok(vec![stage]),
             None => Err(Failure::Usage(format!("there is no stage \"{name}\"."))),

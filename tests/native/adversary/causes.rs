@@ -59,6 +59,7 @@ fn causes_on_a_row(starts: &[&str], [takes, work, frees]: [&str; 3], faults: &st
 }
 
 #[test]
+#[ignore = "long"]
 fn a_correct_lease_row_is_not_blamed_for_what_breaks_every_lease() {
     let sweeps = "loop; DELETE FROM guard WHERE ends < now(); \
         INSERT INTO guard (id, owner, ends) VALUES (1, :me, now() + interval '4 seconds'); \
@@ -134,6 +135,7 @@ fn each_stage_of_the_usual_tutorial_gets_its_own_flaw() {
 }
 
 #[test]
+#[ignore = "long"]
 fn no_single_fault_of_any_kind_blames_a_correct_lock() {
     let search = searched(&brief(&on_redis(3, SETS, "DELEX lock IFEQ me"), "all", 1, "any"));
     assert!(!search.has_own_flaw(), "{:#?}", told(&search));

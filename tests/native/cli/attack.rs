@@ -5,6 +5,7 @@ use super::{file, lockscope};
 const PROBLEM: &str = include_str!("../../../lessons/problems/05-pause.toml");
 
 #[test]
+#[ignore = "long"]
 fn only_a_pass_exits_with_zero() {
     let right = "\u{feff}loop\r\n\tsleep 1s\r\n\tSET lock me NX\r\nuntil ok\r\nread balance\r\n\
         let n = deposit(balance)\r\nwrite balance = n\r\nDEL lock";
@@ -45,6 +46,7 @@ fn the_terminal_says_where_a_real_server_differs() {
 }
 
 #[test]
+#[ignore = "long"]
 fn check_names_the_line_of_an_authors_error() {
     let problem = PROBLEM.replace("\r\n", "\n");
     for (old, new, code) in [

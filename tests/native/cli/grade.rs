@@ -7,6 +7,7 @@ use super::{file, lockscope};
 use crate::homework::support::{DELAY, RIGHT, WRONG, assignment, submission, zipped};
 
 #[test]
+#[ignore = "long"]
 fn a_folder_gets_its_table_and_a_student_gets_results() {
     let link = format!("https://a.example/lessons/homework.html#{}", assignment().query());
     let ada = file("grade/class/ada", "renamed.txt", &submission("Ada", &[WRONG, DELAY]).write());
@@ -65,6 +66,7 @@ fn an_own_problem_needs_its_folder() {
 
 #[cfg(unix)]
 #[test]
+#[ignore = "long"]
 fn the_manuals_autograder_grades_an_own_problem() {
     let manual = include_str!("../../../docs/grading.md").replace("\r\n", "\n");
     let script = manual.split("```sh\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap();

@@ -86,6 +86,7 @@ fn check_former_values(scene: &Scene, versions: &mut Versions) -> usize {
 }
 
 #[test]
+#[ignore = "long"]
 fn the_former_value_of_a_row_is_the_one_that_it_had_before() {
     let mut checked = 0;
     for cluster in runs_on(&["postgres"]) {
@@ -208,4 +209,16 @@ fn the_line_under_the_pictures_speaks_of_the_lessons_subject() {
         let (Status::Locks(words) | Status::News(words)) = cluster.status(moment);
         has(&words, wanted);
     }
+}
+
+#[test]
+fn a_crowds_line_names_a_stale_holder_before_the_cost() {
+    let herd = lessons().into_iter().find(|lesson| lesson.id == "herd").expect("the lesson");
+    let pause = ["pause client-02 before write#1 for 20s".to_owned()];
+    let run = Rc::new(Run::of(herd.compile("fifty", &pause).expect("a run")));
+    let takeover = anchor(&run, "believe client-03").expect("a next holder");
+    let moment = Moment::of_event(&run, takeover.0);
+    let (Status::Locks(words) | Status::News(words)) = Cluster::of(run).status(moment);
+    has(&words, "Client 2");
+    lacks(&words, "notifications");
 }

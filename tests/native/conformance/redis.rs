@@ -286,6 +286,7 @@ fn another(reply: &Value) -> Option<Value> {
 }
 
 #[test]
+#[ignore = "long"]
 fn an_answer_that_was_recorded_otherwise_is_found_where_it_is() {
     let mut changed = 0;
     // etcd's errors have another form, so `etcd.rs` changes those recordings.

@@ -110,6 +110,7 @@ fn assert_has_the_news(run: &Run, picture: &Picture, told: &[EventId], name: &st
 }
 
 #[test]
+#[ignore = "long"]
 fn every_variant_is_readable_and_has_its_news_at_every_width() {
     for lesson in lessons().into_iter().chain(cases()) {
         for variant in &lesson.variants {

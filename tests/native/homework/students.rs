@@ -97,6 +97,7 @@ fn every_student_of_a_random_class_has_a_file_that_counts() {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_pass_in_a_file_that_does_not_count_is_named() {
     let week_2 = |own| Submission { assignment: other_assignment().query(), ..own };
     let files = [

@@ -205,10 +205,12 @@ fn correct_locks_get_no_false_alarm() {
 
 #[test]
 #[ignore = "long"]
-fn each_correct_lock_gets_no_false_alarm_under_two_thousand_faults() {
+fn each_correct_lock_gets_no_false_alarm_under_thousands_of_faults() {
     let mut faults = [0; HAND_MADE.len()];
     for seed in seeds(3_600) {
         faults[seed as usize % HAND_MADE.len()] += raises_no_false_alarm(seed);
     }
-    assert!(crate::support::replaying() || faults.iter().all(|n| *n >= 2_000), "{faults:?}");
+    // `CASES=18000` asks for 10,000 faults on each lock.
+    let least = seeds(3_600).count() * 5 / 9;
+    assert!(crate::support::replaying() || faults.iter().all(|n| *n >= least), "{faults:?}");
 }

@@ -283,6 +283,7 @@ fn deaths(seed: u64) -> Case {
 }
 
 #[test]
+#[ignore = "long"]
 fn whatever_master_dies_one_that_writes_before_it_answers_or_stays_out_for_a_lock_breaks_no_promise()
  {
     let (mut bare, mut cases) = (0, 0);

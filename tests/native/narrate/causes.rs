@@ -70,6 +70,7 @@ fn plant(calm: &Run, draws: &mut Draws) -> (String, Vec<String>) {
 }
 
 #[test]
+#[ignore = "long"]
 fn on_every_lock_service_the_verdict_names_a_planted_fault_that_does_harm() {
     let (registry, mut unnamed) = (Registry::standard(), Vec::new());
     for system in registry.iter().map(|system| system.name()) {

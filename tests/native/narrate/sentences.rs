@@ -240,6 +240,7 @@ fn reads_well(sentence: &str) -> bool {
 }
 
 #[test]
+#[ignore = "long"]
 fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
     let mut told = BTreeSet::new();
     for seed in seeds(CASES) {

@@ -178,9 +178,9 @@ fn play_at_random(seed: u64, seen: &mut Seen) -> Result<(), String> {
 #[ignore = "long"]
 fn random_presses_give_only_true_words_and_no_reset_and_a_link_to_the_same_moment() {
     let mut seen = Seen::new();
-    let faults = Vec::from_iter(seeds(15).filter_map(|seed| play_at_random(seed, &mut seen).err()));
+    let faults = Vec::from_iter(seeds(45).filter_map(|seed| play_at_random(seed, &mut seen).err()));
     assert!(faults.is_empty(), "{} series fail:\n{}", faults.len(), faults.join("\n\n"));
-    assert!(replaying() || seen.len() >= 40, "only these sentences came up: {seen:#?}");
+    assert!(replaying() || seen.len() >= 50, "only these sentences came up: {seen:#?}");
 }
 
 #[test]

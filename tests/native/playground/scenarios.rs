@@ -122,6 +122,7 @@ fn rows_fold_only_for_lack_of_room_and_open_on_a_press_or_on_going_back() {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_scenario_prints_a_page_for_each_beat_and_stop_and_a_long_run_says_what_it_leaves_out() {
     for (learner, written) in
         Learner::in_each_scenario().iter().zip(FILE.split("[[scenarios]]").skip(1))

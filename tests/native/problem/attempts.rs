@@ -284,6 +284,7 @@ fn a_lock_must_be_released() {
 }
 
 #[test]
+#[ignore = "long"]
 fn a_retry_with_back_off_and_jitter_is_attacked_like_any_other() {
     let lock = |ttl| {
         format!(

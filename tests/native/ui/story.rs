@@ -258,6 +258,7 @@ fn random_action(state: &State, draws: &mut Draws) -> Action {
 }
 
 #[test]
+#[ignore = "long"]
 fn after_any_actions_questions_are_true_and_the_story_reaches_its_end() {
     let starts = ["break-it", "lease-expiration", "fencing-tokens"].map(newest);
     for seed in seeds(60) {

@@ -66,16 +66,9 @@ pub const EVERYDAY: &[Stage] = &[
     },
     Stage {
         name: "native",
-        about: "the tests of `cargo test`",
+        about: "the tests of `cargo test`, with the library's examples",
         after: &["clippy"],
         check: || native_tests(&[]),
-        needs: prerequisites::lint_tools,
-    },
-    Stage {
-        name: "doctests",
-        about: "the examples on the library's front page run",
-        after: &["clippy"],
-        check: || counted(native_build::command("test").arg("--doc"), cargo_count),
         needs: prerequisites::lint_tools,
     },
     Stage {
@@ -228,12 +221,12 @@ fn clippy_wasm() -> Result<(), String> {
 }
 
 fn native_tests(options: &[&str]) -> Finding {
-    counted(native_build::command("test").args(["--tests", "--"]).args(options), cargo_count)
+    counted(native_build::command("test").args(options), cargo_count)
 }
 
 /// `larger_bounds` takes forty minutes, and runs only by hand.
 fn long_tests() -> Finding {
-    native_tests(&["--ignored", "--skip=larger_bounds"])
+    native_tests(&["--tests", "--", "--ignored", "--skip=larger_bounds"])
 }
 
 fn api() -> Result<(), String> {

@@ -155,6 +155,7 @@ fn random_starts_and_presses_in_the_three_tabs_give_true_rows() {
 }
 
 #[test]
+#[ignore = "long"]
 fn typed_programs_give_true_rows() {
     let scenario = |seed, draws: &mut Draws| {
         let tab = [ZOOKEEPER, REDLOCK][seed as usize % 2];

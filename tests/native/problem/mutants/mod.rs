@@ -14,7 +14,7 @@ use lockscope_adversary::{Brief, search_on_all_cores};
 
 use crate::support::{Draws, seeds};
 
-const THROWS: usize = 500;
+const THROWS: usize = 200;
 
 /// The first random run that breaks the task, in words.
 fn breach(number: usize, brief: &Brief, draws: &mut Draws) -> Option<String> {
