@@ -18,6 +18,9 @@ const percentile = (values, share) => {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
 };
 
+/** A figure on the slow line is the median of so many visits. */
+const VISITS = 3;
+
 const browser = await launch();
 const wide = { viewport: { width: 1280, height: 800 } };
 const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, serviceWorkers: "block" };
@@ -52,11 +55,11 @@ async function slowly(site, address, secondsAtHome) {
   if (secondsAtHome) await tab.goto(site.url).then(() => tab.waitForTimeout(secondsAtHome * 1000));
   const start = Date.now();
   await tab.goto(site.url + address, { waitUntil: "commit" });
-  if (address) await tab.locator("#main").waitFor({ timeout: 60_000 });
-  const times = await tab.waitForFunction((isLesson) => {
+  await tab.locator("#main").waitFor({ timeout: 60_000 });
+  const times = await tab.waitForFunction(() => {
     const paint = performance.getEntriesByName("first-contentful-paint")[0];
-    return paint && (globalThis.works || !isLesson) && [performance.timeOrigin, paint.startTime, globalThis.pressed, globalThis.works];
-  }, address !== "", { polling: 100 });
+    return paint && globalThis.works && [performance.timeOrigin, paint.startTime, globalThis.pressed, globalThis.works];
+  }, null, { polling: 100 });
   const [origin, ...since] = await times.jsonValue();
   // After a redirect, the page's own clock begins later than the visit.
   const [paint, pressed, works] = since.map((time) => time + (address.startsWith("#") ? origin - start : 0));
@@ -281,7 +284,6 @@ const parts = {
   async line() {
     const site = await compressingHost(DIST);
     for (const [what, address, secondsAtHome] of [
-      ["the start page", ""],
       ["the first lesson", "lessons/lease-expiration.html"],
       ["the first lesson, by its old address", "#/lesson/lease-expiration"],
       ["the first lesson, after 4 s on the start page", "lessons/lease-expiration.html", 4],
@@ -289,16 +291,16 @@ const parts = {
     ]) {
       // The first visit also makes the host compress the files.
       const visits = [];
-      for (let visit = 0; visit < 6; visit += 1) visits.push(await slowly(site, address, secondsAtHome));
+      for (let visit = 0; visit <= VISITS; visit += 1) visits.push(await slowly(site, address, secondsAtHome));
       const median = (key) => (percentile(visits.slice(1).map((visit) => visit[key]), 0.5) / 1000).toFixed(2);
-      console.log(`${what}: first paint after ${median("paint")} s${address && `, press after ${median("pressed")} s, reaction after ${median("works")} s`}`);
+      console.log(`${what}: first paint after ${median("paint")} s, press after ${median("pressed")} s, reaction after ${median("works")} s`);
     }
     await site.close();
   },
   async start() {
     const site = await compressingHost(DIST);
     const visits = [];
-    for (let visit = 0; visit < 6; visit += 1) visits.push(await startPageSlowly(site));
+    for (let visit = 0; visit <= VISITS; visit += 1) visits.push(await startPageSlowly(site));
     const [shown, moved] = [0, 1].map((which) => (percentile(visits.slice(1).map((visit) => visit[which]), 0.5) / 1000).toFixed(2));
     console.log(`the start page: its cluster shows after ${shown} s, and moves after ${moved} s`);
     for (const run of ["base", "zookeeper", "redlock", "base~1s~2s~3s", "zookeeper~1s~2s", "redlock~1s~2s~3s"]) {
