@@ -6,13 +6,11 @@
 
 mod conditions;
 mod interpreter;
-mod owner_check;
 mod parser;
 mod syntax;
 mod tokens;
 
-pub(super) use conditions::tests_a_number;
+pub(super) use conditions::{checks_owner, tests_a_number};
 pub(super) use interpreter::{Host, run};
-pub(super) use owner_check::checks_owner;
 pub(super) use parser::parse;
 pub(super) use syntax::{KeyArgument, LuaScript};
