@@ -47,6 +47,13 @@ test("a stop folds rows until its evidence fits, and a fold opens by keyboard", 
   await button(tab, "Step forward").focus();
   await tab.getByText(/\d+ earlier rows/).waitFor();
   assert.equal(await tab.getByText("Newer rows").count(), 0);
+
+  const newest = await scrollTop(tab);
+  await tab.getByText(/\d+ earlier rows/).click();
+  assert.ok(await scrollTop(tab) < newest);
+  await tab.getByText("Newer rows").click();
+  assert.ok(await scrollTop(tab) >= newest);
+  assert.equal(await tab.getByRole("menu").count(), 0, "the rows under a hint take no press");
 }));
 
 test("no row of one tab ever stands under the heads of another", page(async ({ open }) => {

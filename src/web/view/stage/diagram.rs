@@ -18,7 +18,7 @@ use web_sys::{HtmlElement, Node};
 use yew::prelude::*;
 
 use super::heads::{Heads, Pointed, client_buttons};
-use super::rows::{Rows, hint};
+use super::rows::{Edge, Rows, hint};
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::diagram_scroll::in_sight;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
@@ -99,7 +99,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     if !opens_form {
                         { client_buttons(state, props.invited, props.beside.is_some(), &on_act) }
                     }
-                    { hint("is-above", above.as_deref()) }
+                    { hint(Edge::Upper, above.as_deref(), &props.nodes.scroll) }
                 </div>
                 <Rows page={&page} {stretch} />
                 <div class="durations">{ for fields }</div>
@@ -109,7 +109,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 }
                 { layers(props, stretch, news) }
             </section>
-            { hint("is-below", below.as_deref()) }
+            { hint(Edge::Lower, below.as_deref(), &props.nodes.scroll) }
             if let Some(chunk) = tools(state) {
                 { (chunk.selection)(&page) }
             }

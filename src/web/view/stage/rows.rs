@@ -142,11 +142,29 @@ fn RowList(ListProps { state }: &ListProps) -> Html {
     }
 }
 
-/// A strip at the diagram's upper or lower edge. The list has all rows, so only eyes need it.
-pub fn hint(class: &'static str, words: Option<&str>) -> Html {
-    html! {
-        if let Some(words) = words {
-            <div class={classes!("rows-hint", class)} aria-hidden="true">{ isolated(words) }</div>
+/// An edge of the diagram, beyond which rows may be out of sight.
+#[derive(Clone, Copy)]
+pub enum Edge {
+    Upper,
+    Lower,
+}
+
+/// A strip that tells of rows beyond an edge. A press scrolls towards them. It is no button, because
+/// keys scroll the diagram itself, and a screen reader has the list of all rows.
+pub fn hint(edge: Edge, words: Option<&str>, scroll: &NodeRef) -> Html {
+    let Some(words) = words else { return html! {} };
+    let (class, direction) = match edge {
+        Edge::Upper => ("is-above", -1),
+        Edge::Lower => ("is-below", 1),
+    };
+    let scroll = scroll.clone();
+    let onclick = move |_| {
+        if let Some(scroll) = scroll.cast::<Element>() {
+            // The heads cover a part of the box, so its whole height would skip rows.
+            scroll.set_scroll_top(scroll.scroll_top() + direction * scroll.client_height() / 2);
         }
+    };
+    html! {
+        <div class={classes!("rows-hint", class)} aria-hidden="true" {onclick}>{ isolated(words) }</div>
     }
 }
