@@ -492,3 +492,23 @@ fn a_holder_that_gets_no_reply_keeps_its_bar_down_to_its_release() {
     let label = marks.find(|mark| mark.event == release && text(mark).is_some());
     assert!(bar.unwrap().bounds.bottom >= label.unwrap().bounds.bottom);
 }
+
+#[test]
+fn a_struck_reply_names_its_client() {
+    for (edit, note) in [
+        ("drop resource>client-a#1", "reply to A lost"),
+        ("delay resource>client-b#1 by 2s", "reply to B delayed"),
+    ] {
+        assert_in_order(&story(&deposits().edits(edit).run(), SIZES[0], &[]), &[note]);
+    }
+}
+
+/// The lesson says so, and its assertions cannot name a watch's revision.
+#[test]
+fn a_watch_in_etcd_starts_at_the_revision_after_the_holders_key() {
+    let lesson = lessons().into_iter().find(|lesson| lesson.id == "etcd").unwrap();
+    let scenario = lesson.scenario_of(&lesson.variants[0]);
+    let case = Case { scenario, ..deposits() };
+    case.expect("grant client-a token 2");
+    assert_in_order(&story(&case.run(), SIZES[0], &[]), &["watch", "from revision 3"]);
+}

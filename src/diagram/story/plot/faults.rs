@@ -34,12 +34,10 @@ impl Plot<'_> {
                         continue;
                     }
                     let info = run.record.message(message);
-                    let what = match run.names().member(info.to) {
-                        Some(_) => {
-                            format!("{} to {}", self.message_name(message), self.name(info.to))
-                        }
-                        None => self.message_name(message).into(),
-                    };
+                    let mut what = self.message_name(message).to_owned();
+                    if self.is_client(info.to) || run.names().member(info.to).is_some() {
+                        what = format!("{what} to {}", self.name(info.to));
+                    }
                     if !matches!(edit.fault.form, EditForm::MessageBy(_)) {
                         if let Some(lost) = info.lost {
                             self.say(lost, &format!("{what} lost")).date();
