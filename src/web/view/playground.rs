@@ -18,7 +18,7 @@ use yew::prelude::*;
 use super::frame::{MainButton, Panel, Stage};
 use super::live_number::number_field;
 use super::playground_opening::{Opening, tab_of};
-use super::playground_tabs::{Change, Download, Tabs, open_tab};
+use super::playground_tabs::{Change, TabDownload, Tabs, open_tab};
 use super::stage::classroom::Classroom;
 use super::stage::steps::steps;
 use super::terms::with_terms;
@@ -81,7 +81,7 @@ fn PlayStage(props: &StageProps) -> Html {
         &Dispatcher(use_callback(change.clone(), |action, to| to.dispatch(Change::Stage(action))));
     let (file, play) = tabs.file.as_ref().zip(tabs.play()).expect("a play has opened");
     let page = &StateProps { state: Shared(play.state.clone()), to: to.clone() };
-    let is_loading = matches!(tabs.wanted, Some(Download::UnderWay { .. }));
+    let is_loading = matches!(tabs.wanted, Some(TabDownload::UnderWay { .. }));
     let is_in_sight = use_sight(host);
     let (nodes, animation) = use_animation(page, play.stop(), is_in_sight && !is_loading);
     let on_press = use_presses(props, &animation);
@@ -143,7 +143,7 @@ fn PlayStage(props: &StageProps) -> Html {
 /// The course's heading, the tabs, and the list of scenarios.
 fn heading_and_choices(props: &StageProps, play: &Play) -> Html {
     let StageProps { host, tabs, .. } = props;
-    let tab = if let Some(Download::UnderWay { tab }) = tabs.wanted { tab } else { tabs.shown };
+    let tab = if let Some(TabDownload::UnderWay { tab }) = tabs.wanted { tab } else { tabs.shown };
     let given = |name| host.get_attribute(name).unwrap_or_default();
     html! {
         <>
@@ -191,8 +191,8 @@ fn setup(play: &Play, StateProps { state, to }: &StateProps) -> Html {
 
 fn loading_words(tabs: &Tabs) -> Option<Words> {
     let (title, text) = match tabs.wanted? {
-        Download::UnderWay { .. } => (strings::playground::LOADING, ""),
-        Download::Failed => (strings::playground::NOT_LOADED, strings::playground::PRESS_AGAIN),
+        TabDownload::UnderWay { .. } => (strings::playground::LOADING, ""),
+        TabDownload::Failed => (strings::playground::NOT_LOADED, strings::playground::PRESS_AGAIN),
     };
     let caption = Caption { tone: Tone::Calm, title: title.into(), text: text.into() };
     Some(Words { caption, prompt: String::new(), is_written: false })

@@ -19,18 +19,18 @@ pub struct Tabs {
     pub file: Option<Rc<Playground>>,
     plays: Vec<Option<Play>>,
     pub shown: usize,
-    pub wanted: Option<Download>,
+    pub wanted: Option<TabDownload>,
 }
 
 /// The download of the system of a tab that the learner has pressed.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Download {
+pub enum TabDownload {
     UnderWay { tab: usize },
     Failed,
 }
 
 pub enum Change {
-    Wanted(Download),
+    Wanted(TabDownload),
     Show(Rc<Playground>, usize, Option<Play>),
     /// A tab's system has arrived. The learner may want another tab by now.
     Loaded(Rc<Playground>, usize),
@@ -74,7 +74,7 @@ impl Reducible for Tabs {
             Change::Wanted(download) => {
                 return Rc::new(Tabs { wanted: Some(download), ..next });
             }
-            Change::Loaded(file, tab) if self.wanted == Some(Download::UnderWay { tab }) => {
+            Change::Loaded(file, tab) if self.wanted == Some(TabDownload::UnderWay { tab }) => {
                 return self.reduce(Change::Show(file, tab, None));
             }
             Change::Loaded(..) => return self,
@@ -92,7 +92,7 @@ impl Reducible for Tabs {
             Change::Stage(action) => self.play().map(|play| play.after(action)),
             Change::Press(press, now) => self.play().map(|play| play.press(press, now)),
         };
-        next.wanted.take_if(|download| *download == Download::Failed);
+        next.wanted.take_if(|download| *download == TabDownload::Failed);
         if let Some(place) = next.plays.get_mut(next.shown) {
             *place = play;
         }
@@ -105,11 +105,11 @@ pub fn open_tab(tab: usize, file: Rc<Playground>, to: UseReducerDispatcher<Tabs>
     if has_system(system_of(&file.lesson, tab)) {
         return to.dispatch(Change::Show(file, tab, None));
     }
-    to.dispatch(Change::Wanted(Download::UnderWay { tab }));
+    to.dispatch(Change::Wanted(TabDownload::UnderWay { tab }));
     spawn_local(async move {
         to.dispatch(match load_system(system_of(&file.lesson, tab)).await {
             Ok(_) => Change::Loaded(file, tab),
-            Err(_) => Change::Wanted(Download::Failed),
+            Err(_) => Change::Wanted(TabDownload::Failed),
         });
     });
 }
