@@ -59,6 +59,13 @@ test("a wrong belief leads from the quiz to its idea, and comes again with other
   await tab.locator("#revision li").first().getByText("A long enough TTL removes the race.").waitFor();
 }));
 
+test("a link of 0.6.0 asks its questions", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/quiz.html?ask=01eb304-07f4791", STILL);
+  assert.equal(roundOf(tab).filter(Boolean).length, 2);
+  await main(tab).click();
+  await tab.locator("button.answer", { hasText: "Only the waiter B" }).waitFor();
+}));
+
 test("a round's address gives a class the same ten, with clicker and vote", page(async ({ open }) => {
   const teacher = await openToday(open, "lessons/quiz.html#present=1", STILL);
   const student = await openToday(open, below(teacher.url()).split("#")[0], STILL);

@@ -68,6 +68,11 @@ fn a_mistake_in_the_rooms_file_is_named() {
     }
 }
 
+#[test]
+fn a_released_file_with_a_cheat_sheet_still_opens() {
+    Interview::parse(include_str!("../released/course/interview.toml"), &lessons()).unwrap();
+}
+
 /// Links and stored review dates name these.
 #[test]
 fn the_released_questions_keep_their_ids() {

@@ -229,10 +229,13 @@ fn computing_uses_up_the_budget_too() {
 #[test]
 fn only_a_write_without_a_quorum_is_unlocked() {
     let is_blamed = |program: &str, faults| {
-        let case = Case::new(&[("x", 0)]).system("redlock").client("client-a", "0s", program);
+        let mut case = Case::new(&[("x", 0)]).system("redlock").client("client-a", "0s", program);
+        case.scenario.locks.push("other".into());
         !searched(&brief(&case, faults, 1, "unlocked_writes(client-a) > 0")).attacks.is_empty()
     };
     assert!(!is_blamed("read x", "drop"));
     assert!(!is_blamed("SET lock 1 NX on all; write x = 1", "kill"));
     assert!(is_blamed("SET lock 1 NX on 1; SET lock 1 NX on 2; write x = 1", "kill"));
+    let two_locks = "SET lock 1 NX on 1; SET lock 1 NX on 2; SET other 1 NX on 3; write x = 1";
+    assert!(is_blamed(two_locks, "kill"));
 }
