@@ -13,7 +13,7 @@ const OTHERS = ALL_CASES
   ? [...LESSON_IDS.filter((id) => id !== "break-it"), "evicted", "lock-left-in-the-pool"]
   : ["efficiency-or-correctness", "lease-expiration", "fencing-tokens", "herd", "race-the-designs", "redlock-debate", "evicted"];
 /** A phone has the same markup in another layout, so it repeats only the checks of each region. */
-const ON_A_PHONE = ALL_CASES ? /./ : /first lesson|workbench/;
+const ON_A_PHONE = ALL_CASES ? /./ : /kind of slide|workbench/;
 const REGIONS = [".top", ".side-panel", ".stage", ".caption", ".transport", ".workbench"];
 const TABS = ["Change", "Inspect", "Runs", "More"];
 
@@ -100,10 +100,9 @@ async function checkOverlay(tab, opener, prepare) {
 
 const searched = (tab) => tab.getByText(/^No attack found in/).waitFor({ timeout: 120_000 });
 
-/** Each check gets a function that opens an address at one screen size. */
+/** Each check gets a function that opens an address at one screen size, and that size's name. */
 const CHECKS = {
-  "each kind of slide of the first lesson": (visit) => eachKindOfSlide(visit, ["break-it"]),
-  "each kind of slide of the other lessons and cases": (visit) => eachKindOfSlide(visit, OTHERS),
+  "each kind of slide": (visit, size) => eachKindOfSlide(visit, size === "phone" && !ALL_CASES ? ["break-it"] : ["break-it", ...OTHERS]),
 
   async "a guess, a sorted card, a missed goal, a task and a run of one's own"(visit) {
     for (const [address, act, result] of [
@@ -167,7 +166,7 @@ const CHECKS = {
 describe("axe-core finds nothing in light and dark", { concurrency: 2 }, () => {
   for (const [name, check] of Object.entries(CHECKS)) {
     for (const size of ON_A_PHONE.test(name) ? ["window", "phone"] : ["window"]) {
-      test(`${size}: ${name}`, page(({ open }) => check((address) => openToday(open, address, { ...SIZES[size], reducedMotion: "reduce" }))));
+      test(`${size}: ${name}`, page(({ open }) => check((address) => openToday(open, address, { ...SIZES[size], reducedMotion: "reduce" }), size)));
     }
   }
 });

@@ -434,9 +434,11 @@ const WITH_TOOLS = [
     assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 9201ms"]);
   }],
 
-  ["the adversary searches again, and its attack is watched", "lease-expiration?event=200", async (device) => {
+  ["the adversary stops and searches again, and its attack is watched", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
     await device.press(button(tab, "Attack this run"));
+    // A fast machine may have finished by now, and then searches once more.
+    await device.press(button(dialog(tab), /^(Stop|Search again)$/));
     await button(tab, "Search again").waitFor({ timeout: 180_000 });
     await device.press(button(tab, "Search again"));
     await button(tab, "Search again").waitFor({ timeout: 180_000 });
