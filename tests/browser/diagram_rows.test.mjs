@@ -10,6 +10,12 @@ const rows = (tab) => tab.getByRole("list", { name: "Rows of the sequence diagra
 const folds = (tab) => tab.getByRole("button", { name: /^\+ \d+ rows/ });
 const scrollTop = (tab) => tab.locator(".stage-scroll").evaluate((box) => box.scrollTop);
 
+/** A locator's click would first scroll the diagram, which takes the hint away. */
+async function pressHint(tab, words) {
+  const { x, y, width, height } = await tab.getByText(words).boundingBox();
+  await tab.mouse.click(x + width / 2, y + height / 2);
+}
+
 test("a screen reader gets the recipe's calls and replies, and Step says each", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW, "#/play?edition=3&run=zookeeper&time=1ms");
   const heard = [];
@@ -49,9 +55,9 @@ test("a stop folds rows until its evidence fits, and a fold opens by keyboard", 
   assert.equal(await tab.getByText("Newer rows").count(), 0);
 
   const newest = await scrollTop(tab);
-  await tab.getByText(/\d+ earlier rows/).click();
+  await pressHint(tab, /\d+ earlier rows/);
   assert.ok(await scrollTop(tab) < newest);
-  await tab.getByText("Newer rows").click();
+  await pressHint(tab, "Newer rows");
   assert.ok(await scrollTop(tab) >= newest);
   assert.equal(await tab.getByRole("menu").count(), 0, "the rows under a hint take no press");
 }));
