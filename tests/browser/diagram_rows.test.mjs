@@ -59,7 +59,7 @@ test("a stop folds rows until its evidence fits, and a fold opens by keyboard", 
   assert.ok(await scrollTop(tab) < newest);
   await pressHint(tab, "Newer rows");
   assert.ok(await scrollTop(tab) >= newest);
-  assert.equal(await tab.getByRole("menu").count(), 0, "the rows under a hint take no press");
+  assert.equal(await tab.locator(".row-menu").count(), 0, "the rows under a hint take no press");
 }));
 
 test("no row of one tab ever stands under the heads of another", page(async ({ open }) => {

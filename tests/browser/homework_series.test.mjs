@@ -8,7 +8,7 @@ import { problemFiles } from "./problems.mjs";
 import { TODAY, openToday } from "./story.mjs";
 
 const SEEDS = Array.from({ length: ALL_CASES ? 20 : 1 }, (_, index) => index + 1);
-const STEPS = ALL_CASES ? 40 : 20;
+const STEPS = 40;
 const MOST_TABS = 3;
 const [PROBLEM, EXERCISE] = ["take-turns", "break-it.2.help"];
 const [RIGHT, WRONG] = ["right", "wrong"].map((wanted) => problemFiles()[0].examples.find(({ kind }) => kind === wanted).programs[0]);
