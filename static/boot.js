@@ -4,7 +4,7 @@
 // Both pages have two parts: `.static-part` is what the build wrote, and `#app` is where the program draws.
 
 import { keepStillInFrame } from "./frame.js";
-import { fetchChunk, fetchFile, loadWorkbenchStyle, startProgram } from "./loader.js";
+import { fetchChunk, fetchFile, loadWorkbenchStyle, logIfUnexpected, startProgram } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
 import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, keepFullScreen, lessonFile, lessonOf, listed, noteOwner, urlOf } from "./site.js";
@@ -141,8 +141,8 @@ globalThis.lockscope = {
   urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, findTerms,
   siteStorage, canStore, currentStudent, students, switchStudent, lookAtStudent, removeStudent,
   author: () => history.state?.by,
-  // The script that loads the program's chunks calls this one.
-  fetchChunk,
+  // The script that loads the program's chunks calls these.
+  fetchChunk, logIfUnexpected,
 };
 
 applyTheme();

@@ -175,6 +175,11 @@ function isLostOnTheWay(error) {
   return cutOff || (error instanceof TypeError && /fetch|network|load|import/i.test(error.message));
 }
 
+/** Logs why a module did not load, unless its download failed. The page reports that, and leaving the page causes it too. */
+export function logIfUnexpected(error) {
+  if (!(error instanceof Explained) && !isLostOnTheWay(error)) console.error(error);
+}
+
 function explanationOf(error) {
   if (error instanceof Explained) return error.message;
   return isLostOnTheWay(error) ? WORDS.notFetched(error.message) : WORDS.notStarted(error.message ?? String(error));
@@ -202,7 +207,7 @@ async function start(files, laterFiles) {
   } catch (error) {
     // A panic during the start has already been shown, with its own message.
     if (panicked) return;
-    if (!(error instanceof Explained) && !isLostOnTheWay(error)) console.error(error);
+    logIfUnexpected(error);
     // Leaving a page cuts its download off, and Back may bring the page back as it was.
     addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
     showProblem(explanationOf(error));

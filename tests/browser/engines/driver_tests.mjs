@@ -23,11 +23,11 @@ export const DRIVER_TESTS = {
   "the driver reports what a page logs and throws": ({ browser }) => withPages(async (origin) => {
     await browser.goto(`${origin}/inner`);
     await browser.evaluate(() => {
-      document.head.append(Object.assign(document.createElement("script"), { text: "console.error('logged'); throw new Error('thrown');" }));
+      document.head.append(Object.assign(document.createElement("script"), { text: "console.error(new Error('logged')); throw new Error('thrown');" }));
     });
     const errors = [];
     await poll("two errors", async () => errors.push(...await browser.takeErrors()) >= 2);
-    assert.match(errors.toSorted().join(), /thrown.*logged/s);
+    assert.match(errors.toSorted().join(), /^(?=.*thrown)(?=.*logged)/s);
   }),
 
   "the driver follows a redirect, and clicks inside a frame": ({ browser }) => withPages(async (origin) => {

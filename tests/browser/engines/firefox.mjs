@@ -52,6 +52,12 @@ const proxyPreferences = (port) => ({
   "network.proxy.failover_direct": false,
 });
 
+/** Runs in the page. Logs each error as text, because BiDi reports an error object without its message. */
+function logErrorsAsText() {
+  const log = console.error;
+  console.error = (...parts) => log(...parts.map(String));
+}
+
 /** @type {import("./driver.mjs").Engine} */
 export const firefox = {
   name: "Firefox",
@@ -70,6 +76,7 @@ export const firefox = {
     });
     // In the first tab the address bar keeps the focus, and the page gets no focus events.
     const tab = await browser.newPage();
+    await tab.evaluateOnNewDocument(logErrorsAsText);
     tab.on("pageerror", (error) => onError(String(error)));
     tab.on("console", (message) => message.type() === "error" && onError(message.text()));
     let frame = tab.mainFrame();

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { DIST, SUB_PATH, serveDist } from "../lib.mjs";
+import { poll } from "./poll.mjs";
 
 /** Runs `body` with a host of its own. */
 async function withHost(intercept, body) {
@@ -20,6 +21,18 @@ export const REACH_TESTS = {
       assert.equal(requests.filter((request) => request.endsWith("lockscope_bg.wasm")).length, 1);
       await browser.evaluate(() => { location.hash = "#read"; });
       await browser.see("#read .frame .still");
+    });
+  },
+
+  async "a chunk whose download is cut off is reported on the page, and only a damaged one is logged"({ browser }) {
+    let answer = (response) => response.destroy();
+    await withHost(({ url }, response) => url.endsWith("split_story.wasm") && answer(response), async ({ url }) => {
+      await browser.goto(`${url}lessons/break-it.html`);
+      await browser.see("[role=alert]", "page could not be loaded");
+      assert.deepEqual(await browser.takeErrors(), []);
+      answer = (response) => response.end("not a module");
+      await browser.click("button", "Try again");
+      assert.match(await poll("an error", async () => (await browser.takeErrors()).join()), /CompileError/);
     });
   },
 

@@ -12,9 +12,13 @@ const LOADER: &str = "chunks.js";
 /// Has a line for each chunk: its name, then its files. Chunks share the files with their common code.
 const LIST: &str = "chunks.txt";
 
-/// How the splitter's script requests a file, and the replacement. The page's own function takes a
-/// request that began earlier, and copes with a host that does not know the file's type.
-const FETCH: (&str, &str) = ("fetch(new URL(", "lockscope.fetchChunk(new URL(");
+/// The calls of the splitter's script that functions of `static/loader.js` replace.
+const REPLACED_CALLS: [(&str, &str); 2] = [
+    // The page takes a request that began earlier, and copes with a host that does not know the type.
+    ("fetch(new URL(", "lockscope.fetchChunk(new URL("),
+    // Leaving a page cuts its downloads off, which is no error to log.
+    ("console.error(e)", "lockscope.logIfUnexpected(e)"),
+];
 
 /// The modules whose custom sections hold the small files. `static/loader.js` takes them out.
 /// Every lesson downloads the first, so that one has only what the story needs.
@@ -31,11 +35,14 @@ pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Er
     (options.link_name, options.main_module) = (&link_name, "./lockscope.js");
     let split = wasm_split_cli_support::transform(options)
         .map_err(|error| format!("the page could not be split: {error:#}."))?;
-    let loader = fs::read_to_string(folder.join(LOADER))?;
-    if !loader.contains(FETCH.0) {
-        return Err(format!("the splitter's script no longer contains `{}`.", FETCH.0).into());
+    let mut loader = fs::read_to_string(folder.join(LOADER))?;
+    for (call, replacement) in REPLACED_CALLS {
+        if !loader.contains(call) {
+            return Err(format!("the splitter's script no longer contains `{call}`.").into());
+        }
+        loader = loader.replace(call, replacement);
     }
-    fs::write(folder.join(LOADER), loader.replace(FETCH.0, FETCH.1))?;
+    fs::write(folder.join(LOADER), loader)?;
     let line = |(name, stems): (String, Vec<String>)| {
         stems.iter().fold(name, |line, stem| format!("{line} {stem}.wasm"))
     };
