@@ -12,12 +12,12 @@ import { spec } from "node:test/reporters";
 const JOURNEYS = ["chromium", "first_visit"];
 /** These take longest. They start first, so that no core idles at the end. */
 const SLOW = [
-  "layouts", "webkit", "homework_series", "accessibility", "hosting", "keyboard", "firefox", "touch", "playground", "translation", "stage", "saved_work", "offline", "home",
-  "problem", "workbench", "installed", "story", "one_thumb", "homework", "kept_work", "advisor", "frame", "drag", "class", "finding", "cluster", "adversary", "interview",
+  "layouts", "webkit", "homework_series", "accessibility", "kept_work", "hosting", "keyboard", "firefox", "touch", "playground", "translation", "stage", "saved_work", "offline", "home",
+  "problem", "workbench", "installed", "story", "one_thumb", "homework", "advisor", "frame", "drag", "class", "finding", "cluster", "adversary", "interview",
   "debate", "print", "perspective", "sweep", "released", "long_run", "sandbox", "takeover", "determinism", "tasks", "startup", "worksheet",
 ];
-/** Tests often wait for the page's timers, so two processes for each core keep every core busy. */
-const PROCESSES = 2 * availableParallelism();
+/** Tests often wait for the page's timers, so three processes for two cores keep them busy. More only slow each other. */
+const PROCESSES = Math.ceil(1.5 * availableParallelism());
 
 const all = readdirSync(new URL(".", import.meta.url)).filter((name) => name.endsWith(".test.mjs")).map((name) => name.split(".")[0]);
 const rest = [...new Set([...SLOW, ...all])].filter((name) => !JOURNEYS.includes(name));

@@ -9,7 +9,7 @@
 
 import assert from "node:assert/strict";
 import { createReadStream, existsSync } from "node:fs";
-import { mkdir, stat } from "node:fs/promises";
+import { mkdir, readdir, stat } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -50,8 +50,8 @@ export const sample = (cases, every, first) => cases.filter((_, index) => ALL_CA
 
 // ---- Server --------------------------------------------------------------------------------------------------------
 
-/** The sites whose servers only serve files. Tests share profiles for these. */
-const plainSites = new Set();
+/** The folders of the sites whose servers only serve files, by URL. Tests share profiles for these. */
+const plainSites = new Map();
 
 /** The `Cache-Control` that docs/offline.md advises: a file with a hash in its address never changes. */
 export const caching = ({ url }) => (/\?v=|-[0-9a-f]{16}\//.test(url) ? "max-age=31536000, immutable" : "no-cache");
@@ -96,7 +96,7 @@ export async function serveDist({ intercept, site = TESTED } = {}) {
     server.closeAllConnections();
     return new Promise((resolve) => server.close(resolve));
   };
-  if (!intercept) plainSites.add(origin + SUB_PATH);
+  if (!intercept) plainSites.set(origin + SUB_PATH, site);
   return { origin, url: origin + SUB_PATH, close };
 }
 
@@ -275,6 +275,15 @@ function watch(context, origins, trouble) {
 /** The profiles that no test uses at the moment. */
 const spareProfiles = [];
 
+/** Holds the search worker's module in a tab. The renderer then optimises it once, and not again for each search. */
+async function keepSweeperCompiled(keeper, site) {
+  const folder = (await readdir(site)).find((name) => name.startsWith("sweeper-"));
+  if (!folder) return;
+  await keeper.evaluate(async (file) => {
+    globalThis.sweeper = await WebAssembly.compile(await (await fetch(file)).arrayBuffer());
+  }, `${folder}/lockscope_bg.wasm`);
+}
+
 /**
  * A profile with these options and with empty storage for the site at `url`.
  * A shared profile has a tab that shows the site's icon. That tab keeps the renderer alive, and empties the storage.
@@ -291,7 +300,10 @@ async function emptyProfile(browser, url, options) {
   const context = await browser.newContext({ serviceWorkers: "block", ...options });
   const keeper = plainSites.has(url) ? await context.newPage() : null;
   await keeper?.goto(`${url}favicon.svg`);
-  if (options.javaScriptEnabled !== false) context.on("page", waitAfterInput);
+  if (options.javaScriptEnabled !== false) {
+    context.on("page", waitAfterInput);
+    if (keeper) await keepSweeperCompiled(keeper, plainSites.get(url));
+  }
   return { kind, context, keeper };
 }
 

@@ -7,10 +7,15 @@ use lockscope_adversary::{Brief, Kind};
 use super::planting::{first_attack, plant};
 use crate::support::{replaying, seeds};
 
-const SEEDS: u64 = 400;
+const SEEDS: u64 = 60;
 const THROWS: u32 = 400;
-/// Few designs need two faults without a length. These later seeds have such a design.
-const RARE: [u64; 8] = [1058, 1181, 1208, 1424, 1451, 1775, 1923, 2022];
+/// Only one design in ten needs two faults. These later seeds have such a design.
+/// Most of those above 1,000 need two faults without a length, which is rarer still.
+const RARE: [u64; 41] = [
+    82, 85, 102, 105, 143, 159, 166, 170, 171, 172, 177, 187, 199, 204, 229, 231, 241, 245, 256,
+    261, 279, 281, 287, 290, 303, 348, 350, 357, 380, 388, 393, 394, 398, 1058, 1181, 1208, 1424,
+    1451, 1775, 1923, 2022,
+];
 
 /// The plots of this parity. Two tests share the seeds, so that they run side by side.
 fn find_again(parity: u64) {

@@ -72,10 +72,10 @@ pub const EVERYDAY: &[Stage] = &[
         needs: prerequisites::lint_tools,
     },
     Stage {
-        name: "api",
-        about: "the library keeps what it has released",
+        name: "lessons",
+        about: "every lesson does what it says",
         after: &["clippy"],
-        check: || one(api()),
+        check: lessons,
         needs: prerequisites::lint_tools,
     },
     Stage {
@@ -86,10 +86,10 @@ pub const EVERYDAY: &[Stage] = &[
         needs: wasm_lint_tools,
     },
     Stage {
-        name: "lessons",
-        about: "every lesson does what it says",
+        name: "api",
+        about: "the library keeps what it has released",
         after: &["clippy"],
-        check: lessons,
+        check: || one(api()),
         needs: prerequisites::lint_tools,
     },
     Stage {
