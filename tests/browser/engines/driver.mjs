@@ -118,7 +118,11 @@ export async function startDriver(engine) {
       await controls.goto("about:blank");
       // An engine's own command can fail when a script redirects the page, so the empty page navigates itself.
       await driver.evaluate((address) => { setTimeout(() => location.replace(address)); }, url);
-      await driver.until(() => location.href !== "about:blank" && document.readyState === "complete");
+      await poll(`${url} to load`, async () => {
+        const { href, state } = await driver.evaluate(() => ({ href: location.href, state: document.readyState }));
+        if (href === "about:blank" || state !== "complete") throw new Error(`The tab shows ${href}, which is ${state}.`);
+        return true;
+      });
     },
     reload: () => controls.reload(),
     back: () => driver.evaluate(() => { setTimeout(() => history.back()); }),

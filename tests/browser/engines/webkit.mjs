@@ -66,8 +66,6 @@ async function startWebDriver(display, profile) {
     // The page then crashes by chance. Without them, WebKit compiles each module at once.
     JSC_useWasmIPInt: "false",
     JSC_useWasmLLInt: "false",
-    // A page lives for a second here, so optimised code only costs time.
-    JSC_useOMGJIT: "false",
   };
   const port = await freePort();
   const { stop } = await startProgram(findProgram(WEBDRIVER), ["--host=127.0.0.1", `--port=${port}`], { env, stdio: "ignore" });
