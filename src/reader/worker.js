@@ -2,19 +2,20 @@
 
 import start, { read, unpack } from "./lockscope.js";
 
+// Streaming compilation would need a MIME type that some servers do not send.
+const download = fetch("lockscope_bg.wasm").then((response) => response.arrayBuffer()).catch(() => null);
 let started;
 
 addEventListener("message", async ({ data: [name, content] }) => {
-  // Streaming compilation would need a MIME type that some servers do not send.
-  started ??= start({ module_or_path: fetch("lockscope_bg.wasm").then((response) => response.arrayBuffer()) });
-  try {
-    await started;
-  } catch {
+  const bytes = await download;
+  if (!bytes) {
     // The page tells the learner. A download also fails when the learner leaves the page, which is no error to log.
     postMessage(null);
     return;
   }
   try {
+    started ??= start({ module_or_path: bytes });
+    await started;
     postMessage(content.homework ? unpack(name, content.homework) : read(name, content));
   } catch (error) {
     console.error(error);

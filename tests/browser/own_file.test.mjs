@@ -98,5 +98,6 @@ test("a reader that does not arrive is reported, and the next try works", page(a
     await choose(tab, SCENARIO);
     await shows(tab, SCENARIO);
   }
+  assert.match(trouble.errors.join(), /CompileError/, "the server's error page is no module, and the worker logs that");
   trouble.errors.length = 0;
 }));
