@@ -7,14 +7,14 @@ use lockscope_core::systems::{Body, NumberFormat};
 
 /// Formats a token for display.
 pub fn figure(names: &Names, token: Token) -> String {
-    // With `fence`, a program can send a small number of its own, which `0:1` would show as a zxid.
+    // With `fence`, a program can send a small number of its own, which `(0,1)` would show as a zxid.
     if names.fences && i32::try_from(token.0).is_ok() {
         return token.0.to_string();
     }
     written(names.wording.token_format, token.0)
 }
 
-/// The token on a message, with its name: `czxid 1:6`, `token 1`. `op` is the message's operation.
+/// The token on a message, with its name: `czxid (1,6)`, `token 1`. `op` is the message's operation.
 /// A number that a program sends with `fence` need not be the one that came with its lock.
 pub fn named_token(run: &Run, op: Option<&Operation>, token: Token) -> String {
     let name = if op.is_some_and(|op| op.fenced) { "token" } else { run.names().wording.token };
@@ -36,7 +36,7 @@ fn written(figures: NumberFormat, number: i64) -> String {
     match figures {
         NumberFormat::Decimal => number.to_string(),
         NumberFormat::Hex => hex(number),
-        NumberFormat::Pair => format!("{}:{}", number >> 32, number & i64::from(u32::MAX)),
+        NumberFormat::Pair => format!("({},{})", number >> 32, number & i64::from(u32::MAX)),
     }
 }
 

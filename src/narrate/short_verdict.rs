@@ -184,9 +184,13 @@ impl Narrator<'_> {
 
     /// What came closest to harm.
     fn short_risk(&self) -> Option<&'static str> {
+        let is_granted_twice =
+            self.findings_so_far().any(|f| matches!(f, Finding::DoubleGrant { .. }));
         let ranked = self.findings_so_far().filter_map(|finding| match finding {
             Finding::StaleAccepted { .. } => Some((0, "stale write accepted")),
-            Finding::Overlap { .. } => Some((1, "two holders at once")),
+            // The lock service is at fault in one case, and only the client's belief in the other.
+            Finding::Overlap { .. } if is_granted_twice => Some((1, "lock granted twice")),
+            Finding::Overlap { .. } => Some((1, "a former holder kept working")),
             Finding::DoubleGrant { .. } => Some((2, "lock taken too early")),
             Finding::Broken { .. } => Some((3, "lease ended early")),
             Finding::Outlived { .. } => Some((4, "client overran its lease")),

@@ -4,7 +4,7 @@ use super::arrows::message_arrow;
 use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, pen, through, upright};
 use super::shapes::paths;
 use crate::palette::Role;
-use crate::picture::{Area, Point, Shape, Style};
+use crate::picture::{Fate, Point, Shape, Style};
 
 /// The primitives that draw a shape in a picture of this style.
 pub fn styled(style: Style, shape: &Shape, role: Role) -> Vec<Primitive> {
@@ -19,10 +19,10 @@ pub fn styled(style: Style, shape: &Shape, role: Role) -> Vec<Primitive> {
         Shape::Box { area } => vec![filled(&area, None, Fill::Tint(role), 5)],
         Shape::Truth { area } => vec![filled(&area, None, Fill::Solid(role), 2)],
         Shape::Cut { x, top, bottom } => vec![upright(x, top, bottom, pen(role, 13, Dash::Dashed))],
-        Shape::Fold { y, .. } => {
-            let area = Area { top: y - 9, bottom: y + 9, ..shape.bounds() };
-            vec![filled(&area, Some(pen(role, 10, Dash::Solid)), Fill::Ground, 9)]
-        }
+        Shape::Fold { ref across, y } => match across[..] {
+            [left, right] => fold(left, right, y, role),
+            _ => paths(shape, role),
+        },
         Shape::Message { ref track, fate, soft, .. } => {
             let mut drawn = message_arrow(track, fate, false, role);
             // Dashes mean a reply here. They must not tell of a loss that is still to come.
@@ -46,6 +46,22 @@ pub fn styled(style: Style, shape: &Shape, role: Role) -> Vec<Primitive> {
         Shape::Held { at } => vec![disc(at, pen(role, 13, Dash::Dotted), Fill::Ground)],
         _ => paths(shape, role),
     }
+}
+
+/// An arrow with two heads, and a plus sign between its two parts.
+fn fold(left: (i32, i32), right: (i32, i32), y: i32, role: Role) -> Vec<Primitive> {
+    let half = |from, to| {
+        let track = [from, to].map(|x| Point { x, y });
+        let mut drawn = message_arrow(&track, Fate::Arrives, false, role);
+        if let Some(Primitive::Path { pen: Some(line), .. }) = drawn.first_mut() {
+            *line = pen(role, 15, Dash::Solid);
+        }
+        drawn
+    };
+    let (at, line) = (Point { x: (left.1 + right.0) / 2, y }, pen(role, 12, Dash::Solid));
+    let plus = [[(-28, 0), (28, 0)], [(0, -28), (0, 28)]].map(|bar| through(at, &bar, false));
+    let ring = Primitive::Circle { at, tenths: 52, pen: Some(line), fill: Fill::Ground };
+    [half(left.1, left.0), half(right.0, right.1), vec![ring, stroke(plus.concat(), line)]].concat()
 }
 
 fn disc(at: Point, rim: Pen, fill: Fill) -> Primitive {

@@ -4,7 +4,7 @@
 
 use lockscope_core::sim::EventId;
 
-use super::canvas::{Canvas, LEFT, MARGIN, Placed, RIGHT};
+use super::canvas::{Canvas, EDGE, LEFT, Placed, RIGHT};
 use super::labels::{Label, Piece};
 use super::plot::model::{Call, Instant, Leg, Row};
 use super::wording::Outcome;
@@ -14,12 +14,12 @@ use crate::text_width::line_height;
 /// The distance from a request's arrow to its reply's.
 const REPLY: i32 = 7;
 /// How far a label may begin above the last arrow of the other gutter.
-const OVERLAP: i32 = 7;
+const OVERLAP: i32 = 10;
 /// A reply may reach this far beyond each gutter. The storage has no bar to spare.
-const OVERHANG: [i32; 2] = [10, 17];
+const OVERHANG: [i32; 2] = [6, 11];
 /// Below this width, a reply also keeps out of the edge of a pause's band, and has this overhang.
 const SMALL_PHONE: i32 = 360;
-const CLEAR_OF_BAND: i32 = 7;
+const CLEAR_OF_BAND: i32 = 3;
 
 impl Canvas<'_> {
     pub(super) fn call(&mut self, row: &Row, call: &Call) {
@@ -117,7 +117,7 @@ impl Canvas<'_> {
         let gap = size / 3;
         let left = call.area.left + call.label.end;
         let right = if call.is_across {
-            self.picture.width - 2 * MARGIN
+            self.picture.width - EDGE
         } else if side == LEFT && self.picture.width < SMALL_PHONE {
             self.gutters[side].right + CLEAR_OF_BAND
         } else {

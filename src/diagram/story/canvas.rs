@@ -16,8 +16,11 @@ use crate::text_width::line_height;
 
 /// Half the width of a client's bar.
 const HALF_BAR: i32 = 5;
-/// The distance from a lifeline to the labels beside it. Bars, signs and late messages lie between.
-pub(super) const MARGIN: i32 = 20;
+/// The distance from the picture's right edge to a label that stands across the lanes.
+pub(super) const EDGE: i32 = 40;
+/// The distances from each gutter to the lifelines on its left and right. Bars, signs and late
+/// messages lie between.
+const GUTTER_MARGINS: [[i32; 2]; 2] = [[18, 16], [14, 14]];
 /// The lane of a consensus group has no bar, so its calls get this much more room.
 const WITHOUT_BAR: i32 = 5;
 /// In a narrower gutter, a long label takes the picture's whole width instead of many lines.
@@ -76,12 +79,13 @@ impl<'p> Canvas<'p> {
         let (lanes, floor) = (&frame.lanes, frame.header_height);
         let first = lanes.partition_point(|lane| plot.is_service(lane.node));
         let after = first + lanes[first..].partition_point(|lane| plot.is_client(lane.node));
-        let before = |index: usize| Gutter {
-            left: index.checked_sub(1).map_or(4, |index| lanes[index].x + MARGIN),
-            right: lanes.get(index).map_or(frame.width - 4, |lane| lane.x - MARGIN),
+        let before = |index: usize, [left, right]: [i32; 2]| Gutter {
+            left: index.checked_sub(1).map_or(4, |index| lanes[index].x + left),
+            right: lanes.get(index).map_or(frame.width - 4, |lane| lane.x - right),
             floor,
         };
-        let mut gutters = [before(first), before(after)];
+        let mut gutters =
+            [before(first, GUTTER_MARGINS[LEFT]), before(after, GUTTER_MARGINS[RIGHT])];
         if first > 0 && plot.run.names().deployment.is_consensus() {
             gutters[LEFT].left -= WITHOUT_BAR;
         }
@@ -158,13 +162,13 @@ impl<'p> Canvas<'p> {
         let inside = inside.filter(|own| room >= NARROW || own.lines <= most && !own.is_cramped);
         let (is_across, whole) = (inside.is_none(), self.picture.width);
         // The signs on the outermost lanes stay in sight.
-        let (start, edge) = (self.gutters[LEFT].left.min(whole / 3), 2 * MARGIN);
+        let start = self.gutters[LEFT].left.min(whole / 3);
         let label = inside
-            .unwrap_or_else(|| Label::set(pieces, whole - start - edge - 2 * padding.x, size));
+            .unwrap_or_else(|| Label::set(pieces, whole - start - EDGE - 2 * padding.x, size));
         let (wide, high) =
             (label.width + 2 * padding.x, label.lines * line_height(size) + 2 * padding.y);
         let (left, top) = match is_across {
-            true => (gutter.left.min(whole - edge - wide), self.bottom().max(self.line + 4)),
+            true => (gutter.left.min(whole - EDGE - wide), self.bottom().max(self.line + 4)),
             false => (gutter.left, gutter.floor),
         };
         Placed { label, area: Area::sized(left, least.max(top + 1), wide, high), side, is_across }

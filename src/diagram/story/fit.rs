@@ -1,13 +1,21 @@
-//! Folds rows until those that explain a stop fit into the height at hand.
+//! Moves the rows up to a stop closer together, if they would not fit otherwise.
 
-use lockscope_core::sim::sort_by_key;
+use lockscope_core::sim::EventId;
 
 use super::plot::Plot;
-use super::plot::evidence::{Relevance, StoryStop};
-use super::plot::model::{FoldKind, Row};
+use super::plot::model::Row;
 
 /// No row takes less height, even if the two gutters take turns.
 const LEAST_ROW: i32 = 12;
+
+/// A moment at which time waits.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct StoryStop {
+    /// The last event that has happened.
+    pub event: EventId,
+    /// The height that the rows up to the stop may take, with the header.
+    pub height: i32,
+}
 
 /// How many of the first rows to place, and how many of them stand close together.
 #[derive(Clone, Copy, Default)]
@@ -18,64 +26,22 @@ pub(super) struct Extent {
     pub close_gap: i32,
 }
 
-/// Makes the rows up to a stop fit its height. `height` measures a trial layout. First moves the
-/// rows up to the stop together. If that is not enough, folds the routine ones, oldest first, and
-/// then the context.
-pub(super) fn fit(
-    plot: &mut Plot,
-    stop: &StoryStop,
-    relevance: &[Relevance],
-    height: &dyn Fn(&Plot, Extent) -> i32,
-) -> Extent {
-    let (rows, most) = (relevance.len(), (stop.height / LEAST_ROW).max(0) as usize);
-    let lines = plot.rows[..rows].chunk_by(Row::folds_with).count();
+/// The spacing of the rows up to a stop. `height` measures a trial layout. Rows that do not fit
+/// even without gaps scroll away at the top.
+pub(super) fn fit(plot: &Plot, stop: StoryStop, height: &dyn Fn(Extent) -> i32) -> Extent {
+    let now = plot.instant(stop.event);
+    let rows = plot.rows.partition_point(|row| row.opens <= now);
+    // A fold is placed as a whole, also if the stop lies within it.
+    let rest = plot.rows[rows.saturating_sub(1)..].chunk_by(Row::folds_with).next();
+    let rows = rows + rest.filter(|_| rows > 0).map_or(0, |fold| fold.len() - 1);
+    let lines = plot.rows[..rows].chunk_by(Row::folds_with).count() as i32;
     let roomy = Extent { rows, ..Extent::default() };
-    if lines <= most && height(plot, roomy) <= stop.height {
+    let close = Extent { close_rows: rows, ..roomy };
+    if lines > stop.height / LEAST_ROW {
+        return close;
+    }
+    if height(roomy) <= stop.height {
         return roomy;
     }
-    let before = Vec::from_iter(plot.rows[..rows].iter().map(|row| row.fold));
-    let can_fold = |row: &usize| relevance[*row] < Relevance::Evidence && before[*row].is_none();
-    let mut order = Vec::from_iter((0..rows).filter(can_fold));
-    sort_by_key(&mut order, |row| relevance[*row]);
-    let (mut fewest, mut enough) = (order.len().saturating_sub(most), order.len());
-    let (close, mut left_over) = (Extent { close_rows: rows, ..roomy }, None);
-    // A binary search finds the fewest rows that must fold.
-    while fewest < enough {
-        let count = (fewest + enough) / 2;
-        fold(&mut plot.rows[..rows], &before, &order, count);
-        let free = stop.height - height(plot, close);
-        if free >= 0 {
-            (enough, left_over) = (count, Some(free));
-        } else {
-            fewest = count + 1;
-        }
-    }
-    fold(&mut plot.rows[..rows], &before, &order, enough);
-    let open_rows = plot.rows[..rows].iter().filter(|row| row.fold.is_none()).count() as i32;
-    Extent { close_gap: left_over.unwrap_or(0) / open_rows.max(1), ..close }
-}
-
-/// Restores the folds of `before`, and then folds the first `count` rows of `order`. Repeated calls
-/// beside them join their fold.
-fn fold(rows: &mut [Row], before: &[Option<FoldKind>], order: &[usize], count: usize) {
-    for (row, fold) in rows.iter_mut().zip(before) {
-        row.fold = *fold;
-    }
-    for index in &order[..count] {
-        rows[*index].fold = Some(FoldKind::ForRoom);
-    }
-    // The later rows of a broadcast say too little without its first.
-    for index in order.iter().copied() {
-        let origin = rows[index].origin.filter(|_| rows[index].call().is_some());
-        if origin.is_some_and(|origin| rows[origin].fold == Some(FoldKind::ForRoom)) {
-            rows[index].fold = Some(FoldKind::ForRoom);
-        }
-    }
-    for neighbours in rows.chunk_by_mut(|one, next| one.fold.is_some() && next.fold.is_some()) {
-        if neighbours.iter().any(|row| row.fold == Some(FoldKind::ForRoom)) {
-            // A fold is hardly lower than a single row.
-            let fold = (neighbours.len() > 1).then_some(FoldKind::ForRoom);
-            neighbours.iter_mut().for_each(|row| row.fold = fold);
-        }
-    }
+    Extent { close_gap: (stop.height - height(close)).max(0) / lines.max(1), ..close }
 }

@@ -3,6 +3,7 @@
 //! More than five clients get thin lanes. The servers of a consensus group share one lane, unless a
 //! fault or the lesson's text concerns one of them and the picture is wide enough.
 
+use lockscope_core::internal::Check;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{MsgId, ProcId, What};
@@ -82,13 +83,17 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
     let mut right = whole - margin - behind - if stores.is_empty() { 0 } else { each };
     let from = picture.lanes.last().map_or(margin, |lane| lane.x);
     let gutters = whole - margin - behind - EDGE - from - pitch * count;
+    let is_independent = plot.run.names().deployment.is_independent();
+    // A write with a token or a version would otherwise run across the clients' bars.
+    let has_long_writes = room >= WIDE && plot.run.check_at(plot.run.end) != Check::None;
     let share = match (services.is_empty(), stores.is_empty()) {
         (true, _) => 0,
         (_, true) => 100,
+        _ if is_independent && has_long_writes => 58,
         // The sum behind a validity time needs a line of its own.
-        _ if plot.run.names().deployment.is_independent() => 76,
+        _ if is_independent => 76,
         // Beside the cluster, a command and its reply need this much to share a line.
-        _ if has_commands(plot.run) && (WIDE..600).contains(&room) => 75,
+        _ if has_commands(plot.run) && (WIDE..600).contains(&room) && !has_long_writes => 75,
         // Commands are longer than reads and writes.
         _ if has_commands(plot.run) => 66,
         // A pause with its length stands on the left.
@@ -123,7 +128,7 @@ fn client_pitch(plot: &Plot, room: i32, count: i32, size: i32) -> i32 {
     let has_sums = room >= WIDE && plot.run.names().deployment.is_independent();
     let is_tight =
         has_sums && room < LARGE || has_commands(plot.run) && (WIDE..SPACIOUS).contains(&room);
-    let all = if is_tight { 84 } else { (room * share / 100).max(96) };
+    let all = if is_tight { 72 } else { (room * share / 100).max(96) };
     (all / count).min(120).max((longest + 20).min(room * 2 / 5 / count))
 }
 

@@ -2,7 +2,8 @@
 //!
 //! `plot/` chooses the rows, and words the notes. `lanes` sets the columns, and `rows` stacks the
 //! rows from the top. `calls` and `notes` place one row each, and `spans` adds the bars at the
-//! heights of `levels`. `fit` folds rows at a stop, and `texts` has the rows in words.
+//! heights of `levels`. `folds` places a row that stands for several, with its words from
+//! `summaries`. `fit` moves rows together at a stop, and `texts` has the rows in words.
 
 mod arrows;
 mod calls;
@@ -19,17 +20,17 @@ mod result;
 mod rows;
 mod spans;
 mod steps;
+mod summaries;
 mod texts;
 mod wording;
 
 use canvas::Canvas;
 use fit::Extent;
+pub use fit::StoryStop;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, sort, sort_by_key};
 use plot::Plot;
-use plot::evidence::Relevance;
-pub use plot::evidence::StoryStop;
-use plot::model::{FoldKind, Row};
+use plot::model::FoldKind;
 pub use result::{Exchange, Fold, FoldedRows, RowText, StoryRows};
 pub use steps::story_steps;
 use wording::Wording;
@@ -55,8 +56,12 @@ pub struct StoryLayout {
 pub struct StoryView {
     /// Only the rows that begin by this time are laid out. They have their places in the whole picture.
     pub horizon: Micros,
-    /// The last stop. Earlier rows are folded as far as it needs.
+    /// The last stop. Earlier rows move together if they would not fit.
     pub stop: Option<StoryStop>,
+    /// The events that the words are about now. Their operations show each call.
+    pub subjects: Vec<EventId>,
+    /// No operation is folded.
+    pub shows_all_calls: bool,
     /// The folds that the learner has opened.
     pub opened: Vec<FoldedRows>,
     /// A quorum does not name its validity time, because a lesson is about to ask for it.
@@ -81,42 +86,42 @@ pub fn layout_story_view(
     if view.hides_deadlines {
         plot.hide_deadlines();
     }
+    fold(&mut plot, view);
+    let wording = Wording { plot: &plot, shows_tokens: options.tokens, stands_alone: true };
+    let texts = if view.omits_texts { Vec::new() } else { texts::texts(wording) };
+    plot.shorten_losses();
     let frame = lanes::frame(&plot, options.width);
     // A crowd's turns are already scaled to the height.
-    let stop = view.stop.as_ref().filter(|_| !plot.crowd);
-    let relevance = stop.map(|stop| plot.relevance(stop)).unwrap_or_default();
-    // The words may speak of a call that only repeats an earlier one.
-    for (row, relevance) in plot.rows.iter_mut().zip(&relevance) {
-        row.fold.take_if(|_| *relevance >= Relevance::Consequence);
-    }
-    let repeats = Vec::from_iter(plot.rows.iter().map(|row| row.fold));
-    let is_opened = |row: &Row, kind| {
-        let mut folds = view.opened.iter().filter(|fold| fold.kind == kind);
-        folds.any(|fold| (fold.first..=fold.last).contains(&row.when))
-    };
-    let height = |plot: &Plot, extent| {
-        let mut canvas = Canvas::new(plot, frame.clone(), options.height, options.tokens);
+    let stop = view.stop.filter(|_| !plot.crowd);
+    let height = |extent| {
+        let mut canvas = Canvas::new(&plot, frame.clone(), options.height, options.tokens);
         canvas.rows(extent, stop);
         canvas.needed_height()
     };
-    let fitted =
-        stop.map_or_else(Extent::default, |stop| fit::fit(&mut plot, stop, &relevance, &height));
-    // Folds open only now, so that opening one does not close others.
-    let mut for_room = Vec::new();
-    for (index, (row, repeat)) in plot.rows.iter_mut().zip(repeats).enumerate() {
-        if row.fold == Some(FoldKind::ForRoom) && !is_opened(row, FoldKind::ForRoom) {
-            for_room.push(index);
-        }
-        row.fold = repeat.filter(|kind| !is_opened(row, *kind));
-    }
-    // A list has no lack of room.
-    let wording = Wording { plot: &plot, shows_tokens: options.tokens, stands_alone: true };
-    let texts = if view.omits_texts { Vec::new() } else { texts::texts(wording) };
-    for index in for_room {
-        plot.rows[index].fold = Some(FoldKind::ForRoom);
-    }
+    let fitted = stop.map_or_else(Extent::default, |stop| fit::fit(&plot, stop, &height));
     let (picture, rows) = draw(&plot, frame, options, fitted, stop);
-    (picture, StoryRows { texts, ..rows })
+    let completions = plot.rows.iter().map(|row| steps::completion(&plot, row)).collect();
+    (picture, StoryRows { texts, completions, ..rows })
+}
+
+/// Folds the finished operations, and opens what the words or the learner ask for.
+fn fold(plot: &mut Plot, view: &StoryView) {
+    let operations = if view.shows_all_calls { Vec::new() } else { plot.operations() };
+    for operation in operations {
+        let kind = FoldKind::Operation(operation.begins);
+        let end = steps::completion(plot, &plot.rows[operation.rows.end - 1]);
+        let is_open = view.opened.iter().any(|fold| fold.kind == kind)
+            || view.subjects.iter().any(|event| (operation.begins..=end).contains(event));
+        for row in &mut plot.rows[operation.rows.clone()] {
+            row.fold = (!is_open).then_some(kind);
+        }
+        plot.folded.insert(operation.begins, operation);
+    }
+    for fold in view.opened.iter().filter(|fold| fold.kind == FoldKind::Repeat) {
+        for row in plot.rows.iter_mut().filter(|row| (fold.first..=fold.last).contains(&row.when)) {
+            row.fold.take_if(|kind| *kind == FoldKind::Repeat);
+        }
+    }
 }
 
 /// Draws a plot whose folds are decided, and sorts the marks from back to front.
@@ -125,7 +130,7 @@ fn draw(
     frame: Picture,
     options: &StoryLayout,
     fitted: Extent,
-    stop: Option<&StoryStop>,
+    stop: Option<StoryStop>,
 ) -> (Picture, StoryRows) {
     let mut canvas = Canvas::new(plot, frame, options.height, options.tokens);
     canvas.rows(Extent { rows: plot.rows.len(), ..fitted }, stop);
@@ -143,7 +148,7 @@ fn draw(
         _ => (mark.shape.behaviour().layer, !mark.grows()),
     });
     sort_by_key(&mut picture.durations, |slot| slot.edit);
-    (picture, StoryRows { texts: Vec::new(), folds, tops, areas, delays, levels })
+    (picture, StoryRows { folds, tops, areas, delays, levels, ..StoryRows::default() })
 }
 
 /// An arrival is shown by its message's arrow, which may in turn be that of a twin.

@@ -17,12 +17,14 @@ const MOST_PASSED: i32 = 30;
 /// The rows of a diagram: as text, and with their places.
 #[derive(Clone, Default, Debug)]
 pub struct StoryRows {
-    /// All rows in words, also those that a stop has folded.
+    /// All rows in words. A fold has one text.
     pub texts: Vec<RowText>,
     /// The folds, from the top down.
     pub folds: Vec<Fold>,
     /// The top of each row. Those of a fold have its top.
     pub(super) tops: Vec<i32>,
+    /// The event by which each row is complete.
+    pub(super) completions: Vec<EventId>,
     /// The place of each row that is not folded, by its index.
     pub(super) areas: Vec<Option<Area>>,
     pub(super) delays: Vec<Delay>,
@@ -68,13 +70,15 @@ pub struct FoldedRows {
     pub(super) end: Instant,
 }
 
-/// A line that stands for several rows.
+/// A row that stands for several.
 #[derive(Clone, Debug)]
 pub struct Fold {
     /// Pass these to the next layout, to open the fold.
     pub rows: FoldedRows,
     /// Its place.
     pub area: Area,
+    /// The number of its rows.
+    pub(super) count: usize,
     pub(super) names: Vec<(Instant, String)>,
 }
 
@@ -110,9 +114,17 @@ impl StoryRows {
         edge
     }
 
-    /// How many rows lie above a height.
+    /// How many rows lie above a height. A fold counts as one.
     pub fn count_above(&self, y: i32) -> usize {
-        self.tops.partition_point(|top| *top < y)
+        let above = &self.tops[..self.tops.partition_point(|top| *top < y)];
+        let hidden = |fold: &Fold| if fold.area.top < y { fold.count - 1 } else { 0 };
+        above.len().saturating_sub(self.folds.iter().map(hidden).sum())
+    }
+
+    /// The top of the first row that is not over before an event.
+    pub fn top_from(&self, event: EventId) -> Option<i32> {
+        let row = self.completions.iter().position(|completion| *completion >= event)?;
+        Some(self.areas[row].map_or(self.tops[row] + ROW_PADDING, |area| area.top))
     }
 
     /// The names of the delayed messages whose lines pass a height.
@@ -138,6 +150,12 @@ impl Fold {
     /// The event of its mark.
     pub fn event(&self) -> EventId {
         self.rows.first.event
+    }
+
+    /// Whether it stands for an operation, and this event belongs to one of that operation's calls.
+    pub fn has_call(&self, event: EventId) -> bool {
+        let FoldKind::Operation(begins) = self.rows.kind else { return false };
+        (begins..=self.rows.last.event).contains(&event)
     }
 
     /// Its words, with the time that tells it from other folds. `None` before it has appeared.

@@ -4,10 +4,9 @@ use lockscope_core::sim::{Micros, What, sort_by_key};
 use lockscope_narrate as narrate;
 
 use super::canvas::Canvas;
-use super::fit::Extent;
+use super::fit::{Extent, StoryStop};
 use super::labels::{Font, Piece};
 use super::levels::{BELOW, NOBODY};
-use super::plot::evidence::StoryStop;
 use super::plot::model::{Content, Instant, Note, Row};
 use crate::palette::Role;
 use crate::picture::{Knot, Point, Shape};
@@ -35,7 +34,7 @@ const FOOT: i32 = 12;
 
 impl Canvas<'_> {
     /// Places the first rows.
-    pub(super) fn rows(&mut self, extent: Extent, stop: Option<&StoryStop>) {
+    pub(super) fn rows(&mut self, extent: Extent, stop: Option<StoryStop>) {
         let (plot, mut before) = (self.plot, Micros::ZERO);
         let mut stop = stop.map(|stop| plot.instant(stop.event));
         for rows in plot.rows[..extent.rows].chunk_by(Row::folds_with) {
@@ -49,7 +48,10 @@ impl Canvas<'_> {
             let close_gap = (self.tops.len() < extent.close_rows).then_some(extent.close_gap);
             let top = self.line;
             match (&row.content, row.fold) {
-                (_, Some(kind)) => self.fold(rows, kind),
+                (_, Some(kind)) => {
+                    self.wait(row, gap, close_gap);
+                    self.fold(rows, kind);
+                }
                 (Content::Silent, _) => {
                     self.line += self.crowd_step(gap);
                     self.add_level(row.when, NOBODY, self.line);

@@ -5,7 +5,7 @@ use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
 
 use super::canvas::Canvas;
 use super::levels::BELOW;
-use super::plot::model::{Bar, FoldKind, Instant, Standing};
+use super::plot::model::{Bar, Instant, Standing};
 use crate::palette::Role;
 use crate::picture::{Area, Point, Shape};
 
@@ -86,10 +86,10 @@ impl Canvas<'_> {
     }
 
     /// Returns whether a bar begins and ends within a fold, and so is not drawn. For the key of a
-    /// repeated attempt, it puts the holder's letter beside that fold while the key lasts.
+    /// failed attempt, it puts the holder's letter beside that fold while the key lasts.
     fn hide_in_fold(&mut self, bar: &Bar) -> bool {
         let Some(fold) = self.folds.iter().find(|fold| fold.rows.hide(bar)) else { return false };
-        if let (Standing::Keeps(client), FoldKind::Repeat) = (bar.standing, fold.rows.kind) {
+        if let Standing::Keeps(client) = bar.standing {
             let left = self.x(bar.node) - HOLDER.0 / 2;
             let letter = self.letter(client, Area::sized(left, fold.area.top, HOLDER.0, HOLDER.1));
             self.stand(bar.event, Role::Hold, [bar.from.at, bar.to.at], letter);

@@ -1,7 +1,8 @@
 //! The rows of the story's picture as steps in time.
 
+use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Micros, What, sort_by_key};
+use lockscope_core::sim::{Event, EventId, Micros, What, sort_by_key};
 
 use super::plot::model::{Bearing, Content, Row};
 use super::plot::{Plot, plot};
@@ -42,6 +43,15 @@ pub(super) fn completion(plot: &Plot, row: &Row) -> EventId {
         end = end.max(arrival.or(loss).unwrap_or(message.sent));
     }
     end = plot.notes_of(row).map(|note| note.event).fold(end, EventId::max);
+    // A partition has an event for each link, and no picture should show only some of them.
+    let changes_link =
+        |event: &Event<Testimony>| matches!(event.what, What::Cut(_) | What::Heal(_));
+    if changes_link(record.event(end)) {
+        let instant =
+            record.events[end.0 as usize..].iter().take_while(|event| event.at == plot.time(end));
+        let last = instant.enumerate().filter(|(_, event)| changes_link(event)).last();
+        return EventId(end.0 + last.map_or(0, |(index, _)| index as u32));
+    }
     // A server reports what a request does, such as the end of a lease, after its arrival.
     let node = record.event(end).node;
     let reports = record.events[end.0 as usize + 1..].iter().take_while(|event| {

@@ -5,11 +5,11 @@ use lockscope_narrate as narrate;
 
 use super::plot::Plot;
 
-use super::folds::counts;
 use super::labels::Piece;
 use super::plot::model::{Call, Instant, Note, Row};
 use super::result::{Exchange, RowText};
 use super::steps::completion;
+use super::summaries::summaries;
 use super::wording::{GIVES, Wording};
 
 /// Words that join a row at an instant.
@@ -23,12 +23,13 @@ pub(super) fn texts(wording: Wording) -> Vec<RowText> {
         let row = next_row;
         next_row += rows.len();
         let versions = if rows[0].fold.is_some() {
-            let counts = counts(plot, rows).into_iter();
-            counts.map(|count| (count.from, count.wordings[0].clone())).collect()
+            let summaries = summaries(plot, rows).into_iter();
+            summaries.map(|summary| (summary.from, spoken(&summary.words))).collect()
         } else {
             versions(wording, &rows[0])
         };
-        let exchanges = rows[0].call().map(|call| exchanges(plot, call)).unwrap_or_default();
+        let call = rows[0].call().filter(|_| rows[0].fold.is_none());
+        let exchanges = call.map(|call| exchanges(plot, call)).unwrap_or_default();
         RowText { completed: completion(plot, &rows[rows.len() - 1]), versions, exchanges, row }
     };
     let texts = plot.rows.chunk_by(Row::folds_with).map(text);
@@ -96,6 +97,11 @@ fn of_note(note: &Note) -> Vec<Addition> {
         additions.push((known, format!(" {} {}", length.preposition, narrate::span(lasts))));
     }
     additions
+}
+
+/// A fold's label as one line.
+pub(super) fn spoken(pieces: &[Piece]) -> String {
+    joined(pieces).replace(" \n", "; ")
 }
 
 /// A screen reader may skip an arrow, so it gets a word.

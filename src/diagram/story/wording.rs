@@ -216,7 +216,7 @@ impl Wording<'_> {
     }
 
     fn content(&self, id: MsgId, font: Font) -> Vec<Piece> {
-        let (run, names) = (self.plot.run, self.plot.run.names());
+        let run = self.plot.run;
         let (mut label, token) = label(run, id);
         let said = run.record.event(run.record.sending(id)).note();
         // The sum shows on which read a write rests.
@@ -238,11 +238,7 @@ impl Wording<'_> {
                 && !matches!(run.check(run.record.sending(id)), Check::Token(_))
         });
         if let Some(token) = token.filter(|_| self.shows_tokens && !is_value) {
-            let named = if run.has_ordered_tokens() || said.is_none() {
-                narrate::named_token(run, operation, token)
-            } else {
-                format!("token {}", narrate::figure(names, token))
-            };
+            let named = narrate::named_token(run, operation, token);
             label.gloss += &format!(", {}", named.replace(' ', "\u{a0}"));
         }
         if let Some(version) = self.version(id) {

@@ -319,23 +319,23 @@ fn a_number_is_written_alike_on_plates_and_in_sentences_and_in_full_where_it_is_
         _ => None,
     });
     let plates: Set<&str> = plates.collect();
-    assert_eq!(plates.iter().copied().collect::<Vec<_>>(), ["1:4", "1:7", "1:8"]);
-    assert!(words(&picture).iter().any(|w| w.0 == "1:4 < 1:8"));
+    assert_eq!(plates.iter().copied().collect::<Vec<_>>(), ["(1,4)", "(1,7)", "(1,8)"]);
+    assert!(words(&picture).iter().any(|w| w.0 == "(1,4) < (1,8)"));
     let log = narrate::log(&run);
-    for said in ["Client A holds the lock (czxid 1:4)", "token 1:4 is lower than token 1:8"] {
+    for said in ["Client A holds the lock (czxid (1,4))", "token (1,4) is lower than token (1,8)"] {
         assert!(log.contains(said), "{said}\n{log}");
     }
     assert!(!log.contains("42949673"), "{log}");
     let known = knows(&run, |run, id| run.record.event(id).message().is_some());
-    assert!(known.iter().any(|k| k.contains("highest token for the lock 1:8 = 4294967304")));
-    assert!(known.iter().any(|k| k.contains("leads zxid 1:") && k.contains(" = 0x1000000")));
+    assert!(known.iter().any(|k| k.contains("highest token for the lock (1,8) = 4294967304")));
+    assert!(known.iter().any(|k| k.contains("leads zxid (1,") && k.contains(" = 0x1000000")));
     // A server shows its own czxid, even when clients use another token.
     let run = three("set lock.token sequence");
     let held = |run: &Run, id: EventId| {
         matches!(run.record.event(id).note(), Some(Testimony::Believe(..)))
     };
     let known = knows(&run, held).join("\n");
-    assert!(known.contains("I hold number 2") && known.contains("holds czxid 1:8"), "{known}");
+    assert!(known.contains("I hold number 2") && known.contains("holds czxid (1,8)"), "{known}");
 }
 
 #[test]
@@ -343,9 +343,9 @@ fn who_is_dead_shows_what_is_on_its_disk_and_no_more() {
     let run = three("at 700ms crash zk-b; at 750ms crash client-a");
     let known = knows(&run, |run, id| matches!(run.record.event(id).what, What::Crash(_)));
     assert_eq!(known[0], "state down");
-    assert_eq!(known[4], "state down; on disk its log up to zxid 1:4 = 0x100000004");
+    assert_eq!(known[4], "state down; on disk its log up to zxid (1,4) = 0x100000004");
     let known = knows(&run, |_, id| id.0 == 2);
-    assert_eq!(known[5], "leads zxid 1:2 = 0x100000002; the lock free", "it was elected before");
+    assert_eq!(known[5], "leads zxid (1,2) = 0x100000002; the lock free", "it was elected before");
 }
 
 #[test]

@@ -17,15 +17,15 @@ pub fn assert_true_at(run: &Run, width: i32, name: &str) {
     let whole = layout_story(run, &layout);
     assert_true(run, &whole, name);
     let (now, horizon) = (Micros(run.end.0 / 8), Micros(run.end.0 / 4));
-    let view = StoryView { horizon, ..StoryView::default() };
+    let view = StoryView { horizon, shows_all_calls: true, ..StoryView::default() };
     assert_eq!(
         rows_by(&layout_story_view(run, &layout, &view).0, now),
         rows_by(&whole, now),
         "{name}"
     );
     let event = EventId(run.record.events.len() as u32 / 4);
-    let stop = Some(StoryStop { event, evidence: Vec::new(), since: None, height: layout.height });
-    let view = StoryView { horizon: run.end, stop, ..view };
+    let stop = Some(StoryStop { event, height: layout.height });
+    let view = StoryView { horizon: run.end, stop, ..StoryView::default() };
     assert_true(run, &layout_story_view(run, &layout, &view).0, name);
     let steps = story_steps(run);
     assert!(steps.is_sorted_by_key(|step| step.1) && steps.iter().all(|s| s.0 <= s.1), "{name}");

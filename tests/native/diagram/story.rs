@@ -384,16 +384,16 @@ fn redlock_can_be_read_from_the_rows() {
 fn a_fold_counts_the_calls_so_far_and_opens() {
     let run = tab("redlock", &["at 1s pause client-a for 14s"]);
     let layout = StoryLayout { width: 896, height: 630, tokens: true, told: Vec::new() };
-    let view = StoryView { horizon: run.end, ..StoryView::default() };
+    let view = StoryView { horizon: run.end, shows_all_calls: true, ..StoryView::default() };
     let (picture, rows) = layout_story_view(&run, &layout, &view);
     let fold = rows.folds.first().expect("B tries again");
     let count = |at| {
-        let own =
-            picture.marks.iter().filter(|m| m.event == fold.event() && m.has_appeared(at, &(0..0)));
-        Vec::from_iter(own.filter_map(text))
+        let is_label = |m: &&Mark| m.bounds.meets(&fold.area) && m.has_appeared(at, &(0..0));
+        Vec::from_iter(picture.marks.iter().filter(is_label).filter_map(text)).join(" ")
     };
-    assert_eq!(count(run.record.event(fold.event()).at), ["+ 1 repeated call of B: SET"]);
-    assert_eq!(count(run.end), ["+ 10 repeated calls of B: SET, EVAL"]);
+    let first = count(run.record.event(fold.event()).at);
+    assert!(first.contains("B: 1 attempt → refused"), "{first}");
+    assert!(count(run.end).contains("B: 5 attempts → refused"), "{}", count(run.end));
     let view = StoryView { opened: vec![fold.rows], ..view };
     let (opened, all) = layout_story_view(&run, &layout, &view);
     assert_readable(&run, &opened, "opened");

@@ -3,6 +3,7 @@
 use lockscope_core::judge::{Finding, Operation, Testimony, Write};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::EventId;
+use lockscope_narrate::{self as narrate, Harm};
 
 use super::draft::Plot;
 use super::model::Note;
@@ -38,6 +39,18 @@ impl Plot<'_> {
                     Some(cause) => self.shared.push((id, cause)),
                     None => self.notes.push(Note { message, ..harm }),
                 }
+            }
+        }
+    }
+
+    /// Leaves only the sum of each lost update. On the page, the caption describes the loss.
+    pub fn shorten_losses(&mut self) {
+        let run = self.run;
+        for finding in &run.judgement.findings {
+            let Some(Harm::SumErased(sum, _)) = self.ledger.harm(run, finding) else { continue };
+            let notes = self.notes.iter_mut().filter(|note| note.event == finding.event());
+            for note in notes.filter(|note| note.sign == SignKind::Corruption && sum > 0) {
+                note.words = format!("−{}", narrate::amount(run, sum));
             }
         }
     }

@@ -3,12 +3,12 @@
 use lockscope_core::internal::Commit;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, What};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
 use lockscope_core::systems::System;
 use lockscope_narrate::account::Severity;
 use lockscope_narrate::{self as narrate, Ledger};
 
-use super::model::{Bar, Content, Instant, Note, Outage, Row, Status};
+use super::model::{Bar, Content, Instant, Note, Operation, Outage, Row, Status};
 use super::pairs::Pairs;
 use crate::palette::Role;
 use crate::scene::model::Stretch;
@@ -34,6 +34,8 @@ pub(crate) struct Plot<'r> {
     /// The messages that a fault or the words concern. They are neither left out nor folded.
     pub wanted: Set<MsgId>,
     pub rows: Vec<Row>,
+    /// The operations that the page may fold, by the event with which each begins.
+    pub folded: Table<EventId, Operation>,
     /// The messages that do not arrive on the row on which they leave.
     pub split: Set<MsgId>,
     /// The messages that are lost on the row on which they leave.

@@ -68,7 +68,12 @@ impl Plot<'_> {
             let mut servers = Vec::from_iter(keys.iter().map(|key| key.server));
             sort(&mut servers);
             let place = self.servers(&servers);
-            let words = format!("{}’s key has expired on {place}", self.name(last.client));
+            let words = match self.name(last.client) {
+                owner if servers.len() == self.server_count() => {
+                    format!("{owner}’s keys have all expired")
+                }
+                owner => format!("{owner}’s key has expired on {place}"),
+            };
             let note = self.say(end(last).event, &words);
             (note.at, note.sign, note.strong) = (end(last).at, SignKind::Expired, true);
         }

@@ -4,13 +4,13 @@ mod bars;
 mod data;
 mod draft;
 mod effects;
-pub(super) mod evidence;
 mod failover;
 mod faults;
 mod keys;
 mod locks;
 mod messages;
 pub(super) mod model;
+mod operations;
 mod outages;
 mod pairs;
 mod queue;
@@ -24,7 +24,7 @@ pub(super) use draft::Plot;
 use lockscope_core::internal::commits;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Micros, Set, What, sort_by_key};
+use lockscope_core::sim::{EventId, Micros, Set, Table, What, sort_by_key};
 use lockscope_core::systems::Registry;
 use lockscope_narrate::Ledger;
 use lockscope_narrate::account::{Account, Moment};
@@ -51,6 +51,7 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], horizon: Micros) -> Plot<
         notes: Vec::new(),
         wanted: Set::new(),
         rows: Vec::new(),
+        folded: Table::new(),
         split: Set::new(),
         lost_at_once: Set::new(),
         delayed: Set::new(),

@@ -1,5 +1,7 @@
 //! The parts of a plot: rows, notes and bars.
 
+use std::ops::Range;
+
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_narrate as narrate;
@@ -148,8 +150,8 @@ pub(crate) enum Content {
 pub(crate) enum FoldKind {
     /// Its client has made the same call before, with the same result.
     Repeat,
-    /// The rows that explain a stop need the room.
-    ForRoom,
+    /// It belongs to the finished operation that begins with this event.
+    Operation(EventId),
 }
 
 #[derive(Debug)]
@@ -175,6 +177,20 @@ impl Row {
     pub fn folds_with(&self, next: &Row) -> bool {
         self.fold.is_some() && self.fold == next.fold
     }
+}
+
+/// Some rows that one row can replace, such as `B: acquire → lock-1, waits for lock-0`.
+pub(crate) struct Operation {
+    pub rows: Range<usize>,
+    pub client: ProcId,
+    /// `acquire`, `notified` or `reconnect`.
+    pub name: &'static str,
+    /// It names the znodes and keys that the calls leave behind, so that later rows still follow.
+    pub result: String,
+    /// The sending of the first call.
+    pub begins: EventId,
+    /// When the result is certain.
+    pub known: Instant,
 }
 
 /// A time in which a server answers nobody.

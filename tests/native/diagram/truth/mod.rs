@@ -107,7 +107,8 @@ fn play(
     draws: &mut Draws,
     tally: &mut Tally,
 ) -> Checked {
-    let mut drawn = Drawn::of(&simulate(scenario, edits)).unfolded();
+    let mut folded = Drawn::of(&simulate(scenario, edits));
+    let mut drawn = folded.unfolded();
     let (mut at, mut ends) = (Micros::ZERO, Vec::new());
     for _ in 0..8 {
         let longest = draws.pick(&[60, 600, 6_000]);
@@ -121,14 +122,20 @@ fn play(
             continue;
         };
         *edits = changed;
-        let next = Drawn::of(&simulate(scenario, edits)).unfolded();
-        next.keeps_the_rows_of(&drawn, first_change(&drawn.run, act, at))?;
+        let next_folded = Drawn::of(&simulate(scenario, edits));
+        let (next, change) = (next_folded.unfolded(), first_change(&drawn.run, act, at));
+        next.keeps_the_rows_of(&drawn, change)?;
         replies_follow_from_the_rows(&next, tally)?;
         next.clients_keep_their_order()?;
-        drawn = next;
+        // A count of repeated calls has no keys or znodes to replay, so it has a check of its own.
+        let with_summaries = next_folded.with_repeats_opened();
+        replies_follow_from_the_rows(&with_summaries, tally)?;
+        next_folded.repeats_are_counted(&with_summaries)?;
+        next_folded.keeps_the_rows_of(&folded, change)?;
+        (drawn, folded) = (next, next_folded);
     }
     drawn.bars_agree_with_the_cluster()?;
-    Drawn::of(&drawn.run).bars_agree_with_the_cluster()
+    folded.bars_agree_with_the_cluster()
 }
 
 fn play_at_random(count: u64, scenario: impl Fn(u64, &mut Draws) -> Scenario, kinds: &[&str]) {
@@ -151,7 +158,35 @@ fn play_at_random(count: u64, scenario: impl Fn(u64, &mut Draws) -> Scenario, ki
 #[test]
 fn random_starts_and_presses_in_the_three_tabs_give_true_rows() {
     let scenario = |seed, draws: &mut Draws| tab_with_random_starts(TABS[seed as usize % 3], draws);
-    play_at_random(12, scenario, &["grant", "read", "znode", "stale read", "key", "expiry"]);
+    play_at_random(
+        12,
+        scenario,
+        &["grant", "read", "znode", "stale read", "key", "expiry", "queue summary", "vote summary"],
+    );
+}
+
+#[test]
+fn the_reader_refuses_a_wrong_summary() {
+    for (tab, right, wrong) in [
+        (ZOOKEEPER, "gives lock-1, waits", "gives lock-2, waits"),
+        (ZOOKEEPER, "waits for lock-1", "waits for lock-0"),
+        (ZOOKEEPER, "waits for lock-0", "holds the lock"),
+        (ZOOKEEPER, "notified gives holds the lock", "notified gives waits for lock-0"),
+        (REDLOCK, "refused, 0 of 5", "5 of 5, holds the lock"),
+        (REDLOCK, "refused, 0 of 5", "refused, 2 of 5"),
+        (REDLOCK, "5 of 5, holds the lock", "OK at Redis 1, 2; holds the lock"),
+    ] {
+        let file = parsed(FILE);
+        let run = simulate(&file.scenario_of(&file.variants[tab]), &[]);
+        let drawn = Drawn::of(&run).with_repeats_opened();
+        let read = |rows: &str| {
+            let mut reader = Reader::with_balance(100);
+            rows.lines().try_for_each(|row| reader.read(row))
+        };
+        let rows = drawn.words(run.end).join("\n");
+        assert_eq!(read(&rows), Ok(()));
+        assert!(read(&rows.replacen(right, wrong, 1)).is_err(), "{wrong} passes for {right}");
+    }
 }
 
 #[test]

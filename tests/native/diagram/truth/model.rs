@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const NODES: [char; 5] = ['1', '2', '3', '4', '5'];
 
+/// The value of a key that a summary has set. A summary does not name it.
+const UNNAMED: &str = "?";
+
 /// Each znode's number, with its owner.
 type Znodes = BTreeMap<u32, char>;
 
@@ -18,6 +21,8 @@ pub struct Reader {
     keys: BTreeMap<char, (char, String)>,
     /// Each client's last command of each name. Later rows of a broadcast have only that name.
     commands: BTreeMap<(char, String), String>,
+    /// The values of the attempts whose first row has named them.
+    named_values: BTreeSet<String>,
     lease: Option<char>,
     balance: i64,
     /// The replies that their calls' rows have not shown.
@@ -57,6 +62,10 @@ fn first_letter(words: &str) -> char {
     words.chars().next().unwrap_or(' ')
 }
 
+fn is_summary(result: &str) -> bool {
+    ["holds the", "waits for", "refused, "].iter().any(|words| result.contains(words))
+}
+
 impl<'r> Call<'r> {
     fn parse(row: &'r str) -> Option<Call<'r>> {
         let rest = row.get(1..)?;
@@ -84,7 +93,12 @@ impl Reader {
         if call.request.contains(" lock") || call.request.contains(" if it is ") {
             self.commands.insert((call.client, name.into()), call.request.into());
         }
-        if call.request.ends_with(')') || effects.contains("rejected") {
+        if let Some(value) = row.get(1..).and_then(|call| call.strip_prefix(": SET lock ")) {
+            self.named_values.insert(numbers(value)[0].to_string());
+        }
+        if ["(sent)", "(lost)"].iter().any(|end| call.request.ends_with(end))
+            || effects.contains("rejected")
+        {
             return Ok(());
         }
         // A server notices an expiry before it carries out the call.
@@ -92,6 +106,12 @@ impl Reader {
         match name {
             "create" | "delete" | "getChildren" | "exists" => self.zookeeper(name, &call),
             "SET" | "EVAL" | "DEL" | "GET" => self.redis(name, &call),
+            "acquire" | "notified" if let Some(result) = call.reply.filter(|r| is_summary(r)) => {
+                match result.contains(" of 5") || result.starts_with("OK at") {
+                    true => self.vote_summary(call.client, result),
+                    false => self.queue_summary(name, call.client, result),
+                }
+            }
             "acquire" => call.reply.map_or(Ok(()), |reply| self.lease_reply(call.client, reply)),
             "release" => {
                 let is_refused = call.reply.is_some_and(|reply| reply != "released");
@@ -148,6 +168,33 @@ impl Reader {
         if reply == "queued" { self.require("wait", self.lease.is_some()) } else { Ok(()) }
     }
 
+    /// Reads `lock-1, waits for lock-0`, or the same without the new znode after a notification.
+    fn queue_summary(&mut self, name: &str, client: char, mut result: &str) -> Checked {
+        if name == "acquire" {
+            let (created, state) = result.split_once(", ").ok_or("a summary names no znode")?;
+            self.zookeeper("create", &Call { client, request: "create", reply: Some(created) })?;
+            result = state;
+        }
+        let own = self.znodes.iter().rfind(|(_, owner)| **owner == client).map(|(own, _)| *own);
+        let right = match self.znodes.range(..own.ok_or("the client has no znode")?).next_back() {
+            Some((ahead, _)) => format!("waits for lock-{ahead}"),
+            None => "holds the lock".into(),
+        };
+        self.expect("queue summary", client, Some(result), right)
+    }
+
+    /// Reads `5 of 5, holds the lock`, `OK at Redis 1, 2, 3; holds the lock` or `refused, 2 of 5`.
+    fn vote_summary(&mut self, client: char, result: &str) -> Checked {
+        let free = Vec::from_iter(NODES.into_iter().filter(|node| !self.keys.contains_key(node)));
+        if let Some(votes) = result.strip_prefix("refused, ") {
+            // A free node may have been out of reach.
+            return self.require("vote summary", numbers(votes)[0] as usize <= free.len().min(2));
+        }
+        let won = result.strip_prefix("OK at ").map_or(NODES.to_vec(), nodes_in);
+        self.keys.extend(won.iter().map(|node| (*node, (client, UNNAMED.into()))));
+        self.require("vote summary", won.len() > 2 && won.iter().all(|node| free.contains(node)))
+    }
+
     fn zookeeper(&mut self, name: &str, call: &Call) -> Checked {
         let (reply, lag) = call.reply.and_then(|reply| reply.split_once(", from ")).unzip();
         let reply = reply.or(call.reply);
@@ -195,7 +242,12 @@ impl Reader {
             answers.extend(nodes_in(nodes).into_iter().map(|node| (node, None)));
         }
         for (node, said) in answers {
-            let stored = self.keys.get(&node).map(|(_, value)| value.clone());
+            // A client's messages to one node keep their order, so a value that no row has named
+            // belongs to its latest summary.
+            let stored = self.keys.get(&node).map(|(owner, stored)| {
+                let is_unnamed = stored == UNNAMED && !self.named_values.contains(&value);
+                if is_unnamed && *owner == call.client { value.clone() } else { stored.clone() }
+            });
             let right = match (name, stored) {
                 ("SET", None) => {
                     self.keys.insert(node, (call.client, value.clone()));
@@ -228,6 +280,13 @@ impl Reader {
                 let key = self.keys.remove(&node);
                 self.require("expiry", key.is_some_and(|(owner, _)| note.starts_with(owner)))?;
             }
+        } else if note.contains("keys have all expired") {
+            let keys = std::mem::take(&mut self.keys);
+            let is_all = keys.len() == nodes_in("all nodes").len();
+            self.require(
+                "expiry",
+                is_all && keys.values().all(|(owner, _)| note.starts_with(*owner)),
+            )?;
         } else if let Some((node, _)) = note.split_once(" has lost ") {
             self.keys.remove(&nodes_in(node)[0]);
         } else if note.contains("’s lock expires") || note.contains("’s lock is gone") {

@@ -10,7 +10,9 @@ use lockscope::sim::{EventId, Micros, ProcId, What};
 use lockscope_cluster::scene::Scene;
 use lockscope_cluster::{Cluster, Moment};
 use lockscope_core::internal::RowNote;
-use lockscope_diagram::{StoryRows, StoryView, hue_class, is_crowd, layout_story_view, mark_hue};
+use lockscope_diagram::{
+    Fold, StoryRows, StoryView, hue_class, is_crowd, layout_story_view, mark_hue,
+};
 use lockscope_narrate::account::Belief;
 
 pub type Checked = Result<(), String>;
@@ -43,8 +45,48 @@ impl Drawn {
     }
 
     pub fn unfolded(&self) -> Drawn {
-        let opened = self.rows.folds.iter().map(|fold| fold.rows).collect();
+        self.opening(&|_| true)
+    }
+
+    /// The diagram in which only the operations stay folded.
+    pub fn with_repeats_opened(&self) -> Drawn {
+        self.opening(&|fold| !is_operation(fold))
+    }
+
+    fn opening(&self, is_opened: &dyn Fn(&Fold) -> bool) -> Drawn {
+        let folds = self.rows.folds.iter().filter(|fold| is_opened(fold));
+        let opened = folds.map(|fold| fold.rows).collect();
         Drawn::with(&self.run, &StoryView { horizon: self.run.end, opened, ..StoryView::default() })
+    }
+
+    /// The attempts that the folds of repeated calls count are those that opening them adds, and
+    /// opening them shows no further grant.
+    pub fn repeats_are_counted(&self, opened: &Drawn) -> Checked {
+        let count = |drawn: &Drawn, is_one: &dyn Fn(&str) -> bool| {
+            drawn.words(drawn.run.end).into_iter().filter(|row| is_one(row)).count()
+        };
+        let added = |is_one: &dyn Fn(&str) -> bool| count(opened, is_one) - count(self, is_one);
+        let words = self.words(self.run.end);
+        let lines = words.iter().flat_map(|row| row.split("; "));
+        let counted: usize = lines
+            .filter_map(|line| {
+                line.split_once(" attempt")?.0.rsplit(' ').next()?.parse::<usize>().ok()
+            })
+            .sum();
+        let is_attempt = |row: &str| {
+            let call = row.get(1..).unwrap_or_default();
+            call.starts_with(": SET lock")
+                || call.starts_with(": acquire")
+                || call.starts_with(": create")
+        };
+        let is_summed_up = words.iter().any(|row| row.contains(" calls gives "));
+        let (attempts, grants) = (added(&is_attempt), added(&|row| row.contains("has a quorum")));
+        match (attempts == counted || is_summed_up) && grants == 0 {
+            true => Ok(()),
+            false => Err(format!(
+                "folds count {counted} of {attempts} attempts, and hide {grants} grants"
+            )),
+        }
     }
 
     pub fn words(&self, at: Micros) -> Vec<&str> {
@@ -203,11 +245,22 @@ impl Drawn {
         // The last row of a broadcast may yet reach a further server.
         let can_grow = self.run.names().deployment.is_independent() && settled == old.len();
         let settled = settled.saturating_sub(usize::from(can_grow));
+        // The calls of an unfinished operation have yet to be folded, and a count may yet rise.
+        let is_fold =
+            |row: &usize| texts[*row].exchanges.is_empty() && old[*row].contains(" gives ");
+        let settled = match !self.rows.folds.is_empty() || !earlier.rows.folds.is_empty() {
+            true => (0..settled.min(old.len())).rfind(is_fold).unwrap_or(0),
+            false => settled,
+        };
         match (0..settled).find(|row| old.get(*row) != new.get(*row)) {
             Some(row) => Err(format!("at {changed}, {:?} became {:?}", old.get(row), new.get(row))),
             None => Ok(()),
         }
     }
+}
+
+fn is_operation(fold: &Fold) -> bool {
+    fold.has_call(fold.event())
 }
 
 /// Whom the cluster names as “locked by”.
