@@ -1,6 +1,5 @@
 //! A run, prepared for drawing any of its moments.
 
-use crate::status::{self, Status};
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
@@ -12,14 +11,16 @@ use lockscope_diagram::Element;
 use lockscope_narrate::account::{Account, Moment};
 use lockscope_narrate::{Ledger, Tone};
 
-use crate::caption::{Caption, caption};
+use crate::caption::{Caption, Situation, restates_a_fault};
 use crate::conclusion::{Conclusion, conclusion};
 use crate::hand::Act;
 use crate::markup::{self, Options};
 use crate::offer::Offer;
+use crate::remarks::fault_words::{self, FaultWords};
 use crate::remarks::{self, Remark};
 use crate::scene::{Belief, Reading, Scene};
 use crate::shapes;
+use crate::status;
 use crate::tempo::Tempo;
 use crate::tiers::Tiers;
 use crate::traffic::{self, Traffic};
@@ -102,9 +103,7 @@ impl Cluster {
 
     /// The author's steps with the clients on them, or else the algorithm's, or else the programs' lines.
     pub fn steps(&self, moment: Moment, options: &Options) -> Option<Element> {
-        let run = &self.run;
-        let shows_tokens = options.tokens && run.has_ordered_tokens();
-        let steps = markup::steps(run, &self.tiers, &self.scene(moment).clients, shows_tokens);
+        let steps = markup::steps(&self.run, &self.tiers, &self.scene(moment).clients, options);
         (!steps.children.is_empty()).then_some(steps)
     }
 
@@ -199,43 +198,40 @@ impl Cluster {
             .as_ref()
     }
 
-    /// What has just happened, and how things stand at a moment.
+    /// What has come of the last fault, and who holds the lock at a moment.
     pub fn caption(&self, moment: Moment) -> Caption {
-        caption(&Account::at(&self.run, moment), &self.scene(moment), self.remarks())
+        let is_fault = |remark: &&Remark| {
+            Some(remark.event) <= moment.event && restates_a_fault(&self.run, remark)
+        };
+        let since = self.remarks().iter().rfind(is_fault).map_or(0, |remark| remark.event);
+        self.situation(moment, since).caption()
     }
 
-    /// The line under a lesson's pictures, for as long as the run has no verdict.
-    pub fn status(&self, moment: Moment) -> Status {
+    /// The parts of a caption. Only what has happened from the event `since` on is an outcome.
+    pub fn situation(&self, moment: Moment, since: u32) -> Situation {
+        Situation::of(&Account::at(&self.run, moment), self.remarks(), since)
+    }
+
+    /// The fault of the edit with this index, if a button causes such a fault.
+    pub fn fault_words(&self, edit: usize) -> Option<FaultWords> {
+        fault_words::of_edit(&self.run, &self.tiers, edit)
+    }
+
+    /// The line under a lesson's pictures, for as long as the run has no verdict. It may be empty.
+    pub fn status(&self, moment: Moment) -> String {
         // A client that only thinks it has the lock matters more than the cost of waiting.
         if self.tiers.is_crowd
             && Account::at(&self.run, moment).stale().next().is_none()
             && let Some(cost) = self.cost.summary(moment)
         {
-            return Status::Locks(cost);
+            return cost;
         }
-        let Some(holders) = status::of_locks(&self.run, moment) else {
-            return Status::News(self.latest_news(moment));
-        };
+        let Some(holders) = status::of_locks(&self.run, moment) else { return String::new() };
         let waiter = self
             .tiers
             .session_noun
             .and_then(|_| status::only_waiter(&self.run, &self.scene(moment)));
-        Status::Locks(holders + &waiter.unwrap_or_default())
-    }
-
-    /// What has happened last to a message or to the data, unless a remark is newer.
-    fn latest_news(&self, moment: Moment) -> String {
-        let told = self
-            .remarks()
-            .iter()
-            .rfind(|remark| !remark.is_routine && Some(remark.event) <= moment.event);
-        let since =
-            &self.run.record.events[told.map_or(0, |remark| remark.event as usize)..moment.count()];
-        let news = since
-            .iter()
-            .rev()
-            .find_map(|event| status::news(&self.run, &self.tiers, &self.ledger, event));
-        news.map_or_else(|| self.caption(moment).title, |words| remarks::capital(&words))
+        holders + &waiter.unwrap_or_default()
     }
 
     /// Words in which each client's letter has its hue.

@@ -6,9 +6,10 @@ use lockscope_core::sim::{EventId, Micros};
 use lockscope_narrate::account::Moment;
 use lockscope_narrate::{self as narrate, Tone};
 
-use crate::caption::Caption;
+use crate::caption::{Caption, restates_a_fault};
 use crate::hand;
 use crate::remarks::Remark;
+use crate::remarks::fault_words::only_sets_the_scene;
 
 /// The moment at which an experiment has its answer.
 #[derive(Clone, Debug)]
@@ -40,17 +41,17 @@ pub(crate) fn conclusion(run: &Run, remarks: &[Remark], outcomes: &[u32]) -> Opt
         .find(|remark| time(remark.event) >= since && is_write_after(run, remark.event, began))?;
     let event = end_of_instant(write.event)?;
     let reason = later.rev().find(|remark| !remark.is_routine && remark.event <= event)?;
-    let mut text = format!("{} {}", reason.title, reason.text).trim_end().to_owned();
-    if reason.event != write.event {
-        text = format!("{text} {}", write.title);
-    }
+    let text = match restates_a_fault(run, reason) {
+        true => reason.text.clone(),
+        false => format!("{} {}", reason.title, reason.text).trim_end().into(),
+    };
     let title = format!("The {} has done no harm so far.", noun(fault));
     Some(Conclusion { event, caption: Some(Caption { tone: Tone::Calm, title, text }) })
 }
 
 fn last_fault(run: &Run) -> Option<(&Edit, EventId)> {
     let edits = run.compiled.edits.iter().zip(&run.edit_events);
-    let faults = edits.filter(|(edit, _)| edit.fault.is_fault && !narrate::is_latency(run, edit));
+    let faults = edits.filter(|(edit, _)| edit.fault.is_fault && !only_sets_the_scene(run, edit));
     faults.filter_map(|(edit, began)| Some((edit, (*began)?))).max_by_key(|(_, began)| *began)
 }
 

@@ -18,8 +18,12 @@ pub fn edit(run: &Run) -> String {
 
 /// How a check finds a stale write. Empty for a check with a name of its own.
 pub fn subtitle(run: &Run, check: Check) -> String {
+    let reads_carry_tokens = run.setting_at("resource.reads", run.end) == "token";
     match check {
         Check::Version => "by comparing versions".into(),
+        Check::TOKEN if run.has_ordered_tokens() && reads_carry_tokens => {
+            "by fencing token, on reads too".into()
+        }
         Check::TOKEN if run.has_ordered_tokens() => "by fencing token".into(),
         _ => String::new(),
     }

@@ -38,7 +38,7 @@ mod tiers;
 mod traffic;
 mod waiting_cost;
 
-pub use caption::Caption;
+pub use caption::{Caption, Situation};
 pub use cluster::Cluster;
 pub use conclusion::Conclusion;
 pub use hand::Act;
@@ -50,7 +50,7 @@ pub use partition::{Side, Sides};
 #[allow(deprecated)]
 pub use released::{Spot, Topology, topology};
 pub use remarks::Remark;
+pub use remarks::fault_words::FaultWords;
 pub use row_fault::RowFault;
 pub use shapes::{has_shapes, load_shapes};
-pub use status::Status;
 pub use tempo::Tempo;

@@ -19,8 +19,8 @@ pub struct StageBeat {
     pub caption: Caption,
     /// Set if an author has timed it. All its events then take this long, or as long as the words need.
     pub millis: Option<u32>,
-    /// The card that lights up.
-    pub client: Option<ProcId>,
+    /// The nodes that it is about. The first one lights up.
+    pub subjects: Vec<ProcId>,
 }
 
 impl StageBeat {
@@ -38,7 +38,7 @@ impl StageBeat {
             events,
             caption: Caption { tone, title, text: String::new() },
             millis: None,
-            client: None,
+            subjects: Vec::new(),
         }
     }
 

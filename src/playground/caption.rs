@@ -1,18 +1,22 @@
-//! The words under the stage: the cluster's caption, and what the learner can do next.
+//! The words under the stage: a scenario's caption or that of free play, and what the learner can do next.
 
-use lockscope_cluster::{Act, Caption, fix, short_name};
+use lockscope_cluster::{Act, Caption, short_name};
 use lockscope_core::run::NodeKind;
 use lockscope_core::run::link::RULES;
 use lockscope_core::systems::Fact;
 use lockscope_narrate::{self as narrate, Tone};
 use lockscope_state::strings;
 
+use crate::free_caption::{FreeCaption, free_caption};
+use crate::last_action::last_action;
 use crate::play::Play;
 use crate::scenario::Stop;
 
 /// The words under the stage.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Words {
+    /// What the learner did last, if that stands before the caption's title.
+    pub action: String,
     /// What has happened, and how things stand.
     pub caption: Caption,
     /// Why time stands, or what to do next. It may be empty.
@@ -30,10 +34,9 @@ fn only_rules_differ(notes: &[String]) -> bool {
 /// The words of this moment.
 pub fn words(play: &Play) -> Words {
     let state = &play.state;
-    let mut caption = state.caption();
     // A teacher's link to a stop must still show the teacher's words.
     if let Some(stop) = play.reached_stop().filter(|_| only_rules_differ(&state.notices.notes)) {
-        let mut words = of_stop(play, stop, caption);
+        let mut words = of_stop(play, stop);
         words.caption.text +=
             " (The rules have changed since this link was made, but not its run.)";
         return words;
@@ -41,40 +44,45 @@ pub fn words(play: &Play) -> Words {
     if !state.notices.notes.is_empty() {
         let (title, text) = (strings::LINK_TITLE.into(), state.notices.notes.join(" "));
         return Words {
+            action: String::new(),
             caption: Caption { tone: Tone::Calm, title, text },
             prompt: String::new(),
             is_written: false,
         };
     }
     if let Some(stop) = play.reached_stop().filter(|_| !state.stage.stepped) {
-        return of_stop(play, stop, caption);
+        return of_stop(play, stop);
     }
+    let FreeCaption { mut action, mut caption } = free_caption(state);
     if let Some(beat) = state.stage_beat() {
-        let position = if play.is_checking() { "on" } else { "off" };
         let is_written = beat.millis.is_some() || !beat.caption.text.is_empty();
-        let prompt =
-            (play.is_replay && !is_written).then(|| format!("The same run, switched {position}."));
-        return Words { caption, prompt: prompt.unwrap_or_default(), is_written };
+        return Words { action, caption, prompt: String::new(), is_written };
     }
     if let Some(question) = play.open_question() {
-        return Words { caption, prompt: question.into(), is_written: true };
+        return Words { action, caption, prompt: question.into(), is_written: true };
     }
     if let Some(Act::Pause(client)) = play.asked_act().filter(|_| play.reached_stop().is_none()) {
         let name = short_name(&state.show.run, client);
-        caption.title = format!("{name} has read the balance, and has not written yet.");
-        caption.text.clear();
+        let title = format!("{name} has read the balance, and has not written yet.");
+        action = last_action(state).map(|action| action.words).unwrap_or_default();
+        caption = Caption { tone: Tone::Calm, title, text: String::new() };
     }
-    Words { prompt: prompt(play), caption, is_written: false }
+    Words { action, prompt: prompt(play), caption, is_written: false }
 }
 
-fn of_stop(play: &Play, stop: &Stop, usual: Caption) -> Words {
+fn of_stop(play: &Play, stop: &Stop) -> Words {
+    let (cluster, moment) = (play.state.show.cluster(), play.state.head.moment());
+    let outcome =
+        cluster.situation(moment, stop.event).outcome.filter(|own| own.tone != Tone::Calm);
+    let usual = outcome.unwrap_or_else(|| cluster.caption(moment));
     let or = |own: &str, usual: String| if own.is_empty() { usual } else { own.into() };
     // The usual text goes on from the usual title, so it may repeat another one.
     let explains = stop.title.is_empty() || matches!(usual.tone, Tone::Harm | Tone::Fenced);
     let text = if explains { or(&stop.text, usual.text) } else { stop.text.clone() };
     let title = or(&stop.title, usual.title);
     let prompt = or(&stop.ask, prompt(play));
-    Words { caption: Caption { tone: usual.tone, title, text }, prompt, is_written: true }
+    let caption = Caption { tone: usual.tone, title, text };
+    Words { action: String::new(), caption, prompt, is_written: true }
 }
 
 /// The press that time waits for, in words.
@@ -90,7 +98,7 @@ fn instruction(play: &Play) -> Option<String> {
         Some(Act::HealAll) => "Now heal the partition.".into(),
         Some(Act::Hold(_)) => "Now press the message, to hold it back.".into(),
         Some(Act::Deliver(_)) => "Now deliver the message.".into(),
-        _ => play.asks_for_switch().then(|| format!("Now switch on “{}”.", fix::TITLE))?,
+        _ => play.asks_for_switch().then(|| "Now switch on the storage’s check.".into())?,
     })
 }
 

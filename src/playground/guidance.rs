@@ -50,18 +50,17 @@ impl Play {
         self.stops().find(|stop| Some(stop.event) > self.state.head.event)
     }
 
-    /// Tells the stage the scenario's beats, and what the words of its stop speak of.
+    /// Tells the stage the scenario's beats and stops.
     pub(crate) fn with_guidance(mut self) -> Play {
-        let last_stop = self.stops().next_back().map(|stop| stop.event);
-        if let Some(last_stop) = last_stop.filter(|_| !self.state.is_guided()) {
-            let beats = self.stops().flat_map(Stop::stage_beats).collect();
-            Rc::make_mut(&mut self.state).guide(beats, last_stop);
+        if !self.state.is_guided() && self.stops().next().is_some() {
+            let legs = self.stops().map(Stop::leg).collect();
+            Rc::make_mut(&mut self.state).guide(legs);
         }
         if !self.state.is_experiment() {
             Rc::make_mut(&mut self.state).begin_experiment();
         }
-        if let Some(evidence) = self.reached_stop().map(|stop| stop.evidence.clone()) {
-            Rc::make_mut(&mut self.state).stop_with_evidence(&evidence);
+        if self.reached_stop().is_some() {
+            Rc::make_mut(&mut self.state).mark_stop();
         }
         self
     }
@@ -84,7 +83,7 @@ impl Play {
             Some((stop, last)) => stop.press.is_empty() && std::ptr::eq(stop, last),
             None => {
                 let rests_at_rejection =
-                    !self.state.playback.playing && self.state.caption().tone == Tone::Fenced;
+                    !self.state.playback.playing && self.tone() == Tone::Fenced;
                 self.open_question().is_some() || rests_at_rejection
             }
         }

@@ -16,17 +16,21 @@
 //! The start page carries the style sheet inside it, which saves a round trip before the first paint.
 //! The first tab's system loads with the main module, and each other one at its tab's press.
 
+mod beat_subjects;
 mod caption;
 mod check;
 mod clicker;
+mod free_caption;
 mod guidance;
 mod guide;
+mod last_action;
 mod link;
 mod main_button;
 pub mod markup;
 mod play;
 mod scenario;
 mod scenario_file;
+mod simulated;
 mod slides;
 mod stop_file;
 mod tab;
@@ -36,4 +40,5 @@ pub use check::check;
 pub use link::{Linked, ROUTE};
 pub use play::{Play, Press};
 pub use scenario::Playground;
+pub use simulated::Simulated;
 pub use tab::system_of;

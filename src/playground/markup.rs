@@ -5,8 +5,10 @@ use lockscope_cluster::fix;
 use lockscope_core::internal::Check;
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_narrate::isolated;
+use lockscope_state::caption_markup::caption_markup;
 use lockscope_state::strings::playground as strings;
 
+use crate::caption::Words;
 use crate::play::Play;
 
 /// A button that the page finds by its `press`.
@@ -41,6 +43,16 @@ pub fn switch(play: &Play) -> Element {
         .with("role", "switch")
         .with("aria-checked", is_on)
         .with("aria-describedby", "play-how")
+}
+
+/// The caption. The learner's last action leads up to its title.
+pub fn caption(play: &Play, words: &Words) -> Element {
+    let mut caption = caption_markup(&play.state, &words.caption, &words.prompt);
+    if !words.action.is_empty() {
+        let action = play.state.show.cluster().with_hues(&format!("{} ", words.action));
+        caption.children[0].children.insert(0, tag("span", "last-action", action));
+    }
+    caption
 }
 
 /// The ways out of the guided round: into free play or back, and down to the course.

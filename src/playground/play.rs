@@ -5,17 +5,20 @@ use std::rc::Rc;
 use lockscope_cluster::{Act, Controls, Options, fix, hand};
 use lockscope_core::internal::Check;
 use lockscope_core::judge::Testimony;
+use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_diagram::MOST_HUES;
-use lockscope_lesson::{Defence, Lesson, PictureKind, SourceText, Variant};
+use lockscope_lesson::{Defence, SourceText, Variant};
 use lockscope_narrate::Tone;
 use lockscope_player::StepSize;
 use lockscope_state::action::{EditAction, PageAction, PlaybackAction};
-use lockscope_state::{Action, Destination, State, own_edits};
+use lockscope_state::{Action, State, own_edits};
 
+use crate::free_caption::free_caption;
 use crate::guide::{Chance, first_moment, offered_chance};
 use crate::link::{self, Linked};
 use crate::scenario::{Playground, SWITCH, Stop};
+use crate::simulated::Simulated;
 use crate::tab;
 
 /// A client that still works has an event at least this often.
@@ -48,45 +51,26 @@ pub struct Play {
     /// The guided round is over, so all controls are there.
     pub is_free: bool,
     pub(crate) file: Rc<Playground>,
-    /// The switch has sent the playhead back, and time has not stopped since.
-    pub(crate) is_replay: bool,
 }
 
 impl Play {
     /// A tab at its first moment. `None` if the tab's system has not loaded, or no client reads.
     pub fn open(file: &Rc<Playground>, tab: usize, is_free: bool) -> Option<Play> {
-        let lesson = tab::lesson_of(&file.lesson, tab)?;
-        Play::at(file, lesson, &Destination::default(), is_free)?.started()
+        Play::of(Simulated { is_free, ..Simulated::of_tab(file, tab)? })
     }
 
     /// The moment of a link, with time stopped. The state's notes name what did not fit.
     pub fn of_link(file: &Rc<Playground>, linked: &Linked) -> Option<Play> {
-        let mut lesson = tab::lesson_of(&file.lesson, linked.tab(&file.lesson))?;
-        let name = linked.place.variant.as_ref().filter(|name| **name != lesson.variants[0].name);
-        if let Some(variant) = name.and_then(|name| tab::named(file, &lesson, name)) {
-            lesson.variants.push(variant);
-        } else if name.is_some() {
-            // The note on an unknown name lists the lesson's variants.
-            for (known, _) in file.scenarios_of(linked.tab(&file.lesson)).skip(1) {
-                lesson.variants.extend(tab::named(file, &lesson, known));
-            }
-        }
-        Play::at(file, lesson, &linked.place, linked.is_free)
+        Play::of(Simulated::of_link(file, linked)?)
     }
 
-    fn at(
-        file: &Rc<Playground>,
-        lesson: Lesson,
-        place: &Destination,
-        is_free: bool,
-    ) -> Option<Play> {
-        let lesson = Lesson { picture: PictureKind::Cluster, ..lesson };
-        let mut state = State::open_without_workbench(lesson, place).ok()?;
+    /// The play of a run that has been simulated. `None` if no client reads.
+    pub fn of(Simulated { mut state, file, is_free, is_linked }: Simulated) -> Option<Play> {
         let text = fix::edit(&state.show.run);
         let edit = SourceText { text, ..SourceText::default() };
         Rc::make_mut(&mut state.lesson).defences = vec![Defence { title: fix::TITLE.into(), edit }];
-        let play = Play { state: Rc::new(state), is_free, file: file.clone(), is_replay: false };
-        Some(play.with_guidance())
+        let play = Play { state: Rc::new(state), is_free, file }.with_guidance();
+        if is_linked { Some(play) } else { play.started() }
     }
 
     /// Whether the switch is on.
@@ -156,13 +140,18 @@ impl Play {
         match self.reached_stop() {
             Some(stop) => stop.press == SWITCH,
             None if self.state.playback.playing || self.open_question().is_some() => false,
-            None => !self.is_checking() && self.state.caption().tone == Tone::Harm,
+            None => !self.is_checking() && self.tone() == Tone::Harm,
         }
+    }
+
+    /// The tone of the caption of free play.
+    pub(crate) fn tone(&self) -> Tone {
+        free_caption(&self.state).caption.tone
     }
 
     /// How to draw the cluster.
     pub fn options(&self) -> Options {
-        let (usual, asked) = (self.state.cluster_options(), self.asked_act());
+        let (usual, asked) = (self.state.options_for_cluster(true), self.asked_act());
         Options {
             controls: if self.is_free { Controls::All } else { Controls::Few },
             more_faults: false,
@@ -172,10 +161,20 @@ impl Play {
                 Some(Act::Pause(client) | Act::Wake(client)) => Some(client),
                 _ => self.early_chance().or(usual.invited),
             },
-            marked: self.state.stage_beat().and_then(|beat| beat.client),
+            marked: usual.subjects.first().copied().filter(|node| self.is_client(*node)),
             asked,
             ..usual
         }
+    }
+
+    fn is_client(&self, node: ProcId) -> bool {
+        self.state.show.run.names().node(node).kind == NodeKind::Client
+    }
+
+    /// The play after the page has reported whether a diagram stands beside its cluster.
+    #[must_use]
+    pub fn with_diagram_hidden(&self, is_hidden: bool) -> Play {
+        Play { state: Rc::new(self.state.with_diagram_hidden(is_hidden)), ..self.clone() }
     }
 
     /// The play after an action of the stage.
@@ -274,11 +273,9 @@ impl Play {
                 Some(Testimony::Reject(..))
             )
         });
-        let is_replay = self.is_replay && state.playback.playing;
         Play {
             state: Rc::new(state),
             is_free: self.is_free || has_rejected,
-            is_replay,
             file: self.file.clone(),
         }
         .with_guidance()
@@ -321,7 +318,7 @@ impl Play {
             let at = next.state.show.time(beat.event);
             next = next.playing(PlaybackAction::Seek(at)).playing(PlaybackAction::Play);
         }
-        Play { is_replay: next.state.head.at < state.head.at, ..next }
+        next
     }
 
     fn with_client(&self, now: Micros) -> Option<Play> {

@@ -1,11 +1,11 @@
 //! A playground as the page gets it: its tabs, and their scenarios with the place of each stop.
 
 use lockscope_cluster::{Act, Caption};
-use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_lesson::{self as lesson, Lesson, NextLesson};
 use lockscope_narrate::Tone;
 use lockscope_player::StageBeat;
-use lockscope_state::State;
+use lockscope_state::{Leg, State};
 use serde::{Deserialize, Serialize};
 
 /// The press on *Reject stale writes*.
@@ -48,9 +48,9 @@ pub(crate) struct Stop {
     /// The words may name the TTL, which the hash shows only if a lock expires.
     pub ttl: u64,
     pub event: u32,
-    /// The events that its assertions name. Their rows stay in view.
+    /// The events whose calls the diagram shows one by one, on the way here and at this stop.
     #[serde(default)]
-    pub evidence: Vec<u32>,
+    pub subjects: Vec<u32>,
     /// Each of these replaces its part of the usual caption, unless it is empty.
     pub title: String,
     pub text: String,
@@ -69,7 +69,9 @@ pub(crate) struct Beat {
     /// Only a scenario's `opening` has more than one sentence.
     pub text: String,
     pub millis: Option<u32>,
-    pub client: Option<u16>,
+    /// The nodes that it is about.
+    #[serde(default)]
+    pub nodes: Vec<u16>,
 }
 
 #[derive(Deserialize)]
@@ -121,8 +123,8 @@ impl Playground {
 impl Stop {
     /// The captions on the way to this stop, as the player takes them. Each beat lasts until the
     /// next one, or until this stop.
-    pub fn stage_beats(&self) -> impl Iterator<Item = StageBeat> {
-        self.beats.iter().enumerate().map(|(index, beat)| StageBeat {
+    pub fn leg(&self) -> Leg {
+        let beats = self.beats.iter().enumerate().map(|(index, beat)| StageBeat {
             events: beat.event..self.beats.get(index + 1).map_or(self.event, |next| next.event),
             caption: Caption {
                 tone: Tone::Calm,
@@ -130,8 +132,10 @@ impl Stop {
                 text: beat.text.clone(),
             },
             millis: beat.millis,
-            client: beat.client.map(ProcId),
-        })
+            subjects: beat.nodes.iter().copied().map(ProcId).collect(),
+        });
+        let subjects = self.subjects.iter().copied().map(EventId).collect();
+        Leg { stop: self.event, beats: beats.collect(), subjects }
     }
 
     pub fn act(&self) -> Option<Act> {

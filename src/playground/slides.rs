@@ -1,7 +1,11 @@
 //! A play as slides for print.
 
 use lockscope_diagram::Element;
-use lockscope_state::printed_slides::{PrintedMoment, beats_until, deck, of_run, page};
+use lockscope_state::Action;
+use lockscope_state::action::SelectAction;
+use lockscope_state::printed_slides::{
+    PrintedMoment, beats_until, closing_page, deck, of_run, page,
+};
 
 use crate::caption::words;
 use crate::play::Play;
@@ -14,6 +18,8 @@ impl Play {
         let start =
             self.state.is_guided().then(|| self.in_scenario(self.scenario_name())).flatten();
         let Some(mut play) = start else { return of_run(&self.state) };
+        // A scenario opens on the cluster, but the teacher has chosen the picture.
+        play = play.after(Action::Select(SelectAction::View(self.state.selection.view)));
         let mut pages = Vec::new();
         // `forward` is a clicker's press. At a stop it starts time, and while time runs it skips to the next stop.
         while play.reached_stop().or(play.stop_ahead()).is_some() {
@@ -26,6 +32,7 @@ impl Play {
             pages.extend(moments.iter().map(|moment| page(state, moment)));
             // A scenario that only turns *Reject stale writes* on and off would never end.
             if play.is_scenario_over() || pages.len() >= MOST_PAGES {
+                pages.extend(moments.last().and_then(|last| closing_page(state, last)));
                 break;
             }
             play = next;

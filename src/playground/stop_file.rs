@@ -6,13 +6,14 @@ use std::rc::Rc;
 
 use lockscope_cluster::{Act, Moment, Side, fix, hand};
 use lockscope_core::judge::Testimony;
-use lockscope_core::run::{NodeKind, Run, event};
+use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_lesson::{Assertion, Lesson, anchor};
 use lockscope_state::shown_run::simulated;
 use serde::Deserialize;
 use toml::Spanned;
 
+use crate::beat_subjects::{is_call, nodes_of_beat};
 use crate::scenario::{Beat, SWITCH, Stop};
 
 const MOST_WORDS: usize = 10;
@@ -81,14 +82,12 @@ impl WrittenBeat {
         let lasts = lasts.ok_or_else(|| {
             format!("`lasts` is wrong; expected a time such as \"3s\", up to {LONGEST_BEAT}")
         })?;
-        let node = event::client(&run.record, happened).unwrap_or(happened.node);
-        let client = (run.names().node(node).kind == NodeKind::Client).then_some(node.0);
         Ok(Beat {
             event: id.0,
             title: self.says.clone(),
             text: String::new(),
             millis: Some((lasts.0 / 1000) as u32),
-            client,
+            nodes: Vec::new(),
         })
     }
 }
@@ -133,22 +132,28 @@ impl Playing {
         let place = written.at.as_ref().map_or(stop.span(), Spanned::span);
         let id = self.reach(written).map_err(|why| Mistake { place, why })?;
         let (run, event) = (&self.run, self.moment.event.unwrap_or(id.0));
-        let mut evidence = vec![id.0];
+        let mut subjects = vec![id.0];
         for claim in &written.expect {
             let failure =
                 |why: String| Mistake::at(claim, format!("`{}` fails: {why}", claim.get_ref()));
             let assertion = Assertion::parse(claim.get_ref(), run.names())
                 .map_err(|why| failure(why.to_string()))?;
             assertion.test(run).map_err(failure)?;
-            evidence.extend(assertion.events(run).iter().map(|event| event.0));
+            let named = assertion.events(run).into_iter().filter(|event| is_call(run, *event));
+            subjects.extend(named.map(|event| event.0));
         }
-        let mut beats = Vec::new();
+        let mut beats = Vec::<Beat>::new();
         let mut first = run.record.events.partition_point(|event| event.at < since) as u32;
         for beat in &written.beats {
             let placed =
                 beat.get_ref().placed(run, first..event).map_err(|why| Mistake::at(beat, why))?;
             first = placed.event + 1;
             beats.push(placed);
+        }
+        let ends = Vec::from_iter(beats.iter().skip(1).map(|beat| beat.event).chain([event]));
+        for (beat, end) in beats.iter_mut().zip(ends) {
+            beat.nodes = nodes_of_beat(run, beat.event..end, &beat.title);
+            subjects.push(beat.event);
         }
         let [title, text, ask] = [&written.title, &written.text, &written.ask].map(String::clone);
         let settings = &run.compiled.settings;
@@ -157,7 +162,7 @@ impl Playing {
             run: run.hash(),
             ttl,
             event,
-            evidence,
+            subjects,
             title,
             text,
             ask,

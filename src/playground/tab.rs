@@ -33,6 +33,11 @@ pub fn without_joins(name: &str) -> &str {
     name.split(JOINS).next().unwrap_or(name)
 }
 
+/// The start of each client that the learner has added.
+pub fn joins(name: &str) -> impl Iterator<Item = &str> {
+    name.split(JOINS).skip(1)
+}
+
 /// The file as a lesson with only this tab's variant.
 pub fn lesson_of(file: &Lesson, tab: usize) -> Option<Lesson> {
     let variants = vec![file.variants.get(tab)?.clone()];
@@ -85,5 +90,5 @@ pub fn named(file: &Playground, lesson: &Lesson, name: &str) -> Option<Variant> 
         own if own == lesson.variants[0].name => lesson.variants[0].clone(),
         scenario => of_scenario(lesson, file.scenario(scenario)?)?,
     };
-    with_clients(lesson, first, name.split(JOINS).skip(1))
+    with_clients(lesson, first, joins(name))
 }

@@ -7,32 +7,34 @@ use lockscope_diagram::is_crowd;
 use lockscope_player::StageBeat;
 
 use super::State;
+use super::page_state::Leg;
 
 impl State {
-    /// Gives the run on screen a scenario's beats. Up to its last stop, the player adds only those of harm and rejection.
+    /// Gives the run on screen a scenario's beats and stops. Up to the last stop, the player adds
+    /// only the stops at harm and rejection.
     #[doc(hidden)]
-    pub fn guide(&mut self, beats: Vec<StageBeat>, last_stop: u32) {
-        let show = Rc::make_mut(&mut self.show);
-        (show.written_beats, show.guided_until) = (beats.into(), Some(last_stop));
+    pub fn guide(&mut self, legs: Vec<Leg>) {
+        Rc::make_mut(&mut self.show).page.legs = legs.into();
+        self.lay_out();
     }
 
     /// Whether a scenario has given this run its beats.
     #[doc(hidden)]
     pub fn is_guided(&self) -> bool {
-        self.show.guided_until.is_some()
+        !self.show.page.legs.is_empty()
     }
 
     /// Makes the run on screen the learner's experiment, whose last fault gets a stop.
     #[doc(hidden)]
     pub fn begin_experiment(&mut self) {
-        Rc::make_mut(&mut self.show).is_experiment = true;
+        Rc::make_mut(&mut self.show).page.is_experiment = true;
     }
 
     /// Whether playback may stop to show what came of the last fault. That is so in the playground,
     /// and after a press on the stage outside a task and the workbench.
     #[doc(hidden)]
     pub fn is_experiment(&self) -> bool {
-        self.show.is_experiment
+        self.show.page.is_experiment
     }
 
     /// The beat on screen. A story's words stand in the panel, and a crowd has too much news to wait for.
@@ -46,8 +48,18 @@ impl State {
         is_told.then(|| self.beat_at(self.head.event.unwrap_or(0)))
     }
 
+    /// The beat on screen, if a scenario has timed it. The rest of the stage then recedes.
+    #[doc(hidden)]
+    pub fn written_beat(&self) -> Option<&StageBeat> {
+        let event = self.head.event.unwrap_or(0);
+        let mut beats = self.show.page.legs.iter().flat_map(|leg| &leg.beats);
+        let beat = beats.find(|beat| beat.events.contains(&event) && beat.millis.is_some());
+        beat.filter(|_| self.playback.playing)
+    }
+
     pub(super) fn beat_at(&self, event: u32) -> StageBeat {
-        let written = self.show.written_beats.iter().find(|beat| event < beat.events.end);
+        let mut beats = self.show.page.legs.iter().flat_map(|leg| &leg.beats);
+        let written = beats.find(|beat| event < beat.events.end);
         if let Some(beat) = written.filter(|beat| beat.events.contains(&event)) {
             return beat.clone();
         }
@@ -65,7 +77,10 @@ impl State {
     /// Where an experiment without harm or rejection has its answer.
     #[doc(hidden)]
     pub fn conclusion(&self) -> Option<Conclusion> {
-        let cluster = self.show.is_experiment.then(|| self.show.cluster())?;
-        cluster.conclusion().filter(|answer| Some(answer.event) > self.show.guided_until).cloned()
+        let cluster = self.show.page.is_experiment.then(|| self.show.cluster())?;
+        cluster
+            .conclusion()
+            .filter(|answer| Some(answer.event) > self.show.page.guided_until())
+            .cloned()
     }
 }

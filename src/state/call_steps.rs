@@ -3,6 +3,7 @@
 
 use lockscope_cluster::Caption;
 use lockscope_core::sim::What;
+use lockscope_diagram::is_crowd;
 
 use super::State;
 use super::announcer::Announcement;
@@ -24,9 +25,24 @@ impl State {
             false => self.show.head(ends.rfind(|end| *end < self.head.event).flatten()),
         };
         self.jump(head);
-        self.lay_out();
+        // A crowd has no rows to tell.
+        if !is_crowd(&self.show.run) {
+            self.show_stepped_call();
+        }
         let words = self.stepped_rows() + &self.row_in_words();
         self.say(Announcement::Step { words, decision: true });
+    }
+
+    /// Opens the operation that the step has entered. A screen reader hears the row even where the
+    /// diagram is hidden.
+    fn show_stepped_call(&mut self) {
+        self.lay_out_even_if_unseen();
+        let row = self.show.rows().iter().rfind(|(_, end)| Some(end.0) == self.head.event);
+        if let Some((call, _)) = row.copied()
+            && self.open_fold(&|fold| fold.has_call(call))
+        {
+            self.lay_out_even_if_unseen();
+        }
     }
 
     /// The rows that the last step has completed, as sentences for somebody who cannot see them.
@@ -63,8 +79,13 @@ impl State {
         if self.steps_by_call() { Some(self.row_in_words()) } else { self.event_told(event) }
     }
 
-    /// Harm or a rejection says more than the purpose of its call.
     fn row_caption(&self) -> Caption {
+        self.stepped_call().unwrap_or_else(|| self.show.cluster().caption(self.head.moment()))
+    }
+
+    /// What the call at the playhead was for. Harm or a rejection says more than that.
+    #[doc(hidden)]
+    pub fn stepped_call(&self) -> Option<Caption> {
         let cluster = self.show.cluster();
         let row = self.show.rows().iter().rfind(|(_, end)| Some(end.0) == self.head.event);
         let row = row.filter(|(call, end)| {
@@ -74,7 +95,6 @@ impl State {
         let row =
             row.filter(|(_, end)| !matches!(self.show.run.record.event(*end).what, What::Lose(_)));
         row.and_then(|(call, _)| cluster.explain(*call))
-            .unwrap_or_else(|| cluster.caption(self.head.moment()))
     }
 
     fn row_in_words(&self) -> String {

@@ -34,6 +34,7 @@ mod open_link;
 pub mod other_edition;
 pub mod own_file;
 mod page;
+mod page_state;
 mod pictures;
 mod playback;
 pub mod playhead;
@@ -79,6 +80,8 @@ pub use action::Action;
 pub use lockscope_player::MOST_UNDO;
 pub use model::State;
 pub use open_link::Destination;
+#[doc(hidden)]
+pub use page_state::Leg;
 pub use playback::SPEEDS;
 pub use saved_work::Snapshot;
 pub use shown_run::own_edits;

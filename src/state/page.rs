@@ -3,6 +3,7 @@
 use super::State;
 use super::action::{PageAction, PlaybackAction};
 use super::model::{Panel, Tab};
+use super::script::Content;
 
 impl State {
     pub(super) fn reduce_page(&mut self, action: PageAction) {
@@ -34,6 +35,19 @@ impl State {
                 self.dialog = dialog;
             }
         }
+    }
+
+    /// Whether this slide or the next shows something whose code loads with the workbench: a sweep,
+    /// or the result of a quiz.
+    #[doc(hidden)]
+    pub fn is_near_a_tool(&self) -> bool {
+        let slides = self.story.script.slides.iter().skip(self.story.slide).take(2);
+        self.shown_sweep().is_some()
+            || slides.into_iter().any(|slide| match slide.content {
+                Content::Part(beat) => self.lesson.sweep_of(&self.lesson.beats[beat]).is_some(),
+                Content::End => self.lesson.is_quiz(),
+                _ => false,
+            })
     }
 
     /// Opens the workbench at a tab.

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_diagram::is_crowd;
 use lockscope_lesson::{Beat, Detail, PictureKind, anchor};
@@ -125,6 +126,25 @@ impl State {
         Some(so_far.any(|slide| slide.content == Content::Part(beat)))
     }
 
+    /// The detail of a quorum that the beat or the part on screen is about.
+    fn explained_detail(&self) -> Option<Detail> {
+        let (event, part) = match self.written_beat() {
+            Some(beat) => (Some(beat.events.start), None),
+            None => (self.head.event.filter(|_| !self.playback.playing), self.part()),
+        };
+        let note = event.and_then(|event| self.show.run.record.events.get(event as usize)?.note());
+        part.filter(|_| self.shows_slide()).and_then(|part| part.explains).or(match note {
+            Some(Testimony::Keep { .. }) => Some(Detail::Value),
+            Some(Testimony::Count(..)) => Some(Detail::Validity),
+            _ => None,
+        })
+    }
+
+    /// Whether the learner looks closely: steps through the calls, or uses a tool or works on a task.
+    fn wants_details(&self) -> bool {
+        self.stage.stepped || self.workbench || self.tasks.level.is_some()
+    }
+
     pub(super) fn hides_deadlines(&self) -> bool {
         self.shows_slide() && self.has_explained(Detail::Validity) == Some(false)
     }
@@ -132,8 +152,20 @@ impl State {
     /// What the page asks of the cluster now.
     #[doc(hidden)]
     pub fn cluster_options(&self) -> Options {
+        // Somebody who writes a program or answers a quiz needs all that the cluster has.
+        self.options_for_cluster(self.has_story() && !self.lesson.is_quiz())
+    }
+
+    /// The same for a page that decides itself whether details show only while they are the subject.
+    #[doc(hidden)]
+    pub fn options_for_cluster(&self, hides_details: bool) -> Options {
         let mark = self.part().filter(|_| self.shows_slide()).and_then(|part| part.mark.as_deref());
+        let (explains, is_plain) =
+            (self.explained_detail(), hides_details && !self.wants_details());
         Options {
+            hides_values: is_plain && explains != Some(Detail::Value),
+            hides_sums: is_plain && explains != Some(Detail::Validity),
+            subjects: self.written_beat().map(|beat| beat.subjects.clone()).unwrap_or_default(),
             tokens: self.shows_tokens(),
             // A lesson that was written for the history shows in the cluster what it shows there.
             random_values: self.has_explained(Detail::Value).unwrap_or(

@@ -1,4 +1,5 @@
-//! A run as slides for print: a page for each beat or stop, with both pictures and the caption.
+//! A run as slides for print: a page for each beat or stop, with the caption and one picture.
+//! Both pictures together would be too small for the back row.
 //!
 //! `static/style/slides.css` has their look.
 
@@ -17,9 +18,9 @@ use super::playhead::Playhead;
 /// A longer run prints the pages that lead up to the playhead, and a few after it.
 const MOST_PAGES: usize = 30;
 const PAGES_AHEAD: usize = 5;
-/// The diagram's box on a page.
-const DIAGRAM_WIDTH: i32 = 550;
-const DIAGRAM_HEIGHT: i32 = 520;
+/// The diagram's box on a page, before the style sheet enlarges it.
+const DIAGRAM_WIDTH: i32 = 580;
+const DIAGRAM_HEIGHT: i32 = 320;
 
 /// A moment that gets a page.
 #[derive(Clone, Debug)]
@@ -64,7 +65,9 @@ pub fn of_run(state: &State) -> Element {
         let (earlier, later) = (end - printed.len(), moments.len() - end);
         title += &format!(" · Left out: {earlier} earlier and {later} later pages of this run");
     }
-    deck(&title, printed.iter().map(|moment| page(state, moment)).collect())
+    let mut pages = Vec::from_iter(printed.iter().map(|moment| page(state, moment)));
+    pages.extend(printed.last().and_then(|last| closing_page(state, last)));
+    deck(&title, pages)
 }
 
 /// The beats from the playhead up to an event. A timed one is shown when its messages have arrived.
@@ -92,10 +95,24 @@ pub fn deck(title: &str, pages: Vec<Element>) -> Element {
     deck
 }
 
-/// The page of one moment of the run on screen.
-pub fn page(state: &State, PrintedMoment { head, caption }: &PrintedMoment) -> Element {
-    let state = &stopped_at(state, *head);
-    let (run, cluster) = (&state.show.run, state.show.cluster());
+/// The page of one moment of the run on screen, with the picture that is in front on the stage.
+pub fn page(state: &State, moment: &PrintedMoment) -> Element {
+    page_with(state, moment, state.selection.view)
+}
+
+/// After pages of the cluster, the sequence diagram sums the run up.
+pub fn closing_page(state: &State, moment: &PrintedMoment) -> Option<Element> {
+    let has_one = state.selection.view == View::Cluster && !is_crowd(&state.show.run);
+    has_one.then(|| page_with(state, moment, View::Diagram))
+}
+
+fn page_with(
+    state: &State,
+    PrintedMoment { head, caption }: &PrintedMoment,
+    view: View,
+) -> Element {
+    let state = &stopped_at(state, *head, view);
+    let cluster = state.show.cluster();
     let options = Options {
         is_only_shown: true,
         reduced_motion: true,
@@ -105,14 +122,10 @@ pub fn page(state: &State, PrintedMoment { head, caption }: &PrintedMoment) -> E
         ..state.cluster_options()
     };
     let mut pictures = Vec::from_iter(cluster.steps(head.moment(), &options));
-    pictures.push(tag("div", "cluster-box", [cluster.picture(head.moment(), &options)]));
-    if !is_crowd(run) {
-        let mut picture = (*state.show.picture).clone();
-        leave_only_names(&mut picture);
-        let diagram =
-            uncovered(run, &picture, head.event.map(|_| head.at), &state.pending_events());
-        pictures.push(tag("div", "diagram-pane", [diagram]));
-    }
+    pictures.push(match view {
+        View::Cluster => tag("div", "cluster-box", [cluster.picture(head.moment(), &options)]),
+        View::Diagram => newest_rows(state),
+    });
     let time = narrate::moment(Micros(head.at.0.next_multiple_of(10_000)));
     tag(
         "section",
@@ -125,11 +138,28 @@ pub fn page(state: &State, PrintedMoment { head, caption }: &PrintedMoment) -> E
     )
 }
 
-/// The state at a playhead, laid out for the size of a printed page. Each page is a stop, so that
-/// earlier rows fold until the diagram fits.
-fn stopped_at(state: &State, head: Playhead) -> State {
-    let stop = state.show.last_stop.iter().filter(|stop| Some(stop.event.0) == head.event);
-    let evidence = Vec::from_iter(stop.flat_map(|stop| &stop.evidence).map(|event| event.0));
+/// The heads of the diagram, and under them as many of the newest rows as fit.
+fn newest_rows(state: &State) -> Element {
+    let (head, mut picture) = (state.head, (*state.show.picture).clone());
+    leave_only_names(&mut picture);
+    let whole =
+        uncovered(&state.show.run, &picture, head.event.map(|_| head.at), &state.pending_events());
+    let least = state.news().map_or(0, |news| state.least_offset(news, DIAGRAM_HEIGHT));
+    let offset = if least > 0 { state.resting_offset(least) } else { 0 };
+    let window = |top: i32, height: i32| {
+        let svg =
+            Element::new("svg").with("viewBox", format!("0 {top} {} {height}", picture.width));
+        svg.holding([whole.clone()])
+    };
+    let (heads, covered) = (picture.header_height, state.covered_by_header(offset));
+    let [earlier, _] = state.hints_at_hidden_rows(offset);
+    let hint = earlier.map(|words| text_tag("p", "earlier-rows", words));
+    let rows = window(offset + covered, DIAGRAM_HEIGHT - covered).with("aria-hidden", "true");
+    tag("div", "diagram-pane", [window(0, heads)]).holding(hint).holding([rows])
+}
+
+/// The state at a playhead, laid out for the size of a printed page.
+fn stopped_at(state: &State, head: Playhead, view: View) -> State {
     let stage = Stage {
         width: DIAGRAM_WIDTH,
         height: DIAGRAM_HEIGHT,
@@ -137,8 +167,11 @@ fn stopped_at(state: &State, head: Playhead) -> State {
         ..Stage::default()
     };
     let mut state = State { stage, workbench: false, ..state.clone() };
-    state.selection.view = View::Cluster;
+    state.selection.view = view;
     state.jump(head);
-    state.stop_with_evidence(&evidence);
+    if view == View::Diagram {
+        state.mark_stop();
+        state.lay_out();
+    }
     state
 }

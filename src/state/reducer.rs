@@ -122,6 +122,8 @@ impl State {
         let same = Rc::ptr_eq(&next.show.run, &self.show.run);
         if !same {
             next.reset_selection(self);
+            // Of the page's own state, only the size of the stage outlasts a run.
+            next.set_diagram_hidden(self.show.page.hides_diagram);
         }
         next.player().note_seen(self.head, &self.playback, same);
         next.notice_the_goal();

@@ -4,7 +4,6 @@
 //! Every write first reads and merges, because another tab may have written meanwhile.
 
 use lockscope_core::run::Branches;
-use lockscope_core::run::link::FIRST_EDITION;
 use lockscope_core::sim::sort_by_key;
 
 use super::other_edition::EditionBranch;
@@ -81,11 +80,10 @@ fn place(key: &str, here: &str) -> String {
     match origin {
         _ if key == here => "this lesson".into(),
         Origin::File => format!("your file “{lesson}”"),
-        Origin::Edition(edition) if open.is_some_and(|open| open.lesson == lesson) => {
-            format!("edition {edition} of this lesson")
+        Origin::Edition(_) if open.is_some_and(|open| open.lesson == lesson) => {
+            "another version of this lesson".into()
         }
-        Origin::Edition(FIRST_EDITION) => format!("the lesson “{lesson}”"),
-        Origin::Edition(edition) => format!("edition {edition} of “{lesson}”"),
+        Origin::Edition(_) => format!("the lesson “{lesson}”"),
     }
 }
 

@@ -19,6 +19,7 @@ use lockscope_player::{self as player, Wait};
 
 use super::live_verdict::LiveVerdict;
 use super::moment_cache::Moments;
+use super::page_state::PageState;
 use super::playhead::{Playhead, StepSize};
 use crate::strings;
 
@@ -72,13 +73,8 @@ pub struct ShownRun {
     pub(crate) story_rows: Rc<StoryRows>,
     /// What the story's diagram was laid out for, besides `layout`.
     pub(crate) view: StoryView,
-    /// The last stop at which time has waited.
-    pub(crate) last_stop: Option<diagram::StoryStop>,
-    /// The beats that a scenario has for this run, and the event of its last stop there.
-    pub(crate) written_beats: Rc<[player::StageBeat]>,
-    pub(crate) guided_until: Option<u32>,
-    /// Playback may stop to show what came of the last fault.
-    pub(crate) is_experiment: bool,
+    /// What the page has added to this run.
+    pub(crate) page: PageState,
     hash: OnceCell<u64>,
     cluster: Rc<OnceCell<Rc<Cluster>>>,
     wait: OnceCell<Option<(u32, Wait)>>,
@@ -154,10 +150,7 @@ impl ShownRun {
             run,
             story_rows: Rc::default(),
             view: StoryView::default(),
-            last_stop: None,
-            written_beats: Rc::default(),
-            guided_until: None,
-            is_experiment: false,
+            page: PageState::default(),
             hash: OnceCell::new(),
             cluster: Rc::default(),
             wait: OnceCell::new(),
@@ -182,7 +175,7 @@ impl ShownRun {
     /// The event at which time waits for the learner's last fault to end.
     pub(crate) fn wait(&self) -> Option<(u32, Wait)> {
         let (event, why) = (*self.wait.get_or_init(|| player::wait(&self.run)))?;
-        Some((event.max(self.guided_until.unwrap_or(0)), why))
+        Some((event.max(self.page.guided_until().unwrap_or(0)), why))
     }
 
     /// For each row of the story's diagram, the event that it is about and the one that completes it.

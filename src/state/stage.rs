@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_diagram::{
-    self as diagram, Area, DurationSlot, Primitive, Shape, StoryLayout, StoryRows, StoryView,
+    self as diagram, Area, DurationSlot, Fold, Primitive, Shape, StoryLayout, StoryRows, StoryView,
 };
 
-use super::model::Stage;
+use super::model::{Stage, View};
 use super::shown_run::{PictureLayout, ShownRun};
 use super::{State, strings};
 
@@ -55,13 +55,42 @@ impl State {
         self.lay_out();
     }
 
-    /// Lays the picture out if the run or one of the layout's inputs has changed.
+    /// The state after the page has reported whether a diagram stands beside its cluster.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_diagram_hidden(&self, is_hidden: bool) -> State {
+        let mut next = self.clone();
+        next.set_diagram_hidden(is_hidden);
+        next.lay_out();
+        next
+    }
+
+    /// Whether the stage has no sequence diagram beside its cluster.
+    #[doc(hidden)]
+    pub fn hides_diagram(&self) -> bool {
+        self.show.page.hides_diagram
+    }
+
+    pub(super) fn set_diagram_hidden(&mut self, is_hidden: bool) {
+        if self.hides_diagram() != is_hidden {
+            Rc::make_mut(&mut self.show).page.hides_diagram = is_hidden;
+        }
+    }
+
+    /// Lays the picture out, unless nobody sees it.
     pub(super) fn lay_out(&mut self) {
+        // A crowd's diagram never stands beside the cluster. The workbench's tools read the picture.
+        let is_unseen = self.selection.view == View::Cluster
+            && (self.hides_diagram() && !self.workbench || diagram::is_crowd(&self.show.run));
+        if !is_unseen {
+            self.lay_out_even_if_unseen();
+        }
+    }
+
+    /// Lays the picture out if the run or one of the layout's inputs has changed.
+    pub(super) fn lay_out_even_if_unseen(&mut self) {
         // A drag keeps the time axis that it began with.
-        // A crowd's diagram never stands beside the cluster, and would double the time of a press.
-        if self.editing.drag.is_some()
-            || self.cluster().is_some() && diagram::is_crowd(&self.show.run)
-        {
+        if self.editing.drag.is_some() {
             return;
         }
         let Stage { width, layout_height: height, .. } = self.stage;
@@ -72,22 +101,21 @@ impl State {
             PictureLayout::Story(StoryLayout { width, height, tokens, told })
         };
         let (least, horizon) = self.horizons();
-        let ShownRun { run, layout, view, last_stop, .. } = &*self.show;
-        let hides_deadlines = self.hides_deadlines();
-        let omits_texts = self.playback.playing;
-        let is_same_view = (omits_texts || !view.omits_texts)
-            && view.stop == *last_stop
-            && view.hides_deadlines == hides_deadlines;
-        if layout.as_ref() == Some(&wanted) && is_same_view && least <= view.horizon {
+        let ShownRun { run, layout, view: shown, page, .. } = &*self.show;
+        let view = StoryView {
+            horizon: shown.horizon,
+            stop: page.last_stop,
+            subjects: self.subjects(),
+            // The workbench can select any event, and an exercise is solved at a single call.
+            shows_all_calls: self.shows_tools() || self.tasks.level.is_some(),
+            opened: shown.opened.clone(),
+            hides_deadlines: self.hides_deadlines(),
+            omits_texts: self.playback.playing && shown.omits_texts,
+        };
+        if layout.as_ref() == Some(&wanted) && view == *shown && least <= shown.horizon {
             return;
         }
-        let view = StoryView {
-            horizon,
-            stop: last_stop.clone(),
-            opened: view.opened.clone(),
-            hides_deadlines,
-            omits_texts,
-        };
+        let view = StoryView { horizon, omits_texts: self.playback.playing, ..view };
         let (picture, rows) = match (&wanted, self.logic) {
             (PictureLayout::Story(options), _) => diagram::layout_story_view(run, options, &view),
             (PictureLayout::Full { width }, Some(logic)) => {
@@ -131,14 +159,25 @@ impl State {
 
     /// Opens the fold that an event stands for. Returns whether there is one.
     pub(super) fn unfold(&mut self, event: u32) -> bool {
+        self.open_fold(&|fold| fold.event().0 == event)
+    }
+
+    /// Opens the first fold that is wanted. Returns whether there is one.
+    pub(super) fn open_fold(&mut self, is_wanted: &dyn Fn(&Fold) -> bool) -> bool {
         let mut folds = self.show.story_rows.folds.iter();
-        let Some(rows) = folds.find(|fold| fold.event().0 == event).map(|fold| fold.rows) else {
+        let Some(rows) = folds.find(|fold| is_wanted(fold)).map(|fold| fold.rows) else {
             return false;
         };
         let show = Rc::make_mut(&mut self.show);
         show.view.opened.push(rows);
         show.layout = None;
         true
+    }
+
+    /// The height above which the diagram recedes, because the beat on screen is about later rows.
+    #[doc(hidden)]
+    pub fn recedes_above(&self) -> Option<i32> {
+        self.show.story_rows.top_from(EventId(self.written_beat()?.events.start))
     }
 
     /// The end of the time line. In a run whose clients go on for ever, it doubles whenever the

@@ -171,7 +171,7 @@ mod ui {
     mod saved_work;
     mod stage;
     mod story;
-    mod support;
+    pub mod support;
     mod tasks;
     mod without_workbench;
     mod work_file;
@@ -185,6 +185,8 @@ mod documents;
 mod fuzz;
 mod playground {
     mod claims;
+    mod folded_rows;
+    mod free_captions;
     mod free_play;
     mod guided_round;
     pub mod learner;

@@ -8,8 +8,7 @@ use lockscope_narrate::span as span_words;
 
 use super::html::{aloud, button, nothing, seconds, sentence, sentence_with_code, when, words};
 use super::nodes::{Press, press};
-use super::painter::{Controls, Painter};
-use crate::hand::Act;
+use super::painter::Painter;
 use crate::scene::{Belief, Client, Timer};
 use crate::tiers::needs_lock;
 
@@ -116,10 +115,8 @@ impl Painter<'_> {
         let class = ["hand ", when(is_invited, "is-invited ")].concat();
         let content = vec![sentence("", press.verb)];
         let mut buttons = vec![self.node_button(&class, (node, name), &press, content)];
-        let can_crash = self.options.controls == Controls::All && !client.condition.is_down;
-        let crash = can_crash.then_some(Press { act: Act::Crash(node), verb: "Crash" });
-        if let Some(Press { act, verb }) =
-            self.asked_press(node).filter(|own| own.act != press.act).or(crash)
+        // *Crash* is in the menu. A second button would push the token off the card.
+        if let Some(Press { act, verb }) = self.asked_press(node).filter(|own| own.act != press.act)
         {
             let (stop, label) = (format!("second {}", node.0), format!("{verb} {name}"));
             buttons.push(button("hand is-second", act, &stop, &label, vec![sentence("", verb)]));
@@ -276,8 +273,8 @@ impl Painter<'_> {
             "countdown",
             [words("countdown-name", "valid for "), words("", &seconds(left))],
         );
-        let sum = terms.map(|terms| {
-            let [ttl, spent, drift] = terms.map(span_words);
+        let sum = terms.filter(|_| !self.options.hides_sums).map(|terms| {
+            let [ttl, spent, drift] = terms.map(|term| span_words(term).replace(' ', "\u{a0}"));
             words("validity-sum", &format!(" of {ttl} − {spent} spent − {drift} drift"))
         });
         tag("p", "detail validity", [time, bar]).holding(sum)

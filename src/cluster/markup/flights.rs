@@ -63,6 +63,18 @@ impl Painter<'_> {
             });
             let has_label =
                 own.has_label && !is_under_deed && !shown.iter().any(|other| other.covers(own));
+            // Two dots in one place are unreadable, and a label says more than a dot under it.
+            let hides = |other: &Shown| {
+                let is_near = (own.place[0] - other.place[0]).abs() < WHOLE / 12
+                    && (own.place[1] - other.place[1]).abs() < WHOLE / 3;
+                let rank = |shown: &Shown| {
+                    (!shown.has_label, shown.flight.label.is_empty(), shown.flight.id)
+                };
+                is_near && rank(other) < rank(own)
+            };
+            if !has_label && !self.tiers.is_crowd && shown.iter().any(hides) {
+                continue;
+            }
             let mut element = if has_label {
                 self.pill(own.flight, own.is_held)
             } else {

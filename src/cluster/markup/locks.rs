@@ -77,13 +77,14 @@ impl Painter<'_> {
             None if lacks_ttl => [words("countdown", "no TTL"), nothing()],
             timer => self.countdown(timer, ""),
         };
+        let shows_value = self.is_voter(server) && !self.options.hides_values;
         let line = vec![
             self.lock_name(key.lock),
             words("key-detail", when(key.renewed.is_some(), "Lease holder ")),
             words("owner", &who),
             state,
             // The nodes' values tell one attempt from the next, and the clean-up names them.
-            Painter { shows_tokens: self.shows_tokens || self.is_voter(server), ..*self }
+            Painter { shows_tokens: self.shows_tokens || shows_value, ..*self }
                 .token(key.token, true),
             version.unwrap_or_else(nothing),
             left,

@@ -16,9 +16,18 @@ impl Painter<'_> {
                 return words("node-aside", &up);
             };
             let up = words("servers-up", &format!(" · {up}"));
-            return tag("span", "node-aside", [words("", &lowest), up]);
+            let aside = tag("span", "node-aside", [words("", &lowest), up]);
+            return aside.holding(self.crash_menu(server));
         }
         tag("div", "members", members.iter().map(|member| self.member(member)))
+    }
+
+    /// The other lock services have *Crash* on each server. Here the button has to ask which one.
+    fn crash_menu(&self, server: &Server) -> Option<Element> {
+        let (node, name) = (server.node, format!("Crash… a server of {}", server.name));
+        let stop = format!("second {}", node.0);
+        let button = button("hand", Act::Menu(node), &stop, &name, vec![words("", "Crash…")]);
+        (self.options.controls == Controls::All).then(|| button.with("aria-haspopup", "menu"))
     }
 
     pub fn unfolds(&self, members: &[Member]) -> bool {

@@ -170,7 +170,14 @@ impl Painter<'_> {
         let state =
             tag("div", "node-state", [tag("div", "node-body", body), tag("p", "node-foot", foot)]);
         let state = state.with("id", format!("node-{}", node.0));
-        let node_box = tag("li", &format!("node {class}"), [tag("div", "node-head", head), state]);
+        // A paused client stays the most conspicuous thing on the stage.
+        let recedes = condition.halt.is_none()
+            && self.tiers.nodes(node).into_iter().all(|own| self.options.recedes(own));
+        let node_box = tag(
+            "li",
+            &format!("node {class}{}", when(recedes, " recedes")),
+            [tag("div", "node-head", head), state],
+        );
         node_box.with("data-node", node.0)
     }
 }

@@ -21,7 +21,7 @@ pub enum Controls {
     /// Also a menu for each node, *Crash* on each server of a quorum, and the messages.
     #[default]
     Usual,
-    /// Also *Crash* on each client, and on the lock service.
+    /// Also *Crash* on the lock service.
     All,
 }
 
@@ -34,6 +34,12 @@ pub struct Options {
     pub random_values: bool,
     /// A client does not show its own deadline, because the words have yet to explain it.
     pub hides_deadlines: bool,
+    /// The nodes of a quorum do not show their random values, because nothing speaks of them now.
+    pub hides_values: bool,
+    /// A client shows its validity time without the sum that gives it, for the same reason.
+    pub hides_sums: bool,
+    /// A beat is about these nodes, and the others recede. Without any, nothing recedes.
+    pub subjects: Vec<ProcId>,
     /// Which buttons there are.
     pub controls: Controls,
     /// The place whose menu is open.
@@ -60,6 +66,13 @@ pub struct Options {
     pub reduced_motion: bool,
     /// The `data-stop` of the button that Tab leads to.
     pub focus: Option<String>,
+}
+
+impl Options {
+    /// Whether a beat is on screen that is not about this node.
+    pub(super) fn recedes(&self, node: ProcId) -> bool {
+        !self.subjects.is_empty() && !self.subjects.contains(&node)
+    }
 }
 
 pub(super) struct Painter<'p> {

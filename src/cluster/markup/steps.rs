@@ -6,6 +6,7 @@ use lockscope_diagram::{Element, hue_class, is_crowd, tag, text_tag};
 use lockscope_narrate::isolated;
 
 use super::html::{aloud, when, with_code, words};
+use super::painter::Options;
 use crate::scene::{Belief, Client};
 use crate::tiers::Tiers;
 
@@ -15,7 +16,8 @@ const LETTERS: usize = 2;
 const ROOMY_STEPS: usize = 5;
 
 /// The author's named steps if there are any, or else the algorithm's, or else the programs' lines.
-pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], shows_tokens: bool) -> Element {
+pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], options: &Options) -> Element {
+    let shows_tokens = options.tokens && run.has_ordered_tokens();
     if tiers.named_steps.iter().flatten().any(|steps| !steps.names.is_empty()) {
         return named_steps(run, tiers, clients);
     }
@@ -29,7 +31,10 @@ pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], shows_tokens: bool) -
         shows_tokens || algorithm.steps.iter().any(|step| step.activity == Activity::Hold);
     let items = algorithm.steps.iter().enumerate().map(|(index, step)| {
         let here = clients.iter().filter(|client| client.algorithm_step == Some(index));
-        item(run, index, name(step, shows_details), &Vec::from_iter(here))
+        let here = Vec::from_iter(here);
+        let item = item(run, index, name(step, shows_details), &here);
+        let recedes = here.iter().all(|client| options.recedes(client.node));
+        if recedes && !here.is_empty() { item.with("data-recedes", "") } else { item }
     });
     tag("div", "algorithm", list("Steps of the algorithm", items))
 }

@@ -39,6 +39,9 @@ impl Teller<'_> {
                 if self.is_read_current(op) { " Nobody had written since its read." } else { "" };
             let text = match self.run.check(self.id) {
                 Check::Version => format!("{why} {VERSION_RULE}").trim_start().into(),
+                Check::TOKEN if self.reads_carry_tokens() && !why.is_empty() => {
+                    "No newer holder had reached the storage yet, so nothing is lost.".into()
+                }
                 _ => format!("It erased nothing.{why}"),
             };
             self.say(Tone::Near, title, text);
@@ -58,6 +61,10 @@ impl Teller<'_> {
         } else {
             self.mention(title);
         }
+    }
+
+    fn reads_carry_tokens(&self) -> bool {
+        self.run.setting_at("resource.reads", self.run.record.event(self.id).at) == "token"
     }
 
     /// Whether the last thing to happen to the cell's value, before this write, was its writer's read.

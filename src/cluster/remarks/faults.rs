@@ -1,14 +1,13 @@
 //! Remarks on faults, and on why one does no harm.
 
-use lockscope_core::run::{Edit, EditTarget};
-use lockscope_core::sim::{CrashKind, Halt, ProcId, What};
+use lockscope_core::sim::{CrashKind, EventId, Halt, ProcId, What};
 use lockscope_narrate::account::{Belief, Progress};
 use lockscope_narrate::{self as narrate, Tone};
 
-use super::teller::Teller;
-use super::words::listed;
+use super::fault_words::{self, only_sets_the_scene};
+use super::teller::{Remark, Teller};
 
-impl<'r> Teller<'r> {
+impl Teller<'_> {
     pub fn halts(&mut self, node: ProcId, how: Halt) {
         let (who, noun, client) = (self.name(node), self.noun(), *self.account.node(node));
         let text = match client.progress {
@@ -36,16 +35,16 @@ impl<'r> Teller<'r> {
                 self.say(Tone::Calm, title, String::new());
             }
             (_, Progress::HasWritten) => {
-                self.say(Tone::Calm, title, "It had sent its write before the pause.".into());
+                self.say(Tone::Calm, title, format!("{who} had sent its write before the pause."));
             }
             (Belief::Stale | Belief::AsksAgain, _) => {
-                self.say(Tone::Near, title, format!("It had lost the {noun} by then."));
+                self.say(Tone::Near, title, format!("{who} had lost the {noun} by then."));
             }
             (Belief::True, _) => {
-                self.say(Tone::Calm, title, format!("Its {noun} had outlasted the pause."));
+                self.say(Tone::Calm, title, format!("{who}’s {noun} had outlasted the pause."));
                 self.advise("Try a longer pause.".into());
             }
-            _ => self.say(Tone::Calm, title, format!("It was not using the {noun}.")),
+            _ => self.say(Tone::Calm, title, format!("{who} was not using the {noun}.")),
         }
     }
 
@@ -95,78 +94,16 @@ impl<'r> Teller<'r> {
         }
     }
 
-    /// The edit whose first event is being told.
-    fn edit(&self) -> Option<&'r Edit> {
-        let mut edits = self.run.compiled.edits.iter().zip(&self.run.edit_events);
-        edits.find(|(_, began)| **began == Some(self.id)).map(|(edit, _)| edit)
-    }
-
-    /// Each direction of each link has an event. The first one of an edit tells them all.
-    pub fn link_changes(&mut self, node: ProcId, other: ProcId, is_cut: bool) {
-        let (names, events) = (self.run.names(), &self.run.record.events);
-        let before = self.id.0.checked_sub(1).map(|before| &events[before as usize]);
-        let goes_on = before.is_some_and(|before| {
-            let is_alike =
-                matches!((&before.what, is_cut), (What::Cut(_), true) | (What::Heal(_), false));
-            is_alike && before.at == events[self.id.0 as usize].at
-        });
-        let pairs = match self.edit().map(|edit| &edit.target) {
-            Some(EditTarget::Links(ways)) => {
-                let find =
-                    |(one, other): (&str, &str)| Some((names.find(one)?, names.find(other)?));
-                Vec::from_iter(ways.pairs().into_iter().filter_map(find))
-            }
-            _ if goes_on => return,
-            _ => vec![(node, other)],
-        };
-        let ends = |of| Vec::from_iter(pairs.iter().filter(|pair| pair.0 == of).map(|pair| pair.1));
-        let is_everywhere = |n: &ProcId| pairs.iter().all(|pair| [pair.0, pair.1].contains(n));
-        let (state, first) = (if is_cut { "cut" } else { "healed" }, pairs.first().copied());
-        let center = first.and_then(|(one, other)| [one, other].into_iter().find(is_everywhere));
-        let (side, rest) = first.map(|(one, other)| (ends(other), ends(one))).unwrap_or_default();
-        let title = match center.map(|center| (self.name(center), self.places(&ends(center)))) {
-            Some((one, others)) if others.len() == 1 => {
-                format!("The link between {one} and {} is {state}.", others[0])
-            }
-            Some((one, others)) if others.len() > 1 => {
-                format!("The links from {one} to {} are {state}.", listed(&others))
-            }
-            _ if is_cut && side.len() + rest.len() == names.nodes.len() => {
-                let smaller = self.places(if side.len() <= rest.len() { &side } else { &rest });
-                let is = if smaller.len() == 1 { "is" } else { "are" };
-                format!("{} {is} cut off from the others.", listed(&smaller))
-            }
-            _ => format!("Several links are {state}."),
-        };
-        let term = if is_cut { "This is a network partition." } else { "" };
-        self.say(Tone::Calm, title, term.into());
-    }
-
-    /// The names of these nodes. All servers of a group have one name.
-    fn places(&self, nodes: &[ProcId]) -> Vec<String> {
-        let has_group = self.tiers.group.iter().all(|member| nodes.contains(member));
-        let mut names = Vec::from_iter(nodes.iter().map(|node| match has_group {
-            true if self.tiers.group.contains(node) => self.tiers.name(self.run, *node),
-            _ => self.name(*node),
-        }));
-        names.dedup();
-        names
-    }
-
-    /// Tells a fault that has no remark of its own, in the words of its edit.
+    /// Tells a fault that has no remark of its own, at its first event.
     pub fn other_fault(&mut self) {
         let (run, event) = (self.run, self.run.record.event(self.id));
-        let Some(edit) =
-            self.edit().filter(|edit| edit.fault.is_fault && !narrate::is_latency(run, edit))
-        else {
-            return;
+        let Some(index) = run.edit_events.iter().position(|began| *began == Some(self.id)) else {
+            return self.end_of_cut();
         };
-        let title = match (event.message().map(|id| run.record.message(id)), edit.fault.word) {
-            (Some(message), word @ ("delay" | "drop")) => {
-                let fate = if word == "drop" { "lost" } else { "held back" };
-                let [from, to] = [message.from, message.to].map(|node| self.name(node));
-                format!("One message from {from} to {to} was {fate}.")
-            }
+        let edit = &run.compiled.edits[index];
+        let title = match fault_words::of_edit(run, self.tiers, index) {
+            Some(fault) if edit.fault.word != "clock" => fault.passive(),
+            _ if !edit.fault.is_fault || only_sets_the_scene(run, edit) => return,
             // The edit's sentence is in the present tense, so it needs its time.
             _ => {
                 let noun = narrate::edit_text(run.names(), edit, edit.fault.says);
@@ -174,5 +111,17 @@ impl<'r> Teller<'r> {
             }
         };
         self.say(Tone::Calm, title, String::new());
+    }
+
+    /// A cut with a length ends without an edit.
+    fn end_of_cut(&mut self) {
+        let event = self.run.record.event(self.id);
+        let is_told = |remark: &Remark| self.run.record.event(EventId(remark.event)).at == event.at;
+        if matches!(event.what, What::Heal(_))
+            && !self.account.has_cuts()
+            && !self.remarks.last().is_some_and(is_told)
+        {
+            self.say(Tone::Calm, "The partition has healed.".into(), String::new());
+        }
     }
 }

@@ -110,7 +110,7 @@ impl Teller<'_> {
     pub fn looks_for_entry(&mut self, node: ProcId, is_found: bool) {
         let Mechanism::Queue(entry) = self.run.mechanism() else { return };
         let who = self.name(node);
-        let text = "It had got no reply, so it listed the queue and looked for its own ID.";
+        let text = "It had got no reply, so it listed the queue to see whether it was in it.";
         let title = if is_found {
             format!("{who} found its own {entry} again.")
         } else {

@@ -7,6 +7,7 @@
 //! end has a remark of its own, such as a pause.
 
 mod data;
+pub(crate) mod fault_words;
 mod faults;
 mod locks;
 mod teller;
@@ -58,8 +59,6 @@ pub(crate) fn tell(run: &Run, tiers: &Tiers, ledger: &Ledger) -> Vec<Remark> {
             (What::Resume, _) => teller.resumes(node),
             (What::Crash(how), _) => teller.crashes(node, *how),
             (What::Restart, _) => teller.restarts(node),
-            (What::Cut(other), _) => teller.link_changes(node, *other, true),
-            (What::Heal(other), _) => teller.link_changes(node, *other, false),
             _ => teller.other_fault(),
         }
         teller.other_harm();

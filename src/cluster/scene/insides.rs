@@ -13,7 +13,7 @@ use super::reading::{Reading, ShapeReaders};
 /// The kind of the event in which a client takes a value from a row.
 const READ_COLUMN: &str = "read-column";
 /// The kind of the event in which a statement matches no row.
-pub(crate) const NO_ROW: &str = "no-row";
+const NO_ROW: &str = "no-row";
 
 impl ShapeReaders {
     pub const ALL: ShapeReaders = ShapeReaders {

@@ -18,7 +18,6 @@ mod riders;
 mod servers;
 mod storage;
 
-pub(crate) use insides::NO_ROW;
 pub use lockscope_core::internal::Timer;
 pub use lockscope_narrate::account::Belief;
 pub use model::{

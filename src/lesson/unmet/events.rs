@@ -86,6 +86,12 @@ fn phrase(run: &Run, event: &EventRef) -> (String, String) {
         verb += &format!(" for the {nth} time");
     }
     let name = narrate::with_article(&node.label);
+    // A server does these things itself: “the storage has yet to reject a request”.
+    let active = [("be rejected", "reject"), ("be accepted", "accept")];
+    let active = active.iter().find(|(passive, _)| verb.starts_with(passive));
+    if let Some((passive, active)) = active.filter(|_| node.kind != NodeKind::Client) {
+        return (name, verb.replacen(passive, &format!("{active} a {thing}"), 1));
+    }
     let subject = match thing {
         "" => name,
         _ if node.kind == NodeKind::Client => format!("{name}’s {thing}"),

@@ -28,7 +28,7 @@ pub use {CLUSTER as TOPOLOGY, SHOWS_CLUSTER as SHOWS_TOPOLOGY};
 /// The figures under the full verdict, by their keys. Exports have the others too.
 pub const VERDICT_FIGURES: [(&str, &str); 10] = [
     ("grants", "Times a client got a lock"),
-    ("overlap_us", "Two holders at once"),
+    ("overlap_us", "Two clients thought they held it"),
     ("broken_promises", "Leases that ended early"),
     ("stale_accepted", "Stale writes accepted"),
     ("stale_rejected", "Stale writes rejected"),

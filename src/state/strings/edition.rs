@@ -1,11 +1,13 @@
 //! Texts about a lesson's editions.
 
-pub const OPEN_NEWEST: &str = "Open the newest edition";
+pub const OPEN_NEWEST: &str = "Open the newest version";
+pub const IS_OLDER_VERSION: &str = "This link opens an older version of the lesson.";
 
 pub fn edition(edition: u32) -> String {
     format!("Edition {edition}")
 }
 
+/// Only programs for earlier releases call this.
 pub fn edition_shown(edition: u32) -> String {
     format!("This is edition {edition} of the lesson.")
 }

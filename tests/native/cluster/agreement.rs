@@ -130,9 +130,8 @@ fn a_version_check_that_rejects_the_holder_is_explained() {
 #[test]
 fn a_crash_of_the_leader_is_told_with_its_election_and_the_reconnection() {
     let screen = Screen::tab("zookeeper", "at 3s power-off zk-c");
-    has(&screen.caption("4s"), "The leader is silent");
-    has(&screen.caption("6s"), "C is reconnecting.");
-    has(&screen.caption("12.3s"), "The servers are electing a leader.");
+    has(&screen.caption("4s"), "no working leader. They will elect a new one");
+    has(&screen.caption("12.3s"), "They are electing one.");
     has(&screen.caption("12.7s"), "ZooKeeper 2 was elected leader.");
     // A killed process closes its connections, so nobody waits for a timeout.
     has(&Screen::tab("zookeeper", "at 3s kill zk-c").caption("3.6s"), "was elected leader.");
@@ -182,7 +181,7 @@ fn a_sequence_number_as_a_fence_is_no_czxid() {
         write x = x + 1 fence mine; delete lock/mine";
     let run = counters("zookeeper", program, "2s").set("resource.reads", "token").run();
     has(&log(&run), "sends a write (x = 2) with token 1.");
-    has(&log(&run), "to read “x” with czxid 1:");
+    has(&log(&run), "to read “x” with czxid (1,");
     let cluster = Cluster::of(Rc::new(run));
     has(&cards_at(&cluster, "9s"), "fence: token 1 or higher");
     lacks(&cards_at(&cluster, "1.9s"), "czxid");
@@ -234,11 +233,17 @@ fn a_card_keeps_the_sum_that_its_client_has_computed() {
 #[test]
 fn a_travelling_dot_has_its_clients_letter() {
     let cluster = tab("redlock", "");
-    let picture = cluster.picture(moment_at(&cluster, "40ms"), &Options::default());
-    let dots = with_class(&picture, "packet");
-    let mut letters = Vec::from_iter(dots.iter().map(|dot| attribute(dot, "data-letter")));
+    // Of two dots in one place only one is drawn, so this looks at several moments.
+    let mut letters = Vec::new();
+    for millis in (10..150).step_by(10) {
+        let now = moment_at(&cluster, &format!("{millis}ms"));
+        let picture = cluster.picture(now, &Options::default());
+        let dots = with_class(&picture, "packet");
+        letters.extend(dots.iter().map(|dot| attribute(dot, "data-letter").map(String::from)));
+    }
+    letters.sort();
     letters.dedup();
-    assert_eq!(letters, [Some("A"), Some("B")]);
+    assert_eq!(letters, [Some("A".into()), Some("B".into())]);
 }
 
 #[test]

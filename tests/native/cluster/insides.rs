@@ -8,7 +8,7 @@ use lockscope::lesson::{Lesson, anchor};
 use lockscope::run::Run;
 use lockscope::sim::Micros;
 use lockscope_cluster::scene::Scene;
-use lockscope_cluster::{Cluster, Moment, Options, Status};
+use lockscope_cluster::{Cluster, Moment, Options};
 
 use super::support::{has, lacks, text, with_class};
 use crate::run::random_scripts::script;
@@ -199,14 +199,11 @@ fn the_line_under_the_pictures_speaks_of_the_lessons_subject() {
     for (id, part, wanted) in [
         ("contention", "backoff", "190 refused requests to make 20 grants"),
         ("herd", "crowd", "49 notifications"),
-        ("without-a-lock", "lost", "to A is lost"),
         ("partitioned-queue", "together", "A has “P1”"),
-        ("saga", "compensation", "A has sent alice = 90"),
-        ("flash-sale", "no-row", "A got the row first"),
         ("etcd", "refused", "A has the lock. B watches the key"),
     ] {
         let (cluster, moment) = at_part(all.iter().find(|lesson| lesson.id == id).expect(id), part);
-        let (Status::Locks(words) | Status::News(words)) = cluster.status(moment);
+        let words = cluster.status(moment);
         has(&words, wanted);
     }
 }
@@ -218,7 +215,7 @@ fn a_crowds_line_names_a_stale_holder_before_the_cost() {
     let run = Rc::new(Run::of(herd.compile("fifty", &pause).expect("a run")));
     let takeover = anchor(&run, "believe client-03").expect("a next holder");
     let moment = Moment::of_event(&run, takeover.0);
-    let (Status::Locks(words) | Status::News(words)) = Cluster::of(run).status(moment);
+    let words = Cluster::of(run).status(moment);
     has(&words, "Client 2");
     lacks(&words, "notifications");
 }

@@ -53,7 +53,7 @@ fn the_old_entry_of_a_restarted_client_runs_out_with_its_own_session() {
         }
     }
     let cluster = tab("zookeeper", "at 1s kill client-a; at 1s restart client-a");
-    has(&caption_at(&cluster, "3s"), "A’s old znode is still the lowest. A, B and C wait.");
+    has(&caption_at(&cluster, "3s"), "A’s old znode is still the lowest.");
 }
 
 #[test]

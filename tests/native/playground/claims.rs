@@ -41,6 +41,8 @@ const ON_LOCKS: &[Claim] = &[
     ("Nobody has the {}", |r, _| grants_at(r.past, r.now).is_empty()),
     ("{} has the {}", |r, w| r.holders() == [r.node(w[0])] && r.knows(r.node(w[0]))),
     ("The {} is in {}’s name", |r, w| r.holders() == [r.node(w[1])] && !r.knows(r.node(w[1]))),
+    ("Nobody can get the {}", |r, _| !r.is_quorum(r.servers_up())),
+    ("{} does not know that the lock was lost in between", |r, w| r.is_stale(r.node(w[0]))),
     ("The lock is free", |r, _| r.holders().is_empty()),
     ("The {} is still in {}’s name", |r, w| {
         r.holders() == [r.node(w[1])] && !r.knows(r.node(w[1]))
@@ -81,7 +83,7 @@ const ON_LOCKS: &[Claim] = &[
         })
         .1 == r.node(w[0])
     }),
-    ("It had got no reply, so it listed the queue and looked for its own ID", |r, _| {
+    ("It had got no reply, so it listed the queue to see whether it was in it", |r, _| {
         let (asked, client) =
             r.latest(|event| matches!(event.note(), Some(Testimony::Ask { ask: Ask::Find, .. })));
         let sent =
@@ -112,15 +114,6 @@ const ON_LOCKS: &[Claim] = &[
     ("{} {} {}’s lock", |r, w| {
         r.lost_lock(w[2]).is_some_and(|(_, why)| why == TruthEnd::Removed(r.node(w[0])))
     }),
-    ("{} clients think that they have the {}", |r, w| {
-        let count = r.clients().filter(|client| believes(r.past, *client)).count();
-        w[0] == ["", "", "Two", "Three", "Four", "Five"][count]
-    }),
-    ("{} is wrong, and does not know", |r, w| r.is_stale(r.node(w[0]))),
-    ("{} has lost it, and does not know", |r, w| r.is_stale(r.node(w[0]))),
-    ("{} still thinks that it has the {}", |r, w| r.is_stale(r.node(w[0]))),
-    ("{} waits", |r, w| r.all(w[0], Reality::waits)),
-    ("{} wait", |r, w| r.all(w[0], Reality::waits)),
     ("{} got the {}, although {} was never paused as the holder", |r, w| {
         let got = r.last_of(r.node(w[0]), |e| matches!(e.note(), Some(Testimony::Believe(..))));
         let (then, other) = (&r.past[..got], r.node(w[2]));
@@ -178,10 +171,7 @@ const ON_LOCKS: &[Claim] = &[
 
 const ON_FAULTS: &[Claim] = &[
     ("{} is paused", |r, w| r.all(w[0], Reality::is_paused)),
-    ("{} are paused", |r, w| r.all(w[0], Reality::is_paused)),
     ("All lock servers are down", |r, _| r.servers_up() == 0),
-    ("{} is down", |r, w| r.all(w[0], |r, node| r.world.is_down(node))),
-    ("{} are down", |r, w| r.all(w[0], |r, node| r.world.is_down(node))),
     ("{} has crashed", |r, w| r.world.is_down(r.node(w[0]))),
     ("It sends nothing more", |r, _| r.world.is_down(r.latest(is_crash).1)),
     ("{} of {} servers {} up, which is {} quorum", |r, w| {
@@ -192,33 +182,32 @@ const ON_FAULTS: &[Claim] = &[
     }),
     ("No client can reach a quorum", |r, _| !r.living().any(|client| r.reaches_quorum(client))),
     ("{} cannot reach a quorum", |r, w| r.all(w[0], |r, client| !r.reaches_quorum(client))),
-    ("The leader is silent, so the others will elect a new one after a timeout", |r, _| {
+    ("The servers have no working leader", |r, _| !r.is_led()),
+    ("They will elect a new one after a timeout", |r, _| {
         !r.is_led() && r.roles().any(|(_, role)| matches!(role, ServerRole::Follows(_)))
     }),
-    ("The servers are electing a leader", |r, _| !r.is_led()),
+    ("They are electing one", |r, _| !r.is_led()),
     ("{} was elected leader", |r, w| {
         let leads = |e: &Event<_>| matches!(e.note(), Some(Testimony::Stand(ServerRole::Leads(_))));
         r.latest(leads).1 == r.node(w[0])
     }),
-    ("{} is reconnecting", |r, w| r.all(w[0], Reality::is_disconnected)),
-    ("{} are reconnecting", |r, w| r.all(w[0], Reality::is_disconnected)),
     ("It has sent its read, but not its write", |r, _| r.progress_at_pause() == "read"),
     ("It has already sent its write", |r, _| r.progress_at_pause() == "write"),
     ("It is not between a read and a write", |r, _| r.progress_at_pause().is_empty()),
     ("{} woke up", |r, w| r.latest(is_resume).1 == r.node(w[0]) && !r.is_paused(r.node(w[0]))),
-    ("It had sent its write before the pause", |r, _| {
+    ("{} had sent its write before the pause", |r, _| {
         let (at, node) = r.latest(is_resume);
         progress(&r.past[..at], node) == "write"
     }),
-    ("It was not using the {}", |r, _| {
+    ("{} was not using the {}", |r, _| {
         let (at, node) = r.latest(is_resume);
         !believes(&r.past[..at], node)
     }),
-    ("It had lost the {} by then", |r, _| {
+    ("{} had lost the {} by then", |r, _| {
         let (at, node) = r.latest(is_resume);
         is_stale(&r.past[..=at], node)
     }),
-    ("Its {} had outlasted the pause", |r, _| {
+    ("{}’s {} had outlasted the pause", |r, _| {
         let (at, node) = r.latest(is_resume);
         holders(&r.past[..at]).contains(&node)
     }),
@@ -234,29 +223,48 @@ const ON_FAULTS: &[Claim] = &[
         };
         keeps(crash - 1) && !keeps(at)
     }),
-    ("The link between {} and {} is {}", |r, w| r.links_are(w[0], w[1], w[2])),
-    ("The links from {} to {} are {}", |r, w| r.links_are(w[0], w[1], w[2])),
-    ("This is a network partition", |r, _| r.cut_links() > 0),
-    ("{} is cut off", |r, w| r.is_cut_off(w[0])),
-    ("{} is cut off from the others", |r, w| r.is_cut_off(w[0])),
-    ("{} are cut off from the others", |r, w| r.is_cut_off(w[0])),
-    ("{} are cut off", |r, w| r.is_cut_off(w[0])),
-    ("Several links are {}", |r, _| r.past.iter().any(|own| matches!(own.what, What::Cut(_)))),
-    ("The network is partitioned: one link is cut", |r, _| r.cut_wires() == 1),
-    ("The network is partitioned: {} links are cut", |r, w| w[0].parse() == Ok(r.cut_wires())),
-    ("One message from {} to {} was {}", |r, w| {
-        let mut edits = r.run.compiled.edits.iter().zip(&r.run.edit_events);
-        edits.any(|(edit, event)| {
-            let sent = event.and_then(|event| r.past.get(event.0 as usize)?.message());
-            let ends = sent.map(|id| r.run.record.message(id)).map(|own| (own.from, own.to));
-            let word = if w[2] == "lost" { "drop" } else { "delay" };
-            edit.fault.word == word && ends == Some((r.node(w[0]), r.node(w[1])))
-        })
-    }),
     ("At {}: {}", |r, w| {
         let jump = r.past.iter().rfind(|event| matches!(event.what, What::Fault(..))).unwrap();
         w[0] == lockscope_narrate::moment(jump.at) && w[1].contains("clock")
     }),
+];
+
+/// `free_captions.rs` checks that the action is the learner's last one.
+const ON_ACTIONS: &[Claim] = &[
+    ("You paused {}", |r, w| r.has_had(w[0], |event| matches!(event.what, What::Halt(..)))),
+    ("You woke {}", |r, w| r.has_had(w[0], is_resume) && !r.is_paused(r.node(w[0]))),
+    ("You crashed {}", |r, w| r.world.is_down(r.node(w[0]))),
+    ("You restarted {}", |r, w| r.has_had(w[0], is_restart)),
+    ("You crashed and restarted {}", |r, w| {
+        r.has_had(w[0], is_crash) && r.has_had(w[0], is_restart)
+    }),
+    ("You jumped {}’s clock", |r, w| {
+        r.has_had(w[0], |event| matches!(event.what, What::Fault(..)))
+    }),
+    ("You added client {}", |r, w| r.clients().any(|client| client == r.node(w[0]))),
+    ("You switched {} “Reject stale writes”", |r, w| r.is_checking == (w[0] == "on")),
+    ("You set the {} to {}", |r, w| {
+        let settings = &r.run.compiled.settings;
+        settings
+            .ttl_key()
+            .is_some_and(|key| lockscope_narrate::span(settings.duration(key)) == w[1])
+    }),
+    ("You cut off {}", |r, w| r.is_cut_off(w[0])),
+    ("{} was cut off", |r, w| r.is_cut_off(w[0])),
+    ("{} were cut off", |r, w| r.is_cut_off(w[0])),
+    ("You cut the link between {} and {}", |r, w| r.world.is_cut(r.node(w[0]), r.node(w[1]))),
+    ("The link between {} and {} was cut", |r, w| r.world.is_cut(r.node(w[0]), r.node(w[1]))),
+    ("You healed the link between {} and {}", |r, w| !r.world.is_cut(r.node(w[0]), r.node(w[1]))),
+    ("The link between {} and {} was healed", |r, w| !r.world.is_cut(r.node(w[0]), r.node(w[1]))),
+    ("You healed the links of {}", |r, _| r.has_edit("heal")),
+    ("The links of {} were healed", |r, _| r.has_edit("heal")),
+    ("You healed the partition", |r, _| r.cut_links() == 0),
+    ("The partition was healed", |r, _| r.cut_links() == 0),
+    ("You held back {}", |r, _| r.has_edit("delay")),
+    ("{} was held back", |r, _| r.has_edit("delay")),
+    ("You delivered {}", |r, _| r.has_edit("delay")),
+    ("You made the network lose {}", |r, _| r.has_edit("drop")),
+    ("{} was lost", |r, _| r.has_edit("drop")),
 ];
 
 const ON_DATA: &[Claim] = &[
@@ -296,6 +304,9 @@ const ON_DATA: &[Claim] = &[
     }),
     ("{} wrote {}", |r, w| r.wrote(w[0], w[1]).is_some()),
     ("This time it erased nothing", |r, _| r.has_harmless_write()),
+    ("No newer holder had reached the storage yet, so nothing is lost", |r, _| {
+        r.is_checking && r.has_harmless_write()
+    }),
     ("It erased nothing", |r, _| r.has_harmless_write()),
     ("Nobody had written since its read", |r, _| {
         let mut writes = r.writes().rev();
@@ -315,6 +326,7 @@ const ON_DATA: &[Claim] = &[
         r.rejection_of(w[0])
             .is_some_and(|(at, _, is_write, _)| is_write == (w[1] == "write") && r.is_late(at))
     }),
+    ("{}’s {} was rejected", |r, w| r.rejection_of(w[0]).is_some()),
     ("{}’s {} is rejected", |r, w| {
         r.rejection_of(w[0]).is_some_and(|(_, _, is_write, _)| is_write == (w[1] == "write"))
     }),
@@ -353,8 +365,7 @@ const ON_WHAT_IS_NEXT: &[Claim] = &[
     }),
     ("Now wake {}", |r, w| r.is_stopped && r.is_paused(r.node(w[0]))),
     ("Press “Play” to go on", |r, _| r.is_stopped && !r.future().is_empty()),
-    ("The same run, switched {}", |r, w| r.is_checking == (w[0] == "on")),
-    ("Now switch on “Reject stale writes”", |r, _| !r.is_checking),
+    ("Now switch on the storage’s check", |r, _| !r.is_checking),
     ("No further deposit arrives unless you change something", |r, _| {
         !r.future().iter().any(|event| matches!(event.note(), Some(Testimony::Accept(..))))
     }),
@@ -383,7 +394,8 @@ impl<'r> Reality<'r> {
         if let Some(known) = NO_CLAIM.iter().find(|known| **known == sentence) {
             return Some((known, true));
         }
-        let claims = [ON_WHAT_IS_NEXT, ON_DATA, ON_FAULTS, ON_LOCKS].into_iter().flatten();
+        let claims =
+            [ON_ACTIONS, ON_WHAT_IS_NEXT, ON_DATA, ON_FAULTS, ON_LOCKS].into_iter().flatten();
         let fitting = claims.filter_map(|claim| Some((claim, filled(claim.0, sentence)?)));
         // `{} is paused` also fits a longer sentence, so the pattern with the most words wins.
         let ((pattern, holds), words) = fitting.max_by_key(|(claim, _)| claim.0.len())?;
@@ -431,6 +443,14 @@ impl<'r> Reality<'r> {
         }
     }
 
+    fn has_had(&self, name: &str, is: fn(&Event<Testimony>) -> bool) -> bool {
+        self.past.iter().any(|event| event.node == self.node(name) && is(event))
+    }
+
+    fn has_edit(&self, word: &str) -> bool {
+        self.run.compiled.edits.iter().any(|edit| edit.fault.word == word)
+    }
+
     fn is_paused(&self, node: ProcId) -> bool {
         self.world.halt(node).is_some() && !self.world.is_down(node)
     }
@@ -442,12 +462,6 @@ impl<'r> Reality<'r> {
             .source_line(node, 0)
             .and_then(|(_, line)| program[line].split_whitespace().next());
         matches!(line, Some("acquire" | "try-acquire" | "enter" | "list" | "watch" | "await"))
-    }
-
-    fn waits(&self, node: ProcId) -> bool {
-        let runs = !self.is_paused(node) && !self.world.is_down(node);
-        let lacks_lock = !self.holders().contains(&node) || self.has_left_a_session(node);
-        runs && lacks_lock && self.is_acquiring(node)
     }
 
     fn holders(&self) -> Vec<ProcId> {
@@ -558,10 +572,6 @@ impl<'r> Reality<'r> {
             && self.rejection_of(&short_name(self.run, client)).is_none()
     }
 
-    fn is_disconnected(&self, client: ProcId) -> bool {
-        self.session(client) == Some(SessionState::Unsure) && !self.world.is_down(client)
-    }
-
     fn servers_up(&self) -> usize {
         let servers = self.run.names().of_kind(NodeKind::Service);
         servers.filter(|server| !self.world.is_down(*server)).count()
@@ -582,37 +592,6 @@ impl<'r> Reality<'r> {
             let is_across = |client| side.contains(&client) != side.contains(&server);
             self.clients().all(|client| self.world.is_cut(client, server) || !is_across(client))
         })
-    }
-
-    fn links_are(&self, one: &str, others: &str, state: &str) -> bool {
-        let is = |r: &Self, other| {
-            let ends = r.nodes(one).into_iter().filter(|end| *end != other);
-            ends.clone().count() > 0
-                && ends.into_iter().all(|end| r.world.is_cut(end, other) == (state == "cut"))
-        };
-        match others.strip_suffix(" nodes") {
-            // Other links may be so as well.
-            Some(count) => {
-                let all = (0..self.run.names().nodes.len() as u16).map(ProcId);
-                count
-                    .parse()
-                    .is_ok_and(|count: usize| count <= all.filter(|node| is(self, *node)).count())
-            }
-            None => self.all(others, is),
-        }
-    }
-
-    /// The cut links that have a client at one end, or a server of ZooKeeper or etcd at both.
-    fn cut_wires(&self) -> usize {
-        let names = self.run.names();
-        let agrees = |node| names.deployment.is_consensus() && names.member(node).is_some();
-        let servers = names.of_kind(NodeKind::Service).chain(names.of_kind(NodeKind::Resource));
-        let cuts = |server| {
-            let peers =
-                names.of_kind(NodeKind::Service).filter(|own| agrees(server) && *own < server);
-            self.clients().chain(peers).filter(|own| self.world.is_cut(*own, server)).count()
-        };
-        servers.map(cuts).sum()
     }
 
     /// The index and the node of the latest such event.

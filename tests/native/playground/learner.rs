@@ -48,13 +48,15 @@ pub struct Learner {
     pub play: Play,
     /// The time on screen. Between two events it is ahead of the playhead.
     pub now: Micros,
+    /// The press on the stage that has led here, if it was one.
+    pub last_act: Option<Act>,
     /// The clock, which knows how long the caption has stood. A press starts a new one.
     progress: Option<Progress>,
 }
 
 impl Learner {
     pub fn of(play: Play) -> Learner {
-        Learner { now: play.state.head.at, play, progress: None }
+        Learner { now: play.state.head.at, play, last_act: None, progress: None }
     }
 
     pub fn guided(tab: usize) -> Learner {
@@ -96,6 +98,7 @@ impl Learner {
 
     pub fn act(&mut self, act: Act) {
         self.send(Action::Hand(act, self.now));
+        self.last_act = Some(act);
     }
 
     pub fn press(&mut self, press: Press) {
@@ -162,7 +165,7 @@ impl Learner {
     /// All words under the stage.
     pub fn words(&self) -> String {
         let words = words(&self.play);
-        let parts = [words.caption.title, words.caption.text, words.prompt];
+        let parts = [words.action, words.caption.title, words.caption.text, words.prompt];
         Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(" ")
     }
 

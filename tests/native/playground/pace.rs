@@ -12,11 +12,16 @@ fn read_along(learner: &mut Learner, most: f64, place: &str) -> f64 {
     while learner.is_playing() && now < most {
         now += learner.watch(FRAME_MILLIS);
         let caption = words(&learner.play).caption;
-        if caption != shown {
-            let count = format!("{} {}", shown.title, shown.text).split_whitespace().count();
+        // Who holds the lock is said at once. The title is what must be read, unless it is the learner's own action.
+        if caption.title != shown.title {
+            let is_own = shown.title.starts_with("You ");
+            let count = shown.title.split_whitespace().count();
             let (stood, needed) = (now - since, (count as f64 * 250.0).max(1500.0));
             println!("{stood} ms: {}", shown.title);
-            assert!(stood >= needed, "{place}: {shown:?} stood {stood} ms, until {caption:?}");
+            assert!(
+                is_own || stood >= needed,
+                "{place}: {shown:?} stood {stood} ms, until {caption:?}"
+            );
             (shown, since) = (caption, now);
         }
     }

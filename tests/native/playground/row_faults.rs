@@ -3,7 +3,7 @@
 use lockscope::sim::{Micros, What};
 use lockscope_cluster::{Act, RowFault};
 use lockscope_playground::Press;
-use lockscope_state::action::{DragAction, EditAction, PlaybackAction, TaskAction};
+use lockscope_state::action::{DragAction, EditAction, PlaybackAction, SelectAction, TaskAction};
 use lockscope_state::model::{Field, Number};
 use lockscope_state::progress::Progress;
 use lockscope_state::row_menu::fault_groups;
@@ -15,7 +15,13 @@ use crate::support::{lessons, seeds, stream};
 /// Each button of each row so far, as `A: read gives 100 | Lose the reply`.
 pub fn offered(state: &State) -> Vec<(String, Act)> {
     let (mut all, plays) = (Vec::new(), !state.is_stopped_by_learner());
-    let state = state.after(Action::Playback(PlaybackAction::Pause));
+    let mut state = state.after(Action::Playback(PlaybackAction::Pause));
+    let folds = state.story_rows().folds.iter();
+    let past = folds.filter(|fold| Some(fold.event().0) <= state.head.event);
+    // A fold has to be opened first. A few are enough, because each needs a new layout.
+    for fold in Vec::from_iter(past.rev().take(2).map(|fold| fold.event().0)) {
+        state = state.after(Action::Select(SelectAction::Event(fold)));
+    }
     for text in &state.story_rows().texts {
         let Some(row) = text.words(state.head.at, &state.pending_events()) else { continue };
         for group in fault_groups(&state.show.run, &text.exchanges, 0) {
@@ -64,7 +70,7 @@ fn the_caption_says_what_has_come_of_a_fault() {
         let mut learner = at_first_stop(tab);
         let act = find(&learner.play.state, row, choice);
         let said = outcome(&mut learner, act);
-        assert!(said.starts_with(wanted), "{row}, {choice}: {said}");
+        assert!(said.starts_with("You ") && said.contains(wanted), "{row}, {choice}: {said}");
     }
 }
 
@@ -106,7 +112,7 @@ fn each_length_of_the_shortest_pause_gets_its_answer_and_the_question_stays() {
         Learner::of(Learner::guided(LEASE).play.in_scenario("base.shortest-pause").unwrap());
     let field = Field::Edit(Number { edit: 0, span: lockscope::run::EditNumber::Length });
     for (length, wanted) in
-        [("8s", "The pause of 8 s has done no harm"), ("9s", "is gone"), ("2s", "no harm")]
+        [("8s", "The pause of 8 s has done no harm"), ("11s", "is gone"), ("2s", "no harm")]
     {
         learner.send(Action::Drag(DragAction::Type(field.clone(), length.into())));
         learner.send(Action::Drag(DragAction::Enter(field.clone())));

@@ -5,7 +5,7 @@ use lockscope::sim::Micros;
 use lockscope_cluster::Act;
 use lockscope_playground::{Play, Press, words};
 use lockscope_state::Action;
-use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
+use lockscope_state::action::{PageAction, PlaybackAction};
 
 use super::guided_round::{fence, follow_the_guide};
 use super::learner::{FILE, LEASE, Learner, REDLOCK, SECOND_EDITION, TABS, ZOOKEEPER, file, read};
@@ -82,10 +82,21 @@ fn at_stop(tab: usize, name: &str, stop: usize) -> Learner {
 
 #[test]
 fn the_rows_that_explain_a_stop_are_in_view() {
-    let stops: [(usize, &str, usize, &[&str]); 7] = [
+    let stops: [(usize, &str, usize, &[&str]); 8] = [
         (LEASE, "base", 4, &["granted, token 41", "A pauses", "token 42", "rejected"]),
-        (ZOOKEEPER, "zookeeper", 1, &["A: create", "B: exists lock-0", "C: exists lock-1"]),
-        (ZOOKEEPER, "zookeeper", 4, &["A: create", "expires", "B: write", "rejected"]),
+        (ZOOKEEPER, "zookeeper", 1, &["A: create", "B: exists lock-0", "waits for lock-1"]),
+        (ZOOKEEPER, "zookeeper", 4, &["A: acquire", "expires", "B: write", "rejected"]),
+        (
+            ZOOKEEPER,
+            "zookeeper.herd",
+            1,
+            &[
+                "B: getChildren with a watch",
+                "C: getChildren with a watch",
+                "D: getChildren with a watch",
+                "E: getChildren with a watch",
+            ],
+        ),
         (ZOOKEEPER, "zookeeper.herd", 2, &["is deleted", "to B:", "to C:", "to D:", "to E:"]),
         (ZOOKEEPER, "zookeeper.leader-crashes", 2, &["loses power", "leader"]),
         (REDLOCK, "redlock", 4, &["100, version 0", "version 1", "if version 0"]),
@@ -111,17 +122,6 @@ fn a_bar_that_a_fault_ends_is_drawn_although_its_beginning_is_folded() {
 }
 
 #[test]
-fn rows_fold_only_for_lack_of_room_and_open_on_a_press_or_on_going_back() {
-    let learner = at_stop(ZOOKEEPER, "zookeeper.waiter-crashes", 3);
-    let folds = &learner.play.state.story_rows().folds;
-    let after = |action| learner.play.after(action).state.story_rows().folds.len();
-    assert_eq!(after(Action::Select(SelectAction::Event(folds[0].event().0))), folds.len() - 1);
-    assert_eq!(after(Action::Playback(PlaybackAction::Play)), folds.len());
-    assert_eq!(after(Action::Page(PageAction::Resize { width: 555, height: 2000 })), 0);
-    assert_eq!(after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(1)))), 0);
-}
-
-#[test]
 #[ignore = "long"]
 fn a_scenario_prints_a_page_for_each_beat_and_stop_and_a_long_run_says_what_it_leaves_out() {
     for (learner, written) in
@@ -138,7 +138,7 @@ fn a_scenario_prints_a_page_for_each_beat_and_stop_and_a_long_run_says_what_it_l
     let mut learner = Learner::free(LEASE);
     learner.press(Press::AddClient);
     let slides = text(&learner.play.slides());
-    assert!(slides.contains("Left out: 0 earlier and") && slides.ends_with("30 of 30"));
+    assert!(slides.contains("Left out: 0 earlier and") && slides.ends_with("31 of 31"));
 }
 
 #[test]

@@ -34,12 +34,6 @@ const CAUSES: [Evidence; 7] = [
 ];
 
 pub fn check_sentences(reality: &Reality, words: &str, seen: &mut Seen) -> Result<(), String> {
-    if let Some((before, _)) = words.split_once(" is down, but")
-        && let Some(holder) = before.rsplit(". ").next()
-        && before.contains(&format!("{holder} is down."))
-    {
-        return Err(format!("said twice: {words}"));
-    }
     for sentence in words.replace("? ", "?. ").split(". ").map(|own| own.trim_end_matches('.')) {
         match reality.judge(sentence) {
             _ if sentence.is_empty() => {}

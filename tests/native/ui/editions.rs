@@ -65,7 +65,7 @@ fn each_edition_keeps_its_own_work_and_lists_the_others() {
     let came = SavedStore::default().load(&elsewhere, file.as_bytes()).expect("it can be read");
     assert_eq!(
         import_summary(&came, &second.saved_key(), true),
-        "Loaded: 2 runs in edition 1 of this lesson; 2 runs in this lesson."
+        "Loaded: 2 runs in another version of this lesson; 2 runs in this lesson."
     );
     let others = |key: &str| SavedStore::default().other_editions(&elsewhere, key);
     let editions: Vec<u32> = others("lease-expiration.3").iter().map(|o| o.edition).collect();

@@ -137,9 +137,9 @@ fn three_presses_lose_a_deposit_and_get_the_stale_write_rejected() {
 #[test]
 fn a_pause_that_does_no_harm_is_explained() {
     for (millis, who, frames, why) in [
-        (1_220, "A", 600, "It had sent its write before the pause."),
-        (300, "A", 40, "Its lock had outlasted the pause."),
-        (700, "B", 600, "It was not using the lock."),
+        (1_220, "A", 600, "A had sent its write before the pause."),
+        (300, "A", 40, "A’s lock had outlasted the pause."),
+        (700, "B", 600, "B was not using the lock."),
     ] {
         let (paused, _) = play(
             press(&passing(&open("redlock", "five"), millis), &format!("Pause {who}")),

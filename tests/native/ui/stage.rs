@@ -42,9 +42,8 @@ fn the_picture_stays_when_the_height_changes_a_little() {
     assert!(stays(resized(&state, 390, 360)));
     assert!(!stays(resized(&state, 390, 800)));
     assert!(!stays(resized(&state, 400, 420)));
-    let tools = state.after(Action::Page(PageAction::Workbench(true)));
-    assert!(!stays(tools.after(Action::Page(PageAction::EveryMessage(true)))));
-    assert!(stays(tools));
+    // The workbench shows every call.
+    assert!(!stays(state.after(Action::Page(PageAction::Workbench(true)))));
 }
 
 #[test]

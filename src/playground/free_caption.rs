@@ -1,0 +1,47 @@
+//! The caption of free play. It has three parts at most: what the learner did last, what came of
+//! it, and who holds the lock.
+
+use lockscope_cluster::{Caption, Situation};
+use lockscope_narrate::Tone;
+use lockscope_state::State;
+
+use crate::last_action::last_action;
+
+/// A longer caption leaves out the explanation of its outcome. A phone also needs room for a prompt.
+const MOST_LETTERS: usize = 146;
+
+/// A caption, and the learner's action that stands before its title.
+pub(crate) struct FreeCaption {
+    /// It is empty if there is no action, or if the action is the title.
+    pub action: String,
+    pub caption: Caption,
+}
+
+pub(crate) fn free_caption(state: &State) -> FreeCaption {
+    let without_action = |caption| FreeCaption { action: String::new(), caption };
+    if let Some(call) = state.stage.stepped.then(|| state.stepped_call()).flatten() {
+        return without_action(call);
+    }
+    let is_written = state.stage_beat().is_some_and(|beat| !beat.caption.text.is_empty())
+        || state.written_beat().is_some();
+    let Some(action) = last_action(state).filter(|_| !is_written) else {
+        return without_action(state.caption());
+    };
+    let Situation { outcome, fault, holders, is_handover, has_stale_holder } =
+        state.show.cluster().situation(state.head.moment(), action.since);
+    let holders = if is_handover && state.playback.playing { String::new() } else { holders };
+    let (action, caption) = match state.harmless_caption().or(outcome) {
+        Some(outcome) => (action.words, outcome),
+        None => {
+            let tone = if has_stale_holder { Tone::Near } else { Tone::Calm };
+            let text = fault.map(|fault| fault.text).unwrap_or_default();
+            (String::new(), Caption { tone, title: action.words, text })
+        }
+    };
+    let parts = [&action, &caption.title, &caption.text, &holders];
+    let is_long = parts.iter().map(|part| part.chars().count()).sum::<usize>() > MOST_LETTERS;
+    // Of two outcomes, the second is in the text.
+    let names_outcome = caption.text.ends_with("rejected.") || caption.text.ends_with("gone.");
+    let text = if is_long && !names_outcome { String::new() } else { caption.text };
+    FreeCaption { action, caption: Caption { text, ..caption }.and(&holders) }
+}

@@ -1,0 +1,179 @@
+//! At each stop of a scenario or a core lesson, the sequence diagram shows what the words are about.
+
+use lockscope::diagram::{Mark, Shape};
+use lockscope::sim::EventId;
+use lockscope_diagram::timing::Outcome;
+use lockscope_playground::Press;
+use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
+use lockscope_state::playhead::StepSize;
+use lockscope_state::script::Content;
+use lockscope_state::{Action, State};
+
+use super::learner::{FILE, LEASE, Learner, REDLOCK, TABS, ZOOKEEPER, parsed};
+use crate::support::lessons;
+use crate::ui::support::{next_slide, opened};
+
+/// The diagram's box beside the cluster, in a window of 1366 by 650 pixels.
+const LAPTOP: Action = Action::Page(PageAction::Resize { width: 554, height: 452 });
+const CORE: [&str; 6] = [
+    "lease-expiration",
+    "fencing-tokens",
+    "one-redis",
+    "zookeeper-recipe",
+    "redlock",
+    "ask-the-resource",
+];
+
+fn rows(state: &State) -> Vec<String> {
+    let (texts, pending) = (state.story_rows().texts.iter(), state.pending_events());
+    texts.filter_map(|text| Some(text.words(state.head.at, &pending)?.into())).collect()
+}
+
+/// How many rows have scrolled away at the top.
+fn hidden_rows(state: &State) -> usize {
+    let least = state.news().map_or(0, |news| state.least_offset(news, state.stage.height));
+    let offset = if least > 0 { state.resting_offset(least) } else { return 0 };
+    state.story_rows().count_above(offset + state.covered_by_header(offset) - 7)
+}
+
+/// What is wrong at a stop. The words speak of the rows since the event `since`.
+fn flaws(state: &State, since: u32, place: &str) -> Vec<String> {
+    let (story, pending) = (state.story_rows(), state.pending_events());
+    let names = story.folds.iter().filter_map(|fold| fold.name(state.head.at, &pending));
+    let mut flaws = Vec::from_iter(names.filter(|name| !name.contains(" gives ")));
+    let earlier =
+        story.top_from(EventId(since + 1)).map_or(usize::MAX, |top| story.count_above(top - 3));
+    if hidden_rows(state) > earlier {
+        flaws.push(format!("{} new rows are out of sight", hidden_rows(state) - earlier));
+    }
+    flaws.into_iter().map(|flaw| format!("{place}: {flaw}")).collect()
+}
+
+/// A scenario at each of its stops.
+fn stops(mut learner: Learner) -> Vec<Learner> {
+    learner.send(LAPTOP);
+    let mut stops = Vec::new();
+    loop {
+        learner.watch(60_000.0);
+        stops.push(learner.clone());
+        if learner.play.next_scenario().is_some() || learner.play.next_lesson().is_some() {
+            return stops;
+        }
+        learner.press(Press::Main);
+    }
+}
+
+#[test]
+fn each_first_story_ends_with_few_rows_that_are_all_in_sight() {
+    for tab in TABS {
+        let last = stops(Learner::guided(tab)).pop().unwrap().play.state;
+        let crosses_bars =
+            |mark: &Mark| matches!(mark.shape, Shape::Backing { .. }) && mark.from <= last.head.at;
+        assert!(!last.show.picture.marks.iter().any(crosses_bars), "{:#?}", rows(&last));
+        assert!(rows(&last).len() <= 14 && hidden_rows(&last) == 0, "{:#?}", rows(&last));
+    }
+    let last = |tab| rows(&stops(Learner::guided(tab)).pop().unwrap().play.state);
+    for (tab, row) in [
+        (LEASE, "A: acquire gives granted"),
+        (ZOOKEEPER, "A: acquire gives lock-0, holds the lock"),
+        (ZOOKEEPER, "C: acquire gives lock-2, waits for lock-1"),
+        (ZOOKEEPER, "B: notified gives holds the lock"),
+        (ZOOKEEPER, "A: reconnect gives session lost"),
+        (REDLOCK, "B: 5 attempts gives refused"),
+        (REDLOCK, "B: acquire gives 5 of 5, holds the lock"),
+    ] {
+        assert!(last(tab).iter().any(|own| own.starts_with(row)), "{row}: {:#?}", last(tab));
+    }
+}
+
+#[test]
+fn each_stop_of_each_scenario_shows_its_new_rows_and_the_result_of_each_fold() {
+    let mut all = Vec::new();
+    // The herd has more new rows than any window. `scenarios.rs` lists those that its words name.
+    let is_herd = |learner: &Learner| learner.play.scenario_name() == "zookeeper.herd";
+    for learner in Learner::in_each_scenario().into_iter().filter(|learner| !is_herd(learner)) {
+        let (name, mut since) = (learner.play.scenario_name().to_owned(), 0);
+        for (index, stop) in stops(learner).iter().enumerate() {
+            let state = &stop.play.state;
+            all.extend(flaws(state, since, &format!("{name}, stop {}", index + 1)));
+            since = state.head.event.unwrap();
+        }
+    }
+    assert_eq!(all, [""; 0]);
+}
+
+#[test]
+fn each_part_of_each_core_lesson_does_the_same() {
+    let mut all = Vec::new();
+    for lesson in lessons().into_iter().filter(|lesson| CORE.contains(&lesson.id.as_str())) {
+        let mut state = opened(lesson).after(LAPTOP);
+        while state.slide().content != Content::End {
+            let next = next_slide(&state);
+            let goes_on = next.slide().variant == state.slide().variant;
+            let since = state.head.event.filter(|_| goes_on).or(next.head.event).unwrap_or(0);
+            let place = format!("{} {}", next.lesson.id, next.slide().content.id(&next.lesson));
+            if next.slide().content != Content::End {
+                all.extend(flaws(&next, since, &place));
+            }
+            state = next;
+        }
+    }
+    assert_eq!(all, [""; 0]);
+}
+
+#[test]
+fn a_fold_opens_on_a_press_and_on_a_step_and_while_a_story_teaches_its_calls() {
+    let all = stops(Learner::guided(ZOOKEEPER));
+    let has_call = |learner: &Learner, call: &str| {
+        rows(&learner.play.state).iter().any(|row| row.starts_with(call))
+    };
+    assert!(has_call(&all[0], "B: exists lock-0") && !has_call(&all[1], "B: exists"));
+
+    let mut pressed = all[3].clone();
+    let first = pressed.play.state.story_rows().folds[0].event();
+    pressed.send(Action::Select(SelectAction::Event(first.0)));
+    assert!(has_call(&pressed, "A: getChildren") && !has_call(&pressed, "B: getChildren"));
+
+    let (mut stepping, mut heard) = (all[3].clone(), String::new());
+    stepping.playback(PlaybackAction::Start);
+    for _ in 0..20 {
+        stepping.playback(PlaybackAction::Step(StepSize::Event, true));
+        heard += &stepping.play.state.stepped_rows();
+    }
+    for call in ["A: create", "A: getChildren", "C: exists lock-1", "to B: NodeDeleted"] {
+        assert!(heard.contains(call), "{call}: {heard}");
+    }
+}
+
+#[test]
+fn a_stage_without_a_diagram_lays_none_out_until_it_is_needed() {
+    let mut learner = Learner::of(Learner::free(ZOOKEEPER).play.with_diagram_hidden(true));
+    learner.press(Press::AddClient);
+    let has_picture = |play: &lockscope_playground::Play| !play.state.show.picture.marks.is_empty();
+    assert!(!has_picture(&learner.play));
+    let step = Action::Playback(PlaybackAction::Step(StepSize::Event, true));
+    let switch = Action::Select(SelectAction::View(lockscope_state::model::View::Diagram));
+    assert!(has_picture(&learner.play.with_diagram_hidden(false)));
+    assert!(has_picture(&learner.play.after(step)) && has_picture(&learner.play.after(switch)));
+}
+
+#[test]
+#[ignore = "long"]
+fn each_outcome_of_a_pause_spans_at_least_a_second() {
+    let file = parsed(FILE);
+    for tab in TABS {
+        let at = stops(Learner::guided(tab))[0].now;
+        let outcome = |tenths: u32| {
+            let pause = [format!("at {at} pause client-a for {}ms", 100 * tenths)];
+            let compiled = file.compile(&file.variants[tab].name, &pause).unwrap();
+            Outcome::of(&lockscope::run::Run::of(compiled)).label
+        };
+        let band = Vec::from_iter((1..=150).map(outcome));
+        let stretches =
+            Vec::from_iter(band.chunk_by(|one, next| one == next).map(|all| (&*all[0], all.len())));
+        let labels = Vec::from_iter(stretches.iter().take(4).map(|stretch| stretch.0));
+        assert_eq!(labels, ["safe", "lucky", "A’s $10 lost", "B’s $20 lost"], "{stretches:?}");
+        // The last stretch is cut off by the end of the range.
+        assert!(stretches.iter().rev().skip(1).all(|(_, tenths)| *tenths > 10), "{stretches:?}");
+    }
+}
