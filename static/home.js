@@ -333,6 +333,9 @@ function onClick({ target }) {
   rememberPath();
 }
 
+// The search field of another page is a form, which sends its words in the query.
+const sentWords = new URLSearchParams(location.search).get("q");
+if (sentWords !== null) history.replaceState(null, "", location.pathname + withParameter(SEARCH, "q", sentWords));
 // The ids serve readers without scripts. An id would make the browser scroll by itself.
 for (const view of views.values()) view.removeAttribute("id");
 // A theme or the class view in the address holds for the lessons too.

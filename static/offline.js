@@ -2,7 +2,7 @@
 
 import { built, fileUrl } from "./site.js";
 
-/** The workbench loads after the first press. It has the line to itself for this long. */
+/** The first press may need more code, such as the workbench. That has the line to itself for this long. */
 const HEAD_START_MS = 10_000;
 
 /** A frame saves nothing, because its reader came for another site. Plain HTTP and some private windows have no service workers. */

@@ -291,6 +291,7 @@ fn boot_script(
         tag = tag.with("data-offline", "");
     }
     let Some(page) = page else {
+        let tag = tag.with("data-chunks", program.opening_files().join(" "));
         let tag = tag.with("data-stage-chunks", program.playground_files().join(" "));
         return Ok(tag.with("data-lesson-style", versioned("style.css", files)?));
     };

@@ -60,6 +60,11 @@ impl Program {
         self.chunks.get("story").map_or(&[], Vec::as_slice)
     }
 
+    /// The files that simulate the start page's first run.
+    pub(crate) fn opening_files(&self) -> &[String] {
+        self.chunks.get("opening").map_or(&[], Vec::as_slice)
+    }
+
     /// The files with the start page's stage.
     pub(crate) fn playground_files(&self) -> &[String] {
         self.chunks.get("playground").map_or(&[], Vec::as_slice)

@@ -7,6 +7,6 @@ mod browser;
 mod view;
 
 pub use view::{
-    PLAYGROUND_CHUNK, PlaygroundChunk, STORY_CHUNK, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk,
-    start, start_in_chunks,
+    OPENING_CHUNK, OpeningChunk, PLAYGROUND_CHUNK, PlaygroundChunk, SAVED_WORK_CHUNK, STORY_CHUNK,
+    SavedWorkChunk, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk, start, start_in_chunks,
 };

@@ -1,8 +1,14 @@
 //! Starts the page.
 
 use lockscope_web::{
-    PLAYGROUND_CHUNK, PlaygroundChunk, STORY_CHUNK, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk,
+    OPENING_CHUNK, OpeningChunk, PLAYGROUND_CHUNK, PlaygroundChunk, SAVED_WORK_CHUNK, STORY_CHUNK,
+    SavedWorkChunk, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk,
 };
+
+// Only a release has chunks, and only that needs the faster allocator.
+#[cfg(feature = "chunks")]
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
 /// Defines the function that downloads a chunk. A release moves all code that only it reaches there.
 macro_rules! chunk {
@@ -21,13 +27,17 @@ macro_rules! chunk {
 }
 
 chunk!(story, StoryChunk, STORY_CHUNK);
+chunk!(opening, OpeningChunk, OPENING_CHUNK);
 chunk!(playground, PlaygroundChunk, PLAYGROUND_CHUNK);
+chunk!(saved_work, SavedWorkChunk, SAVED_WORK_CHUNK);
 chunk!(workbench, WorkbenchChunk, WORKBENCH_CHUNK);
 
 fn main() {
     lockscope_web::start_in_chunks(
         || Box::pin(async { story().await.ok() }),
         || Box::pin(async { workbench().await.ok() }),
+        || Box::pin(async { opening().await.ok() }),
         || Box::pin(async { playground().await.ok() }),
+        || Box::pin(async { saved_work().await.ok() }),
     );
 }

@@ -8,7 +8,7 @@ import { readFile } from "node:fs/promises";
 import { dialog, edits, hash, openLesson, step, verdict } from "./lesson_page.mjs";
 import { ALL_CASES, passes } from "./lib.mjs";
 import { main, openToday, reaches, words } from "./story.mjs";
-import { tool, workbench } from "./workbench.mjs";
+import { playButton, tool, workbench } from "./workbench.mjs";
 
 // ---- Input ---------------------------------------------------------------------------------------------------------
 
@@ -508,10 +508,10 @@ const WITH_TOOLS = [
     // The learner must stop the run before it stops by itself.
     await device.pick(tab.getByRole("combobox", { name: "Speed" }), "0.25×");
     const first = await step(tab);
-    await device.press(tool(tab, "Play the run"));
+    await device.press(playButton(tab));
     await tab.waitForFunction((from) => Number(document.querySelector(".stage").dataset.step) > from, first);
-    await device.press(tool(tab, "Stop the run"));
-    await tool(tab, "Play the run").waitFor();
+    await device.press(tab.locator("#play.is-playing"));
+    await playButton(tab).waitFor();
     const before = await step(tab);
     await device.press(button(tab, "Step forward"));
     assert.equal(await step(tab), before + 1);

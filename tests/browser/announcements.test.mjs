@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, dialog, pressKeys } from "./lesson_page.mjs";
 import { page, painted, passes } from "./lib.mjs";
-import { changeSettings, openTools, showEveryMessage, tool } from "./workbench.mjs";
+import { changeSettings, openTools, playButton, showEveryMessage } from "./workbench.mjs";
 
 /** Records each text of the live region with its time. A MutationObserver would report too late. */
 async function listen(tab) {
@@ -90,7 +90,7 @@ test("while it plays only decisions are said, and never two within a second and 
   await showEveryMessage(tab);
   await tab.getByRole("combobox", { name: "Speed" }).selectOption({ label: "0.5×" });
   await listen(tab);
-  await tool(tab, "Play the run").click();
+  await playButton(tab).click();
   await tab.waitForFunction(() => globalThis.heard.length >= 3);
   const words = (await takeHeard(tab)).slice(0, 3);
   await pressKeys(tab, "End");

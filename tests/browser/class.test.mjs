@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, button, dialog, openLesson, sideways, stage, step } from "./lesson_page.mjs";
-import { focusIs, go, page, running, sample, shot } from "./lib.mjs";
-import { LESSON_IDS, eachSlide, nextSlide, openToday, reaches, slide } from "./story.mjs";
+import { focusIs, go, page, painted, running, sample, shot } from "./lib.mjs";
+import { openLive } from "./playground.mjs";
+import { flaws, smallLabels } from "./stage_flaws.mjs";
+import { LESSON_IDS, TODAY, eachSlide, nextSlide, openToday, reaches, slide } from "./story.mjs";
 
 /** The font size of every visible word. In a diagram it includes the scale. */
 function letterSizes() {
@@ -34,6 +36,23 @@ for (const [width, height, least] of [[1920, 1080, 19], [800, 600, 12]]) {
     });
   }));
 }
+
+test("at 1280 by 720, both pictures have 20 px and the caption 28 px, with up to five clients", page(async ({ open }) => {
+  const tab = await openLive(open, PROJECTOR);
+  for (const run of ["base", "zookeeper", "redlock", "base~1s~2s~3s", "zookeeper~1s~2s", "redlock~1s~2s~3s"]) {
+    await tab.goto("about:blank");
+    await tab.goto(`${TODAY.url}#/play?edition=5&run=${run}&time=12s&part=free`);
+    await button(tab, "Present").click();
+    for (const picture of ["Cluster", "Sequence diagram"]) {
+      await tab.getByRole("button", { name: picture, exact: true }).click();
+      await painted(tab);
+      assert.deepEqual(await tab.evaluate(smallLabels, 20), [], `${run}, ${picture}`);
+      assert.deepEqual(await tab.evaluate(flaws), [], `${run}, ${picture}`);
+    }
+    const caption = await tab.locator(".caption-text:visible").first().evaluate((text) => parseFloat(getComputedStyle(text).fontSize));
+    assert.ok(caption >= 28, `${run}: ${caption} px`);
+  }
+}));
 
 test("a presenter turns, blanks, leaves, and comes back to the same step", page(async ({ open }) => {
   const tab = await open("", { started: false });

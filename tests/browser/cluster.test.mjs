@@ -149,10 +149,10 @@ test("a press on a fold shows its calls, and leaves the time alone", page(async 
   const edit = encodeURIComponent("at 500ms pause client-a for 12s");
   const tab = await openToday(open, `#/lesson/redlock?run=base&edits=${edit}&time=9s&view=diagram`);
   const calls = () => tab.locator(".picture text", { hasText: "NX PX" }).count();
-  await tab.locator(".picture text", { hasText: "repeated calls" }).last().waitFor();
+  await tab.locator(".picture text", { hasText: "attempts" }).last().waitFor();
   await accessible(tab);
   const [before, moment] = [await calls(), await tab.locator(".stage").getAttribute("data-event")];
-  await tab.getByRole("button", { name: /^\+ \d+ repeated call/ }).last().click();
+  await tab.getByRole("button", { name: /^B: \d+ attempts gives refused/ }).last().click();
   assert.ok(await calls() > before);
   assert.equal(await tab.locator(".stage").getAttribute("data-event"), moment);
 }));

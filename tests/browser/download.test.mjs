@@ -7,10 +7,10 @@ import { test } from "node:test";
 import { button, dialog, verdict } from "./lesson_page.mjs";
 import { DIST, page, passes, serveDist } from "./lib.mjs";
 import { compressingHost } from "./slow_line.mjs";
-import { eachSlide, reaches } from "./story.mjs";
+import { eachSlide, nextSlide, reaches } from "./story.mjs";
 
 const LESSON = "lessons/break-it.html";
-const BUDGET_BYTES = 950_000;
+const BUDGET_BYTES = 930_000;
 const WORKBENCH = /split_workbench\.wasm$/;
 
 /** A site that holds some files back. `gate.state` is `"closed"` (404), `"open"`, or a promise that delays them. */
@@ -24,7 +24,7 @@ async function gated(t, files, state) {
   return { url: server.url, gate };
 }
 
-test("the first lesson downloads at most 950 kB, and no other system", page(async ({ open, t }) => {
+test("the first lesson downloads at most 930 kB, and no other system", page(async ({ open, t }) => {
   const host = await compressingHost(DIST);
   t.after(host.close);
   await passes(await open("lessons/lease-expiration.html", { url: host.url, serviceWorkers: "allow" }), 500);
@@ -32,6 +32,28 @@ test("the first lesson downloads at most 950 kB, and no other system", page(asyn
   t.diagnostic(`${bytes} bytes in ${host.sent.length} files`);
   assert.ok(bytes <= BUDGET_BYTES, `${bytes} bytes. Does the story call the workbench's code directly? ${JSON.stringify(host.sent)}`);
   assert.deepEqual(host.sent.map(({ name }) => name).join().match(/split_\w+/g), ["split_story"]);
+}));
+
+test("an embedded first lesson stays under 1 MB to its end", page(async ({ open, t }) => {
+  const host = await compressingHost(DIST);
+  t.after(host.close);
+  const tab = await open("lessons/lease-expiration.html?stage=1", { url: host.url, reducedMotion: "reduce" });
+  await eachSlide(tab, () => {});
+  await passes(tab, 500);
+  const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
+  t.diagnostic(`${bytes} bytes in ${host.sent.length} files`);
+  assert.ok(bytes < 1_000_000, `${bytes} bytes: ${JSON.stringify(host.sent)}`);
+}));
+
+test("the workbench loads when the pointer reaches its switch, and not before", page(async ({ open, trouble, t }) => {
+  const { url } = await gated(t, /^$/);
+  const tab = await open(LESSON, { url, reducedMotion: "reduce" });
+  await nextSlide(tab);
+  await nextSlide(tab);
+  assert.ok(!trouble.requests.some((request) => WORKBENCH.test(request)));
+  const requested = tab.waitForRequest(WORKBENCH);
+  await tab.getByRole("switch", { name: "Workbench" }).hover();
+  await requested;
 }));
 
 test("a visit to the start page without a press downloads at most 1.5 MB", page(async ({ open, t }) => {

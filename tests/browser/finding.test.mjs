@@ -57,6 +57,15 @@ test("the keyboard reaches the search, walks through its hits and leaves it", pa
   assert.equal(await field(tab).inputValue(), "");
 }));
 
+test("words typed on another page all arrive in the search", page(async ({ open }) => {
+  const tab = await openToday(open, "interview.html", { started: false });
+  await field(tab).click();
+  await tab.keyboard.type("watchdog & renewal");
+  await tab.keyboard.press("Enter");
+  await status(tab).getByText("“watchdog & renewal”").waitFor();
+  assert.equal(await field(tab).inputValue(), "watchdog & renewal");
+}));
+
 test("people's words find their lessons, and each hit shows why", page(async ({ open }) => {
   const tab = await openToday(open, "cheat-sheet.html", { started: false });
   await tab.getByRole("banner").getByRole("link", { name: "Search" }).click();

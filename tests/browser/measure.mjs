@@ -8,7 +8,7 @@ import { CORE } from "./lesson_page.mjs";
 import { DIST, TESTED, launch } from "./lib.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
 import { compressingHost, slowDown, slowProcessor } from "./slow_line.mjs";
-import { showTools, tool } from "./workbench.mjs";
+import { playButton, showTools } from "./workbench.mjs";
 
 /** Serves the released lessons, so that figures of different versions compare. */
 const host = (change) => compressingHost(TESTED, change);
@@ -192,8 +192,8 @@ async function frames(url, speed, most = 1e9) {
   const lanes = await tab.locator(".lane").count();
   const end = Date.now() + most;
   for (let tries = 0; tries < 40 && Date.now() < end; tries++) {
-    await tool(tab, "Play the run").click();
-    const rests = tool(tab, "Play the run");
+    await playButton(tab).click();
+    const rests = playButton(tab);
     await rests.waitFor({ timeout: Math.min(60_000, Math.max(1, end - Date.now())) }).catch(() => {});
     const [step, all] = (await tab.locator(".event-number").innerText()).match(/\d+/g) ?? [];
     if (step === all) break;

@@ -2,16 +2,16 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RACE, openLesson, pressKeys, stage, step, verdict } from "./lesson_page.mjs";
+import { RACE, button, openLesson, pressKeys, stage, step, verdict } from "./lesson_page.mjs";
 import { page, passes } from "./lib.mjs";
 import { main, nextSlide, slide } from "./story.mjs";
-import { changeSettings, openTools, showTools, tool } from "./workbench.mjs";
+import { changeSettings, openTools, playButton, showTools } from "./workbench.mjs";
 
 /** Plays the run until it stops by itself. */
 async function play(tab) {
   await tab.getByRole("combobox", { name: "Speed" }).selectOption({ label: "4×" });
-  await tool(tab, "Play the run").click();
-  await tool(tab, "Play the run").waitFor();
+  await playButton(tab).click();
+  await playButton(tab).waitFor();
 }
 
 test("playing stops at the first harm, and the verdict tells nothing that comes later", page(async ({ open }) => {
@@ -51,11 +51,11 @@ test("nothing starts by itself, and nothing is drawn while time stands", page(as
 test("the buttons step by an event or by a part, and lead to the start", page(async ({ open }) => {
   const tab = await openTools(open, RACE);
   for (const [name, wanted] of [["Step forward", 1], ["Step forward", 2], ["Step back", 1], ["To the start", 0]]) {
-    await tool(tab, name).click();
+    await button(tab, name).click();
     assert.equal(await step(tab), wanted, name);
   }
   await tab.getByRole("combobox", { name: "Step by" }).selectOption({ label: "part" });
-  await tool(tab, "Step forward").click();
+  await button(tab, "Step forward").click();
   assert.equal(await slide(tab), "granted");
 }));
 

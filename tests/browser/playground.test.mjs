@@ -84,7 +84,7 @@ test("the sequence diagram is drawn while the run plays, and takes presses", pag
 test("each scenario takes a few presses", { concurrency: true }, async (t) => {
   const scenarios = {
     "A waiter crashes": ["ZooKeeper", ["Crash B"], "The watch has moved"],
-    "A node forgets": ["Redlock", ["Crash Redis 3", "Restart Redis 3"], "Two holders, and nobody was paused"],
+    "A node forgets": ["Redlock", ["Crash Redis 3", "Restart Redis 3"], "granted twice, and nobody was paused"],
   };
   await Promise.all(Object.entries(scenarios).map(([label, [name, presses, result]]) => t.test(label, page(async ({ open }) => {
     const tab = await openLive(open, name === "Redlock" ? PHONE : WINDOW);
@@ -157,11 +157,36 @@ test("the learner shortens the TTL, rewinds, acts differently, and takes that ba
   assert.equal(await tab.getByRole("menu").count(), 0, "a press elsewhere closes a menu");
   await button(tab, "Faults of B").click();
   await tab.getByRole("menuitem", { name: "Partition B from all" }).click();
-  await says(tab, /links from B .* are cut/);
+  await says(tab, "You cut off B.");
   await button(tab, "Play").waitFor();
   assert.notEqual(await hash(tab), before);
   await button(tab, "Undo").click();
   assert.equal(await hash(tab), before);
+}));
+
+test("no focus on the stage scrolls a page that shows it", page(async ({ open }) => {
+  const tab = await openLive(open, { viewport: { width: 1366, height: 650 } });
+  await says(tab, "Now pause A");
+  await button(tab, "Play freely").click();
+  await playground(tab).getByLabel("TTL").click();
+  assert.equal(await tab.evaluate(() => scrollY), 0);
+  const scrolling = await playground(tab).locator(".stage-frame :is(button, input, select):visible").evaluateAll((controls) => controls.flatMap((control) => {
+    control.focus();
+    return scrollY === 0 ? [] : [control.outerHTML];
+  }));
+  assert.deepEqual(scrolling, []);
+}));
+
+test("the browser's Back returns to the previous scenario and tab", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW);
+  await button(tab, "ZooKeeper").click();
+  await says(tab, "A’s znode is the lowest, so");
+  await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label: "A waiter crashes" });
+  await says(tab, "C watches B’s znode");
+  await tab.goBack();
+  await says(tab, "A’s znode is the lowest, so");
+  await tab.goBack();
+  await says(tab, "A has the lease");
 }));
 
 test("a press before the program shows at once and counts, and the takeover moves nothing", page(async ({ open, t }) => {

@@ -11,7 +11,7 @@ import { accessible } from "./axe.mjs";
 import { hash } from "./lesson_page.mjs";
 import { SUB_PATH, below, focusIs, page, passes, running, shot } from "./lib.mjs";
 import { nextSlide, slide } from "./story.mjs";
-import { addEdits, editsOf, showTools, tool, workbench } from "./workbench.mjs";
+import { addEdits, editsOf, playButton, showTools, tool, workbench } from "./workbench.mjs";
 
 const LESSON = "#/lesson/lease-expiration";
 const KEY = `${SUB_PATH}lockscope.kept.lease-expiration`;
@@ -82,6 +82,17 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   await reload(tab);
   await tab.keyboard.press("Home");
   await tab.locator("#words").getByText("This run reaches the goal.").waitFor();
+}));
+
+test("a first answer is saved even if the tab closes at once, and no further code arrives", page(async ({ open }) => {
+  const tab = await open(`${LESSON}?part=question.1`, { reducedMotion: "reduce" });
+  const [context, address] = [tab.context(), tab.url()];
+  await tab.route(/\.wasm/, () => {});
+  await tab.locator("#predict button").first().click();
+  await tab.close({ runBeforeUnload: true });
+  const next = await context.newPage();
+  await next.goto(address.replace("question.1", "answer.1"));
+  await next.locator(".answer.guessed").waitFor();
 }));
 
 test("branches are opened, named, deleted and brought back with keys alone", page(async ({ open }) => {
@@ -339,7 +350,7 @@ test("a tab that was hidden for a minute while playing goes on where it stopped"
     };
   });
   const at = () => tab.evaluate(() => globalThis.shownMicros());
-  await tool(tab, "Play the run").click();
+  await playButton(tab).click();
   await tab.waitForFunction(() => globalThis.shownMicros() > 100_000);
   await tab.evaluate(() => globalThis.hide());
   await passes(tab, 200);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, button, dialog, hash, heard, openLesson, pressKeys, stage, step } from "./lesson_page.mjs";
 import { below, drawn, focusIs, page } from "./lib.mjs";
-import { changeSettings, editsOf, openTools, showTools, tool, showEveryMessage } from "./workbench.mjs";
+import { changeSettings, editsOf, openTools, playButton, showEveryMessage, showTools, tool } from "./workbench.mjs";
 
 test("a lesson listens to keys as soon as it is open", page(async ({ open }) => {
   const tab = await openLesson(open, RACE);
@@ -119,7 +119,7 @@ test("single-letter keys are found, switched off, and stay off", page(async ({ o
     await pressKeys(tab, "k", "g", "p", ".", "l", "?", "i");
     assert.equal(await dialog(tab).count(), 0);
     assert.equal(await step(tab), 0);
-    assert.ok(await tool(tab, "Play the run").isVisible());
+    assert.ok(await playButton(tab).isVisible());
   };
   await nothing();
   await tab.reload();

@@ -1,8 +1,22 @@
 // The rules for the style sheets in `static/`.
 
+import { readFileSync } from "node:fs";
+
+/** The oldest browsers that the README promises. */
+const [, chrome, firefox, safari] = /Chrome or Edge (\d+), Firefox (\d+), Safari (\d+)/.exec(readFileSync(new URL("../../README.md", import.meta.url), "utf8"));
+
 export default {
   extends: "stylelint-config-standard",
+  plugins: ["stylelint-no-unsupported-browser-features"],
   rules: {
+    "plugin/no-unsupported-browser-features": [true, {
+      browsers: [`chrome ${chrome}`, `edge ${chrome}`, `firefox ${firefox}`, `safari ${safari}`, `ios_saf ${safari}`],
+      ignorePartialSupport: true,
+      // Where one of these is missing, the page is only less polished. Subgrid has a fallback.
+      ignore: ["css-overflow-anchor", "css-paged-media", "css-resize", "css-scrollbar", "css-selection", "css-subgrid", "css-touch-action", "text-size-adjust"],
+    }],
+    // Before Chrome 120, a nested selector cannot begin with an element's name.
+    "selector-nested-pattern": "^[^a-z]",
     // A page has four layouts, such as `(--phone)`. Only a picture asks for a size, in a container query.
     "media-feature-name-disallowed-list": ["/width|height|orientation|aspect-ratio/", "scripting"],
     // `scripting` and these values need newer browsers than README.md names.

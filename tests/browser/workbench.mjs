@@ -5,6 +5,8 @@ import { dialog, openLesson } from "./lesson_page.mjs";
 export const workbench = (tab) => tab.locator(".workbench");
 /** A button of the workbench. The story may have one of the same name. */
 export const tool = (tab, name) => workbench(tab).getByRole("button", { name, exact: true });
+/** The transport's button, while time stands. */
+export const playButton = (tab) => tab.locator("#play:not(.is-playing)");
 
 /** Opens the workbench at a tab: `Change`, `Inspect`, `Runs` or `More`. */
 export async function showTools(tab, name = "Change") {

@@ -7,7 +7,7 @@ import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, hash, openLesson, stage, step, verdict } from "./lesson_page.mjs";
 import { focusIs, page, painted, passes } from "./lib.mjs";
 import { TODAY } from "./story.mjs";
-import { addEdits, editsOf, inSight, openTools, showTools, tool, workbench } from "./workbench.mjs";
+import { addEdits, editsOf, inSight, openTools, playButton, showTools, tool, workbench } from "./workbench.mjs";
 
 const RACE = "#/lesson/lease-expiration";
 const PAUSE = "pause client-a before write#1 for 12s";
@@ -50,7 +50,7 @@ for (const [size, options] of Object.entries(SIZES)) {
       assert.equal(await tab.locator(".tool-scroll").evaluate((box) => box.scrollWidth - box.clientWidth), 0, name);
       // `accessibility.test.mjs` checks the other two sizes.
       if (size === "zoomed") await accessible(tab);
-      await tool(tab, "Play the run").focus();
+      await playButton(tab).focus();
       // A low page scrolls as a whole.
       assert.ok(size === "zoomed" || await inSight(verdict(tab)), name);
     }

@@ -23,7 +23,7 @@ const PAGE: &str = "lockscope-page";
 const READER: &str = "lockscope-reader";
 const SWEEPER: &str = "lockscope-sweeper";
 
-/// Makes the story, the playground, the workbench and each system a chunk.
+/// Splits the page into chunks, which docs/internals.md lists.
 pub const CHUNKS: &str = "--features=lockscope-web/chunks";
 
 /// The compiler's flags for the page of a release. docs/internals.md has the effect of each.
@@ -145,7 +145,7 @@ fn in_chunks(profile: Profile, page: &Path, binder: &Binder, tool: &Path) -> Res
     // Only what every lesson downloads repays the time of wasm-opt: it gains a few per cent.
     let list = String::from_utf8_lossy(&files[CHUNK_LIST]).into_owned();
     let story = chunks_of(&list).filter(|(name, _)| *name == "story").flat_map(|(_, files)| files);
-    let is_large = |name: &&str| files.get(*name).is_some_and(|bytes| bytes.len() > 50_000);
+    let is_large = |name: &&str| files.get(*name).is_some_and(|bytes| bytes.len() > 15_000);
     for module in Vec::from_iter(story.chain([MODULE]).filter(is_large)) {
         shrink::module(profile, module, &mut files)?;
     }

@@ -37,24 +37,24 @@ pub fn header(home: &str) -> String {
     )
 }
 
-/// The search field on the start page, and elsewhere a link. The hits stand on the start page, so
-/// other pages lead to its field.
+/// The search field. The hits are on the start page, so other pages send the words there on Enter.
 fn search(home: &str) -> Element {
-    let field = if home.is_empty() {
-        Element::new("input")
-            .with("type", "search")
-            .with("placeholder", "Search")
-            .with("aria-label", "Search lessons, cases and interview questions")
-            .with("aria-keyshortcuts", "/")
-            .with("maxlength", 100)
-            .with("autocomplete", "off")
-            .with("autocapitalize", "off")
-            .with("spellcheck", "false")
-            .with("enterkeyhint", "search")
+    let field = Element::new("input")
+        .with("type", "search")
+        .with("name", "q")
+        .with("placeholder", "Search")
+        .with("aria-label", "Search lessons, cases and interview questions")
+        .with("maxlength", 100)
+        .with("autocomplete", "off")
+        .with("autocapitalize", "off")
+        .with("spellcheck", "false")
+        .with("enterkeyhint", "search");
+    let search = if home.is_empty() {
+        tag("div", "", [field.with("aria-keyshortcuts", "/")])
     } else {
-        search_link(home)
+        tag("form", "", [field]).with("action", format!("{home}#/search"))
     };
-    tag("div", "", [field]).with("id", "search").with("role", "search")
+    search.with("id", "search").with("role", "search")
 }
 
 fn search_link(home: &str) -> Element {

@@ -84,8 +84,9 @@ fn race(lesson: &Lesson) -> Vec<Element> {
 
 /// Leads from an earlier edition to the newest.
 fn outdated(lesson: &Lesson) -> Option<Element> {
-    let newest = text_tag("a", "", format!("Read edition {}", lesson.newest_edition?));
-    let own = plain(format!("This is edition {}. ", lesson.edition));
+    lesson.newest_edition?;
+    let newest = text_tag("a", "", "Read the newest version");
+    let own = plain("This is an older version of the lesson. ");
     Some(tag("p", "ways screen", [own, newest.with("href", format!("{}.html#read", lesson.id))]))
 }
 

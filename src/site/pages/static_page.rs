@@ -13,7 +13,7 @@ pub const BUILD_TAGS: &str = "<!--build-->";
 /// The Content Security Policy. `index.html` explains it, and adds the hash of its style.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; \
     frame-src 'self'; connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; img-src 'self' data: blob:; \
-    font-src 'self' data:; base-uri 'none'; form-action 'none'";
+    font-src 'self' data:; base-uri 'none'; form-action 'self'";
 
 /// The URLs that all static pages share.
 #[derive(Clone, Debug)]

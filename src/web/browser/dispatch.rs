@@ -17,6 +17,13 @@ thread_local! {
     pub static FULL_REDUCER: Cell<Option<Reducer>> = const { Cell::new(None) };
 }
 
+/// What a view tells the owner of the state. The released [`Action`] can get no new variants.
+pub enum Message {
+    Action(Action),
+    /// The stage has no sequence diagram beside its cluster, or has one again.
+    DiagramHidden(bool),
+}
+
 /// The state, wrapped for Yew's reducer.
 struct PageStore {
     /// The state.
@@ -50,22 +57,33 @@ impl PageStore {
 }
 
 impl Reducible for PageStore {
-    type Action = Action;
+    type Action = Message;
 
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        Rc::new(self.after(action))
+    fn reduce(self: Rc<Self>, message: Message) -> Rc<Self> {
+        Rc::new(match message {
+            Message::Action(action) => self.after(action),
+            Message::DiagramHidden(is_hidden) => PageStore {
+                state: Rc::new(self.state.with_diagram_hidden(is_hidden)),
+                waiting: self.waiting.clone(),
+            },
+        })
     }
 }
 
 /// Sends actions to the reducer.
 #[derive(Clone, PartialEq)]
-pub struct Dispatcher(pub Callback<Action>);
+pub struct Dispatcher(pub Callback<Message>);
 
 impl ImplicitClone for Dispatcher {}
 
 impl Dispatcher {
     pub fn dispatch(&self, action: Action) {
-        self.0.emit(action);
+        self.0.emit(Message::Action(action));
+    }
+
+    /// A callback that dispatches this action.
+    pub fn doing(&self, action: Action) -> Callback<()> {
+        self.0.reform(move |()| Message::Action(action.clone()))
     }
 }
 
@@ -73,7 +91,7 @@ impl Dispatcher {
 #[hook]
 pub fn use_page(opened: &Shared<State>) -> (StateProps, usize) {
     let store = use_reducer(|| PageStore { state: opened.0.clone(), waiting: Vec::new() });
-    let to = use_callback(store.dispatcher(), |action, store| store.dispatch(action));
+    let to = use_callback(store.dispatcher(), |message, store| store.dispatch(message));
     (StateProps { state: Shared(store.state.clone()), to: Dispatcher(to) }, store.waiting.len())
 }
 

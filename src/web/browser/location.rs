@@ -4,6 +4,7 @@ use std::cell::{Cell, RefCell};
 
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
+use wasm_bindgen::JsValue;
 use web_sys::History;
 
 use super::dom::{document, window};
@@ -101,6 +102,14 @@ fn write_route() {
 /// Cancels pending URL writes when the lesson closes.
 pub fn forget_address() {
     ROUTE.with(ThrottledWrite::forget);
+}
+
+/// Leaves the current entry of the history at the route `left`, and adds one for `new`.
+pub fn push_route(left: &str, new: &str) {
+    forget_address();
+    replace_route(left);
+    let (history, url) = (window().and_then(|w| w.history().ok()), site::url_of(new));
+    let _ = history.map(|history| history.push_state_with_url(&JsValue::NULL, "", Some(&url)));
 }
 
 /// Opens a route afresh, even if the page is already there.

@@ -48,7 +48,9 @@ pub use focus::{
     belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, offer_focus, press,
     reselect, select, select_soon, takes_key,
 };
-pub use location::{forget_address, replace_route_later, replace_route_soon, set_title, visit};
+pub use location::{
+    forget_address, push_route, replace_route_later, replace_route_soon, set_title, visit,
+};
 pub use measure::{use_box, use_width};
 pub use page_scroll::{center_line_soon, reveal, reveal_log_entry, use_reveal};
 pub use preferences::{change_settings, forgets, is_done, load_settings, mark_done, settings};

@@ -4,6 +4,8 @@
 //! The page writes when the run is not playing, and when the tab is hidden or left. It leaves
 //! unreadable data untouched, and tells the learner.
 //!
+//! The code that reads and writes the work is in a chunk, which `view/saved_work_chunk.rs` loads.
+//!
 //! A page writes for the student with whom it has loaded, and reloads when another tab switches.
 //! A history entry names its student, and drops its run if that is not the current one.
 
@@ -19,7 +21,7 @@ use lockscope_state::saved_store::{
 use lockscope_state::work_file::{self, Opened};
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
-use yew::{hook, use_effect_with};
+use yew::{Callback, hook, use_effect_with};
 
 use super::dispatch::{Dispatcher, Shared, StateProps};
 use super::{listen, window};
@@ -31,7 +33,23 @@ const WAITS: u32 = 150;
 const TAB_KEY: &str = "lockscope.tab";
 
 /// It has no timer while the run plays or a drag lasts.
-type PendingWrite = (Option<Timeout>, Shared<State>, Dispatcher);
+type PendingWrite = (Option<Timeout>, Callback<()>);
+
+/// The functions that read and write saved work.
+pub struct Saving {
+    /// Loads the lesson's saved work into the state.
+    pub recall: fn(State) -> State,
+    write: fn(&State, &Dispatcher),
+    take_over: fn(&str, &Dispatcher),
+}
+
+impl Saving {
+    /// Only the chunk for saved work may name this. Otherwise every lesson downloads its code.
+    pub const CODE: Saving = Saving { recall, write, take_over };
+}
+
+/// Calls back with those functions: at once if they have loaded, and else after their download.
+pub type WithSaving = fn(Callback<&'static Saving>);
 
 thread_local! {
     /// The in-memory copy of the learner's work.
@@ -122,7 +140,8 @@ pub fn has_work() -> bool {
     with_store(|_, local| local.names().iter().any(|name| name == OLD_KEY || name.starts_with(KEY)))
 }
 
-fn tabs() -> [u64; 2] {
+/// This tab's id, and its id before the last reload.
+pub fn tabs() -> [u64; 2] {
     let [now, before] = TABS.get();
     if now != 0 {
         return [now, before];
@@ -139,10 +158,15 @@ fn tabs() -> [u64; 2] {
     [new, was]
 }
 
-/// Loads the lesson's saved work into the state.
-pub fn recall(state: State) -> State {
+fn recall(state: State) -> State {
     let kept = with_store(|store, local| store.recall(local, &state.saved_key()));
     state.recall(kept, &tabs())
+}
+
+/// Passes what another tab has saved to the page.
+fn take_over(key: &str, to: &Dispatcher) {
+    let kept = with_store(|store, local| store.recall(local, key));
+    to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
 }
 
 /// Merges the state's work into storage, and passes other tabs' changes to the page.
@@ -160,26 +184,30 @@ fn write(state: &State, to: &Dispatcher) {
 }
 
 fn flush() {
-    if let Some((timer, state, to)) = NEXT.take() {
+    if let Some((timer, write)) = NEXT.take() {
         drop(timer);
-        write(&state, &to);
+        write.emit(());
     }
 }
 
 /// Saves changes, and merges changes from other tabs.
 #[hook]
-pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
+pub fn use_store(state: &Shared<State>, to: &Dispatcher, with_saving: WithSaving) {
     let (now, sender) = (state.clone(), to.clone());
     let rests = !state.playback.playing && state.editing.drag.is_none();
     use_effect_with((rests, state.work.keeps), move |&(rests, keeps)| {
         if keeps > 0 {
-            NEXT.set(Some((rests.then(|| Timeout::new(WAITS, flush)), now, sender)));
+            let write = Callback::from(move |saving: &Saving| (saving.write)(&now, &sender));
+            let write = Callback::from(move |()| with_saving(write.clone()));
+            NEXT.set(Some((rests.then(|| Timeout::new(WAITS, flush)), write)));
         }
     });
     let latest = state.clone();
     let sender = to.clone();
     use_effect_with((), move |()| {
         let id = latest.saved_key();
+        let take_over =
+            Callback::from(move |saving: &Saving| (saving.take_over)(&latest.saved_key(), &sender));
         let listeners = window().map(|window| {
             let hear = move |event: web_sys::Event| {
                 let key =
@@ -188,8 +216,7 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
                 if key.is_some_and(|key| {
                     key.ends_with(OLD_KEY) || key.ends_with(&*format!("{KEY}{id}"))
                 }) {
-                    let kept = with_store(|store, local| store.recall(local, &id));
-                    sender.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
+                    with_saving(take_over.clone());
                 }
             };
             // A phone may end a hidden tab without any further event.

@@ -38,7 +38,10 @@ pub fn nodes(primitives: &[Primitive]) -> Html {
 pub fn group(style: Style, mark: &Mark, hue: &str, lit: bool) -> Element {
     let group = Element::new("g").with("data-event", mark.event.0);
     let group = group.holding(styled(style, &mark.shape, mark.role).iter().map(Primitive::element));
-    if !lit || matches!(mark.shape, Shape::Fog { .. } | Shape::Backing { .. }) {
+    if matches!(mark.shape, Shape::Backing { .. }) {
+        return group.with("class", "backing");
+    }
+    if !lit || matches!(mark.shape, Shape::Fog { .. }) {
         return if hue.is_empty() { group } else { group.with("class", hue) };
     }
     // The CSS class underlines text. A sign gets a frame.

@@ -21,24 +21,36 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::playground_chunk::{self, PLAYGROUND_CHUNK, PlaygroundChunk};
+use super::playground_opening::{self, OPENING_CHUNK, OpeningChunk};
+use super::saved_work_chunk::{self, SAVED_WORK_CHUNK, SavedWorkChunk};
 use super::story::edition::newest_link;
 use super::story_chunk::{self, StoryChunk};
 use super::translation::translatable;
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
 use crate::browser::site::{self, show_panic};
-use crate::browser::{self, lessons, listen, own_file, tab_memory};
+use crate::browser::{self, lessons, listen, own_file, storage, tab_memory};
 
 /// Mounts the page. The static part stays on screen until a lesson has opened.
 pub fn start(story: Download<StoryChunk>, workbench: Download<WorkbenchChunk>) {
-    start_in_chunks(story, workbench, || Box::pin(async { Some(&PLAYGROUND_CHUNK) }));
+    start_in_chunks(
+        story,
+        workbench,
+        || Box::pin(async { Some(&OPENING_CHUNK) }),
+        || Box::pin(async { Some(&PLAYGROUND_CHUNK) }),
+        || Box::pin(async { Some(&SAVED_WORK_CHUNK) }),
+    );
 }
 
-/// The same for a build in which the start page's stage is a chunk too.
+/// The same for a build in which the start page's stage and saved work are chunks too.
 pub fn start_in_chunks(
     story: Download<StoryChunk>,
     workbench: Download<WorkbenchChunk>,
+    opening: Download<OpeningChunk>,
     playground: Download<PlaygroundChunk>,
+    saved_work: Download<SavedWorkChunk>,
 ) {
+    saved_work_chunk::DOWNLOAD.set(Some(saved_work));
+    playground_opening::DOWNLOAD.set(Some(opening));
     playground_chunk::DOWNLOAD.set(Some(playground));
     story_chunk::DOWNLOAD.set(Some(story));
     workbench_chunk::DOWNLOAD.set(Some(workbench));
@@ -104,8 +116,16 @@ fn StartPage(props: &StartPageProps) -> Html {
     (*stage).clone().unwrap_or_default()
 }
 
-async fn playground(host: &Element, linked: Option<Linked>) -> Option<Html> {
-    (playground_chunk::load().await?.open)(host.clone(), linked).await
+async fn playground(host: &Element, mut linked: Option<Linked>) -> Option<Html> {
+    let opening = playground_opening::load().await?;
+    loop {
+        let first = (opening.simulate)(host.clone(), linked.take()).await?;
+        let chunk = playground_chunk::load().await?;
+        // The learner may have pressed another tab during the downloads.
+        if first.run.is_linked || first.tab == playground_opening::tab_of(host) {
+            return (chunk.stage)(host.clone(), first);
+        }
+    }
 }
 
 /// Why a lesson did not open.
@@ -208,6 +228,10 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
         open(lesson, &place).map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);
     let story = story_chunk::load().await;
+    // A failed download is tried again when there is something to save.
+    if storage::has_work() {
+        saved_work_chunk::load().await;
+    }
     Ok((story.ok_or_else(|| Failure::Broken(strings::PAGE_NOT_LOADED.into()))?.lesson)(state))
 }
 

@@ -16,6 +16,7 @@ use super::page_effects::{
     use_address, use_class_view, use_focus, use_handout, use_help_link, use_live_region,
     use_preferences, use_question_guard,
 };
+use super::saved_work_chunk::{self, use_saved_work};
 use super::shortcuts::use_shortcuts;
 use super::stage::steps::steps;
 use super::stage::verdict::verdict;
@@ -27,7 +28,7 @@ use super::widgets::toggle_with_subtitle;
 use super::workbench_chunk::{self, use_workbench_chunk};
 use crate::browser::animation::{Animation, Nodes, use_animation};
 use crate::browser::dispatch::{Shared, StateProps, on_click, use_page};
-use crate::browser::storage::{has_work, keeping, use_store};
+use crate::browser::storage::keeping;
 use crate::browser::{has_layout, use_layout, use_reveal};
 
 #[derive(Properties, PartialEq)]
@@ -38,13 +39,11 @@ pub struct LessonPageProps {
 #[component]
 pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let (page, waiting) = use_page(&opened.state);
+    let page = use_saved_work(page);
     let (props, StateProps { state, to }) = (&page, &page);
     let (nodes, animation) = use_animation(props, None, true);
-    use_store(state, to);
-    let is_returning = *use_memo((), |()| has_work());
-    let has_begun = use_address(state) || is_returning;
-    let is_unkept = keeping().is_some();
-    use_workbench_chunk(has_begun || is_unkept || state.shown_sweep().is_some(), waiting, to);
+    use_address(state);
+    use_workbench_chunk(state.is_near_a_tool(), waiting, to);
     let (chunk, waits) = (workbench_chunk::loaded(), waiting > 0);
     use_class_view(state.presenter.present);
     use_focus(state);
@@ -67,8 +66,8 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let on_screen = html! {
         <>
             { link_notes(props) }
-            if let Some(chunk) = chunk.filter(|_| is_unkept) {
-                { (chunk.storage_warning)(props) }
+            if let Some(chunk) = saved_work_chunk::loaded().filter(|_| keeping().is_some()) {
+                { (chunk.warning)(props) }
             }
             <main
                 id="lesson"

@@ -18,9 +18,9 @@ use crate::browser::live_region::LiveRegion;
 use crate::browser::{listen, site, use_media};
 
 /// The URL tracks the state, so that a reload or a copied link restores it. A lesson's plain address
-/// stays until the learner moves on from the opening. Returns whether the state is past that opening.
+/// stays until the learner moves on from the opening.
 #[hook]
-pub fn use_address(state: &Shared<State>) -> bool {
+pub fn use_address(state: &Shared<State>) {
     let moving = state.playback.playing || state.editing.drag.is_some() || state.editing.tuning;
     let at_rest = Some(state).filter(|_| !moving);
     let opening = use_mut_ref(|| {
@@ -47,7 +47,6 @@ pub fn use_address(state: &Shared<State>) -> bool {
         browser::set_title(title);
         browser::forget_address
     });
-    opening.is_none()
 }
 
 fn write_address(state: &Shared<State>) {

@@ -8,7 +8,6 @@ use lockscope_core::sim::Micros;
 use lockscope_narrate::{Tone, isolated};
 use lockscope_playground::{Play, Press, ROUTE, Words, markup, words};
 use lockscope_state::action::PlaybackAction;
-use lockscope_state::caption_markup::caption_markup;
 use lockscope_state::layout::Layout;
 use lockscope_state::model::Field;
 use lockscope_state::{Action, strings};
@@ -17,7 +16,7 @@ use yew::prelude::*;
 
 use super::frame::{MainButton, Panel, Stage};
 use super::live_number::number_field;
-use super::playground_opening::{Opening, tab_of};
+use super::playground_opening::tab_of;
 use super::playground_tabs::{Change, TabDownload, Tabs, open_tab};
 use super::stage::classroom::Classroom;
 use super::stage::steps::steps;
@@ -28,6 +27,15 @@ use crate::browser::animation::{Animation, use_animation};
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::svg_nodes::node;
 use crate::browser::{self, listen, site};
+
+/// A play that is ready for the stage.
+pub struct Opening {
+    /// The newest edition of the playground's file.
+    pub file: Rc<lockscope_playground::Playground>,
+    pub tab: usize,
+    pub play: Play,
+    pub is_linked: bool,
+}
 
 #[derive(Properties, PartialEq)]
 pub struct PlaygroundProps {
@@ -77,15 +85,16 @@ struct StageProps {
 #[component]
 fn PlayStage(props: &StageProps) -> Html {
     let StageProps { host, tabs, change } = props;
-    let to =
-        &Dispatcher(use_callback(change.clone(), |action, to| to.dispatch(Change::Stage(action))));
+    let to = &Dispatcher(use_callback(change.clone(), |message, to| {
+        to.dispatch(Change::Stage(message))
+    }));
     let (file, play) = tabs.file.as_ref().zip(tabs.play()).expect("a play has opened");
     let page = &StateProps { state: Shared(play.state.clone()), to: to.clone() };
     let is_loading = matches!(tabs.wanted, Some(TabDownload::UnderWay { .. }));
     let is_in_sight = use_sight(host);
     let (nodes, animation) = use_animation(page, play.stop(), is_in_sight && !is_loading);
     let on_press = use_presses(props, &animation);
-    use_address(play, tabs.shown, is_in_sight);
+    use_address(play, tabs, is_in_sight);
     let is_phone = browser::use_layout(Layout::Phone);
     let words = loading_words(tabs).unwrap_or_else(|| words(play));
     let (linked, printed, options) = (play.clone(), play.clone(), play.options());
@@ -120,7 +129,7 @@ fn PlayStage(props: &StageProps) -> Html {
                 link_words={strings::COPY_MOMENT}
                 route={move |()| linked.link()}
                 slides={move |()| printed.slides()}
-                on_open={to.0.reform(|()| Action::Playback(PlaybackAction::Pause))}
+                on_open={to.doing(Action::Playback(PlaybackAction::Pause))}
             />
         },
         has_undo: play.is_free,
@@ -166,7 +175,7 @@ fn caption(play: &Play, words: &Words) -> Html {
             if play.state.stage.stepped {
                 <span class="aloud">{ isolated(&play.state.stepped_rows()) }</span>
             }
-            { with_terms(&play.state, node(&caption_markup(&play.state, &words.caption, &words.prompt))) }
+            { with_terms(&play.state, node(&markup::caption(play, words))) }
         </div>
     }
 }
@@ -198,7 +207,7 @@ fn loading_words(tabs: &Tabs) -> Option<Words> {
         TabDownload::Failed => (strings::playground::NOT_LOADED, strings::playground::PRESS_AGAIN),
     };
     let caption = Caption { tone: Tone::Calm, title: title.into(), text: text.into() };
-    Some(Words { caption, prompt: String::new(), is_written: false })
+    Some(Words { action: String::new(), caption, prompt: String::new(), is_written: false })
 }
 
 /// Carries out the press with this name: a button's `data-press`, or a clicker's key.
@@ -263,20 +272,29 @@ fn on_button(on_press: Callback<(String, Element)>) -> Callback<MouseEvent> {
 }
 
 /// Keeps the run in the address, so that a reload and the browser's Back lose nothing. The first
-/// run of a visit needs no address until the learner has changed it.
+/// run of a visit needs no address until the learner has changed it. Each further scenario that the
+/// learner chooses gets an entry in the browser's history.
 #[hook]
-fn use_address(play: &Play, tab: usize, is_in_sight: bool) {
+fn use_address(play: &Play, tabs: &Tabs, is_in_sight: bool) {
     let (state, play) = (&play.state, play.clone());
     let grain = if state.playback.playing { Micros::from_secs(1).0 } else { 1 };
-    let is_own = tab > 0 || play.is_free || !state.editing.past.is_empty();
+    let is_own = tabs.shown > 0 || play.is_free || !state.editing.past.is_empty();
     let run = (Shared(state.show.run.clone()), play.is_free, state.selection.view);
+    // The play that was on screen last, and how many links had been opened by then.
+    let (last, links) = (use_mut_ref(|| None::<(Play, u32)>), tabs.links_opened);
     use_effect_with((run, state.head.at.0 / grain, is_in_sight), move |_| {
-        let route = site::route();
+        let (route, before) = (site::route(), last.replace(Some((play.clone(), links))));
         // In a frame, such an address would show the stage alone after a reload.
         let is_home = matches!(&*route, "" | "#/" | "#/lessons") && is_own && !browser::is_framed();
         // A link that did not fit stays, beside the words that say so.
-        if (is_home || route.starts_with(ROUTE)) && play.state.notices.notes.is_empty() {
-            browser::replace_route_later(move || play.link());
+        if !(is_home || route.starts_with(ROUTE)) || !play.state.notices.notes.is_empty() {
+            return;
+        }
+        match before.filter(|(_, links_before)| *links_before == links && !browser::is_framed()) {
+            Some((left, _)) if left.scenario_name() != play.scenario_name() => {
+                browser::push_route(&left.link(), &play.link());
+            }
+            _ => browser::replace_route_later(move || play.link()),
         }
     });
 }

@@ -1,20 +1,43 @@
-//! Opens the start page's play.
+//! Fetches and simulates the start page's first run. This is a small chunk that comes with the main
+//! module, so it works while the code of the stage downloads, and no lesson has to load it.
 
+use std::cell::Cell;
+use std::pin::Pin;
 use std::rc::Rc;
 
-use lockscope_playground::{Linked, Play, Playground, system_of};
+use lockscope_playground::{Linked, Playground, Simulated, system_of};
 use web_sys::Element;
 
+use super::workbench_chunk::Download;
 use crate::browser::lessons;
 use crate::browser::lessons::load_system;
 
-/// A play that is ready for the stage.
-pub struct Opening {
+type Simulation = Pin<Box<dyn Future<Output = Option<FirstRun>>>>;
+
+/// The entry point of the chunk.
+pub struct OpeningChunk {
+    pub(super) simulate: fn(Element, Option<Linked>) -> Simulation,
+}
+
+/// The build moves all code that only this reaches into a file of its own.
+pub static OPENING_CHUNK: OpeningChunk =
+    OpeningChunk { simulate: |host, linked| Box::pin(simulate(host, linked)) };
+
+thread_local! {
+    pub static DOWNLOAD: Cell<Option<Download<OpeningChunk>>> = const { Cell::new(None) };
+}
+
+/// Loads the chunk. After a failure, the next call tries again.
+pub async fn load() -> Option<&'static OpeningChunk> {
+    DOWNLOAD.get()?().await
+}
+
+/// A run that waits for the stage.
+pub struct FirstRun {
     /// The newest edition of the playground's file.
     pub file: Rc<Playground>,
     pub tab: usize,
-    pub play: Play,
-    pub is_linked: bool,
+    pub run: Simulated,
 }
 
 /// The tab that a button or the playground's host names.
@@ -22,8 +45,8 @@ pub fn tab_of(element: &Element) -> usize {
     element.get_attribute("data-tab").and_then(|tab| tab.parse().ok()).unwrap_or(0)
 }
 
-/// Opens a link, or else the tab that the still picture has.
-pub async fn open(host: &Element, linked: Option<Linked>) -> Option<Opening> {
+/// Simulates a link's run, or else that of the tab that the still picture has.
+async fn simulate(host: Element, linked: Option<Linked>) -> Option<FirstRun> {
     let newest = lessons::playground(None).await?;
     let edition =
         linked.as_ref().and_then(Linked::edition).filter(|own| *own < newest.lesson.edition);
@@ -32,11 +55,11 @@ pub async fn open(host: &Element, linked: Option<Linked>) -> Option<Opening> {
         None => None,
     };
     let file = earlier.as_ref().unwrap_or(&newest);
-    let tab = linked.as_ref().map_or_else(|| tab_of(host), |linked| linked.tab(&file.lesson));
+    let tab = linked.as_ref().map_or_else(|| tab_of(&host), |linked| linked.tab(&file.lesson));
     load_system(system_of(&file.lesson, tab)).await.ok()?;
-    let play = match &linked {
-        Some(linked) => Play::of_link(file, linked)?,
-        None => Play::open(file, tab, false)?,
+    let run = match &linked {
+        Some(linked) => Simulated::of_link(file, linked)?,
+        None => Simulated::of_tab(file, tab)?,
     };
-    Some(Opening { file: newest, tab, play, is_linked: linked.is_some() })
+    Some(FirstRun { file: newest, tab, run })
 }

@@ -11,6 +11,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::browser;
+use crate::browser::dispatch::Message;
 use crate::browser::lessons::{has_system, load_system};
 
 #[derive(Clone, Default)]
@@ -20,6 +21,8 @@ pub struct Tabs {
     plays: Vec<Option<Play>>,
     pub shown: usize,
     pub wanted: Option<TabDownload>,
+    /// How many plays the address has opened. Those already have their entry in the history.
+    pub links_opened: u32,
 }
 
 /// The download of the system of a tab that the learner has pressed.
@@ -35,7 +38,7 @@ pub enum Change {
     /// A tab's system has arrived. The learner may want another tab by now.
     Loaded(Rc<Playground>, usize),
     Scenario(String),
-    Stage(Action),
+    Stage(Message),
     Press(Press, Micros),
 }
 
@@ -48,7 +51,8 @@ impl Tabs {
     fn sized(&self, play: Play) -> Play {
         let Some(shown) = self.play() else { return play };
         let Stage { width, height, .. } = shown.state.stage;
-        play.after(Action::Page(PageAction::Resize { width, height }))
+        play.with_diagram_hidden(shown.state.hides_diagram())
+            .after(Action::Page(PageAction::Resize { width, height }))
             .after(Action::Playback(PlaybackAction::Speed(shown.state.playback.speed)))
     }
 
@@ -84,12 +88,16 @@ impl Reducible for Tabs {
                 let kept = next.plays[tab]
                     .take()
                     .map(|own| if is_free { own.press(Press::Free, Micros::ZERO) } else { own });
+                next.links_opened += u32::from(linked.is_some());
                 let play = linked.or(kept).or_else(|| Play::open(&file, tab, is_free));
                 (next.file, next.shown, next.wanted) = (Some(file), tab, None);
                 play.map(|play| self.sized(play))
             }
             Change::Scenario(name) => self.in_scenario(&name).or_else(|| self.play().cloned()),
-            Change::Stage(action) => self.play().map(|play| play.after(action)),
+            Change::Stage(Message::Action(action)) => self.play().map(|play| play.after(action)),
+            Change::Stage(Message::DiagramHidden(is_hidden)) => {
+                self.play().map(|play| play.with_diagram_hidden(is_hidden))
+            }
             Change::Press(press, now) => self.play().map(|play| play.press(press, now)),
         };
         next.wanted.take_if(|download| *download == TabDownload::Failed);

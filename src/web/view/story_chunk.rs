@@ -6,9 +6,11 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use lockscope_state::State;
+use lockscope_state::saved_work::SavedWork;
 use yew::prelude::*;
 
 use super::lesson_page::LessonPage;
+use super::saved_work_chunk;
 use super::workbench_chunk::Download;
 use crate::browser::dispatch::Shared;
 use crate::browser::{storage, tab_memory};
@@ -22,10 +24,13 @@ pub struct StoryChunk {
 /// The build moves all code that only this reaches into a file of its own.
 pub static STORY_CHUNK: StoryChunk = StoryChunk { lesson };
 
-/// The stored work is read here, so that the start page does not download the code for it.
 fn lesson(mut state: State) -> Html {
     tab_memory::recall_hands(&mut state);
-    html! { <LessonPage state={Shared(Rc::new(storage::recall(state)))} /> }
+    let state = match saved_work_chunk::loaded() {
+        Some(chunk) => (chunk.saving.recall)(state),
+        None => state.recall(SavedWork::default(), &storage::tabs()),
+    };
+    html! { <LessonPage state={Shared(Rc::new(state))} /> }
 }
 
 thread_local! {

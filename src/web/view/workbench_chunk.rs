@@ -11,11 +11,15 @@ use lockscope_state::action::PageAction;
 use lockscope_state::model::Number;
 use lockscope_state::{Action, Destination, State};
 use wasm_bindgen_futures::JsFuture;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::animation::Animation;
 use crate::browser::dispatch::{Dispatcher, FULL_REDUCER, Reducer, Shared, StateProps};
-use crate::browser::site;
+use crate::browser::{self, site};
+
+/// The controls that need this chunk.
+const TOOLS: &str = "[data-tool], #help, .stage-tools > .switch, .story-end button";
 
 /// The time value whose field is open beside its drag handle.
 pub type OpenNumber = UseStateHandle<Option<Number>>;
@@ -33,7 +37,6 @@ pub struct WorkbenchChunk {
     pub(super) ask_for_file: fn(&str) -> Html,
     pub(super) workbench: fn(&StateProps, Shared<Animation>) -> Html,
     pub(super) dialogs: fn(&StateProps) -> Html,
-    pub(super) storage_warning: fn(&StateProps) -> Html,
     pub(super) handout: fn(&State) -> Html,
     /// A task, the sandbox, a quiz's result or a node's perspective, in place of the story's words.
     pub(super) words: fn(&StateProps) -> Html,
@@ -77,10 +80,34 @@ pub async fn load() -> Option<&'static WorkbenchChunk> {
     Some(chunk)
 }
 
-/// Loads the chunk once it is `wanted`, and again whenever more actions wait for it.
+/// Whether the pointer or the focus has reached a control that opens a tool. Its download then has
+/// a head start on the press.
+#[hook]
+fn use_tool_in_reach() -> bool {
+    let is_in_reach = use_state_eq(|| false);
+    let setter = is_in_reach.setter();
+    use_effect_with((), move |()| {
+        let listen_to = |name| {
+            let setter = setter.clone();
+            let document = browser::document()?;
+            Some(browser::listen(&document, name, move |event| {
+                let target = event.target_dyn_into::<Element>();
+                if target.and_then(|target| target.closest(TOOLS).ok()?).is_some() {
+                    setter.set(true);
+                }
+            }))
+        };
+        let listeners = ["pointerover", "focusin"].map(listen_to);
+        move || drop(listeners)
+    });
+    *is_in_reach
+}
+
+/// Loads the chunk once it is `wanted` or a tool is in reach, and again whenever more actions wait for it.
 #[hook]
 pub fn use_workbench_chunk(wanted: bool, waiting: usize, to: &Dispatcher) {
-    let to = to.clone();
+    let is_in_reach = use_tool_in_reach();
+    let (wanted, to) = (wanted || is_in_reach, to.clone());
     use_effect_with((wanted, waiting), move |&(wanted, waiting)| {
         if (wanted || waiting > 0) && loaded().is_none() {
             wasm_bindgen_futures::spawn_local(async move {

@@ -24,7 +24,6 @@ use super::stage::perspective::perspective_card;
 use super::stage::perspective_stage::PerspectiveStage;
 use super::stage::{drag, selection};
 use super::sweep::stage::SweepStage;
-use super::workbench::branches::StorageWarning;
 use super::workbench::tabs::{Workbench, legend};
 use super::workbench::tasks::{goal_banner, task};
 use super::workbench_chunk::WorkbenchChunk;
@@ -47,9 +46,6 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
         html! { <Workbench {page} {animation} /> }
     },
     dialogs,
-    storage_warning: |props| {
-        html! { <StorageWarning ..props.clone() /> }
-    },
     handout,
     words,
     goal: goal_banner,

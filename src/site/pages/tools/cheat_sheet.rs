@@ -33,7 +33,8 @@ pub fn cheat_sheet(
     };
     let figures: Vec<Element> =
         sheet.diagrams.iter().map(|diagram| diagram.figure(lessons)).collect::<Result<_, _>>()?;
-    let apart = text_tag("a", "", "The model answers print apart.").with("href", MODEL_ANSWERS);
+    let apart = text_tag("a", "", "The model answers have a page of their own.")
+        .with("href", MODEL_ANSWERS);
     let parts = [
         text_tag("h1", "", SHEET),
         tag("p", "lead screen", [text_tag("span", "", ABOUT), apart]),

@@ -11,6 +11,9 @@ use super::field::Field;
 use crate::browser;
 use crate::view::translation::translatable;
 
+/// The rest of a longer list shows with the help on all words.
+const MOST_SHOWN: usize = 12;
+
 #[derive(Properties, PartialEq)]
 pub struct WordsProps {
     /// The editor's id.
@@ -22,12 +25,13 @@ pub struct WordsProps {
 #[component]
 pub fn Words(WordsProps { id, words, field }: &WordsProps) -> Html {
     let (chosen, explains_all) = (use_state_eq(|| None::<usize>), use_state_eq(|| false));
-    let label = if words.iter().any(|word| word.is_folded) {
+    let label = if words.len() > MOST_SHOWN || words.iter().any(|word| word.is_folded) {
         strings::ALL_WORDS
     } else {
         strings::EXPLAIN_WORDS
     };
-    let words = Vec::from_iter(words.iter().filter(|word| *explains_all || !word.is_folded));
+    let shown = words.iter().filter(|word| *explains_all || !word.is_folded);
+    let words = Vec::from_iter(shown.take(if *explains_all { usize::MAX } else { MOST_SHOWN }));
     let current = chosen.filter(|index| *index < words.len());
     // Only the focus moves the stop for Tab. A resting pointer must not.
     let focused = use_state_eq(|| 0);

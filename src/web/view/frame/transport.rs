@@ -6,7 +6,7 @@ use lockscope_state::{Action, SPEEDS, strings};
 use yew::prelude::*;
 
 use crate::browser::animation::Nodes;
-use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::dispatch::{Message, StateProps, on_click};
 use crate::view::widgets::{BACK_ICON, Choice, FORWARD_ICON, PAUSE_ICON, PLAY_ICON, icon};
 
 /// Starts and stops time. With `on_renew`, it asks for another run instead.
@@ -37,11 +37,12 @@ pub fn step_button(StateProps { state, to }: &StateProps, is_forward: bool) -> H
     } else {
         (BACK_ICON, strings::playground::BACK, None)
     };
-    let [back, forward] = if state.steps_by_call() {
+    let [back, forward] = if state.steps_by_call() || state.workbench {
         [strings::STEP_BACK, strings::STEP_FORWARD]
     } else {
         [strings::ONE_EVENT_BACK, strings::frame::STEP_ONE_EVENT]
     };
+    let size = if state.workbench { state.playback.size } else { StepSize::Event };
     let name = if is_forward { forward } else { back };
     html! {
         <button
@@ -50,7 +51,7 @@ pub fn step_button(StateProps { state, to }: &StateProps, is_forward: bool) -> H
             aria-label={name}
             title={name}
             aria-disabled={(state.head.event == limit).then_some("true")}
-            onclick={on_click(to, Action::Playback(PlaybackAction::Step(StepSize::Event, is_forward)))}
+            onclick={on_click(to, Action::Playback(PlaybackAction::Step(size, is_forward)))}
         >
             { icon(path) }
             <span>{ words }</span>
@@ -74,7 +75,7 @@ pub fn undo_button(StateProps { state, to }: &StateProps) -> Html {
 /// The speed, and how much faster a wait runs just now.
 pub fn speed(StateProps { state, to }: &StateProps, nodes: &Nodes) -> Html {
     let options = Vec::from(SPEEDS.map(|speed| (speed.to_string(), strings::speed(speed))));
-    let on_choice = to.0.filter_reform(|speed: String| {
+    let on_choice = to.0.reform(Message::Action).filter_reform(|speed: String| {
         Some(Action::Playback(PlaybackAction::Speed(speed.parse().ok()?)))
     });
     html! {

@@ -89,7 +89,7 @@ pub fn ProblemStage(
                 link_words={strings::COPY_RUN_LINK}
                 route={move |()| route.to_string()}
                 slides={move |()| printed_slides::of_run(&printed)}
-                on_open={props.to.0.reform(|()| Action::Playback(PlaybackAction::Pause))}
+                on_open={props.to.doing(Action::Playback(PlaybackAction::Pause))}
             />
         },
         has_undo: true,

@@ -18,7 +18,7 @@ use web_sys::{HtmlElement, Node};
 use yew::prelude::*;
 
 use super::heads::{Heads, Pointed, client_buttons};
-use super::rows::{Edge, Rows, hint};
+use super::rows::{Edge, LEAST_HEIGHT, Rows, hint};
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::diagram_scroll::in_sight;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
@@ -163,6 +163,9 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
             </clipPath>
             <Layer run={&run} picture={&picture} grows=true {at} {next} pending={state.pending_events()} {stretch} lit={&lit} />
             <Layer {run} picture={&picture} {at} pending={state.pending_events()} {stretch} {lit} />
+            if let Some(edge) = state.recedes_above() {
+                <rect class="veil" y={top.to_string()} width={width.to_string()} height={(edge - top).max(0).to_string()} />
+            }
             <g class="question-mark">{ nodes(&state.question_mark()) }</g>
             <g class="ring">{ nodes(&state.ring()) }</g>
             <MovingLayer {picture} nodes={props.nodes.clone()} has_playhead={is_full} />
@@ -202,7 +205,7 @@ fn fold_buttons(props: &DiagramProps, stretch: (i32, i32), is_unfolding: &Rc<Cel
             let _ = scroll.cast::<HtmlElement>().map(|scroll| scroll.focus());
             to.dispatch(Action::Select(SelectAction::Event(event)));
         };
-        let area = Area { top: fold.area.top - 3, bottom: fold.area.top + 21, ..fold.area };
+        let area = Area { bottom: fold.area.bottom.max(fold.area.top + LEAST_HEIGHT), ..fold.area };
         Some(html! {
             <button
                 type="button"

@@ -17,7 +17,7 @@ use super::network::{PARTITION_ID, network_buttons};
 use super::picture_tabs::{Shown, picture_tabs};
 use super::steps::steps;
 use crate::browser::animation::{Animation, Nodes};
-use crate::browser::dispatch::{Shared, StateProps};
+use crate::browser::dispatch::{Message, Shared, StateProps};
 use crate::browser::{self, use_width};
 use crate::view::translation::translatable;
 
@@ -45,6 +45,14 @@ pub fn Pictures(props: &PicturesProps) -> Html {
     // A button far below, such as the sandbox's, may have started time.
     browser::use_reveal("stage", state.playback.playing.then_some(()));
     let shows_both = shown == Shown::Both;
+    use_effect_with(
+        (shows_both, state.hides_diagram(), to.clone()),
+        |(shows_both, is_hidden, to)| {
+            if shows_both == is_hidden {
+                to.0.emit(Message::DiagramHidden(!shows_both));
+            }
+        },
+    );
     let onpointerover = shows_both.then(|| {
         let (state, pointed) = (state.clone(), pointed.setter());
         Callback::from(move |event: PointerEvent| pointed.set(pointed_at(&event, &state)))

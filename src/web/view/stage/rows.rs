@@ -17,7 +17,7 @@ use crate::browser::svg_nodes::placed;
 /// A longer list would slow each step. Going back in time gives the earlier rows.
 const MOST_LISTED: usize = 200;
 /// WCAG's least size of a target.
-const LEAST_HEIGHT: i32 = 24;
+pub const LEAST_HEIGHT: i32 = 24;
 
 #[derive(PartialEq, Properties)]
 pub struct RowsProps {

@@ -1,6 +1,5 @@
 //! The line under the picture: the verdict in a few words, or else who holds the lock.
 
-use lockscope_cluster::Status;
 use lockscope_narrate::{self as narrate, Headline, Tone, isolated};
 use lockscope_state::action::PageAction;
 use lockscope_state::{Action, strings};
@@ -45,13 +44,9 @@ fn content(props: &StateProps, event: u32) -> Html {
         (None, Some(step)) => sentence(step),
         // On the way to a story's next part, the holders change faster than anybody reads.
         (None, None) if is_asking || state.is_travelling() => html! {},
-        (None, None) if let Some(beat) = state.stage_beat() => {
-            html! { <p>{ isolated(&beat.caption.title) }</p> }
+        (None, None) => {
+            html! { <p>{ isolated(&state.show.cluster().status(state.head.moment())) }</p> }
         }
-        (None, None) => match state.show.cluster().status(state.head.moment()) {
-            Status::Locks(words) => html! { <p>{ isolated(&words) }</p> },
-            Status::News(words) => html! { <p class="sentence is-news">{ isolated(&words) }</p> },
-        },
     }
 }
 
@@ -75,7 +70,7 @@ fn result(props: &StateProps, headline: &Headline, event: u32, step: Option<Stri
     });
     html! {
         <>
-            <button type="button" popovertarget="verdict-details" title={strings::VERDICT_DETAILS} {onclick}>
+            <button type="button" popovertarget="verdict-details" data-tool="" title={strings::VERDICT_DETAILS} {onclick}>
                 { tone(Some(shown)) }
                 <span class={step.is_some().then_some("sentence")}>
                     <strong class={tone_class(shown)}>{ isolated(&words) }</strong>

@@ -86,7 +86,7 @@ pub fn story_tools(props: &StateProps) -> Html {
 pub fn share_button(class: &'static str, props: &StateProps) -> Html {
     let onclick = on_click(&props.to, Action::Page(PageAction::Dialog(Some(DialogKind::Share))));
     html! {
-        <button type="button" {class} aria-haspopup="dialog" {onclick}>
+        <button type="button" {class} aria-haspopup="dialog" data-tool="" {onclick}>
             { strings::OPEN_SHARE }
         </button>
     }

@@ -21,17 +21,9 @@ pub fn edition_note(state: &State) -> Html {
         };
     }
     let lesson = &state.lesson;
-    let outdated = lesson.newest_edition.is_some();
-    let named = outdated || state.workbench && lesson.has_editions();
     html! {
-        if named {
-            <p class="edition">
-                { strings::edition_shown(lesson.edition) }
-                if outdated {
-                    { " " }
-                    { newest_link(&lesson.id) }
-                }
-            </p>
+        if lesson.newest_edition.is_some() {
+            <p class="edition">{ strings::IS_OLDER_VERSION }{ " " }{ newest_link(&lesson.id) }</p>
         }
     }
 }

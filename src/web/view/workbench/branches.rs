@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lockscope_core::run::{Branch, LONGEST_NAME};
 use lockscope_narrate::isolated;
-use lockscope_state::action::{Against, PageAction, SearchAction, WorkAction};
+use lockscope_state::action::{Against, SearchAction, WorkAction};
 use lockscope_state::model::Tab;
 use lockscope_state::other_edition::EditionBranch;
 use lockscope_state::{Action, State, strings};
@@ -16,6 +16,7 @@ use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::browser::site::url_of;
 use crate::browser::{self, listen, storage};
 use crate::view::open_file::OpenFile;
+use crate::view::storage_warning::save_button;
 use crate::view::translation::translatable;
 use crate::view::widgets::tone;
 
@@ -253,45 +254,6 @@ fn Rename(props: &RenameProps) -> Html {
     }
 }
 
-/// Warns that the browser cannot store the work, and offers remedies. The learner can dismiss the
-/// warning.
-#[component]
-pub fn StorageWarning(props: &StateProps) -> Html {
-    let read = use_state_eq(|| false);
-    let Some((words, discards)) = storage::keeping().filter(|_| !*read) else { return html! {} };
-    let (state, to) = (props.state.clone(), props.to.clone());
-    let discard = Callback::from(move |_: MouseEvent| storage::discard(&state, &to));
-    let close = Callback::from(move |_: MouseEvent| {
-        read.set(true);
-        browser::focus("lesson");
-    });
-    translatable(html! {
-        <section class="note" id="keeping" role="alert">
-            <p>{ words }</p>
-            <p class="pair">
-                { save(props) }
-                if discards {
-                    <button type="button" class="link" onclick={discard}>
-                        { strings::DISCARD }
-                    </button>
-                }
-                <button type="button" class="link" onclick={close}>
-                    { strings::CLOSE }
-                </button>
-            </p>
-        </section>
-    })
-}
-
-/// The button that exports all branches.
-fn save(props: &StateProps) -> Html {
-    let (state, to) = (props.state.clone(), props.to.clone());
-    let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Page(PageAction::Notice(storage::save_file(Some(&state)))));
-    });
-    html! { <button type="button" class="plain" {onclick}>{ strings::SAVE_WORK }</button> }
-}
-
 /// The controls that save and open files.
 fn files(props: &StateProps, on_import: Callback<()>) -> Html {
     let kept = &props.state.work.kept;
@@ -300,7 +262,7 @@ fn files(props: &StateProps, on_import: Callback<()>) -> Html {
     let forget = on_click(&props.to, Action::Work(WorkAction::Forget));
     html! {
         <div class="files" role="group" aria-label={strings::FILES}>
-            { save(props) }
+            { save_button(props) }
             <OpenFile page={props} {on_import} />
             <p class="quiet">{ strings::WORK_STAYS }</p>
             if answered {

@@ -1,4 +1,4 @@
-//! The workbench's playback tools: play, step, step size, speed and going to a step.
+//! What the workbench adds to the stage's transport: rewinding, step size, speed and going to a step.
 
 use lockscope_state::action::{PageAction, PlaybackAction};
 use lockscope_state::model::DialogKind;
@@ -10,26 +10,10 @@ use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::view::widgets::{Choice, icon};
 
 const TO_START: &str = "M5 4v12M16 4l-8 6 8 6z";
-const BACK: &str = "M12 5l-5 5M7 10l5 5";
-const PLAY: &str = "M6 3.5v13l10-6.5z";
-const PAUSE: &str = "M6 4h3v12H6zM11.5 4h3v12h-3z";
-const FORWARD: &str = "M8 5l5 5M13 10l-5 5";
 
 pub fn playback_tools(StateProps { state, to }: &StateProps) -> Html {
     let playback = &state.playback;
-    let button = |name: &'static str, path, action| {
-        let onclick = on_click(to, Action::Playback(action));
-        html! {
-            <button type="button" class="square" aria-label={name} title={name} {onclick}>
-                { icon(path) }
-            </button>
-        }
-    };
-    let toggle = if playback.playing {
-        button(strings::STOP_RUN, PAUSE, PlaybackAction::Pause)
-    } else {
-        button(strings::PLAY_RUN, PLAY, PlaybackAction::Play)
-    };
+    let rewind = on_click(to, Action::Playback(PlaybackAction::Start));
     // A node does not know how many events the whole run has.
     let position = match state.seen_so_far() {
         Some(seen) => strings::events_seen(seen.len()),
@@ -44,10 +28,9 @@ pub fn playback_tools(StateProps { state, to }: &StateProps) -> Html {
     let go = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::GoToStep))));
     html! {
         <div class="playback-tools" role="group" aria-label={strings::PLAYBACK}>
-            { button(strings::REWIND, TO_START, PlaybackAction::Start) }
-            { button(strings::STEP_BACK, BACK, PlaybackAction::Step(playback.size, false)) }
-            { toggle }
-            { button(strings::STEP_FORWARD, FORWARD, PlaybackAction::Step(playback.size, true)) }
+            <button type="button" class="square" aria-label={strings::REWIND} title={strings::REWIND} onclick={rewind}>
+                { icon(TO_START) }
+            </button>
             <button type="button" class="link go-to-step" aria-haspopup="dialog" onclick={go}>
                 <span class="event-number">{ position }</span>
                 { " " }

@@ -1,0 +1,83 @@
+//! The way to the code that reads and writes saved work, which a first visit does not need at once.
+//!
+//! A closing tab cannot wait for a download. So the chunk loads after the first press, and an answer
+//! counts only once the chunk is there.
+
+use std::cell::Cell;
+
+use lockscope_state::{Action, State};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::storage_warning::StorageWarning;
+use super::workbench_chunk::Download;
+use crate::browser::dispatch::{Dispatcher, Message, StateProps};
+use crate::browser::storage::{self, Saving};
+
+/// The entry points of the chunk.
+pub struct SavedWorkChunk {
+    pub(super) saving: Saving,
+    pub(super) warning: fn(&StateProps) -> Html,
+}
+
+/// The build moves all code that only this reaches into a file of its own.
+pub static SAVED_WORK_CHUNK: SavedWorkChunk = SavedWorkChunk {
+    saving: Saving::CODE,
+    warning: |props| html! { <StorageWarning ..props.clone() /> },
+};
+
+thread_local! {
+    pub static DOWNLOAD: Cell<Option<Download<SavedWorkChunk>>> = const { Cell::new(None) };
+    static LOADED: Cell<Option<&'static SavedWorkChunk>> = const { Cell::new(None) };
+}
+
+/// The chunk, if it has loaded.
+pub fn loaded() -> Option<&'static SavedWorkChunk> {
+    LOADED.get()
+}
+
+/// Loads the chunk. After a failure, the next call tries again.
+pub async fn load() -> Option<&'static SavedWorkChunk> {
+    let chunk = DOWNLOAD.get()?().await?;
+    LOADED.set(Some(chunk));
+    Some(chunk)
+}
+
+/// Calls back once the chunk has loaded or has failed to, and at once if it is there.
+fn after_loading(then: impl FnOnce() + 'static) {
+    if loaded().is_some() {
+        return then();
+    }
+    spawn_local(async move {
+        load().await;
+        then();
+    });
+}
+
+fn with_saving(callback: Callback<&'static Saving>) {
+    after_loading(move || loaded().into_iter().for_each(|chunk| callback.emit(&chunk.saving)));
+}
+
+/// Saves a lesson's work. Returns the page with a dispatcher whose answers wait for the chunk.
+#[hook]
+pub fn use_saved_work(page: StateProps) -> StateProps {
+    let StateProps { state, to } = page;
+    storage::use_store(&state, &to, with_saving);
+    use_effect_with(is_near_an_answer(&state), |is_near| {
+        if *is_near {
+            after_loading(|| {});
+        }
+    });
+    let to = use_callback(to, |message, to| match message {
+        Message::Action(action @ Action::Answer(_)) => {
+            let to = to.clone();
+            after_loading(move || to.dispatch(action));
+        }
+        other => to.0.emit(other),
+    });
+    StateProps { state, to: Dispatcher(to) }
+}
+
+fn is_near_an_answer(state: &State) -> bool {
+    state.story.slide > 0 || state.lesson.is_quiz()
+}

@@ -1,0 +1,48 @@
+//! The warning that the browser does not keep the learner's work, and the way to keep it in a file.
+
+use lockscope_state::action::PageAction;
+use lockscope_state::{Action, strings};
+use yew::prelude::*;
+
+use super::translation::translatable;
+use crate::browser::dispatch::StateProps;
+use crate::browser::{self, storage};
+
+/// Warns that the browser cannot store the work, and offers remedies. The learner can dismiss the
+/// warning.
+#[component]
+pub fn StorageWarning(props: &StateProps) -> Html {
+    let read = use_state_eq(|| false);
+    let Some((words, discards)) = storage::keeping().filter(|_| !*read) else { return html! {} };
+    let (state, to) = (props.state.clone(), props.to.clone());
+    let discard = Callback::from(move |_: MouseEvent| storage::discard(&state, &to));
+    let close = Callback::from(move |_: MouseEvent| {
+        read.set(true);
+        browser::focus("lesson");
+    });
+    translatable(html! {
+        <section class="note" id="keeping" role="alert">
+            <p>{ words }</p>
+            <p class="pair">
+                { save_button(props) }
+                if discards {
+                    <button type="button" class="link" onclick={discard}>
+                        { strings::DISCARD }
+                    </button>
+                }
+                <button type="button" class="link" onclick={close}>
+                    { strings::CLOSE }
+                </button>
+            </p>
+        </section>
+    })
+}
+
+/// The button that exports all branches.
+pub fn save_button(props: &StateProps) -> Html {
+    let (state, to) = (props.state.clone(), props.to.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        to.dispatch(Action::Page(PageAction::Notice(storage::save_file(Some(&state)))));
+    });
+    html! { <button type="button" class="plain" {onclick}>{ strings::SAVE_WORK }</button> }
+}
