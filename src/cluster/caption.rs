@@ -5,7 +5,7 @@
 
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, Micros};
+use lockscope_core::sim::{EventId, Micros, What};
 use lockscope_narrate::account::{Account, Leadership, Tenure};
 use lockscope_narrate::{self as narrate, Tone, name_in_sentence};
 
@@ -48,7 +48,7 @@ pub struct Situation {
     /// What has come of the last fault: a loss or rejection, servers that cannot decide, or else
     /// the latest consequence.
     pub outcome: Option<Caption>,
-    /// The remark on that fault itself, unless it is out of date.
+    /// The remark on that fault itself, unless it is out of date. It is `None` after any other action.
     pub fault: Option<Caption>,
     /// Who holds the lock. It is empty in a run without locks.
     pub holders: String,
@@ -66,9 +66,15 @@ impl Situation {
         let recent = Vec::from_iter(remarks.iter().filter(is_recent).filter(|r| !r.is_routine));
         let current = || recent.iter().copied().rev().take_while(|r| !is_old(account, r.event));
         let consequence = current().find(|remark| !restates_a_fault(run, remark));
-        let outcome =
-            damage(account, &recent).or_else(|| outage(account)).or(consequence.map(Caption::of));
-        let fault = current().find(|remark| restates_a_fault(run, remark)).map(Caption::of);
+        let outage = || outage(account).filter(|_| may_cause_outage(run, since));
+        let outcome = damage(account, &recent).or_else(outage).or(consequence.map(Caption::of));
+        // Several faults may share an instant, and the learner's last one need not be the last event.
+        let mut faults = current().filter(|remark| restates_a_fault(run, remark));
+        let fault = faults.find(|remark| since == 0 || remark.event == since).map(|remark| {
+            let is_on_server = is_server(run, remark.event) && remark.text.is_empty();
+            let servers = is_on_server.then(|| state_of_servers(account)).flatten();
+            Caption::of(remark).and(&servers.unwrap_or_default())
+        });
         let has_stale_holder = account.stale().next().is_some();
         let is_held = account.held().any(|hold| hold.tenure == Tenure::Holding);
         let holders = match now.event.map(|last| narrate::holders(run, EventId(last), now.at)) {
@@ -80,10 +86,6 @@ impl Situation {
             _ => format!("Nobody has the {}.", run.names().wording.lock),
         };
         let is_handover = !is_held && !has_stale_holder && can_grant(account);
-        let fault = fault.map(|fault| match fault.text.is_empty() {
-            true => fault.and(&state_of_servers(account).unwrap_or_default()),
-            false => fault,
-        });
         Situation { outcome, fault, holders, is_handover, has_stale_holder }
     }
 
@@ -101,6 +103,22 @@ pub(crate) fn restates_a_fault(run: &Run, remark: &Remark) -> bool {
     let is_fault =
         run.record.event(event).note().is_none() || run.edit_events.contains(&Some(event));
     !remark.is_outcome && is_fault
+}
+
+fn is_server(run: &Run, event: u32) -> bool {
+    run.names().node(run.record.event(EventId(event)).node).kind == NodeKind::Service
+}
+
+/// Whether an outage of the servers can be the outcome of the fault at this event. After any other
+/// fault, it is old news.
+fn may_cause_outage(run: &Run, event: u32) -> bool {
+    let Some(fault) = run.record.events.get(event as usize) else { return false };
+    let serves = |node| run.names().node(node).kind == NodeKind::Service;
+    let mut links = run.record.events[event as usize..].iter().map_while(|link| match link.what {
+        What::Cut(other) | What::Heal(other) if link.at == fault.at => Some([link.node, other]),
+        _ => None,
+    });
+    event == 0 || serves(fault.node) || links.any(|ends| ends.into_iter().any(serves))
 }
 
 fn is_old(account: &Account, event: u32) -> bool {
@@ -178,7 +196,7 @@ fn state_of_servers(account: &Account) -> Option<String> {
     if quorum.up == quorum.servers || !quorum.cut_off.is_empty() || outage(account).is_some() {
         return None;
     }
-    Some(format!("{}, which is still a quorum.", count_up(account)?))
+    Some(format!("{}, so clients can still reach a quorum.", count_up(account)?))
 }
 
 fn count_up(account: &Account) -> Option<String> {

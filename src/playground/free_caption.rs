@@ -19,8 +19,9 @@ pub(crate) struct FreeCaption {
 
 pub(crate) fn free_caption(state: &State) -> FreeCaption {
     let without_action = |caption| FreeCaption { action: String::new(), caption };
-    if let Some(call) = state.stage.stepped.then(|| state.stepped_call()).flatten() {
-        return without_action(call);
+    // The step is then the last action, and the caption explains its row.
+    if state.stage.stepped {
+        return without_action(state.caption());
     }
     let is_written = state.stage_beat().is_some_and(|beat| !beat.caption.text.is_empty())
         || state.written_beat().is_some();
@@ -34,7 +35,8 @@ pub(crate) fn free_caption(state: &State) -> FreeCaption {
         Some(outcome) => (action.words, outcome),
         None => {
             let tone = if has_stale_holder { Tone::Near } else { Tone::Calm };
-            let text = fault.map(|fault| fault.text).unwrap_or_default();
+            let text =
+                fault.filter(|_| action.is_fault).map(|fault| fault.text).unwrap_or_default();
             (String::new(), Caption { tone, title: action.words, text })
         }
     };

@@ -19,6 +19,8 @@ pub(crate) struct LastAction {
     pub words: String,
     /// The first event that can be its outcome.
     pub since: u32,
+    /// It begins or ends a fault, so the cluster may have a remark on it.
+    pub is_fault: bool,
     at: Micros,
     /// It is what *Undo* would take back.
     is_newest: bool,
@@ -33,7 +35,7 @@ pub(crate) fn last_action(state: &State) -> Option<LastAction> {
     // A setting holds for the whole run, so it is in force wherever the playhead stands.
     let Some(words) = changed_setting(state) else { return timed };
     let (since, at) = timed.map_or((0, Micros::ZERO), |timed| (timed.since, timed.at));
-    Some(LastAction { words, since, at, is_newest: true })
+    Some(LastAction { words, since, is_fault: false, at, is_newest: true })
 }
 
 /// The beginning and the end of each fault that is not the scenario's own.
@@ -52,13 +54,16 @@ fn faults(state: &State) -> Vec<LastAction> {
         let is_newest = before.is_some_and(|before| !before.contains(text));
         if Some(event.0) <= state.head.event {
             let (words, at) = (fault.by_learner(), run.record.event(event).at);
-            actions.push(LastAction { words, since: event.0, at, is_newest });
+            // If the last press has only ended this fault, its beginning is an old action.
+            let is_same = |old: &String| first_words(old) == first_words(text);
+            let is_newest = is_newest && !before.is_some_and(|before| before.iter().any(is_same));
+            actions.push(LastAction { words, since: event.0, is_fault: true, at, is_newest });
         }
         let end = end_of(run, edit, began)
             .filter(|(_, since, _)| edit.fault.word == "delay" || Some(*since) <= state.head.event);
         if let Some((verb, since, at)) = end {
             let words = format!("You {verb} {}.", fault.object);
-            actions.push(LastAction { words, since, at, is_newest });
+            actions.push(LastAction { words, since, is_fault: true, at, is_newest });
         }
     }
     actions
@@ -92,6 +97,7 @@ fn joins(state: &State) -> Vec<LastAction> {
     let join = |(client, at)| LastAction {
         words: format!("You added client {}.", short_name(run, client)),
         since: run.record.events.partition_point(|event| event.at < at) as u32,
+        is_fault: false,
         at,
         is_newest: before.is_some_and(|before| before != name),
     };

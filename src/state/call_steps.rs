@@ -84,8 +84,7 @@ impl State {
     }
 
     /// What the call at the playhead was for. Harm or a rejection says more than that.
-    #[doc(hidden)]
-    pub fn stepped_call(&self) -> Option<Caption> {
+    fn stepped_call(&self) -> Option<Caption> {
         let cluster = self.show.cluster();
         let row = self.show.rows().iter().rfind(|(_, end)| Some(end.0) == self.head.event);
         let row = row.filter(|(call, end)| {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Cluster, Moment, Options};
-use lockscope_core::judge::Testimony;
+use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
 use lockscope_diagram::is_crowd;
 use lockscope_lesson::{Beat, Detail, PictureKind, anchor};
@@ -134,7 +134,9 @@ impl State {
         };
         let note = event.and_then(|event| self.show.run.record.events.get(event as usize)?.note());
         part.filter(|_| self.shows_slide()).and_then(|part| part.explains).or(match note {
-            Some(Testimony::Keep { .. }) => Some(Detail::Value),
+            Some(Testimony::Keep { .. } | Testimony::Ask { ask: Ask::Release, .. }) => {
+                Some(Detail::Value)
+            }
             Some(Testimony::Count(..)) => Some(Detail::Validity),
             _ => None,
         })

@@ -273,7 +273,7 @@ for (const [width, height] of [[390, 844], [320, 640], [844, 390], [640, 400]]) 
       await button(tab, "Step forward").tap();
       await shot(tab, `phone-${width}x${height}-${view}`);
       const overflow = await tab.locator("html, .slide, .tool-scroll").evaluateAll((all) => all.map((box) => box.scrollWidth - box.clientWidth));
-      assert.deepEqual(overflow, [0, 0, 0], view);
+      assert.deepEqual(new Set(overflow), new Set([0]), view);
       // The rows above the picture, the verdict, and the rows of a program or table are 24 px high at least, and all else 44 px.
       const small = await tab.locator("button, select").evaluateAll((all) => all
         .filter((control) => control.checkVisibility() && !control.closest(".stage, .prose"))

@@ -43,10 +43,10 @@ test("at 1280 by 720, both pictures have 20 px and the caption 28 px, with up to
     await tab.goto("about:blank");
     await tab.goto(`${TODAY.url}#/play?edition=5&run=${run}&time=12s&part=free`);
     await button(tab, "Present").click();
-    for (const picture of ["Cluster", "Sequence diagram"]) {
+    for (const [picture, within] of [["Cluster", ".cluster"], ["Sequence diagram", ".stage-scroll"]]) {
       await tab.getByRole("button", { name: picture, exact: true }).click();
       await painted(tab);
-      assert.deepEqual(await tab.evaluate(smallLabels, 20), [], `${run}, ${picture}`);
+      assert.deepEqual(await tab.evaluate(smallLabels, { least: 20, within }), [], `${run}, ${picture}`);
       assert.deepEqual(await tab.evaluate(flaws), [], `${run}, ${picture}`);
     }
     const caption = await tab.locator(".caption-text:visible").first().evaluate((text) => parseFloat(getComputedStyle(text).fontSize));

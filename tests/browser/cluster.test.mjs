@@ -98,7 +98,7 @@ test("servers, wires and messages react to a press, and Undo takes it back", pag
 
   await cluster(tab).getByRole("button", { name: "Hold back the message “read” from A to Storage" }).click();
   await cluster(tab).getByRole("button", { name: /^Lose the message “read”/ }).click();
-  await words(tab).getByText("One message from A to the storage was lost").first().waitFor();
+  await words(tab).getByText("A’s read to the storage was lost").first().waitFor();
   for (let undone = 0; undone < 4; undone += 1) await tab.keyboard.press("Control+z");
   await reaches(tab, "lowest");
   assert.equal(await hash(tab), before);
@@ -142,7 +142,7 @@ test("two presses lose the very arrow that the learner points at", page(async ({
   const arrow = await tab.locator("#stage [data-event]", { hasText: /100\s\+\s20/ }).first().locator("text").first().boundingBox();
   await tab.mouse.click(arrow.x + arrow.width / 2, arrow.y + arrow.height / 2);
   await button(tab, "Lose the request").click();
-  await words(tab).getByText("One message from B to the storage was lost").first().waitFor(PLAYING);
+  await words(tab).getByText("B’s write to the storage was lost").first().waitFor(PLAYING);
 }));
 
 test("a press on a fold shows its calls, and leaves the time alone", page(async ({ open }) => {

@@ -6,7 +6,7 @@ import { accessible } from "./axe.mjs";
 import { PHONE, button, hash, heard, sideways, verdict } from "./lesson_page.mjs";
 import { page, shot } from "./lib.mjs";
 import { main, nextSlide, slide, words } from "./story.mjs";
-import { openTools, showTools } from "./workbench.mjs";
+import { loadTools, openTools, showTools } from "./workbench.mjs";
 
 const FIRE = "#/lesson/redlock-under-fire";
 const title = (tab) => words(tab).getByRole("heading");
@@ -139,7 +139,7 @@ test("on paper the debate is a table, and so are designs against attacks; withou
     await accessible(tab, { rules: { "target-size": { enabled: true } } });
   }
   const tab = await open(`${FIRE}?part=story.opening`);
-  await tab.locator("#workbench").waitFor({ state: "attached" });
+  await loadTools(tab);
   assert.equal(await tab.locator(".claims").count(), 0);
   await tab.emulateMedia({ media: "print" });
   await tab.locator(".handout .pinned").waitFor();

@@ -7,7 +7,7 @@ import { page } from "./lib.mjs";
 import { WINDOW, button, openLive, playground, says } from "./playground.mjs";
 
 const rows = (tab) => tab.getByRole("list", { name: "Rows of the sequence diagram" }).getByRole("listitem").allTextContents();
-const folds = (tab) => tab.getByRole("button", { name: /^\+ \d+ rows/ });
+const folds = (tab) => tab.getByRole("button", { name: /^[A-C]: (acquire|notified) gives/ });
 const scrollTop = (tab) => tab.locator(".stage-scroll").evaluate((box) => box.scrollTop);
 
 /** A locator's click would first scroll the diagram, which takes the hint away. */
@@ -34,12 +34,17 @@ test("a screen reader gets the recipe's calls and replies, and Step says each", 
   for (const row of recipe) assert.ok(heard.some((words) => words.startsWith(row)), `${row} in ${heard.join("\n")}`);
 }));
 
-test("a stop folds rows until its evidence fits, and a fold opens by keyboard", page(async ({ open }) => {
-  const tab = await openLive(open, WINDOW, "#/play?edition=3&run=zookeeper&time=1s");
+test("a stop fits with its operations folded, and a fold opens by keyboard", page(async ({ open }) => {
+  const tab = await openLive(open, { viewport: { width: 1366, height: 650 } });
+  await button(tab, "ZooKeeper").click();
+  await says(tab, "A’s znode is the lowest, so");
   await button(tab, "Pause A").click();
   await says(tab, "Now wake A");
+  await button(tab, "Wake A").click();
+  await says(tab, "is gone");
   assert.equal(await scrollTop(tab), 0);
   const names = await folds(tab).evaluateAll((all) => all.map((fold) => fold.ariaLabel));
+  assert.ok(names.length >= 4, names.join());
   assert.equal(new Set(names).size, names.length, "each fold has a name of its own");
   await accessible(tab);
 

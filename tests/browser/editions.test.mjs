@@ -17,7 +17,7 @@ const first = await lockscope(["run", `${LESSONS}/05-lease-expiration.md`]);
 const newest = await lockscope(["run", "lessons/05-lease-expiration.md", "--variant", "calm"]);
 
 const shows = (tab, run) => tab.locator(`.stage[data-run-hash="${run.hash}"]`).waitFor();
-const toNewest = (tab) => tab.getByRole("link", { name: "Open the newest edition" });
+const toNewest = (tab) => tab.getByRole("link", { name: "Open the newest version" });
 const toRuns = (tab) => tab.getByRole("tab", { name: "Runs" }).click();
 const rows = (tab) => tab.locator(".branches > ul > li");
 
@@ -25,7 +25,7 @@ test("a link to a run opens the first edition, which leads to the newest", page(
   assert.notEqual(first.hash, newest.hash);
   const tab = await open(`${LESSON}?event=20`, { url });
   await shows(tab, first);
-  assert.match(await tab.locator(".edition").innerText(), /^This is edition 1 of/);
+  assert.match(await tab.locator(".edition").innerText(), /^This link opens an older version/);
   assert.equal(await tab.locator(".about-link li").count(), 0);
   await shot(tab, "edition-1");
   await toNewest(tab).click();
@@ -60,7 +60,7 @@ test("the newest edition lists released work, and opens it in the first", page(a
   const tab = await open(`${LESSON}?workbench=1`, { url });
   await toRuns(tab);
   await tab.locator("input[type=file]").setInputFiles(KEPT);
-  await tab.locator("#work-told", { hasText: "in edition 1 of this lesson" }).waitFor();
+  await tab.locator("#work-told", { hasText: "in another version of this lesson" }).waitFor();
   assert.equal(await rows(tab).filter({ hasText: "Edition 1" }).count(), branches.length);
   await shot(tab, "edition-rows");
   await tab.reload();

@@ -68,7 +68,8 @@ test("words typed on another page all arrive in the search", page(async ({ open 
 
 test("people's words find their lessons, and each hit shows why", page(async ({ open }) => {
   const tab = await openToday(open, "cheat-sheet.html", { started: false });
-  await tab.getByRole("banner").getByRole("link", { name: "Search" }).click();
+  await field(tab).press("Enter");
+  await tab.waitForURL(/#\/search/);
   await hasFocus(field(tab));
   for (const [words, file] of [
     ["SETNX", "lessons/one-redis.html#part="],

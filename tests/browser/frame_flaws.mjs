@@ -29,8 +29,8 @@ export function brokenPromises({ layout, isGuided }) {
   found.push(...shown(`.stage, ${words}`).filter((part) => !isOnScreen(part, foot)).map((part) => `${part.className || "the heading"} is not on the first screen`));
   const pictures = shown(".cluster-scroll, .stage-scroll").length;
   if (pictures === 0 || (isPhone && pictures > 1)) found.push(`there are ${pictures} pictures`);
-  // Beside a part that asks for one picture, the stage offers both.
-  const mayHaveOne = has("#show-both, .has-editor, .has-crowd, .sweep, .run-title, .present :is(.prediction, .story-end)");
+  // Beside a part that asks for one picture, the stage offers both. Present enlarges one.
+  const mayHaveOne = has("#show-both, .has-editor, .has-crowd, .sweep, .run-title, .present, .presenting");
   if (layout === "wide" && pictures < 2 && !mayHaveOne && has(".cluster")) found.push("there is no room for both pictures");
   if (!isPhone && !document.querySelector("#home") && page.scrollHeight > innerHeight + 1) found.push("the page scrolls");
   const [news, diagram] = [document.querySelector(".news-area"), shown(".stage-scroll")[0]];

@@ -61,14 +61,15 @@ test("from each kind of page, each area is one press away, or two on a phone", p
     const tab = await open("lessons/born-expired.html", { url, viewport });
     const header = tab.getByRole("banner");
     const entry = (name) => header.getByRole("link", { name, exact: true });
-    for (const name of [...areas, "Search"]) {
+    // A wider header has the search field itself.
+    for (const name of [...areas, ...viewport.width < 700 ? ["Search"] : []]) {
       if (viewport.width < 700) await header.getByRole("button", { name: "Menu" }).click();
       for (const area of areas) assert.ok(await entry(area).isVisible(), `${area} on ${tab.url()}`);
       const address = await entry(name).evaluate(({ href }) => href);
       await entry(name).click();
       await tab.waitForURL(address);
     }
-    await tab.locator("#search input:focus").waitFor();
+    await tab.locator(viewport.width < 700 ? "#search input:focus" : "#search input").waitFor();
   }
 }));
 

@@ -159,7 +159,7 @@ class Computer {
   async open() {
     if (this.series.files.length === 0) return;
     const [{ file, student, step }, { tab }] = [this.series.pick(this.series.files), await this.tabFor("page")];
-    const told = await tab.locator("form").elementHandle();
+    const told = await tab.locator("form.homework-box").elementHandle();
     await openFile(tab, file);
     if (!this.works.has(student)) await button(tab, "Keep them apart").click();
     await told.waitForElementState("hidden");

@@ -56,7 +56,7 @@ function at({ layout, width, height, isFramed, least = 13 }, title, visit) {
       await view.evaluate(() => document.body.click());
       await painted(view);
       const found = [...await view.evaluate(brokenPromises, { layout, isGuided }), ...await view.evaluate(hiddenTexts), ...await view.evaluate(flaws)];
-      if (await view.locator(".play:visible").count()) found.push(...await view.evaluate(smallLabels, least));
+      if (await view.locator(".play:visible").count()) found.push(...await view.evaluate(smallLabels, { least }));
       faults.push(...found.map((flaw) => `${place}: ${flaw}`));
       if (found.length > 0) await shot(tab, `${width}-${place}`.replace(/\W+/g, "-"));
     };

@@ -93,7 +93,7 @@ describe("a phone that has saved the site", () => {
 
   test("also has old links, the workbench, the teacher's sheets, and the word on the start page", async () => {
     const old = await open("#/lesson/redlock?event=30&workbench=1");
-    await old.locator(".edition", { hasText: "Edition 1" }).waitFor({ state: "attached" });
+    await old.locator(".edition", { hasText: "an older version" }).waitFor({ state: "attached" });
     await old.getByRole("tab", { name: "Change" }).waitFor();
     await old.goto(`${server.url}lessons/redlock-teacher.html`);
     await old.getByRole("heading", { name: "On the board" }).waitFor();

@@ -150,7 +150,7 @@ test("the learner shortens the TTL, rewinds, acts differently, and takes that ba
   await button(tab, "Play").click();
   await says(tab, "Now wake A");
   const [slider, before] = [playground(tab).getByRole("slider"), await hash(tab)];
-  assert.match(await slider.getAttribute("aria-valuetext"), /^4\./);
+  assert.match(await slider.getAttribute("aria-valuetext"), /^5\./);
   await slider.press("Home");
   await button(tab, "Faults of A").click();
   await tab.getByRole("heading", { name: "Break a distributed lock" }).click();
@@ -179,6 +179,7 @@ test("no focus on the stage scrolls a page that shows it", page(async ({ open })
 
 test("the browser's Back returns to the previous scenario and tab", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW);
+  await says(tab, "A has the lease");
   await button(tab, "ZooKeeper").click();
   await says(tab, "A’s znode is the lowest, so");
   await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label: "A waiter crashes" });

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { below, page, sample, shot } from "./lib.mjs";
 import { openToday } from "./story.mjs";
+import { loadTools } from "./workbench.mjs";
 
 const LESSONS = ["break-it", "lease-expiration", "fencing-tokens"];
 /** `accessibility.test.mjs` checks each kind of markup in the other lessons. */
@@ -77,7 +78,7 @@ const paper = async (tab) => {
 
 test("a lesson prints as its film strip, and nothing of it is in the page otherwise", page(async ({ open }) => {
   const tab = await open("#/lesson/lease-expiration?part=granted", { colorScheme: "dark" });
-  await tab.locator("#workbench").waitFor({ state: "attached" });
+  await loadTools(tab);
   const nodes = () => tab.evaluate(() => document.querySelectorAll("*").length);
   const before = await nodes();
   assert.equal(await tab.locator(".handout").count(), 0);
@@ -112,7 +113,7 @@ test("the first, a later and the last slide print the whole story, as the static
 
 test("a run of one’s own prints with what was done to it and what was decided", page(async ({ open }) => {
   const tab = await open("#/lesson/break-it?edits=at+1s+pause+client-a+for+3s;at+6s+crash+client-b");
-  await tab.locator("#workbench").waitFor({ state: "attached" });
+  await loadTools(tab);
   await paper(tab);
   assert.equal(await tab.locator(".handout .scene").count(), 1);
   const words = await tab.locator(".handout").innerText();

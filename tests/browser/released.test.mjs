@@ -53,6 +53,7 @@ test("work that a browser or a file has kept since then is there again", page(as
   const all = {};
   for (const [id, kept] of Object.entries(lessons)) {
     await follow(tab, `#/lesson/${id}`);
+    await showTools(tab, "Runs");
     await tab.waitForFunction((wanted) => document.querySelectorAll(".branches > ul > li .branch-name").length === wanted, kept.branches.length);
     all[id] = await branches(tab);
     for (const { name } of kept.branches.filter((branch) => branch.name)) assert.ok(all[id].includes(name), name);

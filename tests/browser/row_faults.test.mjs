@@ -15,6 +15,7 @@ test("by keys, a term gives its meaning, and a row loses the reply to a create",
   assert.match(await tab.getByRole("alert").innerText(), /znode\s+A small named entry/);
   await tab.keyboard.press("Escape");
   assert.equal(await tab.getByRole("alert").count(), 0);
+  await tab.getByRole("button", { name: /^C: acquire/ }).press("Enter");
   await tab.getByRole("button", { name: /^C: exists/ }).focus();
   for (const key of ["ArrowUp", "Enter", "Escape", "ArrowUp", "Enter"]) await tab.keyboard.press(key);
   await tab.getByRole("dialog", { name: /^C: create/ }).waitFor();
@@ -38,7 +39,7 @@ test("a request to five nodes is lost at the chosen one", page(async ({ open }) 
   await tab.getByRole("button", { name: /^B: SET/ }).tap();
   await tab.getByRole("dialog").getByRole("combobox").selectOption("Redis 4");
   await button(tab, "Lose the request").tap();
-  await says(tab, "from B to Redis 4 was lost");
+  await says(tab, "You made the network lose B’s SET to Redis 4.");
 }));
 
 test("a row takes a press while time runs, and the run goes on after its fault", page(async ({ open }) => {
@@ -56,8 +57,10 @@ test("a scenario prints one landscape page for each beat and stop", page(async (
   await button(tab, "Share").click();
   await button(tab, "Print as slides (PDF)").click();
   await tab.waitForFunction(() => globalThis.hasPrinted);
-  const titles = await tab.locator(".printed-slide:has(.cluster):has(.diagram-pane) .caption-text > strong").allTextContents();
+  const titles = await tab.locator(".printed-slide .caption-text > strong").allTextContents();
   assert.match(titles.join("|"), /^A creates.*B deletes.*is gone.*is rejected\.$/);
+  assert.equal(await tab.locator(".printed-slide:has(.cluster)").count(), titles.length - 1);
+  assert.equal(await tab.locator(".printed-slide:last-child .diagram-pane").count(), 1);
   const pdf = (await tab.pdf({ preferCSSPageSize: true })).toString("latin1");
   assert.deepEqual(pdf.match(/MediaBox \[.*\]/g), titles.map(() => "MediaBox [0 0 960 540]"));
   await tab.locator(".printed-slides").waitFor({ state: "detached" });

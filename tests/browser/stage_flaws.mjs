@@ -31,9 +31,9 @@ export function flaws() {
   return found;
 }
 
-/** Names each label of the stage whose letters have fewer pixels than this. */
-export function smallLabels(least) {
-  const walker = document.createTreeWalker(document.querySelector("[data-stage]"), NodeFilter.SHOW_TEXT);
+/** Names each label within an element whose letters have fewer pixels than `least`. */
+export function smallLabels({ least, within = "[data-stage]" }) {
+  const walker = document.createTreeWalker(document.querySelector(within), NodeFilter.SHOW_TEXT);
   const found = new Set();
   while (walker.nextNode()) {
     const { data, parentElement: element } = walker.currentNode;

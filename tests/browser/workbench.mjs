@@ -8,6 +8,12 @@ export const tool = (tab, name) => workbench(tab).getByRole("button", { name, ex
 /** The transport's button, while time stands. */
 export const playButton = (tab) => tab.locator("#play:not(.is-playing)");
 
+/** Loads the workbench's chunk without opening anything, by pointing at a tool. */
+export async function loadTools(tab) {
+  await tab.getByRole("button", { name: "Share" }).hover();
+  await tab.locator("#workbench").waitFor({ state: "attached" });
+}
+
 /** Opens the workbench at a tab: `Change`, `Inspect`, `Runs` or `More`. */
 export async function showTools(tab, name = "Change") {
   if (!(await workbench(tab).isVisible())) await tab.getByRole("switch", { name: "Workbench" }).click();

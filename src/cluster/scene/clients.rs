@@ -2,6 +2,7 @@
 
 use lockscope_core::internal::Activity;
 use lockscope_core::judge::{Ask, CellId, Grant, Testimony, TruthEnd};
+use lockscope_core::run::NodeKind;
 use lockscope_core::run::event;
 use lockscope_core::sim::{EventId, Micros, ProcId, What, World};
 use lockscope_core::systems::{Fact, Locks};
@@ -18,13 +19,23 @@ const MANY: usize = 4;
 
 impl Reading<'_> {
     pub(super) fn clients(&self, nodes: &[ProcId]) -> Vec<Client> {
-        let woken = if self.are_many() { self.woken() } else { Vec::new() };
+        let mut woken = if self.are_many() { self.woken() } else { Vec::new() };
+        woken.retain(|client| self.can_be_notified(*client));
         let mut clients =
             Vec::from_iter(nodes.iter().map(|node| self.client(*node, woken.contains(node))));
         if let Some(shapes) = self.shapes.filter(|_| !self.tiers.is_crowd) {
             clients.iter_mut().for_each(|client| (shapes.client)(self, client));
         }
         clients
+    }
+
+    /// A notification that a server has sent does not reach a client that is paused or cut off.
+    fn can_be_notified(&self, client: ProcId) -> bool {
+        let mut servers = self.run.names().of_kind(NodeKind::Service);
+        let state = self.account.node(client);
+        !state.is_halted()
+            && !state.is_reconnecting
+            && !servers.any(|server| self.account.is_apart(client, server))
     }
 
     pub(super) fn are_many(&self) -> bool {
@@ -213,8 +224,7 @@ impl Reading<'_> {
         let group = &self.tiers.group;
         group.first()?;
         if self.account.node(node).is_reconnecting {
-            // A phone's card has to break this word.
-            return Some("discon\u{ad}nected".into());
+            return Some("not connected".into());
         }
         let messages = self.own_past(node).filter_map(|event| event.message());
         let server = messages

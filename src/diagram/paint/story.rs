@@ -48,7 +48,7 @@ pub fn styled(style: Style, shape: &Shape, role: Role) -> Vec<Primitive> {
     }
 }
 
-/// An arrow with two heads, and a plus sign between its two parts.
+/// An arrow with two heads, and a chevron between its two parts.
 fn fold(left: (i32, i32), right: (i32, i32), y: i32, role: Role) -> Vec<Primitive> {
     let half = |from, to| {
         let track = [from, to].map(|x| Point { x, y });
@@ -59,9 +59,9 @@ fn fold(left: (i32, i32), right: (i32, i32), y: i32, role: Role) -> Vec<Primitiv
         drawn
     };
     let (at, line) = (Point { x: (left.1 + right.0) / 2, y }, pen(role, 12, Dash::Solid));
-    let plus = [[(-28, 0), (28, 0)], [(0, -28), (0, 28)]].map(|bar| through(at, &bar, false));
+    let chevron = through(at, &[(-26, -10), (0, 18), (26, -10)], false);
     let ring = Primitive::Circle { at, tenths: 52, pen: Some(line), fill: Fill::Ground };
-    [half(left.1, left.0), half(right.0, right.1), vec![ring, stroke(plus.concat(), line)]].concat()
+    [half(left.1, left.0), half(right.0, right.1), vec![ring, stroke(chevron, line)]].concat()
 }
 
 fn disc(at: Point, rim: Pen, fill: Fill) -> Primitive {

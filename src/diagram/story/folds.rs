@@ -1,5 +1,5 @@
 //! Places a row that stands for several. It looks like a call, but its arrow has two heads and a
-//! plus sign, and a press opens it.
+//! chevron, and a press opens it.
 
 use lockscope_core::judge::Ask;
 use lockscope_core::sim::EventId;
@@ -17,8 +17,8 @@ use crate::text_width::line_height;
 
 /// The buttons of two folds need this distance.
 const PITCH: i32 = 24;
-/// The width of the gap in the arrow that holds the plus sign.
-const PLUS: i32 = 10;
+/// The width of the gap in the arrow that holds the chevron.
+const SIGN: i32 = 10;
 /// The arrow ends this far from a lifeline, at its bar or its vote.
 const AT_LANE: i32 = 7;
 
@@ -50,12 +50,12 @@ impl Canvas<'_> {
         self.add_level(first.max(after_it), NOBODY, y - 4);
         self.add_level(last, NOBODY, y);
         self.line = y.max(self.levels.last().y);
-        self.gutters[side].floor = y + PLUS / 2;
+        self.gutters[side].floor = y + SIGN / 2;
         if room.is_across {
-            self.close_gutters(y + PLUS / 2);
+            self.close_gutters(y + SIGN / 2);
         }
 
-        let (top, bottom) = (room.area.top - 1, y + PLUS / 2 + 1);
+        let (top, bottom) = (room.area.top - 1, y + SIGN / 2 + 1);
         let area = Area { left: left - AT_LANE, top, right: right + AT_LANE, bottom };
         let area = area.union(&Area { top, bottom, ..room.area });
         self.newest.push((Instant { event: shown, ..rows[0].opens }, Some(area)));
@@ -90,8 +90,8 @@ impl Canvas<'_> {
         let left = left.map_or(gutter.left - AT_LANE, |x| x + AT_LANE);
         let right = right.map_or(gutter.right, |x| x - AT_LANE);
         // After the words, the sign touches no letter.
-        let plus = (words.area.right + 2).min(right - 2 * PLUS).min(gutter.right).max(gutter.left);
-        let across = vec![(left, plus), (plus + PLUS, right)];
+        let sign = (words.area.right + 2).min(right - 2 * SIGN).min(gutter.right).max(gutter.left);
+        let across = vec![(left, sign), (sign + SIGN, right)];
         self.put(shown, Role::Hold, rows[0].when.at, Shape::Fold { across, y });
         [left, right]
     }

@@ -90,6 +90,7 @@ fn lines(plot: &Plot, tallies: &[Tally]) -> Vec<Piece> {
         let names = Vec::from_iter(clients.iter().map(|client| plot.name(*client))).join(", ");
         match noun {
             ATTEMPT | "renewal" | "call" => format!("{names}: {}", narrate::tally(count, noun)),
+            command if count == 1 => format!("{names}: {command} again"),
             command => format!("{names}: {count} × {command}"),
         }
     };

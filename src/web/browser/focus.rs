@@ -37,10 +37,15 @@ fn after_render(act: impl FnOnce() + 'static) {
     Timeout::new(0, later).forget();
 }
 
-/// Focuses an element after the pending render.
+/// Focuses an element after the pending render. If the press still waits for the workbench's chunk,
+/// the element is not there yet, so this looks again.
 pub fn focus_soon(id: &'static str) {
+    const RETRY_MILLIS: u32 = 50;
     after_render(move || {
-        focus(id);
+        let is_waiting = || document()?.query_selector(".notice.waiting").ok()?;
+        if !focus(id) && is_waiting().is_some() {
+            Timeout::new(RETRY_MILLIS, move || focus_soon(id)).forget();
+        }
     });
 }
 

@@ -49,6 +49,9 @@ pub fn group(style: Style, mark: &Mark, hue: &str, lit: bool) -> Element {
         mark.shape,
         Shape::Words(_) | Shape::Tick { .. } | Shape::Cap { .. } | Shape::PromiseEnd { .. }
     );
+    // In the story, a frame around an arrow would strike through its label.
+    let framed =
+        framed && !matches!((style, &mark.shape), (Style::Story { .. }, Shape::Message { .. }));
     let frame = (framed && !mark.grows()).then(|| frame(mark.bounds));
     group.with("class", format!("lit {hue}").trim_end()).holding(frame)
 }

@@ -63,7 +63,7 @@ export const REACH_TESTS = {
       request.url === `${SUB_PATH}course.html` && response.writeHead(200, { "Content-Type": "text/html" }).end(course);
     await withHost(intercept, async ({ url }) => {
       await browser.goto(`${url}course.html`);
-      await browser.until(() => frames[0].document.querySelector("#workbench") !== null);
+      await browser.until(() => frames[0].document.querySelector("#lesson[data-slide] #question") !== null);
       const state = () => [scrollY, document.activeElement.tagName, frames[0].document.documentElement.matches(".framed.unused")];
       assert.deepEqual(await browser.evaluate(state), [0, "BODY", true]);
       await browser.inFrame("iframe", async () => {

@@ -106,7 +106,7 @@ fn servers_that_are_up_are_no_quorum_for_clients_that_cannot_reach_them() {
             ),
         )
     };
-    has(&cut("client-a").caption("1.5s"), "still a quorum");
+    has(&cut("client-a").caption("1.5s"), "can still reach a quorum");
     has(&cut("client-a").caption("3s"), "A cannot reach a quorum.");
     has(&cut("client-a client-b").caption("3s"), "No client can reach a quorum.");
 }

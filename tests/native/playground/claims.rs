@@ -169,16 +169,20 @@ const ON_LOCKS: &[Claim] = &[
     }),
 ];
 
+/// Whether a majority of the servers is up. `None` if the sentence has counted wrongly.
+fn has_up(reality: &Reality, words: &[&str]) -> Option<bool> {
+    let (up, all) = (reality.servers_up(), reality.run.names().of_kind(NodeKind::Service).count());
+    ([words[0], words[1]] == [up.to_string(), all.to_string()]).then_some(2 * up > all)
+}
+
 const ON_FAULTS: &[Claim] = &[
     ("{} is paused", |r, w| r.all(w[0], Reality::is_paused)),
     ("All lock servers are down", |r, _| r.servers_up() == 0),
     ("{} has crashed", |r, w| r.world.is_down(r.node(w[0]))),
     ("It sends nothing more", |r, _| r.world.is_down(r.latest(is_crash).1)),
-    ("{} of {} servers {} up, which is {} quorum", |r, w| {
-        let (up, all) = (r.servers_up(), r.run.names().of_kind(NodeKind::Service).count());
-        [w[0], w[1], w[3]]
-            == [&*up.to_string(), &all.to_string(), ["no", "still a"][usize::from(2 * up > all)]]
-            && (w[3] == "no" || r.living().all(|client| r.reaches_quorum(client)) && r.is_led())
+    ("{} of {} servers {} up, which is no quorum", |r, w| has_up(r, w) == Some(false)),
+    ("{} of {} servers {} up, so clients can still reach a quorum", |r, w| {
+        has_up(r, w) == Some(true) && r.living().all(|c| r.reaches_quorum(c)) && r.is_led()
     }),
     ("No client can reach a quorum", |r, _| !r.living().any(|client| r.reaches_quorum(client))),
     ("{} cannot reach a quorum", |r, w| r.all(w[0], |r, client| !r.reaches_quorum(client))),

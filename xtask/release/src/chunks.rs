@@ -23,8 +23,9 @@ const REPLACED_CALLS: [(&str, &str); 2] = [
 /// The modules whose custom sections hold the small files. `static/loader.js` takes them out.
 /// Every lesson downloads the first, so that one has only what the story needs.
 const PACKS: [&str; 2] = ["small_story.wasm", "small_chunks.wasm"];
-/// A request for a smaller file costs more time than its bytes.
-const SMALL_BYTES: usize = 10_000;
+/// For each pack, a request for a smaller file costs more time than its bytes. A lesson needs all
+/// of the first pack, so larger files waste nothing there.
+const SMALL_BYTES: [usize; 2] = [20_000, 10_000];
 
 /// Splits a module that was linked with `--emit-relocs`. The folder gets the chunks, [`LOADER`] and [`LIST`].
 pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
@@ -72,7 +73,7 @@ pub fn pack_small(folder: &Path) -> Result<(), Box<dyn Error>> {
     let mut packs = [Module::new(), Module::new()];
     for name in modules(folder)? {
         let (bytes, pack) = (fs::read(folder.join(&name))?, pack_of(&name));
-        if bytes.len() < SMALL_BYTES {
+        if bytes.len() < SMALL_BYTES[pack] {
             fs::remove_file(folder.join(&name))?;
             loader = loader.replace(&format!("./{name}"), &format!("./{}#{name}", PACKS[pack]));
             packs[pack].section(&CustomSection { name: name.into(), data: bytes.into() });
