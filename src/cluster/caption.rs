@@ -77,8 +77,9 @@ impl Situation {
         });
         let has_stale_holder = account.stale().next().is_some();
         let is_held = account.held().any(|hold| hold.tenure == Tenure::Holding);
+        let is_granted = account.held().any(|hold| hold.tenure == Tenure::GrantUnderWay);
         let holders = match now.event.map(|last| narrate::holders(run, EventId(last), now.at)) {
-            _ if !is_held && !has_stale_holder && !can_grant(account) => {
+            _ if !is_held && !is_granted && !has_stale_holder && !can_grant(account) => {
                 format!("Nobody can get the {}.", run.names().wording.lock)
             }
             Some(holders) if !holders.is_empty() => holders,
@@ -193,7 +194,8 @@ fn state_of_servers(account: &Account) -> Option<String> {
         return Some(format!("{} answers nobody yet.", name_in_sentence(account.run(), silent)));
     }
     let quorum = account.quorum()?;
-    if quorum.up == quorum.servers || !quorum.cut_off.is_empty() || outage(account).is_some() {
+    // Behind a partition, the number of servers that are up says nothing about a quorum.
+    if quorum.up == quorum.servers || account.has_cuts() || outage(account).is_some() {
         return None;
     }
     Some(format!("{}, so clients can still reach a quorum.", count_up(account)?))

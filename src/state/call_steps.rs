@@ -93,6 +93,10 @@ impl State {
         // The purpose of a call says what its client or server does next, which a loss prevents.
         let row =
             row.filter(|(_, end)| !matches!(self.show.run.record.event(*end).what, What::Lose(_)));
+        // A step through repeated calls ends long after the first, perhaps at another client's.
+        let folds = &self.story_rows().folds;
+        let row =
+            row.filter(|(call, end)| !folds.iter().any(|fold| fold.repeats_during(*call, *end)));
         row.and_then(|(call, _)| cluster.explain(*call))
     }
 

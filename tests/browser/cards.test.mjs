@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { PHONE, button, hash, sideways, step } from "./lesson_page.mjs";
+import { PHONE, button, hash, sideways, stage, step } from "./lesson_page.mjs";
 import { page, shot } from "./lib.mjs";
 import { main, nextSlide, slide, words } from "./story.mjs";
 
@@ -18,7 +18,7 @@ test("twelve cards are sorted with the keyboard alone, each answered by a run", 
     // Answer "wasteful" every time. Half of the runs contradict that.
     await button(tab, "Efficiency: only wasteful").press("Enter");
     await words(tab).getByText(/^You said “only wasteful”, (and|but) the (run|data)/).waitFor();
-    runs.add(await hash(tab));
+    runs.add(await stage(tab).textContent());
     if (number === 12) break;
     for (let presses = 0; !(await tab.locator("#main:focus").count()); presses += 1) {
       assert.ok(presses < 3, "the next card is near");

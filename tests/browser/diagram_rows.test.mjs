@@ -48,11 +48,11 @@ test("a stop fits with its operations folded, and a fold opens by keyboard", pag
   assert.equal(new Set(names).size, names.length, "each fold has a name of its own");
   await accessible(tab);
 
-  const listed = await rows(tab);
-  await folds(tab).first().press("Enter");
+  assert.equal((await rows(tab))[0], "A: acquire gives lock-0, holds the lock");
+  for (let opened = 0; opened < 3; opened += 1) await folds(tab).first().press("Enter");
   await tab.getByText("Newer rows").waitFor();
-  assert.equal(await folds(tab).count(), names.length - 1);
-  assert.deepEqual(await rows(tab), listed, "the list has had the folded rows all along");
+  assert.equal(await folds(tab).count(), names.length - 3);
+  assert.equal((await rows(tab))[0], "A: create ephemeral sequential gives lock-0");
 
   // The newest rows come back when the focus leaves the diagram.
   await button(tab, "Step forward").focus();

@@ -44,7 +44,11 @@ impl Teller<'_> {
                 self.say(Tone::Calm, title, format!("{who}’s {noun} had outlasted the pause."));
                 self.advise("Try a longer pause.".into());
             }
-            _ => self.say(Tone::Calm, title, format!("{who} was not using the {noun}.")),
+            _ => self.say(
+                Tone::Calm,
+                title,
+                format!("{who} was not using the {noun} when it paused."),
+            ),
         }
     }
 

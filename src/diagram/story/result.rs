@@ -158,6 +158,12 @@ impl Fold {
         (begins..=self.rows.last.event).contains(&event)
     }
 
+    /// Whether it stands for repeated calls, and overlaps the events from `from` to `to`.
+    pub fn repeats_during(&self, from: EventId, to: EventId) -> bool {
+        let FoldedRows { kind, first, last, .. } = self.rows;
+        kind == FoldKind::Repeat && first.event <= to && from <= last.event
+    }
+
     /// Its words, with the time that tells it from other folds. `None` before it has appeared.
     pub fn name(&self, at: Micros, pending: &Range<u32>) -> Option<String> {
         let words = latest(&self.names, at, pending)?;

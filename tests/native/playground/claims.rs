@@ -203,7 +203,7 @@ const ON_FAULTS: &[Claim] = &[
         let (at, node) = r.latest(is_resume);
         progress(&r.past[..at], node) == "write"
     }),
-    ("{} was not using the {}", |r, _| {
+    ("{} was not using the {} when it paused", |r, _| {
         let (at, node) = r.latest(is_resume);
         !believes(&r.past[..at], node)
     }),

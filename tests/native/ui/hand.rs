@@ -139,7 +139,7 @@ fn a_pause_that_does_no_harm_is_explained() {
     for (millis, who, frames, why) in [
         (1_220, "A", 600, "A had sent its write before the pause."),
         (300, "A", 40, "A’s lock had outlasted the pause."),
-        (700, "B", 600, "B was not using the lock."),
+        (700, "B", 600, "B was not using the lock when it paused."),
     ] {
         let (paused, _) = play(
             press(&passing(&open("redlock", "five"), millis), &format!("Pause {who}")),
