@@ -2,11 +2,11 @@
 
 use lockscope_core::internal::{Activity, Step};
 use lockscope_core::judge::{Ask, Testimony};
-use lockscope_core::run::Run;
+use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, ProcId};
 use lockscope_core::systems::Registry;
 
-use super::account::{Account, Moment};
+use super::account::{Account, Moment, Progress};
 use super::short_names::name_in_sentence;
 
 /// The steps that a run's clients follow. There may be none.
@@ -41,7 +41,12 @@ impl Algorithm {
 
     /// The index of the step that a client is in.
     pub fn step_of(&self, account: &Account, client: ProcId) -> Option<usize> {
-        let activity = account.node(client).activity?;
+        let node = account.node(client);
+        let activity = match node.activity? {
+            // Work before the first read is not yet the step that works on what was read.
+            Activity::Work if node.progress == Progress::Nothing => Activity::Hold,
+            activity => activity,
+        };
         let instead: &[Activity] = match activity {
             Activity::Read | Activity::Work | Activity::Write => &[Activity::Hold],
             // A holder has left `acquire`, so it stands at the first step that follows.
@@ -63,8 +68,16 @@ impl Algorithm {
         let event = run.record.event(id);
         let (note, lock) = (event.note()?, run.names().wording.lock);
         let who = name_in_sentence(run, note.client().unwrap_or(event.node));
-        let activity = Account::at(run, Moment::of_event(run, id.0)).node(event.node).activity;
-        let purpose = |activity| self.index(activity).map_or("", |index| self.steps[index].purpose);
+        let account = Account::at(run, Moment::of_event(run, id.0));
+        let activity = account.node(event.node).activity;
+        // A call that cannot reach the lock service does not serve its purpose.
+        let mut servers = run.names().of_kind(NodeKind::Service).peekable();
+        let is_cut_off =
+            servers.peek().is_some() && servers.all(|server| account.is_apart(event.node, server));
+        let purpose = |activity| {
+            let index = self.index(activity).filter(|_| !is_cut_off);
+            index.map_or("", |index| self.steps[index].purpose)
+        };
         let own = activity.map_or("", purpose);
         let (did, why) = match (note, activity) {
             (Testimony::Read(op), _) => (

@@ -12,6 +12,8 @@ impl Teller<'_> {
         let (who, noun, client) = (self.name(node), self.noun(), *self.account.node(node));
         let text = match client.progress {
             _ if !self.is_client(node) => "It answers no message.",
+            // With the release, it has given that read up.
+            Progress::HasRead if client.has_released() => "",
             Progress::HasRead => "It has sent its read, but not its write.",
             Progress::MayWriteMore => "It has already sent a write.",
             Progress::HasWritten => "It has already sent its write.",

@@ -147,6 +147,11 @@ impl NodeState {
         *self = NodeState { process, write: self.write, written: self.written, ..Self::default() };
     }
 
+    /// Whether it has released its lock, and has not asked for it again.
+    pub fn has_released(&self) -> bool {
+        self.let_go == Some(BeliefEnd::Released)
+    }
+
     /// A program that turns to its work has stopped asking.
     fn move_on(&mut self) {
         if self.request == Request::BetweenCalls {
