@@ -57,12 +57,23 @@ fn runnable(folder: &Folder, name: &str) -> Result<Lesson, String> {
 }
 
 /// Packs the earlier editions that the folder keeps, so that their links open the runs they had.
-fn add_earlier(folder: &Folder, newest: u32, files: &mut Files) -> Result<(), String> {
+/// A teacher's own scenarios join each edition of `built_in`, because their links name one too.
+fn add_earlier(
+    own: &Folder,
+    built_in: &Folder,
+    newest: u32,
+    files: &mut Files,
+) -> Result<(), String> {
+    let folder = if is_addition(own) { built_in } else { own };
     for edition in 1..newest {
         let name = format!("earlier/playground-{edition}.toml");
         if folder.text(&name)?.is_some() {
             let mut earlier = Playground::of(Lesson { edition, ..runnable(folder, &name)? });
             add_scenarios(&mut earlier, folder, &name)?;
+            if is_addition(own) {
+                // A scenario that does not fit this edition's runs has never had a link to it.
+                let _ = add_scenarios(&mut earlier, own, PLAYGROUND);
+            }
             earlier.link_lessons(&[]);
             files.insert(format!("playground.{edition}.json"), earlier.pack().into());
         }
@@ -101,6 +112,6 @@ pub fn add(
         ));
     }
     let file = Rc::new(file);
-    add_earlier(if is_addition(folder) { built_in } else { folder }, file.lesson.edition, files)?;
+    add_earlier(folder, built_in, file.lesson.edition, files)?;
     Ok(Play::open(&file, 0, false).inspect(|_| _ = files.insert(PACKED.into(), file.pack().into())))
 }
