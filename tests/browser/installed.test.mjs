@@ -154,6 +154,8 @@ test("a short file adds a scenario to the start page, and another one a term", a
   await lockscope("build", "my-lessons");
   const { scenarios } = JSON.parse(await readFile(path("site/playground.json"), "utf8"));
   assert.deepEqual(scenarios.slice(2, 5).map(({ variant }) => variant), ["base.late-write", "base.holder-cut-off", "zookeeper"]);
+  const earlier = JSON.parse(await readFile(path("site/playground.4.json"), "utf8"));
+  assert.ok(earlier.scenarios.some(({ variant }) => variant === "base.holder-cut-off"), "links from an earlier edition still find it");
   assert.match(await readFile(path("site/terms.js"), "utf8"), /several holders.*znode/);
   await change("my-lessons/playground.toml", "partition client-a", "partition A");
   await assert.rejects(lockscope("check", "my-lessons"), { stderr: /playground\.toml:10:9: .*found the node `A`/ });

@@ -17,9 +17,6 @@ const REPLY: i32 = 7;
 const OVERLAP: i32 = 10;
 /// A reply may reach this far beyond each gutter. The storage has no bar to spare.
 const OVERHANG: [i32; 2] = [6, 11];
-/// Below this width, a reply also keeps out of the edge of a pause's band, and has this overhang.
-const SMALL_PHONE: i32 = 360;
-const CLEAR_OF_BAND: i32 = 3;
 
 impl Canvas<'_> {
     pub(super) fn call(&mut self, row: &Row, call: &Call) {
@@ -118,10 +115,11 @@ impl Canvas<'_> {
         let left = call.area.left + call.label.end;
         let right = if call.is_across {
             self.picture.width - EDGE
-        } else if side == LEFT && self.picture.width < SMALL_PHONE {
-            self.gutters[side].right + CLEAR_OF_BAND
         } else {
-            self.gutters[side].right + OVERHANG[side]
+            let edge = self.gutters[side].right;
+            self.bands_beside(row)
+                .filter(|band| *band >= edge)
+                .fold(edge + OVERHANG[side], i32::min)
         };
         // A remark, such as that on a server's lag, has a line of its own.
         let lines = outcome.words.partition_point(|piece| !piece.text.starts_with('\n'));

@@ -5,7 +5,6 @@ use lockscope_core::judge::Ask;
 use lockscope_core::sim::EventId;
 
 use super::canvas::{Canvas, LEFT, Placed};
-use super::labels::Label;
 use super::levels::NOBODY;
 use super::plot::model::{FoldKind, Instant, Row};
 use super::result::{Fold, FoldedRows};
@@ -13,7 +12,6 @@ use super::summaries::{Summary, ask_of, summaries};
 use super::texts::spoken;
 use crate::palette::Role;
 use crate::picture::{Area, Fate, Point, Shape};
-use crate::text_width::line_height;
 
 /// The buttons of two folds need this distance.
 const PITCH: i32 = 24;
@@ -28,11 +26,7 @@ impl Canvas<'_> {
         let side = rows.iter().filter_map(|row| self.side_of(row)).min().unwrap_or(LEFT);
         let shown = rows[0].call().map_or(first, |call| plot.sent(call.messages[0])).event;
         let summaries = summaries(plot, rows);
-        let fullest = summaries.iter().max_by_key(|summary| summary.words.len());
-        let apart = self.folds.last().map_or(0, |fold| fold.area.top + PITCH);
-        let words = fullest.map_or(&[][..], |summary| &summary.words);
-        let room = self.place(words, side, apart.max(self.line - 2), Point::default());
-        self.write_summaries(&summaries, shown, &room);
+        let room = self.write_summaries(&summaries, shown, side);
         let y = room.area.bottom + 3;
         let [left, right] = self.fold_arrow(rows, &room, (shown, y));
         self.share_fold(rows, shown, y);
@@ -63,19 +57,25 @@ impl Canvas<'_> {
         self.folds.push(Fold { rows: folded, area, count: rows.len(), names: names.collect() });
     }
 
-    /// Writes each summary in the place of the one before it.
-    fn write_summaries(&mut self, summaries: &[Summary], shown: EventId, room: &Placed) {
-        let (size, most) = (self.picture.style.text(), room.area.right - room.area.left);
-        for (index, summary) in summaries.iter().enumerate() {
-            let label = Label::set(&summary.words, most, size);
-            let high = label.lines * line_height(size);
+    /// Writes each summary in the place of the one before it, and returns the room that all need.
+    fn write_summaries(&mut self, summaries: &[Summary], shown: EventId, side: usize) -> Placed {
+        let apart = self.folds.last().map_or(0, |fold| fold.area.top + PITCH);
+        let place = |words| self.place(words, side, apart.max(self.line - 2), Point::default());
+        let places = Vec::from_iter(summaries.iter().map(|summary| place(&summary.words)));
+        let mut room = place(&[]);
+        if let Some(area) = places.iter().map(|own| own.area).reduce(|all, own| all.union(&own)) {
+            (room.area, room.is_across) = (area, places.iter().any(|own| own.is_across));
+        }
+        for (index, mut own) in places.into_iter().enumerate() {
             // The words stand on the arrow, also while they need fewer lines than they will.
-            let area = Area::sized(room.area.left, room.area.bottom - high, label.width, high);
+            own.area.top += room.area.bottom - own.area.bottom;
+            own.area.bottom = room.area.bottom;
             let written = self.picture.marks.len();
-            self.write(&Placed { label, area, ..*room }, (shown, summary.from.at), None);
+            self.write(&own, (shown, summaries[index].from.at), None);
             let next = summaries.get(index + 1).map(|next| next.from.at);
             self.picture.marks[written..].iter_mut().for_each(|mark| mark.until = next);
         }
+        room
     }
 
     /// Draws the arrow across a gutter, and returns its two ends.

@@ -5,7 +5,7 @@ use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
 
 use super::canvas::Canvas;
 use super::levels::BELOW;
-use super::plot::model::{Bar, Instant, Standing};
+use super::plot::model::{Bar, Instant, Row, Standing};
 use crate::palette::Role;
 use crate::picture::{Area, Point, Shape};
 
@@ -49,6 +49,13 @@ impl Canvas<'_> {
                 self.stand(pause.event, Role::Muted, [pause.from, pause.to], Shape::Band { area });
             }
         }
+    }
+
+    /// The left edges of the bands of those pauses that last while a row happens.
+    pub(super) fn bands_beside(&self, row: &Row) -> impl Iterator<Item = i32> {
+        let pauses = self.plot.spans.pauses.iter();
+        let pauses = pauses.filter(|pause| pause.from <= row.when.at && row.opens.at <= pause.to);
+        pauses.map(|pause| self.x(pause.node) - self.half_bar() - BAND)
     }
 
     /// A node with several grants at once has their bars a little apart.
