@@ -6,7 +6,7 @@
 const SVG = "http://www.w3.org/2000/svg";
 /** Nobody can press a slide. */
 const LEFT_OUT = ".aloud, .node-buttons, .wire:not(.is-cut) .scissors, .network, .node-title > .symbol, .menu-layer, .offer, .pill-choice, "
-  + ".head-button, .picture-tabs, .picture-titles button, .caption-text > b, .stage-ruler, .news-area, .durations, .folds, .row-buttons, .row-hint, .reach";
+  + ".head-button, .picture-tabs, .picture-titles button, .caption-text > b, .stage-ruler, .news-area, .durations, .folds, .row-buttons, .row-hint, .reach, .figure-question > button, .figure-slider > input";
 /** What a copy of an SVG element needs from the page's style sheet. */
 const PAINT = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "paint-order",
   "font-family", "font-size", "font-weight", "text-rendering", "visibility"];

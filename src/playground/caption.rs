@@ -5,7 +5,7 @@ use lockscope_core::run::NodeKind;
 use lockscope_core::run::link::RULES;
 use lockscope_core::systems::Fact;
 use lockscope_narrate::{self as narrate, Tone};
-use lockscope_state::strings;
+use lockscope_state::{Puzzle, strings};
 
 use crate::free_caption::{FreeCaption, free_caption};
 use crate::last_action::last_action;
@@ -59,7 +59,9 @@ pub fn words(play: &Play) -> Words {
         return Words { action, caption, prompt: String::new(), is_written };
     }
     if let Some(question) = play.open_question() {
-        return Words { action, caption, prompt: question.into(), is_written: true };
+        let is_answered = state.timing().puzzle.is_some_and(|puzzle| puzzle != Puzzle::Open);
+        let prompt = if is_answered { "" } else { question };
+        return Words { action, caption, prompt: prompt.into(), is_written: true };
     }
     if let Some(Act::Pause(client)) = play.asked_act().filter(|_| play.reached_stop().is_none()) {
         let name = short_name(&state.show.run, client);

@@ -1,8 +1,8 @@
 //! A presenter's clicker: one key does what the caption asks for, and the other takes that back.
 
-use lockscope_state::Action;
 use lockscope_state::action::{EditAction, PlaybackAction};
 use lockscope_state::progress::Progress;
+use lockscope_state::{Action, Puzzle, TimingChange};
 
 use crate::play::{Play, Press};
 
@@ -13,6 +13,9 @@ impl Play {
         match self.asked_act() {
             _ if self.state.playback.playing => self.at_next_stop(),
             Some(act) => self.after(Action::Hand(act, now)),
+            None if self.asks_for_shortest() => {
+                self.with_timing(TimingChange::Puzzle(Puzzle::GivenUp))
+            }
             None if self.asks_for_switch() => self.press(Press::Switch, now),
             None if self.state.at_end() => self.clone(),
             None => self.playing(PlaybackAction::Play),

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lockscope_lesson::NextLesson;
 use lockscope_narrate::Tone;
-use lockscope_state::{State, own_edits};
+use lockscope_state::{Puzzle, State, TimingChange, own_edits};
 
 use crate::play::Play;
 use crate::scenario::{Scenario, Stop};
@@ -59,10 +59,30 @@ impl Play {
         if !self.state.is_experiment() {
             Rc::make_mut(&mut self.state).begin_experiment();
         }
+        let is_puzzle = self.scenario().is_some_and(|scenario| scenario.is_puzzle);
+        match (is_puzzle, self.state.timing().puzzle) {
+            (true, None) => self = self.with_timing(TimingChange::Puzzle(Puzzle::Open)),
+            (false, Some(_)) => Rc::make_mut(&mut self.state).end_puzzle(),
+            _ => {}
+        }
         if self.reached_stop().is_some() {
             Rc::make_mut(&mut self.state).mark_stop();
         }
         self
+    }
+
+    /// The play after the page has changed something about the timing diagram.
+    #[must_use]
+    pub fn with_timing(&self, change: TimingChange) -> Play {
+        Play { state: Rc::new(self.state.with_timing(change)), ..self.clone() }
+    }
+
+    /// Whether time has stopped for the learner to find the shortest harmful length.
+    pub(crate) fn asks_for_shortest(&self) -> bool {
+        let state = &self.state;
+        state.timing().puzzle == Some(Puzzle::Open)
+            && !state.playback.playing
+            && state.timed_fault().is_some()
     }
 
     /// What the last stop asks the learner to find out. It stays while they change only its numbers.
@@ -80,6 +100,7 @@ impl Play {
     pub(crate) fn is_scenario_over(&self) -> bool {
         let last = self.scenario().and_then(|scenario| scenario.stops.last());
         match self.reached_stop().zip(last) {
+            _ if self.asks_for_shortest() => false,
             Some((stop, last)) => stop.press.is_empty() && std::ptr::eq(stop, last),
             None => {
                 let rests_at_rejection =

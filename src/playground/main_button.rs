@@ -24,7 +24,9 @@ impl Play {
         if let Some(act) = self.offered_act() {
             return Some(self.act_label(act));
         }
-        let label = if self.asks_for_switch() {
+        let label = if self.asks_for_shortest() {
+            strings::timing::SHOW_ME
+        } else if self.asks_for_switch() {
             fix::TITLE
         } else if self.state.at_end() {
             "Start this scenario again"
@@ -63,6 +65,7 @@ impl Play {
     pub(crate) fn press_main(&self, now: Micros) -> Play {
         match self.offered_act() {
             Some(act) => self.after(Action::Hand(act, now.max(self.state.head.at))),
+            None if self.asks_for_shortest() => self.forward(),
             None if self.state.at_end() && !self.asks_for_switch() => self.press(Press::Again, now),
             None => self.forward(),
         }

@@ -188,7 +188,7 @@ impl Play {
             Action::Hand(Act::AtRow { .. }, _) => {
                 Play { is_free: true, ..self.clone() }.reduce(action)
             }
-            Action::Drag(_) => self.reduce(action).at_answer(),
+            Action::Drag(_) if !self.state.timing().is_shown => self.reduce(action).at_answer(),
             _ => self.reduce(action),
         }
     }
@@ -359,7 +359,9 @@ impl Play {
     fn restarted(&self, name: &str, settings: Vec<String>) -> Option<Play> {
         let variant = tab::named(&self.file, &self.state.lesson, name)?;
         let edits = variant.edits.iter().map(|edit| edit.text.clone()).chain(settings).collect();
-        let next = self.with_variant(variant, edits, Micros::ZERO);
+        let mut before = self.clone();
+        Rc::make_mut(&mut before.state).end_puzzle();
+        let next = before.with_variant(variant, edits, Micros::ZERO);
         Play { is_free: self.is_free || next.state.variant > 0, ..next }.started()
     }
 

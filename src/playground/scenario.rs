@@ -37,6 +37,9 @@ pub(crate) struct Scenario {
     pub then: Option<NextLesson>,
     /// Where only one picture fits, it is the sequence diagram.
     pub needs_diagram: bool,
+    /// It opens on the timing diagram, and asks for the shortest harmful length of its fault.
+    #[serde(default)]
+    pub is_puzzle: bool,
     pub stops: Vec<Stop>,
 }
 

@@ -36,6 +36,7 @@ struct WrittenScenario {
     from: Option<Spanned<String>>,
     opening: String,
     diagram: bool,
+    find_shortest: bool,
     then: Option<String>,
     stops: Vec<Spanned<WrittenStop>>,
 }
@@ -171,6 +172,7 @@ impl WrittenScenario {
             starts: self.starts.clone().into_iter().map(Into::into).collect(),
             then: self.then.clone().map(|id| NextLesson { title: id.clone(), id }),
             needs_diagram: self.diagram,
+            is_puzzle: self.find_shortest,
             ..Scenario::default()
         })
     }

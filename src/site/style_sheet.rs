@@ -18,8 +18,16 @@ pub const TOOLS: &str = "tools.css";
 pub const ARTICLE: &str = "article.css";
 /// The parts of `style.css` that a picture needs. An embedded figure loads these in its place.
 pub const PICTURES: &str = "pictures.css";
-const PICTURE_PARTS: [&str; 7] =
-    ["tokens.css", "fonts.css", "base.css", "controls.css", "diagram.css", "stage.css", "cluster/"];
+const PICTURE_PARTS: [&str; 8] = [
+    "tokens.css",
+    "band.css",
+    "fonts.css",
+    "base.css",
+    "controls.css",
+    "diagram.css",
+    "stage.css",
+    "cluster/",
+];
 
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {

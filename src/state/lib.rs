@@ -70,6 +70,7 @@ pub mod sweep;
 pub mod tasks;
 mod threshold;
 pub mod time_scale;
+mod timing;
 mod undo;
 pub mod variables;
 pub mod versions;
@@ -81,8 +82,10 @@ pub use lockscope_player::MOST_UNDO;
 pub use model::State;
 pub use open_link::Destination;
 #[doc(hidden)]
-pub use page_state::Leg;
+pub use page_state::{Leg, Puzzle, TimingView};
 pub use playback::SPEEDS;
 pub use saved_work::Snapshot;
 pub use shown_run::own_edits;
 pub use stage::AHEAD;
+#[doc(hidden)]
+pub use timing::{TimedFault, TimingChange};

@@ -6,7 +6,7 @@ use lockscope_core::sim::Micros;
 use lockscope_core::systems::Registry;
 use lockscope_lesson::Variant;
 use lockscope_lesson::live::{self, LiveValue};
-use lockscope_narrate::edit_text;
+use lockscope_narrate::{Tone, edit_text};
 
 use super::State;
 use super::model::Field;
@@ -42,19 +42,27 @@ impl Field {
 }
 
 impl ShownRun {
-    /// The end of a pause in this run, and the answer to the first write of its client after that.
-    fn end_of_pause(&self, edit: usize) -> Option<(Micros, Option<u32>)> {
+    /// When the fault of an edit ends in this run.
+    fn end_of_fault(&self, edit: usize) -> Option<Micros> {
         let began = (*self.run.edit_events.get(edit)?)?;
-        let (events, pause) = (&self.run.record.events, self.run.record.event(began));
-        let end = pause.at.plus(self.run.compiled.edits[edit].lasts?);
-        let later = events.iter().zip(0..).skip_while(|(event, _)| event.at < end);
-        let mut answers = later.filter(|(event, _)| match event.note() {
+        Some(self.time(began.0).plus(self.run.compiled.edits[edit].lasts?))
+    }
+
+    /// The event that shows what has come of a fault: the answer to the next write of its client.
+    /// If the run's harm comes later, it is that harm, because the write alone would look harmless.
+    pub(super) fn result_of(&self, edit: usize) -> Option<u32> {
+        let end = self.end_of_fault(edit).filter(|end| *end <= self.run.end)?;
+        let node = self.run.record.event(self.run.edit_events[edit]?).node;
+        let mut later =
+            self.run.record.events.iter().zip(0..).skip_while(|(event, _)| event.at < end);
+        let answer = later.find(|(event, _)| match event.note() {
             Some(Testimony::Accept(op, ..) | Testimony::Reject(op, ..)) => {
-                op.section.client == pause.node
+                op.section.client == node
             }
             _ => false,
         });
-        Some((end, answers.next().map(|(_, index)| index)))
+        let harm = (self.headline.tone == Tone::Harm).then_some(self.decided);
+        answer.map(|(_, index)| index).or(self.head_at(end).event).max(harm)
     }
 
     /// The playhead after a field has turned the run `before` into this one. If the learner has
@@ -62,8 +70,8 @@ impl ShownRun {
     fn same_point(&self, before: &ShownRun, head: Playhead, field: &Field) -> Playhead {
         let outcome = || {
             let Field::Edit(number) = field else { return None };
-            before.end_of_pause(number.edit).filter(|(end, _)| *end <= head.at)?;
-            self.end_of_pause(number.edit)?.1
+            before.end_of_fault(number.edit).filter(|end| *end <= head.at)?;
+            self.result_of(number.edit)
         };
         outcome().map_or_else(|| self.head_at(head.at), |event| self.head(Some(event)))
     }
@@ -155,9 +163,20 @@ impl State {
         }
         let Some(edits) = self.edits_with(field, value) else { return false };
         let (before, head) = (self.show.clone(), self.head);
-        self.edit(self.variant, edits, None, String::new());
-        if !self.has_story() && !self.workbench {
-            self.jump(self.show.same_point(&before, head, field));
+        let timing = self.timing();
+        let timed = timing.is_shown.then(|| self.timed_fault()).flatten();
+        if let Some(fault) = timed.filter(|fault| fault.field() == *field) {
+            let (edits, edit) = fault.without_later_presses(&edits);
+            self.edit(self.variant, edits, None, String::new());
+            if self.editing.wrong.is_none() {
+                self.change_timing(|next| next.uncovered = timing.uncovered);
+                self.show_result_of(edit);
+            }
+        } else {
+            self.edit(self.variant, edits, None, String::new());
+            if !self.has_story() && !self.workbench {
+                self.jump(self.show.same_point(&before, head, field));
+            }
         }
         // The field reports the refusal, not the form for edits.
         let accepted = self.editing.wrong.take().is_none();
@@ -165,6 +184,14 @@ impl State {
             self.announce_field(field);
         }
         accepted
+    }
+
+    /// Makes an edit the one that the timing diagram drags, and stops at what has come of it.
+    pub(super) fn show_result_of(&mut self, edit: usize) {
+        self.change_timing(|timing| timing.edit = Some(edit));
+        // Stopping after the result's whole instant lets *Play* go on at once.
+        let result = self.show.result_of(edit).map(|event| self.show.time(event));
+        self.jump(result.map_or_else(|| self.show.end(), |at| self.show.head_at(at)));
     }
 
     pub(super) fn nudge(&mut self, field: Field, by: i64) {

@@ -19,6 +19,32 @@ pub struct Leg {
     pub subjects: Vec<EventId>,
 }
 
+/// How far the learner is with finding the shortest harmful length of a fault.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Puzzle {
+    /// The band is covered where the learner has not dragged.
+    Open,
+    /// The learner has pressed *Show me*, and the band may still be filling.
+    GivenUp,
+    /// The page has shown the answer.
+    Shown,
+    /// The learner has found it.
+    Found,
+}
+
+/// The state of the stage's timing diagram.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct TimingView {
+    /// It is the picture in front.
+    pub is_shown: bool,
+    /// Set in a scenario that asks for the shortest harmful length.
+    pub puzzle: Option<Puzzle>,
+    /// The positions of the handle that the learner has tried, one bit for each.
+    pub uncovered: u64,
+    /// The index of the edit that the learner has dragged or chosen.
+    pub(crate) edit: Option<usize>,
+}
+
 /// The page's own fields.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct PageState {
@@ -30,6 +56,7 @@ pub(crate) struct PageState {
     pub legs: Rc<[Leg]>,
     /// Playback may stop to show what came of the last fault.
     pub is_experiment: bool,
+    pub timing: TimingView,
 }
 
 impl PageState {

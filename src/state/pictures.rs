@@ -62,6 +62,7 @@ impl State {
 
     pub(super) fn choose_picture(&mut self, view: View) {
         self.selection.view = view;
+        self.change_timing(|timing| timing.is_shown = false);
         self.done(view.announcement());
     }
 
@@ -72,6 +73,7 @@ impl State {
             || self.shows_full_picture() != before.shows_full_picture();
         if asks_anew && self.selection.perspective.is_none() {
             self.selection.view = self.lessons_view();
+            self.change_timing(|timing| timing.is_shown = false);
         }
     }
 

@@ -98,7 +98,7 @@ impl State {
         })
     }
 
-    fn reduce(
+    pub(super) fn reduce(
         &self,
         mut next: State,
         action: Action,
@@ -122,8 +122,12 @@ impl State {
         let same = Rc::ptr_eq(&next.show.run, &self.show.run);
         if !same {
             next.reset_selection(self);
-            // Of the page's own state, only the size of the stage outlasts a run.
+            // Of the page's own state, only the choice of picture and a puzzle outlast a run.
             next.set_diagram_hidden(self.show.page.hides_diagram);
+            let before = self.show.page.timing;
+            next.change_timing(|timing| {
+                (timing.is_shown, timing.puzzle) = (before.is_shown, before.puzzle);
+            });
         }
         next.player().note_seen(self.head, &self.playback, same);
         next.notice_the_goal();

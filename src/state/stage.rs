@@ -9,6 +9,7 @@ use lockscope_diagram::{
 };
 
 use super::model::{Stage, View};
+use super::page_state::TimingView;
 use super::shown_run::{PictureLayout, ShownRun};
 use super::{State, strings};
 
@@ -74,6 +75,14 @@ impl State {
     pub(super) fn set_diagram_hidden(&mut self, is_hidden: bool) {
         if self.hides_diagram() != is_hidden {
             Rc::make_mut(&mut self.show).page.hides_diagram = is_hidden;
+        }
+    }
+
+    pub(super) fn change_timing(&mut self, change: impl FnOnce(&mut TimingView)) {
+        let mut timing = self.show.page.timing;
+        change(&mut timing);
+        if timing != self.show.page.timing {
+            Rc::make_mut(&mut self.show).page.timing = timing;
         }
     }
 

@@ -8,5 +8,6 @@ mod view;
 
 pub use view::{
     OPENING_CHUNK, OpeningChunk, PLAYGROUND_CHUNK, PlaygroundChunk, SAVED_WORK_CHUNK, STORY_CHUNK,
-    SavedWorkChunk, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk, start, start_in_chunks,
+    SavedWorkChunk, StoryChunk, TIMING_CHUNK, TimingChunk, WORKBENCH_CHUNK, WorkbenchChunk, start,
+    start_in_chunks,
 };

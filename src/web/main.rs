@@ -2,7 +2,7 @@
 
 use lockscope_web::{
     OPENING_CHUNK, OpeningChunk, PLAYGROUND_CHUNK, PlaygroundChunk, SAVED_WORK_CHUNK, STORY_CHUNK,
-    SavedWorkChunk, StoryChunk, WORKBENCH_CHUNK, WorkbenchChunk,
+    SavedWorkChunk, StoryChunk, TIMING_CHUNK, TimingChunk, WORKBENCH_CHUNK, WorkbenchChunk,
 };
 
 // Only a release has chunks, and only that needs the faster allocator.
@@ -30,6 +30,7 @@ chunk!(story, StoryChunk, STORY_CHUNK);
 chunk!(opening, OpeningChunk, OPENING_CHUNK);
 chunk!(playground, PlaygroundChunk, PLAYGROUND_CHUNK);
 chunk!(saved_work, SavedWorkChunk, SAVED_WORK_CHUNK);
+chunk!(timing, TimingChunk, TIMING_CHUNK);
 chunk!(workbench, WorkbenchChunk, WORKBENCH_CHUNK);
 
 fn main() {
@@ -39,5 +40,6 @@ fn main() {
         || Box::pin(async { opening().await.ok() }),
         || Box::pin(async { playground().await.ok() }),
         || Box::pin(async { saved_work().await.ok() }),
+        || Box::pin(async { timing().await.ok() }),
     );
 }

@@ -148,7 +148,7 @@ const CHECKS = {
   async "every dialog of the workbench"(visit) {
     const tab = await visit(`${at("lost")}&workbench=1`);
     await checkOverlay(tab, tool(tab, "Add a fault"), () => button(dialog(tab), "More faults").click());
-    for (const name of [/^Find the shortest pause/, /^Compare with/, /Go to step/]) await checkOverlay(tab, tool(tab, name));
+    for (const name of [/^Compare with/, /Go to step/]) await checkOverlay(tab, tool(tab, name));
     await showTools(tab, "More");
     for (const name of ["Settings", "Keys and help"]) await checkOverlay(tab, tool(tab, name));
   },

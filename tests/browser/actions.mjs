@@ -429,8 +429,8 @@ const WITH_TOOLS = [
   ["the shortest pause is found, and its run opened", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
     await device.press(tool(tab, "Find the shortest pause that corrupts"));
-    await device.press(button(dialog(tab), /^Watch this run: 9\.201\ss/));
-    await dialog(tab).waitFor({ state: "detached" });
+    await device.press(button(tab, /^Shortest harmful pause: 9\.201\ss/));
+    await tab.getByText(/^The shortest harmful pause is/).waitFor();
     assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 9201ms"]);
   }],
 

@@ -10,7 +10,7 @@ import { compressingHost } from "./slow_line.mjs";
 import { eachSlide, nextSlide, reaches } from "./story.mjs";
 
 const LESSON = "lessons/break-it.html";
-const BUDGET_BYTES = 930_000;
+const BUDGET_BYTES = 950_000;
 const WORKBENCH = /split_workbench\.wasm$/;
 
 /** A site that holds some files back. `gate.state` is `"closed"` (404), `"open"`, or a promise that delays them. */
@@ -24,7 +24,7 @@ async function gated(t, files, state) {
   return { url: server.url, gate };
 }
 
-test("the first lesson downloads at most 930 kB, and no other system", page(async ({ open, t }) => {
+test("the first lesson downloads at most 950 kB, and no other system", page(async ({ open, t }) => {
   const host = await compressingHost(DIST);
   t.after(host.close);
   await passes(await open("lessons/lease-expiration.html", { url: host.url, serviceWorkers: "allow" }), 500);

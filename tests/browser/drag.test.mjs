@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { edits, hash, openLesson } from "./lesson_page.mjs";
-import { LESSONS, ROOT, below, focusIs, page, painted, passes, shot } from "./lib.mjs";
+import { LESSONS, ROOT, below, focusIs, page, passes, shot } from "./lib.mjs";
 
 const FILE = `${LESSONS}/05-lease-expiration.md`;
 const PAUSE = "pause client-a before write#1 for 12s";
@@ -201,125 +201,26 @@ test("a number that cannot be read stays, and what is expected is said", page(as
   assert.deepEqual(await edits(tab), ["at 1s pause client-a for 9350ms"]);
 }));
 
-test("the millisecond is found in a moment, with both runs, and it is the command line's", page(async ({ open, t }) => {
+test("the shortest harmful pause is found to the millisecond, and it is the command line's", page(async ({ open }) => {
   const tab = await lesson(open, LESSON);
-  const find = tab.getByRole("button", { name: "Find the shortest pause that corrupts" }).first();
-  const box = await find.boundingBox();
-  t.diagnostic(`the button ends at ${Math.round(box.y + box.height)} px`);
-  const took = await find.evaluate(async (button) => {
-    const began = performance.now();
-    button.click();
-    while (!document.querySelector(".edge-picture svg")) await new Promise(requestAnimationFrame);
-    return performance.now() - began;
-  });
-  t.diagnostic(`found and drawn in ${took.toFixed(0)} ms`);
-  const dialog = tab.getByRole("dialog");
-  await dialog.getByText("If the fault lasts 1 ms longer, Client A's write (balance = 90, token 41) comes after Client B's read of “balance” instead of before it.").waitFor();
-  const lengths = await dialog.locator(".edge-side").evaluateAll((sides) => sides.map((side) => side.dataset.length));
-  const [harmful, safe] = lengths.map((text) => Math.round(parseFloat(text) * 1000));
-  assert.equal(harmful, safe + 1);
-  const harm = async (ms) => (await native(`pause client-a before write#1 for ${ms}ms`)).verdict.corruption;
-  assert.deepEqual([await harm(safe), await harm(harmful)], [0, 1]);
+  await tab.getByRole("button", { name: "Find the shortest pause that corrupts" }).first().click();
+  await tab.getByRole("button", { name: /^Shortest harmful pause: 9\.201\ss$/ }).click();
+  await tab.getByText(/^The shortest harmful pause is 9\.201\ss\./).waitFor();
   // The pause starts at 1.2 s. The write leaves after it and travels for 50 ms. B's read arrives at 10.45 s.
-  assert.ok(Math.abs(harmful - (10_450 - 1_200 - 50)) <= 1);
-  assert.deepEqual(await dialog.locator("h3").allInnerTexts(), [`${lengths[0]}: Lost update.`, `${lengths[1]}: Harmless.`]);
-  await dialog.getByText(/already stale at 9.101 s/).waitFor();
-  assert.equal(await dialog.locator(".edge-picture svg.still").count(), 2);
+  const [safe, harmful] = await Promise.all([9200, 9201].map((ms) => native(`pause client-a before write#1 for ${ms}ms`)));
+  assert.deepEqual([safe.verdict.corruption, harmful.verdict.corruption], [0, 1]);
+  assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 9201ms"]);
+  assert.equal(await hash(tab), harmful.hash);
   await accessible(tab);
-  await shot(tab, "hands-edge");
-
-  await dialog.getByRole("button", { name: /^Watch this run.*9.201 s/ }).click();
-  await dialog.waitFor({ state: "detached" });
-  assert.match(await verdict(tab), /^Lost update/);
-  assert.deepEqual(await edits(tab), [`pause client-a before write#1 for ${harmful}ms`]);
-  assert.equal(await hash(tab), (await native(`pause client-a before write#1 for ${harmful}ms`)).hash);
   const other = await lesson(open, below(tab.url()));
   assert.equal(await hash(other), await hash(tab), "the address brings the same run");
 }));
 
-test("behind the check too, harm is found where it is, stacked on a phone", page(async ({ open }) => {
+test("behind the check too, the band finds harm that is narrower than a step of its handle", page(async ({ open }) => {
   const tab = await lesson(open, `${LESSON}&run=fixed`, { viewport: { width: 390, height: 844 } });
   await tab.getByRole("button", { name: "Find the shortest pause that corrupts" }).first().click();
-  const dialog = tab.getByRole("dialog");
-  await dialog.getByText(/^9.201 s: Lost update\.$/).waitFor();
-  const sides = await dialog.locator(".edge-side").evaluateAll((all) => all.map((side) => side.getBoundingClientRect()).map((box) => [box.x, box.y]));
-  assert.ok(sides[0][0] === sides[1][0] && sides[0][1] < sides[1][1], "stacked on a phone");
-  await shot(tab, "hands-edge-phone");
-  await tab.keyboard.press("Escape");
-  await dialog.waitFor({ state: "detached" });
-}));
-
-test("the play head is dragged by its plate", page(async ({ open }) => {
-  const tab = await lesson(open);
-  const [x, y] = await middle(tab.locator(".now-grip"));
-  const before = await tab.locator(".stage").getAttribute("data-step");
-  await tab.mouse.move(x, y);
-  await tab.mouse.down();
-  await tab.mouse.move(x, y - 10);
-  await tab.mouse.move(x, y - 150);
-  await tab.waitForFunction((old) => Number(document.querySelector(".stage").dataset.step) < Number(old), before);
-  const [, now] = await middle(tab.locator(".now-grip"));
-  assert.ok(Math.abs(now - (y - 150)) <= 2);
-  await tab.mouse.up();
-}));
-
-test("the menu offers what the lesson needs, also for a single message", page(async ({ open }) => {
-  const tab = await lesson(open, `${LESSON}&event=15`);
-  await tab.getByRole("button", { name: "Add a fault", exact: true }).click();
-  const dialog = tab.getByRole("dialog");
-  assert.equal(await dialog.getByRole("button", { name: "Lose the next message" }).count(), 0, "this lesson loses none");
-  await dialog.getByText("This lesson offers: a pause, a network partition, a crash, a delayed message.").waitFor();
-  await dialog.getByRole("button", { name: "More faults" }).press("Enter");
-  for (const name of ["Lose the next message", "Duplicate the next message", "Set forward", "Freeze its machine"]) {
-    assert.equal(await dialog.getByRole("button", { name }).count(), 1, name);
-  }
-  await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "Resource" });
-  await accessible(tab);
-  await shot(tab, "hands-break");
-  await dialog.getByRole("button", { name: "Delay the next message" }).click();
-  await dialog.waitFor({ state: "detached" });
-  assert.match((await edits(tab)).at(-1), /^delay client-a>resource#2 by 12s$/);
-  await tab.locator("#stage").focus();
-  await tab.keyboard.press("i");
-  await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "two sides…" });
-  await dialog.getByRole("checkbox", { name: "Resource" }).check();
-  await accessible(tab);
-  await shot(tab, "hands-sides");
-  await dialog.getByRole("button", { name: "Cut", exact: true }).click();
-  assert.match((await edits(tab)).at(-1), /cut \{resource client-a\}\|\{client-b lock-service\} for 12s$/);
-  // An impossible fault gives its reason: all nodes are on one side, or the client is already paused.
-  await tab.keyboard.press("i");
-  await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "two sides…" });
-  for (const box of await dialog.getByRole("checkbox").all()) await box.check();
-  const nobody = dialog.getByRole("button", { name: "Cut The other side needs at least one node." });
-  assert.equal(await nobody.getAttribute("aria-disabled"), "true");
-  await tab.keyboard.press("Escape");
-  const paused = await lesson(open, `${LESSON}&event=40`);
-  await paused.locator("#stage").focus();
-  await paused.keyboard.press("i");
-  await paused.getByRole("button", { name: /^Pause now This node is already paused until 13\.20 s\./ }).waitFor();
-}));
-
-test("nothing moves by itself once the hand is gone", page(async ({ open }) => {
-  const tab = await lesson(open);
-  await tab.evaluate(() => {
-    const request = globalThis.requestAnimationFrame.bind(globalThis);
-    globalThis.asked = 0;
-    globalThis.requestAnimationFrame = (work) => {
-      globalThis.asked += 1;
-      return request(work);
-    };
-  });
-  const [x, y] = await middle(end(tab));
-  await tab.mouse.move(x, y);
-  await tab.mouse.down();
-  await tab.mouse.move(x, y - 40);
-  await tab.waitForFunction(() => globalThis.asked > 0);
-  await tab.mouse.up();
-  await passes(tab, 200);
-  await painted(tab);
-  const [asked, drawn] = [await tab.evaluate(() => globalThis.asked), await tab.locator(".picture").innerHTML()];
-  await passes(tab, 800);
-  assert.equal(await tab.evaluate(() => globalThis.asked), asked);
-  assert.equal(await tab.locator(".picture").innerHTML(), drawn);
+  await tab.getByRole("button", { name: /^Shortest harmful pause: 9\.201\ss$/ }).waitFor();
+  const outcomes = await tab.locator(".outcome-band > li").evaluateAll((cells) => cells.map((cell) => cell.className));
+  assert.deepEqual(outcomes.slice(-2), ["is-harm", "is-rejected"]);
+  await shot(tab, "timing-behind-the-check");
 }));

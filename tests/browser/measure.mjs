@@ -1,11 +1,12 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 // Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
-//     cargo xtask build && node tests/browser/measure.mjs [article | line | start | core | phone | cluster | frames | long | crowd | sweep | adversary | problems | grading]
+//     cargo xtask build && node tests/browser/measure.mjs [article | line | start | core | phone | timing | cluster | frames | long | crowd | sweep | adversary | problems | grading]
 
 import { classOf } from "./homework.mjs";
 import { CORE } from "./lesson_page.mjs";
 import { DIST, TESTED, launch } from "./lib.mjs";
+import { pauseAIn } from "./timing.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
 import { compressingHost, slowDown, slowProcessor } from "./slow_line.mjs";
 import { playButton, showTools } from "./workbench.mjs";
@@ -65,6 +66,30 @@ async function slowly(site, address, secondsAtHome) {
   const [paint, pressed, works] = since.map((time) => time + (address.startsWith("#") ? origin - start : 0));
   await context.close();
   return { paint, pressed, works };
+}
+
+/** Runs in the page. Opens the timing diagram, and times its first band. The switch then starts a second band, during which the handle moves. */
+async function fillAndDrag() {
+  const painted = () => new Promise((next) => { requestAnimationFrame(() => setTimeout(next)); });
+  const isBusy = () => document.querySelector(".figure-control")?.ariaBusy !== "false";
+  const start = performance.now();
+  document.querySelector("#show-timing").click();
+  do await painted(); while (isBusy());
+  const filled = performance.now() - start;
+  const step = async () => {
+    const [slider, before] = [document.querySelector(".figure-slider > input"), performance.now()];
+    const words = document.querySelector(".figure-handle").textContent;
+    slider.value = slider.valueAsNumber % slider.max + 1;
+    slider.dispatchEvent(new Event("input", { bubbles: true }));
+    do await painted(); while (document.querySelector(".figure-handle").textContent === words);
+    return performance.now() - before;
+  };
+  const [whileFilling, afterwards] = [[], []];
+  while (afterwards.length < 20) afterwards.push(await step());
+  document.querySelector("[data-press=switch]").click();
+  do await painted(); while (!isBusy());
+  while (isBusy()) whileFilling.push(await step());
+  return { filled, whileFilling, afterwards };
 }
 
 /** Runs in the page before its scripts. Notes when the program has moved the playground's picture for the first time. */
@@ -410,6 +435,23 @@ const parts = {
       await slowProcessor(tab);
       toldPresses(`on a phone in ${id}`, await tab.evaluate(pressesThroughStory));
       await tab.close();
+    }
+    await site.close();
+  },
+  async timing() {
+    const site = await compressingHost(DIST);
+    for (const [device, options] of [["a laptop", { ...wide, serviceWorkers: "block" }], ["a phone", phone]]) {
+      for (const name of ["Lease", "ZooKeeper", "Redlock"]) {
+        const tab = await browser.newPage(options);
+        await tab.goto(site.url);
+        await tab.locator("#playground:not(:has([data-still])) > .play").waitFor();
+        await pauseAIn(tab, name);
+        if (options === phone) await slowProcessor(tab);
+        const { filled, whileFilling, afterwards } = await tab.evaluate(fillAndDrag);
+        const told = (times) => `${percentile(times, 0.5).toFixed(0)} ms, at most ${Math.max(...times).toFixed(0)} ms`;
+        console.log(`${name} on ${device}: the band is complete after ${filled.toFixed(0)} ms; a step while it fills takes ${told(whileFilling)}, and afterwards ${told(afterwards)}`);
+        await tab.close();
+      }
     }
     await site.close();
   },

@@ -149,7 +149,7 @@ test("a typed pause stays through Space and the list of parts, and leads to the 
   await button(tab, "$20 is gone").click();
   assert.equal(await tab.locator("#duration-0").inputValue(), "20");
   await button(tab, "Find the shortest pause that corrupts").click();
-  await tab.getByRole("heading", { name: /8\.901\ss corrupts/ }).waitFor();
+  await tab.getByRole("button", { name: /^Shortest harmful pause: 8\.901\ss/ }).waitFor();
 }));
 
 test("the start page goes on at the part where the reader left", page(async ({ open }) => {

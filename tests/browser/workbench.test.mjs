@@ -20,18 +20,13 @@ const focused = (tab) => tab.locator(":focus").innerText();
 const openBreakIt = (open, options) => openTools(open, "#/lesson/break-it", "Change", { url: TODAY.url, ...options });
 
 for (const [size, options] of Object.entries(SIZES)) {
-  test(`${size}: one press finds the shortest pause, also from a healthy or a fixed run`, page(async ({ open }) => {
+  test(`${size}: two presses show the shortest harmful pause, also from a healthy run`, page(async ({ open }) => {
     const tab = await openBreakIt(open, options);
     assert.ok(size === "zoomed" || await inSight(tool(tab, SHORTEST)));
     await tool(tab, SHORTEST).click();
-    assert.equal(await tab.locator("#dialog-title").innerText(), "8.901 s corrupts the data, but 8.9 s does not.");
-    assert.ok(await inSight(button(tab, "Watch this run: 8.901 s")));
-    await accessible(tab);
-    await button(tab, "Watch this run: 8.901 s").click();
+    await tab.getByRole("button", { name: /^Shortest harmful pause: 8\.901\ss/ }).click();
     assert.match((await editsOf(tab)).join(), /for (8901ms|8\.901s)$/);
-    await workbench(tab).getByRole("switch", { name: "Reject stale writes" }).click();
-    await tool(tab, SHORTEST).click();
-    assert.match(await dialog(tab).innerText(), /^Without the fix, 8\.901 s corrupts.*With the fix, .* found no harm/s);
+    await accessible(tab);
   }));
 
   test(`${size}: a comparison opens with both outcomes in sight`, page(async ({ open }) => {

@@ -197,6 +197,7 @@ mod playground {
     mod scenarios;
     mod steps;
     mod surfaces;
+    mod timing;
 }
 mod quiz;
 mod released;

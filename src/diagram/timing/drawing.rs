@@ -16,18 +16,35 @@ use crate::paint::primitives::Element;
 /// A crowded run gets only this many labels of one topic for each node.
 const MOST_LABELS: usize = 24;
 
-/// The time axis, which begins at 0.
-#[derive(Clone, Copy, Debug)]
+/// The time axis.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TimeAxis {
+    /// The time at the left edge.
+    pub start: Micros,
     /// The time at the right edge.
     pub end: Micros,
 }
 
 impl TimeAxis {
-    /// The position of a time, in thousandths of the axis. A later time than the end is at the end.
+    /// An axis that begins with the run.
+    pub const fn until(end: Micros) -> TimeAxis {
+        TimeAxis { start: Micros::ZERO, end }
+    }
+
+    /// An axis for a whole run, which leaves room for the storage's last value.
+    pub(super) fn beyond(last_change: Micros) -> TimeAxis {
+        TimeAxis::until(Micros((last_change.0 + last_change.0 / 5).max(1_000)))
+    }
+
+    /// The time between its edges.
+    pub fn length(self) -> Micros {
+        self.end.since(self.start).max(Micros(1))
+    }
+
+    /// The position of a time, in thousandths of the axis. A time beyond an edge is at that edge.
     pub fn position(self, at: Micros) -> Permille {
-        let end = u128::from(self.end.0.max(1));
-        ((u128::from(at.0).min(end) * 1000 + end / 2) / end) as Permille
+        let length = u128::from(self.length().0);
+        ((u128::from(at.since(self.start).0).min(length) * 1000 + length / 2) / length) as Permille
     }
 }
 
@@ -97,12 +114,14 @@ impl Drawing<'_> {
 
     /// The position of a time, if the axis reaches that far.
     pub fn x(&self, at: Micros) -> Option<Permille> {
-        (at <= self.axis.end).then(|| self.axis.position(at))
+        (self.axis.start..=self.axis.end).contains(&at).then(|| self.axis.position(at))
     }
 
     /// The box of a period on a lane, if the axis reaches that far.
     pub fn extent(&self, span: Span, strip: Strip) -> Option<Extent> {
-        let (left, right) = (self.x(span.from)?, self.axis.position(span.to));
+        let from =
+            if span.to > self.axis.start { span.from.max(self.axis.start) } else { span.from };
+        let (left, right) = (self.x(from)?, self.axis.position(span.to));
         Some(Extent { left, right, top: strip.top, bottom: strip.bottom })
     }
 

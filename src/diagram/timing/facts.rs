@@ -3,7 +3,7 @@
 use lockscope_core::judge::{
     Ask, CellId, Finding, IntervalKind, LockId, Rejection, Testimony, Token, TruthEnd,
 };
-use lockscope_core::run::Run;
+use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Halt, Micros, ProcId, What, sort_by_key};
 use lockscope_narrate::Ledger;
 
@@ -125,6 +125,8 @@ pub(super) enum IncidentKind {
     ClockJumps,
     /// The network cuts the node off from another one.
     CutOff,
+    /// A server that has no lane of its own goes down.
+    Crashes,
     /// The client checks its own deadline.
     Checks {
         /// Whether time is left.
@@ -148,7 +150,7 @@ pub(super) enum IncidentKind {
 impl IncidentKind {
     /// Whether it is a fault that is done to the run.
     pub fn is_fault(self) -> bool {
-        matches!(self, IncidentKind::ClockJumps | IncidentKind::CutOff)
+        matches!(self, IncidentKind::ClockJumps | IncidentKind::CutOff | IncidentKind::Crashes)
     }
 }
 
@@ -197,6 +199,15 @@ impl Facts {
             at: cut.at,
             kind: IncidentKind::CutOff,
         }));
+        let names = run.names();
+        let is_laneless =
+            |node| names.node(node).kind == NodeKind::Service && !names.deployment.is_independent();
+        let crashes = spans.downs.iter().filter(|down| is_laneless(down.node));
+        incidents.extend(crashes.map(|down| Incident {
+            node: down.node,
+            at: down.from,
+            kind: IncidentKind::Crashes,
+        }));
         sort_by_key(&mut incidents, |incident| incident.at);
         Facts {
             holds: [holds(run), keys(run, &spans.downs)].concat(),
@@ -206,6 +217,27 @@ impl Facts {
             values: values(run),
             incidents,
             end: run.end,
+        }
+    }
+
+    /// What is known at a time. Periods that are still going on end there.
+    pub fn until(&self, now: Micros) -> Facts {
+        fn clipped<T: Copy>(all: &[T], now: Micros, span: fn(&mut T) -> &mut Span) -> Vec<T> {
+            let known = all.iter().copied().filter_map(|mut fact| {
+                let span = span(&mut fact);
+                span.to = span.to.min(now);
+                (span.from <= now).then_some(fact)
+            });
+            known.collect()
+        }
+        Facts {
+            holds: clipped(&self.holds, now, |hold| &mut hold.span),
+            beliefs: clipped(&self.beliefs, now, |belief| &mut belief.span),
+            stops: clipped(&self.stops, now, |stop| &mut stop.span),
+            accesses: self.accesses.iter().filter(|access| access.at <= now).copied().collect(),
+            values: clipped(&self.values, now, |value| &mut value.span),
+            incidents: self.incidents.iter().filter(|one| one.at <= now).copied().collect(),
+            end: self.end,
         }
     }
 

@@ -1,14 +1,13 @@
 //! The timing diagram as an SVG file with its own styles.
 
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::Micros;
 use lockscope_narrate as narrate;
 
 use super::drawing::TimeAxis;
 use super::facts::{Facts, Lane};
 use super::labels::LabelSet;
 use super::lanes::{Lanes, ROW};
-use super::series::{Options, draw};
+use super::series::{Options, Room, draw};
 use crate::paint::html::text_tag;
 use crate::paint::primitives::Element;
 use crate::paint::svg::still_svg;
@@ -26,14 +25,14 @@ const MOST_GRANTS_ON_A_CARD: usize = 16;
 /// The diagram of a whole run, with its verdict below it.
 pub fn svg(run: &Run) -> String {
     let facts = Facts::of(run);
-    let (gutter, axis) = (84, axis_for(facts.last_change()));
+    let (gutter, axis) = (84, TimeAxis::beyond(facts.last_change()));
     let set = LabelSet { class: "", width: WIDTH - gutter - 2 * MARGIN, size: 13 };
     let options =
-        Options { axis, gutter, label_sets: &[set], shows_tokens: false, card_height: None };
+        Options { axis, gutter, label_sets: &[set], shows_tokens: false, room: Room::Ample };
     let (plot, height) = plot(run, &options, MARGIN);
     let headline = narrate::headline(run);
     let hidden =
-        run.names().of_kind(NodeKind::Client).count() - Lanes::of(run, &facts).clients.len();
+        run.names().of_kind(NodeKind::Client).count() - Lanes::of(run, &facts, false).clients.len();
     let footer = match hidden {
         0 => headline.word.clone(),
         1 => format!("{} One more client has no lane.", headline.word),
@@ -56,16 +55,11 @@ pub fn card_svg(run: &Run) -> String {
     let facts = Facts::of(run);
     let mut grants = facts.holds.iter().filter(|hold| matches!(hold.lane, Lane::Lock(_)));
     let crowded = grants.nth(MOST_GRANTS_ON_A_CARD).map(|hold| hold.span.from);
-    let (gutter, axis) = (54, axis_for(crowded.unwrap_or(facts.last_change())));
+    let (gutter, axis) = (54, TimeAxis::beyond(crowded.unwrap_or(facts.last_change())));
     let set = LabelSet { class: "", width: CARD_WIDTH - gutter - 2, size: 13 };
-    let card_height = Some(CARD_HEIGHT);
-    let options = Options { axis, gutter, label_sets: &[set], shows_tokens: false, card_height };
+    let room = Room::Card(CARD_HEIGHT);
+    let options = Options { axis, gutter, label_sets: &[set], shows_tokens: false, room };
     still_svg(&frame(CARD_WIDTH, CARD_HEIGHT).holding([plot(run, &options, 0).0]))
-}
-
-/// An axis that leaves room for the storage's last value.
-fn axis_for(last_change: Micros) -> TimeAxis {
-    TimeAxis { end: Micros((last_change.0 + last_change.0 / 5).max(1_000)) }
 }
 
 /// The diagram at the width of the options' first label set, and its height.

@@ -6,7 +6,7 @@
 //! Each label gets one offset for the whole series, so it cannot jump while a reader drags through
 //! the series. In a frame where that place is taken, the label is shortened or left out.
 
-use lockscope_core::sim::ProcId;
+use lockscope_core::sim::{ProcId, Table};
 
 use super::lanes::ROW;
 use crate::label_placer::LabelSpace;
@@ -153,7 +153,12 @@ pub(super) struct Wanted {
 
 /// Returns the place of each label of each frame, or `None` where a label has no room.
 /// The frame with the index `main` counts as much as all the others together.
-pub(super) fn place(frames: &[&Wanted], main: usize, set: LabelSet) -> Vec<Vec<Option<Placed>>> {
+pub(super) fn place(
+    frames: &[&Wanted],
+    main: usize,
+    set: LabelSet,
+    earlier: &mut LabelPlaces,
+) -> Vec<Vec<Option<Placed>>> {
     let mut spaces = Vec::from_iter(frames.iter().map(|frame| Space::of(frame, set)));
     let mut places = Vec::from_iter(frames.iter().map(|frame| vec![None; frame.labels.len()]));
     let mut uses = Vec::new();
@@ -164,7 +169,13 @@ pub(super) fn place(frames: &[&Wanted], main: usize, set: LabelSet) -> Vec<Vec<O
     }
     uses.sort_by_key(|one| one.label.id);
     for uses in uses.chunk_by(|one, next| one.label.id == next.label.id) {
-        let choice = best_choice(uses, &spaces);
+        let fits = |choice: &Choice| {
+            uses.iter().all(|one| spaces[one.frame].fit(one.label, *choice).is_some())
+        };
+        let key = (set.width, uses[0].label.id);
+        let kept = earlier.0.get(&key).copied().filter(fits);
+        let choice = kept.unwrap_or_else(|| best_choice(uses, &spaces));
+        earlier.0.insert(key, choice);
         for &Use { frame, index, label, .. } in uses {
             if let Some((placed, area)) = spaces[frame].fit(label, choice) {
                 spaces[frame].taken.block(area);
@@ -175,6 +186,10 @@ pub(super) fn place(frames: &[&Wanted], main: usize, set: LabelSet) -> Vec<Vec<O
     places
 }
 
+/// The places that labels have had in earlier frames, at each width.
+#[derive(Default, Debug)]
+pub struct LabelPlaces(Table<(i32, LabelId), Choice>);
+
 /// One appearance of a label in a series.
 struct Use<'w> {
     frame: usize,
@@ -184,7 +199,7 @@ struct Use<'w> {
 }
 
 /// The indices of a spot, and of the longest wording to try there.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy, Default, Debug)]
 struct Choice {
     spot: usize,
     text: usize,

@@ -45,22 +45,25 @@ pub(super) struct Lanes {
 
 impl Lanes {
     /// The lanes of a full diagram.
-    pub fn of(run: &Run, facts: &Facts) -> Lanes {
+    pub fn of(run: &Run, facts: &Facts, is_tight: bool) -> Lanes {
         // Faults get a row of notes above the one for the ends of locks.
         let has_faults = facts.incidents.iter().any(|incident| incident.kind.is_fault());
         let notes_bottom = if has_faults { 2 * ROW } else { ROW };
         let mut stack = Stack { y: notes_bottom + 2 };
         let locks = if run.names().deployment.is_independent() {
-            stack.add(run.names().of_kind(NodeKind::Service).map(Lane::Node), 17, 2)
+            let (height, gap) = if is_tight { (15, 1) } else { (17, 2) };
+            stack.add(run.names().of_kind(NodeKind::Service).map(Lane::Node), height, gap)
         } else {
             stack.add(locks(facts).take(MOST_LOCKS), 26, 3)
         };
         let cells = Vec::from_iter(cells(run, facts).take(MOST_CELLS));
         // The labels of reads and writes need two rows below each client.
-        let (headroom, gap) = if cells.is_empty() { (0, 18) } else { (17, 2 * ROW + 8) };
-        stack.y += 16 + headroom - gap;
+        let rows = if is_tight { ROW } else { 2 * ROW };
+        let headroom = if is_tight { HEADROOM + 2 } else { ROW + 16 };
+        let (headroom, gap) = if cells.is_empty() { (16, 18) } else { (headroom, rows + 8) };
+        stack.y += headroom - gap;
         let clients = stack.add(clients(run).take(MOST_CLIENTS), 8, gap);
-        stack.y += if cells.is_empty() { 12 } else { 2 * ROW + 10 };
+        stack.y += if cells.is_empty() { 12 } else { rows + 10 };
         // The tokens' badges fill the second row, so a rejection needs a third.
         stack.y += if facts.has_tokens() { ROW } else { 0 };
         let cells = stack.add(cells.into_iter(), 26, 3);

@@ -97,6 +97,7 @@ impl Drawing<'_> {
             }
             IncidentKind::ClockJumps => (Topic::Fault, ["clock jumps", "clock jumps"]),
             IncidentKind::CutOff => (Topic::Fault, ["link is cut", "link cut"]),
+            IncidentKind::Crashes => (Topic::Fault, ["crash", "crash"]),
             _ => return,
         };
         let Some(x) = self.x(at) else { return };
@@ -108,7 +109,11 @@ impl Drawing<'_> {
             let line = self.upright(x, [label_bottom, y], "s-ink", Stroke::Solid);
             self.add(Layer::Arrows, line);
             let face = disc("f-ground s-ink", 7).with("stroke-width", 1.5);
-            let sign = if kind == IncidentKind::ClockJumps { "M0-4V0h4" } else { "M-3 3 3-3" };
+            let sign = match kind {
+                IncidentKind::ClockJumps => "M0-4V0h4",
+                IncidentKind::Crashes => "M-3 3 3-3M-3-3 3 3",
+                _ => "M-3 3 3-3",
+            };
             self.symbol(x, y, 7, vec![face, path("f-none s-ink", sign).with("stroke-width", 1.5)]);
         } else {
             // A deadline that was met concerns nobody but the holder.

@@ -10,21 +10,30 @@
 //! | how a fact looks, and its label | `locks.rs`, `clients.rs`, `storage.rs` |
 //! | where a label goes | `labels.rs` |
 //! | the outcomes of a band, and their names | `outcome.rs` |
+//! | which lengths of a fault the stage tries | `lengths.rs` |
+//! | the stage's band | `band.rs` |
+//! | the sentences about a whole run | `summary.rs` |
 //! | the SVG files for the terminal and for a lesson's card | `files.rs` |
 
+mod band;
 mod clients;
 mod drawing;
 mod facts;
 mod files;
 mod labels;
 mod lanes;
+mod lengths;
 mod locks;
 mod outcome;
 mod series;
 mod storage;
+mod summary;
 
+pub use band::{Cell, CellContent};
 pub use drawing::TimeAxis;
 pub use files::{CARD_HEIGHT, CARD_WIDTH, card_svg, svg};
-pub use labels::{LabelSet, text_width};
+pub use labels::{LabelPlaces, LabelSet, text_width};
+pub use lengths::{Lengths, Trial};
 pub use outcome::{Outcome, OutcomeKind};
-pub use series::{Diagram, Options, draw};
+pub use series::{Diagram, LiveRun, Options, Room, draw};
+pub use summary::Summary;

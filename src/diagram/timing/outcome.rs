@@ -53,7 +53,7 @@ impl Outcome {
         let verdict = || narrate::result(run).word.trim_end_matches('.').to_lowercase();
         let (kind, label) = match ending {
             _ if ending.severity() >= Severity::Waste => {
-                (OutcomeKind::Harm, lost_sum(run).unwrap_or_else(verdict))
+                (OutcomeKind::Harm, lost_sum(run).map_or_else(verdict, |sum| sum + " lost"))
             }
             Ending::Rejected | Ending::RejectedByLuck | Ending::HolderRejected => {
                 let client = rejected_client(run).map(|client| narrate::short_name(run, client));
@@ -72,15 +72,31 @@ impl Outcome {
         };
         Outcome { kind, label }
     }
+
+    /// The label for a narrow cell, such as `lost`.
+    pub fn short_label(&self) -> &str {
+        match self.kind {
+            OutcomeKind::Harm if self.label.starts_with("lost ") => "lost",
+            OutcomeKind::Harm | OutcomeKind::Rejected => {
+                let last = self
+                    .label
+                    .rsplit(' ')
+                    .next()
+                    .filter(|word| ["lost", "rejected"].contains(word));
+                last.unwrap_or(&self.label)
+            }
+            _ => &self.label,
+        }
+    }
 }
 
-/// Names the sum that the run's only lost update has erased.
-fn lost_sum(run: &Run) -> Option<String> {
+/// Names the sum that the run's only lost update has erased, as in `A’s $10`.
+pub(super) fn lost_sum(run: &Run) -> Option<String> {
     let findings = run.judgement.findings.iter();
     let losses = Vec::from_iter(findings.filter(|one| matches!(one, Finding::LostUpdate { .. })));
     let [loss] = losses[..] else { return None };
     let Harm::SumErased(sum, Some(owner)) = Ledger::of(run).harm(run, loss)? else { return None };
-    Some(format!("{}’s {} lost", narrate::short_name(run, owner), narrate::amount(run, sum)))
+    Some(format!("{}’s {}", narrate::short_name(run, owner), narrate::amount(run, sum)))
 }
 
 fn rejected_client(run: &Run) -> Option<ProcId> {

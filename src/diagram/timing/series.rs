@@ -1,5 +1,7 @@
 //! Draws the timing diagrams of a series of runs, such as one for each length of a pause.
 
+use std::rc::Rc;
+
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{Micros, ProcId, Table};
 use lockscope_narrate as narrate;
@@ -8,7 +10,7 @@ use lockscope_sweep::round_step;
 use super::drawing::{Drawing, Layer, TimeAxis, Wording, disc, hue, line, pinned};
 use super::facts::{Facts, Lane};
 use super::labels::{
-    BADGE_PADDING, Label, LabelSet, Placed, Spot, Topic, Wanted, place, text_width,
+    BADGE_PADDING, Label, LabelPlaces, LabelSet, Placed, Spot, Topic, Wanted, place, text_width,
 };
 use super::lanes::{Lanes, ROW, Strip};
 use crate::paint::html::{tag, text_tag};
@@ -16,6 +18,7 @@ use crate::paint::primitives::Element;
 use crate::picture::Anchor;
 use crate::text_width::fit;
 
+const PAGE: Micros = Micros::from_secs(20);
 const MOST_TICKS: u64 = 6;
 const NAME_SIZE: i32 = 13;
 
@@ -30,8 +33,19 @@ pub struct Options<'o> {
     pub label_sets: &'o [LabelSet],
     /// Shows the tokens in the lock's lane even if the storage ignores them.
     pub shows_tokens: bool,
-    /// Makes the diagram as small as a card of this height, without an axis and with few labels.
-    pub card_height: Option<i32>,
+    /// How high the diagram may be.
+    pub room: Room,
+}
+
+/// How high a diagram may be.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Room {
+    /// As high as all labels need.
+    Ample,
+    /// With one row of labels between two lanes, for a low stage.
+    Tight,
+    /// As small as a card of this height, without an axis and with few labels.
+    Card(i32),
 }
 
 /// A finished timing diagram.
@@ -46,10 +60,56 @@ pub struct Diagram {
 /// Draws one diagram for each run. A label has the same offset in all of them.
 /// The places are chosen to suit the run with the index `main` best.
 pub fn draw(runs: &[&Run], main: usize, options: &Options) -> Vec<Diagram> {
-    let (mut diagrams, wanted): (Vec<_>, Vec<_>) =
-        runs.iter().map(|run| without_labels(run, options)).unzip();
+    let frames = runs.iter().map(|run| without_labels(run, &Facts::of(run), None, options));
+    with_labels(frames.collect(), main, options, &mut LabelPlaces::default())
+}
+
+/// A run that the stage draws again and again while time passes.
+#[derive(Debug)]
+pub struct LiveRun {
+    run: Rc<Run>,
+    facts: Facts,
+}
+
+impl LiveRun {
+    /// Collects what the diagram shows of a run.
+    pub fn of(run: Rc<Run>) -> LiveRun {
+        LiveRun { facts: Facts::of(&run), run }
+    }
+
+    /// Draws the run up to a time, or else all of it. The next frames are not known, so a label
+    /// stays where it has been for as long as it fits there.
+    pub fn draw(
+        &self,
+        now: Option<Micros>,
+        options: &Options,
+        earlier: &mut LabelPlaces,
+    ) -> Diagram {
+        let frame = without_labels(&self.run, &self.facts, now, options);
+        with_labels(vec![frame], 0, options, earlier).remove(0)
+    }
+
+    /// An axis for a run without a fault to drag. A long run is shown a page at a time.
+    pub fn axis_around(&self, now: Micros) -> TimeAxis {
+        let last_change = self.facts.last_change();
+        if last_change.0 <= 2 * PAGE.0 {
+            return TimeAxis::beyond(last_change);
+        }
+        let start = Micros(now.min(last_change).0 / PAGE.0 * PAGE.0);
+        TimeAxis { start, end: start.plus(PAGE) }
+    }
+}
+
+fn with_labels(
+    frames: Vec<(Diagram, Wanted)>,
+    main: usize,
+    options: &Options,
+    earlier: &mut LabelPlaces,
+) -> Vec<Diagram> {
+    let (mut diagrams, wanted): (Vec<_>, Vec<_>) = frames.into_iter().unzip();
     let frames = Vec::from_iter(&wanted);
-    let places = Vec::from_iter(options.label_sets.iter().map(|set| place(&frames, main, *set)));
+    let places =
+        Vec::from_iter(options.label_sets.iter().map(|set| place(&frames, main, *set, earlier)));
     for (frame, diagram) in diagrams.iter_mut().enumerate() {
         for (index, label) in wanted[frame].labels.iter().enumerate() {
             let placed = places.iter().map(|places| places[frame][index]);
@@ -59,20 +119,26 @@ pub fn draw(runs: &[&Run], main: usize, options: &Options) -> Vec<Diagram> {
     diagrams
 }
 
-fn without_labels(run: &Run, options: &Options) -> (Diagram, Wanted) {
-    let facts = Facts::of(run);
-    let lanes = match options.card_height {
-        Some(height) => Lanes::of_card(run, &facts, height),
-        None => Lanes::of(run, &facts),
+/// The lanes are those of the whole run, so that the picture keeps its shape while time passes.
+fn without_labels(
+    run: &Run,
+    facts: &Facts,
+    now: Option<Micros>,
+    options: &Options,
+) -> (Diagram, Wanted) {
+    let so_far = now.map(|now| facts.until(now));
+    let (lanes, card_height) = match options.room {
+        Room::Card(height) => (Lanes::of_card(run, facts, height), Some(height)),
+        room => (Lanes::of(run, facts, room == Room::Tight), None),
     };
-    let height = options.card_height.unwrap_or(lanes.bottom + ROW + 6);
+    let height = card_height.unwrap_or(lanes.bottom + ROW + 6);
     let mut drawing = Drawing {
         run,
-        facts: &facts,
+        facts: so_far.as_ref().unwrap_or(facts),
         lanes,
         axis: options.axis,
         shows_tokens: options.shows_tokens || facts.has_tokens(),
-        is_card: options.card_height.is_some(),
+        is_card: card_height.is_some(),
         layers: Default::default(),
         wanted: Wanted { height, ..Wanted::default() },
         counts: Table::new(),
@@ -165,9 +231,9 @@ impl Drawing<'_> {
 
     /// Draws the time axis below the lanes.
     fn ticks(&mut self) {
-        let (end, y) = (self.axis.end.0, self.lanes.bottom);
-        let step = round_step(end, MOST_TICKS);
-        for at in (0..end.div_ceil(step)).map(|index| Micros(index * step)) {
+        let (TimeAxis { start, end }, y) = (self.axis, self.lanes.bottom);
+        let step = round_step(self.axis.length().0, MOST_TICKS);
+        for at in (start.0.div_ceil(step)..end.0.div_ceil(step)).map(|index| Micros(index * step)) {
             let x = self.axis.position(at);
             self.add(Layer::Rails, line([x; 2], [y, y + 5], "s-muted"));
             let y = y + 5 + ROW / 2;

@@ -138,15 +138,12 @@ impl Simulated<'_> {
     fn texts(&self, cell: &Cell) -> [String; 2] {
         let (Outcome { kind, label }, next) = (cell.outcome, cell.first + cell.count);
         match kind {
-            OutcomeKind::Harm | OutcomeKind::Rejected => {
-                [label.rsplit(' ').next().unwrap_or(label).into(), label.clone()]
-            }
             // The axis above counts from the start of the run, so it does not show this limit.
             OutcomeKind::Safe if self.origin.is_some() && next < self.values.values.len() => {
                 let (what, limit) = (self.source.handle.to_lowercase(), self.value_text(next));
                 [format!("safe < {limit}"), format!("safe: {what} under {limit}")]
             }
-            _ => [label.clone(), label.clone()],
+            _ => [cell.outcome.short_label().into(), label.clone()],
         }
     }
 

@@ -42,7 +42,7 @@ impl Pictures {
                     gutter: GUTTER,
                     label_sets: &LABEL_SETS,
                     shows_tokens: tokens,
-                    card_height: None,
+                    room: timing::Room::Ample,
                 };
                 let diagrams = Vec::from_iter(designs.map(|trials| {
                     timing::draw(

@@ -29,7 +29,7 @@ pub fn svg(title: &str, figure: &Simulated) -> String {
             gutter: GUTTER,
             label_sets,
             shows_tokens: false,
-            card_height: None,
+            room: timing::Room::Ample,
         };
         let diagram = timing::draw(&[&figure.trials[0][figure.shown].run], 0, &options).remove(0);
         let band = cells(&figure.trials[0])

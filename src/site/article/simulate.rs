@@ -64,7 +64,7 @@ impl<'a> Simulated<'a> {
         let mut figure =
             Simulated { source, values, shown, start, trials, axis: None, origin: None };
         if let Picture::Timing { until, moves, .. } = &source.picture {
-            figure.axis = Some(TimeAxis { end: Micros::read(until)? });
+            figure.axis = Some(TimeAxis::until(Micros::read(until)?));
             figure.origin = moves.as_deref().map(|event| figure.origin_of(event)).transpose()?;
         }
         Ok(figure)

@@ -42,6 +42,8 @@ mod story;
 mod sweep;
 mod tasks;
 mod threshold;
+#[doc(hidden)]
+pub mod timing;
 mod why;
 pub mod work_file;
 mod workbench;

@@ -1,7 +1,9 @@
 //! Texts that the page no longer shows. Only programs for earlier releases use them.
 #![deprecated(since = "0.4.0", note = "the page no longer shows this text")]
 
+use lockscope_core::sim::Micros;
 use lockscope_lesson::sandbox::Job;
+use lockscope_narrate as narrate;
 use lockscope_problem::RoleMistake;
 
 use super::diagram::{CLUSTER, SEQUENCE_DIAGRAM};
@@ -113,4 +115,39 @@ pub fn part_of(part: usize, all: usize) -> String {
 
 pub fn more_failed_reads(count: usize) -> String {
     format!("Other faults that make a read fail: {count}")
+}
+
+pub const YET_REJECTED: &str =
+    "The extra millisecond only determines whether the resource rejects the write.";
+pub const YET_STALE: &str = "The extra millisecond only determines whether the write arrives \
+    after the next client gets the lock.";
+
+pub fn varied(label: &str, runs: u32) -> String {
+    match runs {
+        0 => format!("The search varied only the duration of {label}."),
+        _ => {
+            format!("The search varied only the duration of {label}. The search took {runs} runs.")
+        }
+    }
+}
+
+/// Describes the duration where the write becomes stale, below the main threshold.
+pub fn stale_from(from: Micros, word: &str) -> String {
+    format!(
+        "The write is already stale at {}, because it arrives after the next client gets the \
+         lock. The verdict at that duration is “{}”",
+        narrate::span(from),
+        word
+    )
+}
+
+pub fn fix_holds(longest: Micros) -> String {
+    format!(
+        "With the fix, the search tried durations up to {} and found no harm.",
+        narrate::span(longest)
+    )
+}
+
+pub fn borrowed_run(title: &str) -> String {
+    format!("The run on screen has no pause, so the search used “{title}”.")
 }

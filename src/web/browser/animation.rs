@@ -16,7 +16,9 @@ use lockscope_state::shown_run::ShownRun;
 use lockscope_state::time_scale::percent;
 use lockscope_state::{Action, State};
 use web_sys::{Element, HtmlElement};
-use yew::{Callback, NodeRef, hook, use_effect, use_memo, use_state};
+use yew::{
+    Callback, NodeRef, hook, use_effect, use_effect_with, use_memo, use_state, use_state_eq,
+};
 
 use super::diagram_scroll::Viewport;
 use super::dispatch::{Dispatcher, Shared, StateProps};
@@ -56,6 +58,8 @@ pub struct Nodes {
     pub plate: NodeRef,
     /// Says how much faster than real time a wait runs.
     pub haste: NodeRef,
+    /// The place in the caption for the timing diagram's words about the whole run.
+    pub summary: NodeRef,
 }
 
 /// The target of a drag.
@@ -125,7 +129,7 @@ pub struct Animation {
     moved: Cell<bool>,
     /// The render scheduler for the side panels.
     pub side: PanelFeed,
-    /// Tells the cluster the count of jumps and the time of each frame.
+    /// Tells the picture the count of jumps and the time of each frame.
     pub on_frame: RefCell<Callback<(u32, Micros)>>,
     frames: Frames,
 }
@@ -144,6 +148,22 @@ pub fn use_animation(
     let (synced, latest) = ((*animation).clone(), state.clone());
     use_effect(move || synced.sync(&latest, stop, in_sight));
     (nodes, Shared((*animation).clone()))
+}
+
+/// The time on screen. While time runs, the caller renders in every frame. Only one view at a time can use this.
+#[hook]
+pub fn use_frame_time(state: &State, animation: &Shared<Animation>) -> Micros {
+    let frame = use_state_eq(|| (0, Micros::ZERO));
+    let (animation, setter) = (animation.clone(), frame.setter());
+    use_effect_with((), move |()| {
+        animation.on_frame.replace(Callback::from(move |frame| setter.set(frame)));
+        move || drop(animation.on_frame.take())
+    });
+    // After a jump, the last frame belongs to another place, and a frame never passes an event.
+    let (jumps, at) = *frame;
+    let next = state.show.time(state.head.event.map_or(0, |event| event + 1));
+    let is_current = state.playback.playing && jumps == state.playback.jumps;
+    if is_current { at.min(next).max(state.head.at) } else { state.head.at }
 }
 
 impl Animation {

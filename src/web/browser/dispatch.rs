@@ -5,7 +5,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use lockscope_state::action::PageAction;
-use lockscope_state::{Action, State, strings};
+use lockscope_state::{Action, State, TimingChange, strings};
 use yew::html::ImplicitClone;
 use yew::prelude::*;
 
@@ -22,6 +22,7 @@ pub enum Message {
     Action(Action),
     /// The stage has no sequence diagram beside its cluster, or has one again.
     DiagramHidden(bool),
+    Timing(TimingChange),
 }
 
 /// The state, wrapped for Yew's reducer.
@@ -60,13 +61,12 @@ impl Reducible for PageStore {
     type Action = Message;
 
     fn reduce(self: Rc<Self>, message: Message) -> Rc<Self> {
-        Rc::new(match message {
-            Message::Action(action) => self.after(action),
-            Message::DiagramHidden(is_hidden) => PageStore {
-                state: Rc::new(self.state.with_diagram_hidden(is_hidden)),
-                waiting: self.waiting.clone(),
-            },
-        })
+        let state = match message {
+            Message::Action(action) => return Rc::new(self.after(action)),
+            Message::DiagramHidden(is_hidden) => self.state.with_diagram_hidden(is_hidden),
+            Message::Timing(change) => self.state.with_timing(change),
+        };
+        Rc::new(PageStore { state: Rc::new(state), waiting: self.waiting.clone() })
     }
 }
 

@@ -25,6 +25,8 @@ use super::playground_opening::{self, OPENING_CHUNK, OpeningChunk};
 use super::saved_work_chunk::{self, SAVED_WORK_CHUNK, SavedWorkChunk};
 use super::story::edition::newest_link;
 use super::story_chunk::{self, StoryChunk};
+use super::timing::TIMING_CHUNK;
+use super::timing_chunk::{self, TimingChunk};
 use super::translation::translatable;
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
 use crate::browser::site::{self, show_panic};
@@ -38,17 +40,20 @@ pub fn start(story: Download<StoryChunk>, workbench: Download<WorkbenchChunk>) {
         || Box::pin(async { Some(&OPENING_CHUNK) }),
         || Box::pin(async { Some(&PLAYGROUND_CHUNK) }),
         || Box::pin(async { Some(&SAVED_WORK_CHUNK) }),
+        || Box::pin(async { Some(&TIMING_CHUNK) }),
     );
 }
 
-/// The same for a build in which the start page's stage and saved work are chunks too.
+/// The same for a build in which the start page's stage, saved work and the timing diagram are chunks too.
 pub fn start_in_chunks(
     story: Download<StoryChunk>,
     workbench: Download<WorkbenchChunk>,
     opening: Download<OpeningChunk>,
     playground: Download<PlaygroundChunk>,
     saved_work: Download<SavedWorkChunk>,
+    timing: Download<TimingChunk>,
 ) {
+    timing_chunk::DOWNLOAD.set(Some(timing));
     saved_work_chunk::DOWNLOAD.set(Some(saved_work));
     playground_opening::DOWNLOAD.set(Some(opening));
     playground_chunk::DOWNLOAD.set(Some(playground));

@@ -62,6 +62,9 @@ impl Tabs {
             true => play.in_scenario(name)?,
             false => self.sized(Play::open(file, self.shown, play.is_free)?).in_scenario(name)?,
         };
+        if next.state.timing().is_shown {
+            return Some(next);
+        }
         // The picture with the scenario's buttons must be in sight.
         let has_both = browser::document()?.query_selector(".has-both").ok()?.is_some();
         let view = if next.needs_diagram() && !has_both { View::Diagram } else { View::Cluster };
@@ -97,6 +100,9 @@ impl Reducible for Tabs {
             Change::Stage(Message::Action(action)) => self.play().map(|play| play.after(action)),
             Change::Stage(Message::DiagramHidden(is_hidden)) => {
                 self.play().map(|play| play.with_diagram_hidden(is_hidden))
+            }
+            Change::Stage(Message::Timing(change)) => {
+                self.play().map(|play| play.with_timing(change))
             }
             Change::Press(press, now) => self.play().map(|play| play.press(press, now)),
         };

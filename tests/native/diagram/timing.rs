@@ -289,9 +289,14 @@ fn bars_and_values_agree_with_a_replay_of_the_events() {
         let end = run.end.min(Micros::from_secs(15)).max(Micros(1_000));
         // At this width, every value has room for its label.
         let label_sets = &[LabelSet { class: "", width: 100_000, size: 13 }];
-        let axis = TimeAxis { end };
-        let options =
-            Options { axis, gutter: 400, label_sets, shows_tokens: false, card_height: None };
+        let axis = TimeAxis::until(end);
+        let options = Options {
+            axis,
+            gutter: 400,
+            label_sets,
+            shows_tokens: false,
+            room: lockscope_diagram::timing::Room::Ample,
+        };
         let mut seen = Seen::default();
         let diagram = timing::draw(&[&run], 0, &options).remove(0);
         diagram.elements.iter().for_each(|element| seen.read(element, None, None));

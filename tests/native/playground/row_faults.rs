@@ -4,7 +4,7 @@ use lockscope::sim::{Micros, What};
 use lockscope_cluster::{Act, RowFault};
 use lockscope_playground::Press;
 use lockscope_state::action::{DragAction, EditAction, PlaybackAction, SelectAction, TaskAction};
-use lockscope_state::model::{Field, Number};
+use lockscope_state::model::{Field, Number, View};
 use lockscope_state::progress::Progress;
 use lockscope_state::row_menu::fault_groups;
 use lockscope_state::{Action, Destination, State};
@@ -110,6 +110,7 @@ fn any_fault_strikes_its_row_and_leads_to_a_stop() {
 fn each_length_of_the_shortest_pause_gets_its_answer_and_the_question_stays() {
     let mut learner =
         Learner::of(Learner::guided(LEASE).play.in_scenario("base.shortest-pause").unwrap());
+    learner.send(Action::Select(SelectAction::View(View::Diagram)));
     let field = Field::Edit(Number { edit: 0, span: lockscope::run::EditNumber::Length });
     for (length, wanted) in
         [("8s", "The pause of 8 s has done no harm"), ("11s", "is gone"), ("2s", "no harm")]
@@ -117,7 +118,10 @@ fn each_length_of_the_shortest_pause_gets_its_answer_and_the_question_stays() {
         learner.send(Action::Drag(DragAction::Type(field.clone(), length.into())));
         learner.send(Action::Drag(DragAction::Enter(field.clone())));
         let said = learner.words();
-        assert!(said.contains(wanted) && said.ends_with("How short can it be?"), "{said}");
+        assert!(
+            said.contains(wanted) && said.ends_with("How short can it be and still lose money?"),
+            "{said}"
+        );
     }
 }
 

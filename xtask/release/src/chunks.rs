@@ -25,7 +25,7 @@ const REPLACED_CALLS: [(&str, &str); 2] = [
 const PACKS: [&str; 2] = ["small_story.wasm", "small_chunks.wasm"];
 /// For each pack, a request for a smaller file costs more time than its bytes. A lesson needs all
 /// of the first pack, so larger files waste nothing there.
-const SMALL_BYTES: [usize; 2] = [20_000, 10_000];
+const SMALL_BYTES: [usize; 2] = [30_000, 10_000];
 
 /// Splits a module that was linked with `--emit-relocs`. The folder gets the chunks, [`LOADER`] and [`LIST`].
 pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {

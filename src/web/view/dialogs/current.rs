@@ -12,7 +12,6 @@ use super::frame::close;
 use super::go_to_step::go;
 use super::help::help;
 use super::settings::settings;
-use super::threshold::ThresholdDialog;
 use crate::browser;
 use crate::browser::dispatch::{Shared, StateProps};
 use crate::view::sandbox::incident::IncidentDialog;
@@ -40,16 +39,12 @@ pub fn dialogs(props: &StateProps) -> Html {
     }
 }
 
-/// The dialog for a comparison, the claims of a debate or a threshold, while the state has one.
+/// The dialog for a comparison or for the claims of a debate, while the state has one.
 fn result_dialog(StateProps { state, to }: &StateProps) -> Html {
     if let Some(comparison) = state.comparison.clone() {
         html! { <ComparisonDialog comparison={Shared(comparison)} {to} /> }
-    } else if let Some(claims) = claims_dialog(state, to) {
-        claims
-    } else if let Some(found) = state.found.clone() {
-        html! { <ThresholdDialog {state} {to} found={Shared(found)} /> }
     } else {
-        html! {}
+        claims_dialog(state, to).unwrap_or_default()
     }
 }
 

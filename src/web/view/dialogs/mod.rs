@@ -10,4 +10,3 @@ pub(super) mod frame;
 mod go_to_step;
 mod help;
 mod settings;
-pub(super) mod threshold;

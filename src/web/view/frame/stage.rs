@@ -34,7 +34,10 @@ impl Stage<'_> {
             <div class={classes!("stage-area", page.state.shown_sweep().map(|_| "has-sweep"))}>
                 <>{ self.task }</>
                 <div class="of-run" inert={is_old}>{ pictures }</div>
-                <div class="caption">{ self.caption }</div>
+                <div class="caption">
+                    <div class="run-summary" role="status" ref={&nodes.summary} />
+                    { self.caption }
+                </div>
                 <div class="transport">
                     <div class="transport-buttons">
                         { play_button(page, self.on_renew) }

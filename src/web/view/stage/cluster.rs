@@ -8,7 +8,7 @@ use lockscope_narrate::{self as narrate, isolated};
 use lockscope_state::Action;
 use yew::prelude::*;
 
-use crate::browser::animation::Animation;
+use crate::browser::animation::{Animation, use_frame_time};
 use crate::browser::dispatch::{Shared, StateProps};
 use crate::view::cluster::ClusterView;
 
@@ -24,17 +24,7 @@ pub struct MovingProps {
 #[component]
 pub fn MovingCluster(props: &MovingProps) -> Html {
     let StateProps { state, to } = &props.page;
-    let frame = use_state_eq(|| (0, Micros::ZERO));
-    let (animation, setter) = (props.animation.clone(), frame.setter());
-    use_effect_with((), move |()| {
-        animation.on_frame.replace(Callback::from(move |frame| setter.set(frame)));
-        move || drop(animation.on_frame.take())
-    });
-    // After a jump, the last frame belongs to another place, and a frame never passes an event.
-    let (jumps, at) = *frame;
-    let next = state.show.time(state.head.event.map_or(0, |event| event + 1));
-    let is_current = state.playback.playing && jumps == state.playback.jumps;
-    let at = if is_current { at.min(next).max(state.head.at) } else { state.head.at };
+    let at = use_frame_time(state, &props.animation);
     let uses = (to.clone(), props.animation.clone(), props.options.side, props.on_side.clone());
     let on_act = use_callback(uses, |act, (to, animation, side, on_side)| match act {
         Act::Choose(node) => on_side.set(side.map(|side| side.toggled(node))),

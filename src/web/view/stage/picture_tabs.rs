@@ -1,4 +1,4 @@
-//! The names of the two pictures: tabs where one is shown, and titles where both are.
+//! The names of the pictures: tabs where one is shown, and titles where two are.
 
 use crate::view::terms::with_terms_of;
 use lockscope_state::model::View;
@@ -13,6 +13,7 @@ const PICTURES: [(View, &str); 2] =
 pub enum Shown {
     One(View),
     Both,
+    Timing,
     /// A phone has no room for the steps beside a picture.
     Steps,
 }
@@ -24,13 +25,19 @@ impl Shown {
             Shown::One(View::Cluster) => "show-cluster",
             Shown::One(View::Diagram) => "show-diagram",
             Shown::Both => "show-both",
+            Shown::Timing => "show-timing",
             Shown::Steps => "show-steps",
         }
     }
 }
 
 /// The row above the pictures. `third` is what it offers besides each picture alone.
-pub fn picture_tabs(shown: Shown, third: Option<Shown>, on_choice: &Callback<Shown>) -> Html {
+pub fn picture_tabs(
+    shown: Shown,
+    third: Option<Shown>,
+    has_timing: bool,
+    on_choice: &Callback<Shown>,
+) -> Html {
     let choose = |choice: Shown| on_choice.reform(move |_: MouseEvent| choice);
     if shown == Shown::Both {
         return html! {
@@ -40,6 +47,11 @@ pub fn picture_tabs(shown: Shown, third: Option<Shown>, on_choice: &Callback<Sho
                         { with_terms_of("", name.into()) }
                         if view == View::Diagram {
                             { row_hint() }
+                            if has_timing {
+                                <button type="button" class="to-timing" id={Shown::Timing.tab_id()} onclick={choose(Shown::Timing)}>
+                                    { strings::timing::TAB }
+                                </button>
+                            }
                         }
                         <button type="button" aria-label={strings::enlarge(name)} onclick={choose(Shown::One(view))}>
                             { strings::ENLARGE }
@@ -52,18 +64,27 @@ pub fn picture_tabs(shown: Shown, third: Option<Shown>, on_choice: &Callback<Sho
     let third = third.map(|choice| {
         (choice, if choice == Shown::Both { strings::BOTH_PICTURES } else { strings::frame::STEPS })
     });
-    let tabs = PICTURES.into_iter().map(|(view, name)| (Shown::One(view), name)).chain(third);
+    let tabs = PICTURES.into_iter().map(|(view, name)| (Shown::One(view), name));
+    let tabs = tabs.chain(has_timing.then_some((Shown::Timing, strings::timing::TAB))).chain(third);
     html! {
         <div class="picture-tabs" role="group" aria-label={strings::PICTURE}>
             for (choice, name) in tabs {
                 <button type="button" id={choice.tab_id()} aria-pressed={(choice == shown).to_string()} onclick={choose(choice)}>
-                    { name }
+                    { tab_name(name) }
                 </button>
             }
             if shown == Shown::One(View::Diagram) {
                 { row_hint() }
             }
         </div>
+    }
+}
+
+/// A phone has room for four tabs only if each shows its first word.
+fn tab_name(name: &'static str) -> Html {
+    match name.find(' ').map(|space| name.split_at(space)) {
+        Some((first, rest)) => html! { <>{ first }<span class="tab-rest">{ rest }</span></> },
+        None => name.into(),
     }
 }
 

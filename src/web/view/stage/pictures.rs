@@ -1,4 +1,4 @@
-//! A stage's pictures: the cluster, the sequence diagram, or both.
+//! A stage's pictures: the cluster, the sequence diagram, both of those, or the timing diagram.
 
 use lockscope_cluster::{Controls, Options, Side};
 use lockscope_core::sim::{EventId, MsgId, ProcId};
@@ -6,7 +6,7 @@ use lockscope_diagram::is_crowd;
 use lockscope_state::action::SelectAction;
 use lockscope_state::layout::Layout;
 use lockscope_state::model::View;
-use lockscope_state::{Action, State};
+use lockscope_state::{Action, State, TimingChange};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -19,6 +19,7 @@ use super::steps::steps;
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::dispatch::{Message, Shared, StateProps};
 use crate::browser::{self, use_width};
+use crate::view::timing_chunk::TimingPicture;
 use crate::view::translation::translatable;
 
 /// Both pictures keep a readable size from this width on, in pixels at the normal font size. The
@@ -45,14 +46,7 @@ pub fn Pictures(props: &PicturesProps) -> Html {
     // A button far below, such as the sandbox's, may have started time.
     browser::use_reveal("stage", state.playback.playing.then_some(()));
     let shows_both = shown == Shown::Both;
-    use_effect_with(
-        (shows_both, state.hides_diagram(), to.clone()),
-        |(shows_both, is_hidden, to)| {
-            if shows_both == is_hidden {
-                to.0.emit(Message::DiagramHidden(!shows_both));
-            }
-        },
-    );
+    use_reported_room(page, shows_both);
     let onpointerover = shows_both.then(|| {
         let (state, pointed) = (state.clone(), pointed.setter());
         Callback::from(move |event: PointerEvent| pointed.set(pointed_at(&event, &state)))
@@ -67,7 +61,7 @@ pub fn Pictures(props: &PicturesProps) -> Html {
         ..props.options.clone()
     };
     let cluster_is_in_front = state.selection.view == View::Cluster;
-    let has_cluster = shows_both || cluster_is_in_front;
+    let has_cluster = shows_both || cluster_is_in_front && shown != Shown::Timing;
     let class = classes!(
         "stage",
         "has-pictures",
@@ -90,13 +84,15 @@ pub fn Pictures(props: &PicturesProps) -> Html {
             if has_cluster && offers_partition(state, &options) {
                 { network_buttons(page, animation, &side) }
             }
-            { picture_tabs(shown, third, &on_choice) }
+            { picture_tabs(shown, third, state.offers_timing(), &on_choice) }
             if has_cluster {
                 <div class="cluster-scroll" id={cluster_is_in_front.then_some("stage")} tabindex="-1">
                     <MovingCluster {page} {animation} options={options.clone()} on_side={side.setter()} />
                 </div>
             }
-            if shows_both || !has_cluster {
+            if shown == Shown::Timing {
+                <TimingPicture {page} nodes={nodes.clone()} {animation} />
+            } else if shows_both || !has_cluster {
                 <Diagram {state} {to} nodes={nodes.clone()} {animation} {beside} invited={options.invited} />
             }
             if is_phone {
@@ -104,6 +100,20 @@ pub fn Pictures(props: &PicturesProps) -> Html {
             }
         </div>
     })
+}
+
+/// Tells the state whether a sequence diagram stands beside the cluster, and so needs a layout.
+#[hook]
+fn use_reported_room(page: &StateProps, shows_both: bool) {
+    let StateProps { state, to } = page;
+    use_effect_with(
+        (shows_both, state.hides_diagram(), to.clone()),
+        |(shows_both, is_hidden, to)| {
+            if shows_both == is_hidden {
+                to.0.emit(Message::DiagramHidden(!shows_both));
+            }
+        },
+    );
 }
 
 /// The side of a partition while the learner chooses it, and the handler with which Escape ends
@@ -144,13 +154,18 @@ fn use_shown(page: &StateProps, third: Option<Shown>) -> (Shown, Callback<Shown>
     // After *Both*, a part or a key can still bring the diagram to the front.
     let wanted = chosen.filter(|choice| *choice != Shown::Both || view == View::Cluster).or(usual);
     let on_choice = use_callback((page.to.clone(), chosen.setter()), |choice, (to, chosen)| {
-        chosen.set(Some(choice));
-        let front = if let Shown::One(view) = choice { view } else { View::Cluster };
-        to.dispatch(Action::Select(SelectAction::View(front)));
+        if choice == Shown::Timing {
+            to.0.emit(Message::Timing(TimingChange::Show));
+        } else {
+            chosen.set(Some(choice));
+            let front = if let Shown::One(view) = choice { view } else { View::Cluster };
+            to.dispatch(Action::Select(SelectAction::View(front)));
+        }
         // The pressed button goes if the number of pictures changes.
         browser::keep_focus(if choice == Shown::Both { "stage" } else { choice.tab_id() });
     });
-    (wanted.filter(|_| wanted == third).unwrap_or(Shown::One(view)), on_choice)
+    let timing = (state.timing().is_shown && state.offers_timing()).then_some(Shown::Timing);
+    (timing.or(wanted.filter(|_| wanted == third)).unwrap_or(Shown::One(view)), on_choice)
 }
 
 /// Whether both pictures of this run fit into the stage.

@@ -16,7 +16,6 @@ use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::svg_nodes::node;
 use crate::browser::{built, site, tab_memory};
 use crate::view::dialogs::adversary::break_button;
-use crate::view::dialogs::threshold::shortest_pause_button;
 use crate::view::workbench::tasks::task_buttons;
 
 /// The folded answer to the interview question.
@@ -83,7 +82,6 @@ pub fn story_end(props: &StateProps) -> Html {
                 { for links }
                 <div class="acts practice">
                     { for practice }
-                    { shortest_pause_button(props) }
                 </div>
                 { recall(if quiz.is_some() { &[] } else { &lesson.recall }) }
             </details>

@@ -19,8 +19,8 @@ use super::prose::{blocks, evidence};
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::svg_nodes::node;
-use crate::view::dialogs::threshold::shortest_pause_button;
 use crate::view::terms::with_terms;
+use crate::view::timing_chunk::shortest_pause_button;
 use crate::view::workbench_chunk;
 
 /// The region of the words.

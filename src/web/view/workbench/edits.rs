@@ -3,17 +3,17 @@
 use lockscope_core::run::{Edit, EditNumber};
 use lockscope_lesson::live;
 use lockscope_narrate::isolated;
-use lockscope_state::action::{DragAction, EditAction, SearchAction};
+use lockscope_state::action::{DragAction, EditAction};
 use lockscope_state::model::{DialogKind, Field, Number};
-use lockscope_state::{Action, State, strings};
+use lockscope_state::{Action, State, TimingChange, strings};
 use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::view::dialogs::frame::opener;
-use crate::view::dialogs::threshold::shortest_pause_button;
 use crate::view::homework::in_task::is_homework;
 use crate::view::live_number::{STEP, number_field};
+use crate::view::timing_chunk::{open_timing, shortest_pause_button};
 
 /// Lists the run's faults, with controls to add, change and remove them. Fixes and the TTL have
 /// controls of their own, which would move if they also joined this list.
@@ -41,8 +41,7 @@ pub fn faults(props: &StateProps) -> Html {
     }
 }
 
-/// Renders an edit's text and time fields. An edit with a duration also offers the threshold
-/// search.
+/// Renders an edit's text and time fields. An edit with a duration also leads to the timing diagram.
 fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
     let edit = &state.edit_in_words(index);
     let sender = to.clone();
@@ -51,12 +50,13 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
         browser::focus("edits-title");
     });
     let numbers = state.show.numbers(index);
-    // The button above the list searches the first pause.
+    // The button above the list leads to the first pause.
     let first_pause = state.show.run.compiled.edits.iter().position(Edit::is_stop);
     let sought = !is_homework()
+        && state.offers_timing()
         && Some(index) != first_pause
         && numbers.iter().any(|n| n.0.span == EditNumber::Length);
-    let search = on_click(to, Action::Search(SearchAction::Threshold(Some(index))));
+    let search = open_timing(to, TimingChange::ShowEdit(index));
     let time = |number: Number| {
         field(state, to, number, strings::number_word(number.span), number_id(number))
     };
@@ -88,7 +88,6 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
                         <button
                             type="button"
                             class="link seek"
-                            aria-haspopup="dialog"
                             onclick={search}
                         >
                             { strings::FIND }

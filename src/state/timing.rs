@@ -1,0 +1,159 @@
+//! What the page knows about the stage's timing diagram, and which fault the learner drags there.
+
+use lockscope_core::judge::IntervalKind;
+use lockscope_core::run::{Edit, EditNumber};
+use lockscope_core::sim::Micros;
+use lockscope_diagram::is_crowd;
+
+use super::action::{EditAction, SelectAction};
+use super::model::{Field, Number, View};
+use super::page_state::{Puzzle, TimingView};
+use super::{Action, State, own_edits};
+
+/// A lesson's delay that is shorter than this only arranges the order of messages.
+const ARRANGING: Micros = Micros::from_millis(100);
+
+/// What a view can change about the timing diagram.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum TimingChange {
+    /// Brings it to the front.
+    Show,
+    /// Brings it to the front, at the result of the edit with this index.
+    ShowEdit(usize),
+    /// The same for the run's first pause. A run without one gives way to one of the lesson's.
+    ShowPause,
+    /// Uncovers more of the band. See [`TimingView::uncovered`].
+    Uncover(u64),
+    /// Begins a puzzle, or says how it has ended.
+    Puzzle(Puzzle),
+}
+
+/// The fault that the timing diagram's handle changes.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct TimedFault {
+    /// The index of its edit.
+    pub edit: usize,
+    /// For each edit, whether it stays when the length changes. The learner's later presses were
+    /// aimed at moments that another length would not have.
+    kept: Vec<bool>,
+}
+
+impl TimedFault {
+    /// The field of its length.
+    pub fn field(&self) -> Field {
+        Field::Edit(Number { edit: self.edit, span: EditNumber::Length })
+    }
+
+    /// The edits without later presses, and this fault's index among them.
+    pub fn without_later_presses(&self, edits: &[String]) -> (Vec<String>, usize) {
+        let kept = edits.iter().zip(&self.kept).filter(|(_, is_kept)| **is_kept);
+        let index = self.kept[..self.edit].iter().filter(|is_kept| **is_kept).count();
+        (kept.map(|(text, _)| text.clone()).collect(), index)
+    }
+
+    /// Whether the run on screen has presses that the band leaves out.
+    pub fn has_later_presses(&self) -> bool {
+        self.kept.contains(&false)
+    }
+}
+
+#[doc(hidden)]
+impl State {
+    /// The state of the timing diagram.
+    pub fn timing(&self) -> TimingView {
+        self.show.page.timing
+    }
+
+    /// Whether the stage has a tab for the timing diagram. In a quiz, it would give the answers away.
+    pub fn offers_timing(&self) -> bool {
+        let run = &self.show.run;
+        let has_lock = run.judgement.intervals.iter().any(|hold| hold.kind == IntervalKind::Truth);
+        (has_lock || self.timing().is_shown)
+            && !is_crowd(run)
+            && !self.lesson.is_quiz()
+            && self.second_run().is_none()
+    }
+
+    /// The last pause or delay that has begun, unless the learner has chosen another fault.
+    pub fn timed_fault(&self) -> Option<TimedFault> {
+        let (run, planned) = (&self.show.run, own_edits(&self.lesson, self.variant));
+        let is_planned = |index: usize| planned.contains(&self.edits[index]);
+        let can_drag = |index: &usize| {
+            let edit = &run.compiled.edits[*index];
+            (edit.is_stop() || edit.fault.word == "delay")
+                && edit.lasts.is_some_and(|length| length >= ARRANGING || !is_planned(*index))
+                && run.edit_events[*index].is_some_and(|event| Some(event.0) <= self.head.event)
+        };
+        let latest =
+            || (0..self.edits.len()).filter(can_drag).max_by_key(|index| run.edit_events[*index]);
+        let edit = self.timing().edit.or_else(latest)?;
+        let begins = run.edit_events[edit]?;
+        let is_kept = |index: usize| {
+            is_planned(index)
+                || run.compiled.edits[index].setting().is_some()
+                || run.edit_events[index].is_some_and(|event| event <= begins)
+        };
+        Some(TimedFault { edit, kept: (0..self.edits.len()).map(is_kept).collect() })
+    }
+
+    /// Whether time stands at the result of this fault or after it, so that words about the whole
+    /// run give nothing away.
+    pub fn is_at_result_of(&self, fault: &TimedFault) -> bool {
+        let has_seen = |event| Some(event) <= self.head.event;
+        !self.playback.playing
+            && !fault.has_later_presses()
+            && self.show.result_of(fault.edit).is_some_and(has_seen)
+    }
+
+    /// Whether the learner is meant to find out what the band shows.
+    pub fn covers_band(&self) -> bool {
+        self.timing().puzzle == Some(Puzzle::Open)
+            || self.tasks.level.is_some()
+            || self.slide().content.question().is_some()
+    }
+
+    /// The state after a view has changed something about the timing diagram.
+    #[must_use]
+    pub fn with_timing(&self, change: TimingChange) -> State {
+        let mut next = match change {
+            TimingChange::Uncover(more) => {
+                let mut next = self.clone();
+                next.change_timing(|timing| timing.uncovered |= more);
+                return next;
+            }
+            TimingChange::ShowEdit(edit) => self.at_result(self.variant, &self.edits, Some(edit)),
+            TimingChange::ShowPause if let Some((variant, edits)) = self.run_with_pause() => {
+                self.at_result(variant, &edits, None)
+            }
+            _ => self.clone(),
+        };
+        // The cluster's pace suits this picture too, and no sequence diagram needs to be laid out.
+        let to_cluster = Action::Select(SelectAction::View(View::Cluster));
+        next = next.after_without_workbench(to_cluster).unwrap_or(next);
+        next.change_timing(|timing| {
+            timing.is_shown = true;
+            if let TimingChange::Puzzle(puzzle) = change {
+                timing.puzzle = Some(puzzle);
+            }
+        });
+        next
+    }
+
+    /// Forgets the puzzle, when its scenario is left or begins again.
+    pub fn end_puzzle(&mut self) {
+        self.change_timing(|timing| *timing = TimingView::default());
+    }
+
+    /// Opens a run at the result of one of its edits, or else of its first pause.
+    fn at_result(&self, variant: usize, edits: &[String], edit: Option<usize>) -> State {
+        self.reduce(self.clone(), Action::Edit(EditAction::Variant(variant)), &mut |next, _| {
+            if (variant, edits) != (next.variant, &next.edits) {
+                next.edit(variant, edits.to_vec(), None, String::new());
+            }
+            let first_pause = || next.show.run.compiled.edits.iter().position(Edit::is_stop);
+            if let Some(edit) = edit.or_else(first_pause) {
+                next.show_result_of(edit);
+            }
+        })
+    }
+}

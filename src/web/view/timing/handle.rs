@@ -1,0 +1,242 @@
+//! The handle under the outcome band: its markup, and what pointer and keys do to it.
+
+use lockscope_core::sim::Micros;
+use lockscope_diagram::timing::{Lengths, Outcome, OutcomeKind, TimeAxis};
+use lockscope_lesson::live::LiveValue;
+use lockscope_narrate::{isolated, short_name};
+use lockscope_state::action::DragAction;
+use lockscope_state::strings::timing as strings;
+use lockscope_state::{Action, Puzzle, State, TimedFault, TimingChange};
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::browser::dispatch::{Dispatcher, Message, StateProps};
+use crate::browser::svg_nodes::node;
+
+/// These parts move with the pointer from wherever it takes them.
+const GRIPS: &str = ".figure-handle, .timing-pause, .timing-flight";
+/// On these, the handle jumps to the pointer.
+const TRACKS: &str = ".outcome-band, .figure-slider";
+/// A finger that has moved less than this many pixels sideways may be about to scroll.
+const TREMBLE: i32 = 5;
+
+/// What an event handler needs to know about the handle.
+#[derive(Clone, PartialEq)]
+pub struct Handle {
+    to: Dispatcher,
+    fault: TimedFault,
+    axis: TimeAxis,
+    band_start: Micros,
+    step: Micros,
+    steps: u64,
+    /// The fault's length. `None` while it has no end.
+    length: Option<Micros>,
+    /// The shortest harmful length, once it is known.
+    shortest: Option<Micros>,
+}
+
+impl Handle {
+    pub fn of(
+        StateProps { state, to }: &StateProps,
+        lengths: &Lengths,
+        fault: &TimedFault,
+    ) -> Handle {
+        let Lengths { axis, band_start, step, steps, .. } = *lengths;
+        let compiled = &state.show.run.compiled;
+        let length =
+            compiled.edits[fault.edit].lasts.filter(|length| *length < compiled.plan.until);
+        let (to, fault, shortest) = (to.clone(), fault.clone(), lengths.shortest_harmful());
+        Handle { to, fault, axis, band_start, step, steps, length, shortest }
+    }
+
+    /// The position that the length lies at or after.
+    fn position(&self) -> u64 {
+        self.length.map_or(self.steps, |length| (length.0 / self.step.0).min(self.steps))
+    }
+
+    fn set(&self, length: Micros) {
+        let tune = DragAction::Tune(self.fault.field(), LiveValue::Duration(length));
+        self.to.dispatch(Action::Drag(tune));
+    }
+
+    /// Goes to a position, and uncovers the band from another one up to there.
+    fn move_to(&self, position: u64, from: u64) {
+        let (first, last) = (position.min(from), position.max(from));
+        self.set(Micros(position * self.step.0));
+        let passed = (2 << last) - (1 << first);
+        self.to.0.emit(Message::Timing(TimingChange::Uncover(passed)));
+    }
+
+    fn let_go(&self) {
+        self.to.dispatch(Action::Drag(DragAction::LetGo));
+    }
+
+    fn go_to_shortest(&self) {
+        if let Some(shortest) = self.shortest {
+            self.set(shortest);
+            self.let_go();
+        }
+    }
+
+    /// The question, the band and the handle, for a time axis of this many pixels.
+    pub fn view(&self, state: &State, lengths: &Lengths, width: i32) -> Html {
+        let (run, noun, is_covered) = (&state.show.run, lengths.noun(), state.covers_band());
+        let uncovered = if is_covered { state.timing().uncovered } else { u64::MAX };
+        let share = |time: Micros| time.0 as f64 / self.axis.length().0 as f64;
+        let style = format!(
+            "--left:{};--width:{};--count:{};--inset:0;--index:calc({}/{})",
+            fraction(share(self.band_start.since(self.axis.start))),
+            fraction(share(lengths.end_of_band())),
+            self.steps + 1,
+            self.length.unwrap_or(lengths.longest()).min(lengths.end_of_band()).0,
+            self.step.0,
+        );
+        let first = lengths.trials().first().filter(|_| !is_covered);
+        let question = if self.fault.has_later_presses() {
+            strings::without_later_presses(noun)
+        } else if first.is_some_and(|trial| trial.outcome.kind == OutcomeKind::Harm) {
+            strings::harmful_anyway(noun)
+        } else {
+            strings::question(noun, &short_name(run, lengths.client), lengths.moves_write)
+        };
+        let words = strings::handle(noun, self.length);
+        let outcome = state.is_at_result_of(&self.fault).then(|| Outcome::of(run).label);
+        let spoken = outcome.map_or_else(|| words.clone(), |outcome| format!("{words}: {outcome}"));
+        let [slide, rest, jump] = [(); 3].map(|()| self.clone());
+        let oninput = move |event: InputEvent| {
+            let position =
+                event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64;
+            slide.move_to(position, position);
+        };
+        html! {
+            <div class="figure-control" {style} aria-busy={(!lengths.is_complete()).to_string()}>
+                <p class="figure-question">
+                    <span>{ isolated(&question) }</span>
+                    if let Some(shortest) = self.shortest.filter(|_| !is_covered) {
+                        <button type="button" class="link" onclick={move |_| jump.go_to_shortest()}>
+                            { strings::shortest(noun, shortest) }
+                        </button>
+                    }
+                </p>
+                <div class="figure-bands">{ node(&lengths.band(uncovered, width)) }</div>
+                <div class="figure-slider">
+                    <input
+                        type="range"
+                        min="1"
+                        max={self.steps.to_string()}
+                        value={self.position().to_string()}
+                        aria-label={state.field_label(&self.fault.field())}
+                        aria-valuetext={spoken}
+                        {oninput}
+                        onchange={move |_| rest.let_go()}
+                    />
+                    <span class="figure-handle" aria-hidden="true" translate="no">{ words }</span>
+                </div>
+            </div>
+        }
+    }
+}
+
+/// A fraction for a style sheet. Formatting it as a float would add that code to the download.
+fn fraction(share: f64) -> String {
+    format!("calc({}/10000)", (share * 10_000.0) as u32)
+}
+
+/// Ends a puzzle at the shortest harmful length, when the learner lets go beside it or gives up.
+#[hook]
+pub fn use_puzzle(state: &State, handle: Option<Handle>) {
+    let timing = state.timing();
+    let ending = handle.as_ref().and_then(|handle| {
+        let position = handle.shortest?.0 / handle.step.0;
+        let is_beside = (position..=position + 1).contains(&handle.position());
+        let is_found = is_beside && timing.uncovered >> position & 1 == 1 && !state.editing.tuning;
+        match timing.puzzle? {
+            Puzzle::Open if is_found => Some(Puzzle::Found),
+            Puzzle::GivenUp => Some(Puzzle::Shown),
+            _ => None,
+        }
+    });
+    use_effect_with(ending, move |ending| {
+        if let Some((handle, ending)) = handle.zip(*ending) {
+            handle.to.0.emit(Message::Timing(TimingChange::Puzzle(ending)));
+            handle.go_to_shortest();
+        }
+    });
+}
+
+/// A pointer that is down on the handle, the band or the fault.
+#[derive(Clone, Copy)]
+struct Grab {
+    x: i32,
+    /// How far the pointer is from the end of the fault, in steps.
+    offset: f64,
+    is_on_track: bool,
+    /// The position that it has last set.
+    position: Option<u64>,
+}
+
+/// The element that is as wide as the time axis, and the handler of its pointer events.
+pub struct Drag {
+    pub plot: NodeRef,
+    pub on_pointer: Callback<PointerEvent>,
+}
+
+#[hook]
+pub fn use_drag(handle: Option<Handle>) -> Drag {
+    let (plot, grab) = (use_node_ref(), use_mut_ref(|| None::<Grab>));
+    let element = plot.clone();
+    let on_pointer = Callback::from(move |event: PointerEvent| {
+        if let Some((handle, plot)) = handle.as_ref().zip(element.cast::<Element>()) {
+            let before = grab.take();
+            grab.replace(follow(handle, &plot, &event, before));
+        }
+    });
+    Drag { plot, on_pointer }
+}
+
+/// Carries out a pointer event, and returns the grab that goes on after it.
+fn follow(
+    handle: &Handle,
+    plot: &Element,
+    event: &PointerEvent,
+    grab: Option<Grab>,
+) -> Option<Grab> {
+    let kind = event.type_();
+    let steps_at_pointer = || {
+        let area = plot.get_bounding_client_rect();
+        let share = (f64::from(event.client_x()) - area.left()) / area.width();
+        let time = handle.axis.start.0 as f64 + share * handle.axis.length().0 as f64;
+        (time - handle.band_start.0 as f64) / handle.step.0 as f64
+    };
+    if kind == "pointerdown" {
+        let target = event.target_dyn_into::<Element>().filter(|_| event.button() == 0)?;
+        let is_in = |selector| matches!(target.closest(selector), Ok(Some(_)));
+        let is_on_track = !is_in(GRIPS);
+        if is_on_track && !is_in(TRACKS) {
+            return None;
+        }
+        plot.set_pointer_capture(event.pointer_id()).ok()?;
+        let end = handle
+            .length
+            .map_or(handle.steps as f64, |length| length.0 as f64 / handle.step.0 as f64);
+        let offset = if is_on_track { 0.0 } else { steps_at_pointer() - end };
+        return Some(Grab { x: event.client_x(), offset, is_on_track, position: None });
+    }
+    let mut grab = grab?;
+    let has_moved = grab.position.is_some() || (event.client_x() - grab.x).abs() >= TREMBLE;
+    if kind == "pointermove" && has_moved || kind == "pointerup" && grab.is_on_track {
+        let position = ((steps_at_pointer() - grab.offset).round() as u64).clamp(1, handle.steps);
+        let start = if grab.is_on_track { position } else { handle.position() };
+        if grab.position != Some(position) {
+            handle.move_to(position, grab.position.unwrap_or(start));
+            grab.position = Some(position);
+        }
+    }
+    if kind == "pointermove" {
+        return Some(grab);
+    }
+    if grab.position.is_some() {
+        handle.let_go();
+    }
+    None
+}

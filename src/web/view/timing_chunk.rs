@@ -1,0 +1,89 @@
+//! The way to the stage's timing diagram, whose code loads when a learner first opens it.
+
+use std::cell::Cell;
+
+use lockscope_state::action::PageAction;
+use lockscope_state::layout::Layout;
+use lockscope_state::{Action, TimingChange, strings};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::translation::translatable;
+use super::workbench_chunk::Download;
+use crate::browser;
+use crate::browser::animation::{Animation, Nodes};
+use crate::browser::dispatch::{Dispatcher, Message, Shared, StateProps};
+
+/// The entry point of the chunk.
+pub struct TimingChunk {
+    pub(super) picture: fn(&TimingProps) -> Html,
+}
+
+thread_local! {
+    pub static DOWNLOAD: Cell<Option<Download<TimingChunk>>> = const { Cell::new(None) };
+    static LOADED: Cell<Option<&'static TimingChunk>> = const { Cell::new(None) };
+}
+
+#[derive(Clone, Properties, PartialEq)]
+pub struct TimingProps {
+    pub page: StateProps,
+    pub nodes: Nodes,
+    pub animation: Shared<Animation>,
+}
+
+/// The timing diagram, or a note while its code is missing.
+#[component]
+pub fn TimingPicture(props: &TimingProps) -> Html {
+    let (has_failed, redraw) = (use_state_eq(|| false), use_force_update());
+    let fail = has_failed.setter();
+    use_effect_with(*has_failed, move |has_failed| {
+        if let Some(download) = DOWNLOAD.get().filter(|_| !has_failed && LOADED.get().is_none()) {
+            spawn_local(async move {
+                LOADED.set(download().await);
+                fail.set(LOADED.get().is_none());
+                redraw.force_update();
+            });
+        }
+    });
+    if let Some(chunk) = LOADED.get() {
+        return (chunk.picture)(props);
+    }
+    let retry = has_failed.setter();
+    translatable(html! {
+        <p class="timing-note" role="status">
+            if *has_failed {
+                { strings::timing::NOT_LOADED }
+                { " " }
+                <button type="button" class="link" onclick={move |_| retry.set(false)}>
+                    { strings::timing::TRY_AGAIN }
+                </button>
+            } else {
+                { strings::LOADING }
+            }
+        </p>
+    })
+}
+
+/// The button that opens the timing diagram at a pause, if the run or the lesson has one.
+pub fn shortest_pause_button(StateProps { state, to }: &StateProps) -> Html {
+    html! {
+        if state.offers_timing() && state.run_with_pause().is_some() {
+            <button type="button" class="link shortest-pause" onclick={open_timing(to, TimingChange::ShowPause)}>
+                { strings::FIND_SHORTEST_PAUSE }
+            </button>
+        }
+    }
+}
+
+/// The handler of a button away from the stage that brings the timing diagram to the front.
+pub fn open_timing(to: &Dispatcher, change: TimingChange) -> Callback<MouseEvent> {
+    let to = to.clone();
+    Callback::from(move |_| {
+        // In a narrow window, the workbench leaves too little room for the picture.
+        if !browser::has_layout(Layout::Wide) {
+            to.dispatch(Action::Page(PageAction::Workbench(false)));
+        }
+        to.0.emit(Message::Timing(change));
+        browser::focus_soon("show-timing");
+    })
+}

@@ -1,0 +1,92 @@
+// The timing diagram on the stage: dragging a fault, the outcome band, and the scenario that asks for the shortest pause.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { PHONE } from "./lesson_page.mjs";
+import { DIST, page, serveDist, shot } from "./lib.mjs";
+import { WINDOW, button, fix, openLive, says } from "./playground.mjs";
+import { main, openToday } from "./story.mjs";
+import { band, dragTo, filled, outcomes, pauseAIn, slider, summary } from "./timing.mjs";
+
+async function openPuzzle(open, options) {
+  const tab = await openLive(open, options);
+  await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label: "The shortest pause" });
+  await filled(tab);
+  return tab;
+}
+
+for (const [name, options] of [["Lease", WINDOW], ["ZooKeeper", PHONE], ["Redlock", { ...PHONE, colorScheme: "dark" }]]) {
+  test(`${name}: a drag gives each outcome of the band, and the check removes the harm`, page(async ({ open }) => {
+    const tab = await openLive(open, options);
+    await pauseAIn(tab, name);
+    await button(tab, "Timing").click();
+    await filled(tab);
+    assert.deepEqual(await outcomes(tab), ["safe", "lucky", "harm", "harm"]);
+    for (const [index, words] of ["A still holds the lock", "Lucky", "A’s $10 is lost", "B’s $20 is lost"].entries()) {
+      await dragTo(tab, band(tab).locator("li").nth(index));
+      await summary(tab).getByText(words).waitFor();
+    }
+    const hidden = await tab.locator(".timing").evaluate((box) => box.scrollHeight - box.clientHeight);
+    assert.ok(hidden <= 1, `${hidden} px of the picture are out of sight`);
+    await accessible(tab);
+    await shot(tab, `timing-${name}`);
+    await fix(tab).click();
+    await band(tab).locator(".is-rejected").first().waitFor();
+    await filled(tab);
+    assert.ok(!(await outcomes(tab)).includes("harm"));
+  }));
+}
+
+test("the band is uncovered only where the learner has been, and the boundary is confirmed", page(async ({ open }) => {
+  const tab = await openPuzzle(open, WINDOW);
+  assert.deepEqual([await outcomes(tab), await main(tab).innerText()], [["covered"], "Show me"]);
+  await slider(tab).press("ArrowLeft");
+  await says(tab, "B’s $20 is lost");
+  assert.deepEqual(await outcomes(tab), ["covered", "harm", "covered"]);
+  for (let seconds = 13; seconds >= 10; seconds -= 0.5) await slider(tab).press("ArrowLeft");
+  await says(tab, /^You found it\. The shortest harmful pause is 10\.1\ss\..*to get there first/);
+  assert.deepEqual(await outcomes(tab), ["safe", "lucky", "harm", "harm"]);
+  assert.match(await main(tab).innerText(), /^Next/);
+}));
+
+test("a tap tries one length, and the main button shows the answer", page(async ({ open }) => {
+  const tab = await openPuzzle(open, PHONE);
+  await band(tab).tap({ position: { x: 40, y: 15 } });
+  await says(tab, "No harm is done");
+  assert.deepEqual(await outcomes(tab), ["covered", "safe", "covered"]);
+  await main(tab).click();
+  await says(tab, /^The shortest harmful pause is 10\.1\ss/);
+}));
+
+test("in a lesson, the picture shows only what has happened, and a question covers the band", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/break-it.html#part=b-deposits", { ...WINDOW, reducedMotion: "reduce" });
+  await tab.getByRole("button", { name: "Timing", exact: true }).click();
+  await filled(tab);
+  await main(tab).click();
+  await tab.locator(".prediction").waitFor();
+  assert.deepEqual(await outcomes(tab), ["covered"]);
+  const picture = await tab.getByRole("img", { name: "Timing diagram" }).textContent();
+  assert.ok(picture.includes("$120") && !picture.includes("$110"), picture);
+}));
+
+test("the code loads when the picture is opened, and a failed download can be tried again", page(async ({ open, trouble, t }) => {
+  let [requests, isBroken] = [0, true];
+  const intercept = (request, response) => {
+    const isChunk = /split_timing/.test(request.url);
+    requests += Number(isChunk);
+    return isChunk && isBroken && response.writeHead(404).end();
+  };
+  const host = await serveDist({ site: DIST, intercept });
+  t.after(host.close);
+  const tab = await open("lessons/break-it.html#part=lost", { ...WINDOW, url: host.url });
+  const timing = tab.getByRole("button", { name: "Timing", exact: true });
+  await timing.waitFor();
+  assert.equal(requests, 0);
+  await timing.click();
+  await tab.getByText("The timing diagram could not be loaded").waitFor();
+  isBroken = false;
+  await tab.getByRole("button", { name: "Try again" }).click();
+  await filled(tab);
+  trouble.errors.length = 0;
+}));
