@@ -8,7 +8,7 @@ import { readFile } from "node:fs/promises";
 import { dialog, edits, hash, openLesson, step, verdict } from "./lesson_page.mjs";
 import { ALL_CASES, passes } from "./lib.mjs";
 import { main, openToday, reaches, words } from "./story.mjs";
-import { playButton, tool, workbench } from "./workbench.mjs";
+import { editsOf, playButton, tool, workbench } from "./workbench.mjs";
 
 // ---- Input ---------------------------------------------------------------------------------------------------------
 
@@ -431,7 +431,7 @@ const WITH_TOOLS = [
     await device.press(tool(tab, "Find the shortest pause that corrupts"));
     await device.press(button(tab, /^Shortest harmful pause: 9\.201\ss/));
     await tab.getByText(/^The shortest harmful pause is/).waitFor();
-    assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 9201ms"]);
+    assert.deepEqual(await editsOf(tab), ["pause client-a before write#1 for 9201ms"]);
   }],
 
   ["the adversary stops and searches again, and its attack is watched", "lease-expiration?event=200", async (device) => {

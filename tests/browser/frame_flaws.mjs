@@ -27,7 +27,7 @@ export function brokenPromises({ layout, isGuided }) {
   const foot = isPhone ? box(shown("#main")[0]).top : innerHeight;
   const words = isPhone ? ".play .caption-text, .lesson:not(.with-goal) > .has-story #words h1" : ".side-panel, .caption, .transport";
   found.push(...shown(`.stage, ${words}`).filter((part) => !isOnScreen(part, foot)).map((part) => `${part.className || "the heading"} is not on the first screen`));
-  const pictures = shown(".cluster-scroll, .stage-scroll").length;
+  const pictures = shown(".cluster-scroll, .stage-scroll, .timing-picture").length;
   if (pictures === 0 || (isPhone && pictures > 1)) found.push(`there are ${pictures} pictures`);
   // Beside a part that asks for one picture, the stage offers both. Present enlarges one.
   const mayHaveOne = has("#show-both, .has-editor, .has-crowd, .sweep, .run-title, .present, .presenting");

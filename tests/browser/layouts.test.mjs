@@ -13,6 +13,7 @@ import { ALL_CASES, DIST, go, page, painted, sample, seeds, shot } from "./lib.m
 import { button, live } from "./playground.mjs";
 import { flaws, smallLabels } from "./stage_flaws.mjs";
 import { CASE_IDS, LESSON_IDS, TODAY, eachSlide, storyAddress } from "./story.mjs";
+import { filled } from "./timing.mjs";
 
 const LAPTOP = { layout: "wide", width: 1366, height: 650 };
 const PHONE = { layout: "phone", width: 390, height: 664 };
@@ -72,6 +73,7 @@ async function toNextStop(view, control) {
   await painted(view);
   await view.evaluate(() => document.querySelector(".play[data-playing]")?.parentElement.dispatchEvent(new Event("forward")));
   await view.locator(".play:not([data-playing])").waitFor();
+  if (await view.locator("#show-timing[aria-pressed=true]").count()) await filled(view);
 }
 
 /** Looks at each stop of the first scenario in these tabs. */

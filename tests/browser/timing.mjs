@@ -6,14 +6,19 @@ export const summary = (tab) => tab.locator(".run-summary");
 export const filled = (tab) => tab.locator(".figure-control[aria-busy=false]").waitFor();
 export const outcomes = (tab) => band(tab).locator("li").evaluateAll((cells) => cells.map((cell) => cell.className.slice("is-".length)));
 
+/** Skips to the next stop until the caption has these words. Time that stands is left alone. */
+const skipTo = (tab, words) => tab.waitForFunction((wanted) => {
+  document.querySelector(".play[data-playing]:not(.play-loading)")?.parentElement.dispatchEvent(new Event("forward"));
+  return document.querySelector(".play .caption").textContent.includes(wanted);
+}, words, { polling: 500 });
+
 /** Opens a tab of the start page, and follows its story until it asks to wake A. */
 export async function pauseAIn(tab, name) {
   await tab.getByRole("button", { name, exact: true }).click();
-  await tab.locator(".play:not(.play-loading)").waitFor();
-  while (!await tab.getByText("Now wake A").isVisible()) {
-    await tab.locator("#main").click({ force: true });
-    await tab.waitForTimeout(900);
-  }
+  await tab.locator(".play:not(.play-loading) [data-tab][aria-pressed=true]", { hasText: name }).waitFor();
+  await skipTo(tab, "Now pause A");
+  await tab.locator("#main").click();
+  await skipTo(tab, "Now wake A");
 }
 
 /** Takes the handle, and lets it go at a fraction of one of the band's cells, or of the whole band. */
