@@ -31,6 +31,21 @@ impl RowFault {
         }
     }
 
+    /// The same fault in another run of the same programs, if that has its message too.
+    pub fn in_other_run(self, run: &Run, other: &Run) -> Option<RowFault> {
+        let (id, fault): (MsgId, fn(MsgId) -> RowFault) = match self {
+            RowFault::PauseBeforeCall(id) => (id, RowFault::PauseBeforeCall),
+            RowFault::PauseBeforeReply(id) => (id, RowFault::PauseBeforeReply),
+            RowFault::PauseAfterReply(id) => (id, RowFault::PauseAfterReply),
+            RowFault::Delay(id) => (id, RowFault::Delay),
+            RowFault::Lose(id) => (id, RowFault::Lose),
+        };
+        let name = run.names().message(run.record.messages.get(id.0 as usize)?);
+        let mut messages = other.record.messages.iter();
+        let index = messages.position(|message| other.names().message(message) == name)?;
+        Some(fault(MsgId(index as u32)))
+    }
+
     /// The edit of a pause that lasts until the learner ends it. `later` is a time just after its event.
     ///
     /// A client may get a reply, check its lease and write in one instant. Only an instruction,

@@ -6,6 +6,7 @@
 //! Each file holds its own fixed texts. Texts about a run come from `lockscope_narrate`.
 
 pub mod cards;
+pub mod claims_table;
 pub mod debate;
 pub mod evidence_links;
 pub mod film_strip;

@@ -28,6 +28,14 @@ pub struct Predict {
     pub why: String,
 }
 
+impl Predict {
+    /// Whether the question asks why something has happened, and not what happens next.
+    #[doc(hidden)]
+    pub fn asks_why(&self) -> bool {
+        self.at.text == self.shown.text
+    }
+}
+
 /// One answer to a prediction.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Answer {

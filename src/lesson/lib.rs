@@ -13,6 +13,7 @@ mod design_challenge;
 mod edition;
 mod evidence;
 mod exercise;
+mod explanation;
 mod figures;
 mod file;
 pub mod input;
@@ -41,6 +42,7 @@ pub use design_challenge::{Design, RunOutcome};
 pub use edition::earlier_stem;
 pub use evidence::{CaseReport, Evidence};
 pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
+pub use explanation::explanation;
 pub use figures::{FIGURES, Figure, figures};
 pub use file::{
     Checked, Draft, Located, ReadError, check, draft, draft_of_bytes, id_of_stem, parse,

@@ -1,6 +1,7 @@
 //! The start page's main button. It does the press that the caption asks for.
 
 use lockscope_cluster::{Act, Side, fix, short_name};
+use lockscope_core::run::NodeKind;
 use lockscope_core::sim::Micros;
 use lockscope_narrate::name_in_sentence;
 use lockscope_state::{Action, strings};
@@ -51,6 +52,12 @@ impl Play {
             Act::Partition(side) => format!("Cut off {}", self.side_in_words(side)),
             Act::HealAll => "Heal the partition".into(),
             Act::Hold(_) => "Hold the message back".into(),
+            Act::Lose(id)
+                if run.names().node(run.record.message(id).to).kind == NodeKind::Client =>
+            {
+                "Lose the reply".into()
+            }
+            Act::Lose(_) => "Lose the message".into(),
             Act::Deliver(_) => strings::DELIVER.into(),
             _ => strings::GO_ON.into(),
         }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use lockscope_cluster::{Act, Moment, Side, fix, hand};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_lesson::{Assertion, Lesson, anchor};
 use lockscope_state::shown_run::simulated;
 use serde::Deserialize;
@@ -218,6 +218,12 @@ impl Playing {
         let message = |event| run.record.event(event).message();
         let on_node: fn(ProcId) -> Act = match verb {
             "hold" => return Ok(Act::Hold(message(event).ok_or("its event sends no message")?)),
+            "lose" => {
+                let named = |sent| run.names().message(sent) == id.trim();
+                let index = run.record.messages.iter().position(named);
+                let index = index.ok_or("expected a message, as in `lose storage>client-a#1`")?;
+                return Ok(Act::Lose(MsgId(index as u32)));
+            }
             "deliver" => {
                 return Ok(Act::Deliver(hand::held_message(run).ok_or("no message is held back")?));
             }
@@ -238,7 +244,7 @@ impl Playing {
             "clock" => Act::JumpClock,
             _ => {
                 return Err(format!(
-                    "found the press `{words}`, expected `switch`, `hold`, `deliver`, `heal`, or a node \
+                    "found the press `{words}`, expected `switch`, `hold`, `deliver`, `heal`, a message after `lose`, or a node \
                      after `pause`, `wake`, `crash`, `restart`, `clock` or `partition`"
                 ));
             }

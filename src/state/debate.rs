@@ -21,6 +21,20 @@ impl Trial {
 
 /// The debate.
 impl State {
+    /// Whether a part is the last one in the story of a debate that has replies.
+    pub(super) fn ends_debate(&self, beat: usize) -> bool {
+        beat + 1 == self.lesson.story().len()
+            && self.lesson.debate.iter().any(|point| !point.answers.is_empty())
+    }
+
+    /// Whether the table of claims takes the place of the pictures. No single run decides a debate.
+    #[doc(hidden)]
+    pub fn shows_claims(&self) -> bool {
+        matches!(self.slide().content, Content::Part(beat) if self.ends_debate(beat))
+            && self.shows_story()
+            && !self.workbench
+    }
+
     pub(super) fn reduce_debate(&mut self, action: DebateAction) {
         match action {
             DebateAction::Point(point, run) => self.hear(point, run),

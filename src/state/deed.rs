@@ -1,22 +1,13 @@
 //! Deeds: what a part of the story asks the learner to do, and whether it is done.
 
 use lockscope_core::judge::Testimony;
-use lockscope_core::run::{Edit, EditForm, Run, When};
+use lockscope_core::run::{EditForm, Run};
 use lockscope_core::sim::Halt;
 use lockscope_lesson::{Deed, Defence, unmet};
 
 use super::model::Fit;
 use super::script::{Content, Slide, first_harm, variant_index};
 use super::{State, own_edits};
-
-/// A line of the paused client's program, before which the learner can put the pause.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct PausePlace {
-    /// The instruction.
-    pub instruction: String,
-    /// The pause comes before this line now.
-    pub chosen: bool,
-}
 
 impl State {
     /// Whether the run on screen is what the slide's deed asks for.
@@ -34,13 +25,6 @@ impl State {
     #[doc(hidden)]
     pub fn playing_deed(&self) -> Option<&Deed> {
         self.deed().filter(|deed| self.is_travelling() && deed.goal.is_none())
-    }
-
-    /// What the learner's attempt at the slide's goal lacks.
-    pub fn missing_for_goal(&self) -> Option<String> {
-        let deed = self.deed().filter(|_| self.story.fit != Fit::Exact)?;
-        let missing = unmet(&self.show.run, deed.goal.as_ref()?)?;
-        Some(deed.hint.iter().fold(missing, |missing, hint| format!("{missing} {hint}")))
     }
 
     /// Whether words about a variant can use the run on screen. Other numbers stay only if the
@@ -80,6 +64,10 @@ impl State {
     /// Goes on if the learner has done a deed by another way than the main button, and answers an
     /// attempt at a goal. Returns whether the change of the run was either.
     pub(super) fn judge_deed(&mut self, before: &State) -> bool {
+        if self.has_goal() {
+            self.show_attempt();
+            return true;
+        }
         let variant = self.slide().variant;
         let ahead = self.story.slide..self.story.script.end;
         let done = ahead.take_while(|i| self.slide_at(*i).variant == variant).find(|index| {
@@ -93,45 +81,8 @@ impl State {
             self.story.fit = before.story.fit;
             self.story.stride = self.stride();
             self.play_deed(deed, &before.show.run);
-            return true;
         }
-        let has_goal = self.deed().is_some_and(|deed| deed.goal.is_some());
-        if has_goal {
-            self.jump(self.show.end());
-            self.done(self.missing_for_goal().or_else(|| self.short_verdict()).unwrap_or_default());
-        }
-        has_goal
-    }
-
-    fn movable_pause(&self) -> Option<(usize, &Edit)> {
-        let mut edits = self.show.run.compiled.edits.iter().enumerate();
-        edits.find(|(_, edit)| edit.is_stop() && matches!(edit.when, When::Before(..)))
-    }
-
-    /// The places for the run's pause, in program order. Empty if no instruction triggers a pause.
-    pub fn pause_places(&self) -> Vec<PausePlace> {
-        let Some((_, pause)) = self.movable_pause() else { return Vec::new() };
-        let names = self.show.run.names();
-        let client = names.find(pause.target.node());
-        let verbs = client.and_then(|client| names.verbs.get(usize::from(client.0))?.first());
-        let mut places: Vec<PausePlace> = Vec::new();
-        for &word in verbs.into_iter().flatten() {
-            if places.iter().all(|place| place.instruction != word) {
-                let chosen = matches!(&pause.when, When::Before(now, _) if now == word);
-                places.push(PausePlace { instruction: word.into(), chosen });
-            }
-        }
-        places
-    }
-
-    pub(super) fn move_pause(&mut self, instruction: String) {
-        let Some((index, pause)) = self.movable_pause() else { return };
-        let mut edits = self.edits.clone();
-        edits[index] = Edit { when: When::Before(instruction, 1), ..pause.clone() }.to_string();
-        let before = self.clone();
-        self.hold_story();
-        self.edit(self.variant, edits, None, String::new());
-        self.fit_words_to_run(&before);
+        done.is_some()
     }
 
     /// Whether the words offer the search for the shortest pause. They do in a lesson that opens by
@@ -140,6 +91,7 @@ impl State {
         let has_room = !self.workbench
             && !self.presenter.present
             && self.tasks.level.is_none()
+            && !self.has_goal()
             && self.slide().content != Content::End;
         let pauses = [0, 1].map(|index| {
             let variant = self.story.script.slides.get(index)?.variant;

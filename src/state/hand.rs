@@ -34,6 +34,10 @@ impl State {
         if act == Act::Deed {
             return;
         }
+        // The workbench is for exploring, so its presses add up.
+        if self.has_goal() && !self.is_travelling() && !self.workbench {
+            return self.attempt(act, at);
+        }
         let head = self.moment_of(act, at);
         // The workbench lists the faults as a plan, which a press only adds to.
         let own = own_edits(&self.lesson, self.variant);
@@ -60,7 +64,7 @@ impl State {
         self.done(self.remark().map(in_words).unwrap_or_default());
     }
 
-    fn moment_of(&self, act: Act, now: Micros) -> Playhead {
+    pub(super) fn moment_of(&self, act: Act, now: Micros) -> Playhead {
         match act {
             Act::AtRow { fault, .. } if let Some(event) = fault.event(&self.show.run) => {
                 self.show.head_at(self.show.time(event.0))
@@ -71,7 +75,7 @@ impl State {
         }
     }
 
-    fn refuse(&mut self, refusal: Refusal) {
+    pub(super) fn refuse(&mut self, refusal: Refusal) {
         let why = match refusal {
             Refusal::Full => strings::EDITS_FULL,
             Refusal::Over => strings::RUN_IS_OVER,
@@ -182,7 +186,7 @@ impl State {
 
     /// Whether the run may have a fault that the learner has yet to end.
     fn is_by_hand(&self) -> bool {
-        !self.is_lessons(&self.run_key())
+        !self.is_lessons(&self.run_key()) && (self.workbench || !self.has_goal())
     }
 
     /// Whether time stands for a press.
@@ -283,6 +287,9 @@ impl State {
 
     /// Why time has stopped, for a screen reader.
     pub(super) fn stop_in_words(&self) -> String {
+        if let Some(words) = self.attempt_in_words() {
+            return words;
+        }
         let harmless =
             self.harmless_caption().map(|caption| format!("{} {}", caption.title, caption.text));
         let words = harmless

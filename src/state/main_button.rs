@@ -4,6 +4,7 @@ use lockscope_lesson::Level;
 
 use super::action::{PlaybackAction, StoryAction, TaskAction};
 use super::model::Stride;
+use super::progress::Progress;
 use super::script::Content;
 use super::{Action, State};
 use crate::strings;
@@ -44,7 +45,8 @@ impl State {
     pub fn main_button(&self) -> MainButton {
         let (label, action) = if self.playback.playing && !self.is_travelling() {
             (strings::STOP_PLAYING.into(), Action::Playback(PlaybackAction::Pause))
-        } else if self.has_solved() {
+        } else if self.at_goal() && (self.has_solved() || self.story.slide >= self.story.script.end)
+        {
             if self.is_homework() {
                 let effect = MainEffect::Visit(ASSIGNMENT_ROUTE.into());
                 return MainButton { label: strings::BACK_TO_ASSIGNMENT.into(), effect };
@@ -65,12 +67,37 @@ impl State {
                 };
             }
             self.button_beside_story()
+        } else if self.offers_exercise() {
+            let level = Some(Level::Help);
+            (strings::next_slide(strings::level(level)), Action::Task(TaskAction::Level(level)))
         } else if self.slide().content == Content::End {
             return self.button_to_next_lesson();
         } else {
             (self.story_label(), Action::Story(self.story_action()))
         };
         MainButton { label, effect: MainEffect::Do(action) }
+    }
+
+    /// Whether the summary leads into an unsolved exercise. A class goes on to the next lesson.
+    #[doc(hidden)]
+    pub fn offers_exercise(&self) -> bool {
+        let exercise = self.lesson.task(Level::Help);
+        self.slide().content == Content::End
+            && self.shows_slide()
+            && !self.presenter.present
+            && !self.is_homework()
+            && exercise.is_some_and(|(index, _)| !self.tasks.solved[index])
+    }
+
+    /// What *Skip* does while time runs: it goes to where time will stop.
+    #[doc(hidden)]
+    pub fn skip_action(&self) -> Option<Action> {
+        if self.is_travelling() {
+            return Some(Action::Story(StoryAction::GoOn));
+        }
+        let stop = || Progress::new(self).halt.or(self.show.last());
+        let stop = (self.playback.playing && self.has_story()).then(stop)??;
+        Some(Action::Playback(PlaybackAction::Arrived(stop)))
     }
 
     fn story_label(&self) -> String {
@@ -112,9 +139,17 @@ impl State {
         self.head.event >= Some(last)
     }
 
-    /// The learner's own run plays to its outcome. Then the button leads back. In an unsolved
-    /// task it always plays, because a press after each attempt must not leave the task.
+    /// The learner's own run plays to its outcome. Then the button leads back. It never leaves an
+    /// unsolved task, because it is pressed after each attempt.
     fn button_beside_story(&self) -> (String, Action) {
+        if self.is_at_start_of_task() {
+            let has_opened = self.head.event.is_some() && self.head == self.opening_of_task();
+            if (has_opened || self.at_end()) && !self.is_homework() {
+                return (strings::timing::SHOW_ME.into(), Action::Task(TaskAction::Solve));
+            }
+        } else if self.tasks.level.is_some() && self.at_end() && !self.shows_solution() {
+            return (strings::TRY_AGAIN.into(), Action::Task(TaskAction::Restart));
+        }
         if !self.is_decided() || self.tasks.level.is_some() {
             let has_begun = self.cluster().is_some() && self.head.event.is_some() && !self.at_end();
             let label = if has_begun { strings::PLAY_ON } else { strings::PLAY_THIS_RUN };

@@ -158,6 +158,8 @@ impl State {
         state.open_story(place);
         let is_chosen = place.names_view || place.view == View::Cluster;
         state.selection.view = if is_chosen { place.view } else { state.lessons_view() };
+        let asks_for_timing = state.asks_for_timing() && !is_chosen;
+        state.change_timing(|timing| timing.is_shown = asks_for_timing);
         state.work.branch = state.run_key().id();
         state.lay_out();
         Ok(state.recall(SavedWork::default(), &[]))

@@ -38,13 +38,16 @@ impl State {
     }
 
     /// Whether this slide or the next shows something whose code loads with the workbench: a sweep,
-    /// or the result of a quiz.
+    /// a debate's table, or the result of a quiz.
     #[doc(hidden)]
     pub fn is_near_a_tool(&self) -> bool {
         let slides = self.story.script.slides.iter().skip(self.story.slide).take(2);
         self.shown_sweep().is_some()
             || slides.into_iter().any(|slide| match slide.content {
-                Content::Part(beat) => self.lesson.sweep_of(&self.lesson.beats[beat]).is_some(),
+                Content::Part(beat) => {
+                    self.lesson.sweep_of(&self.lesson.beats[beat]).is_some()
+                        || self.ends_debate(beat)
+                }
                 Content::End => self.lesson.is_quiz(),
                 _ => false,
             })

@@ -49,12 +49,21 @@ impl State {
         self.lesson.beats[beat].picture.filter(|_| self.tasks.level.is_none())
     }
 
+    /// Whether the slide's goal is to change the length of a fault, which the timing diagram is for.
+    pub(super) fn asks_for_timing(&self) -> bool {
+        matches!(self.number_of_goal(), Some("pause" | "delay"))
+    }
+
     /// The picture that the lesson asks for here.
     pub(super) fn lessons_view(&self) -> View {
-        // The learner does a task by hand.
-        let for_task = self.tasks.level.map(|_| PictureKind::Cluster);
-        let named = for_task.or(self.named_picture());
-        match named.unwrap_or(self.lesson.picture) {
+        let wanted = match self.tasks.level {
+            Some(_) if self.task_needs_rows() => PictureKind::History,
+            Some(_) => PictureKind::Cluster,
+            // Behind the timing diagram, no sequence diagram needs to be laid out.
+            None if self.asks_for_timing() => PictureKind::Cluster,
+            None => self.named_picture().unwrap_or(self.lesson.picture),
+        };
+        match wanted {
             PictureKind::Cluster if !self.shows_full_picture() => View::Cluster,
             PictureKind::Cluster | PictureKind::History => View::Diagram,
         }
@@ -68,12 +77,14 @@ impl State {
 
     /// The learner's choice lasts until the lesson asks for another picture.
     pub(super) fn update_view(&mut self, before: &State) {
+        let asks_for_timing = self.asks_for_timing();
         let asks_anew = self.lessons_view() != before.lessons_view()
+            || asks_for_timing != before.asks_for_timing()
             || self.tasks.level != before.tasks.level
             || self.shows_full_picture() != before.shows_full_picture();
         if asks_anew && self.selection.perspective.is_none() {
             self.selection.view = self.lessons_view();
-            self.change_timing(|timing| timing.is_shown = false);
+            self.change_timing(|timing| timing.is_shown = asks_for_timing);
         }
     }
 

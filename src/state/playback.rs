@@ -96,6 +96,7 @@ impl State {
     pub fn halts(&self) -> Vec<u32> {
         match self.story.pace {
             Pace::Travel(target) => Vec::from_iter(self.fits().event(self.slide_at(target))),
+            _ if self.is_attempt() && !self.workbench => vec![self.end_of_attempt()],
             // The learner has done all that the task needs, so the run plays on until that shows.
             _ if self.will_reach_goal() => Vec::from_iter(self.hand_wait()),
             _ if self.takes_presses() => {

@@ -55,7 +55,9 @@ impl State {
 
     /// The events at which the waiting question is asked and answered, while the playhead is at the first.
     pub fn open_question(&self) -> Option<(u32, u32)> {
-        let question = self.asked().filter(|question| !self.asks_for_change(*question))?;
+        let question = self.asked().filter(|question| {
+            !self.asks_for_change(*question) && !self.lesson.predictions[*question].asks_why()
+        })?;
         self.show.questions[question].filter(|(asked, _)| Some(*asked) == self.head.event)
     }
 
@@ -104,7 +106,8 @@ impl State {
         let expected = guess.and(self.has_guessed_right(question));
         let predict = &self.lesson.predictions[question];
         let own = guess.and_then(|guess| predict.answers.get(guess)?.why.as_ref());
-        strings::feedback(expected, own.unwrap_or(&predict.why))
+        let words = if predict.asks_why() { strings::reason_feedback } else { strings::feedback };
+        words(expected, own.unwrap_or(&predict.why))
     }
 
     pub(super) fn question_text(&self, question: usize) -> String {

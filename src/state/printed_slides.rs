@@ -18,6 +18,9 @@ use super::playhead::Playhead;
 /// A longer run prints the pages that lead up to the playhead, and a few after it.
 const MOST_PAGES: usize = 30;
 const PAGES_AHEAD: usize = 5;
+/// A longer beat is a wait. Its page shows it before its end, because the expiry that ends a wait
+/// belongs to the next caption.
+const WAIT: Micros = Micros::from_secs(2);
 /// The diagram's box on a page, before the style sheet enlarges it.
 const DIAGRAM_WIDTH: i32 = 580;
 const DIAGRAM_HEIGHT: i32 = 320;
@@ -77,6 +80,8 @@ pub fn beats_until(state: &State, end: u32) -> Vec<PrintedMoment> {
     while event < end {
         let beat = state.beat_at(event);
         let last = show.time(beat.events.end.min(end)).since(Micros(1));
+        let length = last.since(show.time(event));
+        let last = if length > WAIT { last.since(Micros(length.0 / 4)) } else { last };
         let has_moved = beat.millis.is_some() && last > show.time(event);
         let head = if has_moved { show.head_at(last) } else { show.head(Some(event)) };
         moments.push(PrintedMoment { head, caption: beat.caption });
@@ -111,21 +116,8 @@ fn page_with(
     PrintedMoment { head, caption }: &PrintedMoment,
     view: View,
 ) -> Element {
-    let state = &stopped_at(state, *head, view);
-    let cluster = state.show.cluster();
-    let options = Options {
-        is_only_shown: true,
-        reduced_motion: true,
-        offer: None,
-        marked: None,
-        invited: None,
-        ..state.cluster_options()
-    };
-    let mut pictures = Vec::from_iter(cluster.steps(head.moment(), &options));
-    pictures.push(match view {
-        View::Cluster => tag("div", "cluster-box", [cluster.picture(head.moment(), &options)]),
-        View::Diagram => newest_rows(state),
-    });
+    let steps = state.show.cluster().steps(head.moment(), &still_options(state));
+    let pictures = steps.into_iter().chain([picture_at(state, *head, view, DIAGRAM_HEIGHT)]);
     let time = narrate::moment(Micros(head.at.0.next_multiple_of(10_000)));
     tag(
         "section",
@@ -138,13 +130,34 @@ fn page_with(
     )
 }
 
+/// One picture of the run on screen, at the size of a page. `height` is that of a diagram's box.
+pub(super) fn picture_at(state: &State, head: Playhead, view: View, height: i32) -> Element {
+    let state = &stopped_at(state, head, view, height);
+    let cluster = || state.show.cluster().picture(head.moment(), &still_options(state));
+    match view {
+        View::Cluster => tag("div", "cluster-box", [cluster()]),
+        View::Diagram => newest_rows(state, height),
+    }
+}
+
+fn still_options(state: &State) -> Options {
+    Options {
+        is_only_shown: true,
+        reduced_motion: true,
+        offer: None,
+        marked: None,
+        invited: None,
+        ..state.cluster_options()
+    }
+}
+
 /// The heads of the diagram, and under them as many of the newest rows as fit.
-fn newest_rows(state: &State) -> Element {
+fn newest_rows(state: &State, height: i32) -> Element {
     let (head, mut picture) = (state.head, (*state.show.picture).clone());
     leave_only_names(&mut picture);
     let whole =
         uncovered(&state.show.run, &picture, head.event.map(|_| head.at), &state.pending_events());
-    let least = state.news().map_or(0, |news| state.least_offset(news, DIAGRAM_HEIGHT));
+    let least = state.news().map_or(0, |news| state.least_offset(news, height));
     let offset = if least > 0 { state.resting_offset(least) } else { 0 };
     let window = |top: i32, height: i32| {
         let svg =
@@ -154,18 +167,13 @@ fn newest_rows(state: &State) -> Element {
     let (heads, covered) = (picture.header_height, state.covered_by_header(offset));
     let [earlier, _] = state.hints_at_hidden_rows(offset);
     let hint = earlier.map(|words| text_tag("p", "earlier-rows", words));
-    let rows = window(offset + covered, DIAGRAM_HEIGHT - covered).with("aria-hidden", "true");
+    let rows = window(offset + covered, height - covered).with("aria-hidden", "true");
     tag("div", "diagram-pane", [window(0, heads)]).holding(hint).holding([rows])
 }
 
 /// The state at a playhead, laid out for the size of a printed page.
-fn stopped_at(state: &State, head: Playhead, view: View) -> State {
-    let stage = Stage {
-        width: DIAGRAM_WIDTH,
-        height: DIAGRAM_HEIGHT,
-        layout_height: DIAGRAM_HEIGHT,
-        ..Stage::default()
-    };
+fn stopped_at(state: &State, head: Playhead, view: View, height: i32) -> State {
+    let stage = Stage { width: DIAGRAM_WIDTH, height, layout_height: height, ..Stage::default() };
     let mut state = State { stage, workbench: false, ..state.clone() };
     state.selection.view = view;
     state.jump(head);

@@ -222,11 +222,18 @@ impl Writer<'_> {
         let feedback = self.slide(Content::Feedback(index), answered_in, &predict.shown.text, true);
         let same_run = |slide: &Slide| slide.variant == question.variant;
         let linking = self.lesson.links_to(&predict.variant).map(Content::Part);
+        let leads_there = |slide: &Slide| {
+            slide.content.deed(self.lesson).is_some_and(|deed| deed.variant == predict.variant)
+        };
+        let could_tell = |slide: &Slide| {
+            slide.event > question.event || predict.asks_why() && slide.event == question.event
+        };
         let asked = slides
             .iter()
-            .position(|slide| same_run(slide) && slide.event > question.event)
+            .position(|slide| same_run(slide) && could_tell(slide))
             .or_else(|| slides.iter().rposition(same_run).map(|last| last + 1))
             .or_else(|| slides.iter().position(|slide| Some(slide.content) == linking))
+            .or_else(|| slides.iter().position(leads_there).map(|deed| deed + 1))
             .unwrap_or(slides.len());
         let on_the_way = |slide: &&Slide| {
             same_run(slide)

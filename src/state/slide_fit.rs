@@ -108,10 +108,13 @@ impl<'s> SlideFit<'s> {
         }
     }
 
-    /// A question states figures of its run, so it is not asked after a live number has changed.
+    /// A prediction states figures of its run, so it is not asked after a live number has changed.
+    /// The reason for an outcome stays the same.
     pub fn skips(self, index: usize) -> bool {
         let slide = self.script.slides[index];
-        slide.content.question().is_some() && self.of(slide.variant) == Fit::Retimed
+        let question = slide.content.question().map(|index| &self.lesson.predictions[index]);
+        question.is_some_and(|question| !question.asks_why())
+            && self.of(slide.variant) == Fit::Retimed
     }
 
     /// The slide after this one. The points of a debate follow each other, and all else of *Go deeper*

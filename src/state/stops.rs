@@ -34,7 +34,8 @@ impl State {
                 Pace::Travel(target) => self.slide_at(target),
                 _ => self.slide(),
             };
-            let is_told = self.shows_story() && slide.content != Content::End;
+            let is_told =
+                (self.shows_story() || self.is_attempt()) && slide.content != Content::End;
             return Vec::from_iter(self.fits().event(slide).filter(|_| is_told).map(EventId));
         }
         // A link has only a time, so it opens at the end of its stop's instant.
@@ -93,7 +94,7 @@ impl State {
     /// A part of the lesson, an outcome, or the moment at which time waits for a fault to end.
     fn stop_here(&self) -> Option<StoryStop> {
         let here = self.resting_place()?;
-        if self.has_story() && self.shows_story() {
+        if self.has_story() && self.shows_story() && !self.is_attempt() {
             return self.told_events().contains(&here.event).then_some(here);
         }
         // A link has only a time, so it opens at the end of its stop's instant.

@@ -314,7 +314,7 @@ impl State {
 }
 
 /// The last event before the moment at which `after` differs from `before`.
-fn last_shared_moment(before: &Run, after: &Run) -> Option<u32> {
+pub(super) fn last_shared_moment(before: &Run, after: &Run) -> Option<u32> {
     let events = &after.record.events;
     // Only what the picture shows counts: a setting also changes the contents of earlier events.
     let outline = |e: &Event<Testimony>| (event::kind(e), e.at, e.node);

@@ -4,7 +4,11 @@ use std::rc::Rc;
 
 use lockscope_core::run::{Edit, EditForm, NodeKind, Run, parse_edit};
 use lockscope_core::sim::Micros;
-use lockscope_lesson::{Assertion, Lesson, LessonTask, Level, NextLesson, SourceText};
+use lockscope_diagram::is_crowd;
+use lockscope_lesson::{
+    Assertion, Lesson, LessonTask, Level, NextLesson, SourceText, anchor, explanation,
+};
+use lockscope_narrate::{Headline, headline};
 
 use super::action::TaskAction;
 use super::playhead::Playhead;
@@ -141,7 +145,59 @@ impl State {
         self.edit(variant, own_edits(&lesson, variant), Some(Micros::ZERO), words);
         self.set_level(level);
         self.tasks.shown_solution = false;
-        self.jump(Playhead::default());
+        self.jump(self.opening_of_task());
+    }
+
+    /// The event that the task's starting variant names as the moment to open at.
+    fn named_opening(&self) -> Option<&SourceText> {
+        self.lesson.variants[start(&self.lesson, self.task()?.1)].at.as_ref()
+    }
+
+    /// Where the task opens. A row can be pressed only after it has happened.
+    pub(super) fn opening_of_task(&self) -> Playhead {
+        match self.named_opening().and_then(|at| anchor(&self.show.run, &at.text).ok()) {
+            Some(event) => self.show.head_at(self.show.time(event.0)),
+            None if self.task_needs_rows() => self.show.end(),
+            None => Playhead::default(),
+        }
+    }
+
+    /// Whether the task needs a fault at one particular call, which a row of the diagram offers.
+    /// If it opens at the time for its fault, a press on the cluster is enough.
+    #[doc(hidden)]
+    pub fn task_needs_rows(&self) -> bool {
+        let is_at_call = |edit: &Edit| {
+            ["pause", "delay", "drop"].contains(&edit.fault.word)
+                && (edit.at().is_none() || self.named_opening().is_none())
+        };
+        !is_crowd(&self.show.run) && self.task_needs(is_at_call)
+    }
+
+    /// Whether the task's run is still the one that it begins with.
+    #[doc(hidden)]
+    pub fn is_at_start_of_task(&self) -> bool {
+        self.task().is_some_and(|(_, task)| self.fits().is_exactly(start(&self.lesson, task)))
+    }
+
+    /// What the whole run lacks: the task's first open step, or else a condition of its goal.
+    #[doc(hidden)]
+    pub fn missing_for_task(&self) -> Option<String> {
+        let ((_, task), run) = (self.task()?, &self.show.run);
+        let condition = task.done.iter().find_map(|line| lockscope_lesson::unmet(run, line))?;
+        let step = task.steps.iter().find(|step| holds(run, &step.done).is_none());
+        Some(step.map_or(condition, |step| strings::still_missing(&step.text)))
+    }
+
+    /// Why the run on screen reaches the task's goal: in the lesson's words, or else in the verdict's.
+    #[doc(hidden)]
+    pub fn solution_in_words(&self) -> String {
+        let written = self.task().and_then(|(_, task)| {
+            explanation(&self.lesson, start(&self.lesson, task), &self.show.run)?.shows.clone()
+        });
+        written.unwrap_or_else(|| {
+            let Headline { word, rest, .. } = headline(&self.show.run);
+            format!("{word} {rest}")
+        })
     }
 
     /// Whether an assertion holds in the part of the run that the learner has seen.
@@ -197,8 +253,8 @@ impl State {
         if self.at_goal() {
             return strings::GOAL_IN_THIS_RUN.into();
         }
-        let Some((index, task)) = self.task() else { return String::new() };
-        match task.done.iter().find_map(|line| lockscope_lesson::unmet(&self.show.run, line)) {
+        let Some((index, _)) = self.task() else { return String::new() };
+        match self.missing_for_task() {
             Some(missing) => {
                 strings::goal_missed(self.tasks.solved.get(index) == Some(&true), &missing)
             }

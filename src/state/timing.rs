@@ -109,6 +109,7 @@ impl State {
     pub fn covers_band(&self) -> bool {
         self.timing().puzzle == Some(Puzzle::Open)
             || self.tasks.level.is_some()
+            || self.has_goal() && !self.deed_is_done()
             || self.slide().content.question().is_some()
     }
 

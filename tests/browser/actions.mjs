@@ -569,7 +569,7 @@ const IN_THE_STORY = [
 
   ["a pause is moved to reach a goal", "lease-expiration?edition=2&part=beat-it", async (device) => {
     await device.press(button(device.tab, "write"));
-    await reaches(device.tab, "gap");
+    await hurried(device.tab, () => device.tab.getByText("You did it.").first().waitFor({ timeout: 60_000 }));
   }],
 
   ["a class votes", "break-it?edition=2&part=question.1", async (device) => {
@@ -619,10 +619,10 @@ const IN_THE_STORY = [
       if (await button(tab, "Hints").isVisible()) await device.press(button(tab, "Hints"));
       await device.press(button(words(tab), name));
     };
-    await device.press(button(words(tab), "Exercise"));
+    await device.press(button(tab, "Next: Exercise"));
     await pressAmongHints("Show a solution");
     await tab.locator(".goal-banner").getByText(/does not count as your own/).waitFor();
-    await pressAmongHints("Back to the story");
+    await device.press(button(tab, "Previous"));
     await device.press(words(tab).locator(".deeper > summary"));
     await device.press(button(words(tab), "Harder exercise"));
     await tab.getByRole("heading", { name: "Harder exercise" }).waitFor();

@@ -5,8 +5,11 @@ import { test } from "node:test";
 import { CORE, PHONE, button } from "./lesson_page.mjs";
 import { page } from "./lib.mjs";
 import { main, openToday, pressWhilePlaying, reaches, slide } from "./story.mjs";
+import { band, dragTo, filled, outcomes } from "./timing.mjs";
 
-const SMALL = { ...PHONE, viewport: { width: 360, height: 640 }, reducedMotion: "reduce" };
+/** Runs play at their own pace here, so there is a wait to skip. */
+const SLOWLY = { ...PHONE, viewport: { width: 360, height: 640 } };
+const SMALL = { ...SLOWLY, reducedMotion: "reduce" };
 
 test("each answer in the core is large enough for a thumb, and within its reach", page(async ({ open }) => {
   for (const id of CORE) {
@@ -20,7 +23,7 @@ test("each answer in the core is large enough for a thumb, and within its reach"
 
 test("an exercise's hints open over the page, and close for its solution", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/fencing-tokens?part=story.end", SMALL);
-  await button(tab, "Exercise").tap();
+  await button(tab, "Next: Exercise").tap();
   await button(tab, "Hints").tap();
   assert.ok(await tab.locator("#task-steps").evaluate((sheet) => sheet.scrollHeight <= sheet.clientHeight));
   await button(tab, "Show a solution").tap();
@@ -47,33 +50,66 @@ test("a tap on the playing main button does nothing, and a late tap on Skip find
   await pressWhilePlaying(tab, "#main", "#main", "#main");
   await reaches(tab, "add-check");
   await pressWhilePlaying(tab, ".skip");
-  assert.equal(await slide(tab), "question.1");
+  assert.equal(await slide(tab), "beat-it");
   assert.equal(await tab.locator(".skip").count(), 0);
+  await pressWhilePlaying(tab, ".skip");
   // A question takes the first tap, however early it comes.
   await pressWhilePlaying(tab);
   await reaches(tab, "answer.1");
 }));
 
-test("Redlock's exercise is solved by taps, and leads to the next lesson", page(async ({ open }) => {
-  const tab = await openToday(open, "#/lesson/redlock?part=story.end", SMALL);
-  await button(tab, "Exercise").tap();
-  assert.equal(await tab.locator(".task :is(input, [role=switch])").count(), 0);
-  while (!(await tab.locator(".cluster").getByText("Has the lock").count())) await tab.keyboard.press("ArrowRight");
-  await tab.locator(".cluster").getByRole("button", { name: /Redis 4/ }).first().tap();
-  await tab.getByRole("menuitem", { name: "Crash and restart Redis 4" }).tap();
+/** Does a press that starts time, and skips the wait. */
+async function tapAndSkip(tab, control) {
+  await control.tap();
+  await tab.locator(".skip").tap();
+  await tab.locator("#lesson:not([data-playing])").waitFor();
+}
+
+async function tapInMenu(tab, node, item) {
+  await tab.locator(".cluster").getByRole("button", { name: node }).first().tap();
+  await tapAndSkip(tab, tab.getByRole("menuitem", { name: item }));
+}
+
+test("a goal on the cluster is missed, explained, and met by a second attempt", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/redlock?part=two-holders", SLOWLY);
+  await tapInMenu(tab, /Redis 1/, "Crash and restart Redis 1");
+  assert.match(await tab.locator(".attempt").innerText(), /^Not yet\. B still gets only two votes/);
+  await tapInMenu(tab, /Redis 3/, "Crash and restart Redis 3");
+  assert.equal(await tab.locator(".attempt").innerText(), "You did it.");
   await main(tab).tap();
-  await tab.getByText("Solved", { exact: true }).waitFor({ timeout: 60_000 });
-  await button(tab, "Next lesson: Optimistic locking, or no lock").waitFor({ timeout: 60_000 });
+  await tab.getByRole("button", { name: /only in memory/ }).tap();
+  assert.match(await tab.locator(".feedback").innerText(), /^That is the reason/);
 }));
 
-test("a write that has already arrived can be delayed, which solves the first exercise", page(async ({ open }) => {
-  const tab = await openToday(open, "#/lesson/lease-expiration?part=story.end", SMALL);
-  await button(tab, "Exercise").tap();
-  await button(tab, "Sequence diagram").tap();
-  await main(tab).tap();
-  await tab.getByText("Not reached yet").waitFor({ timeout: 60_000 });
-  await tab.getByRole("button", { name: /^A: write/ }).tap();
-  await button(tab, "Delay the request").tap();
-  await main(tab).getByText("Deliver").tap({ timeout: 60_000 });
-  await tab.getByText("Solved", { exact: true }).waitFor({ timeout: 60_000 });
+test("a goal about a length opens on the timing diagram, whose band is covered until it is met", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/fencing-tokens?part=slip-in", SMALL);
+  await filled(tab);
+  assert.deepEqual(await outcomes(tab), ["covered"]);
+  await dragTo(tab, band(tab), 0.2);
+  await tab.getByText(/Not yet\. A’s write arrived before B read/).first().waitFor();
+  await dragTo(tab, band(tab), 0.55);
+  await tab.locator(".attempt.is-met").waitFor();
+  assert.ok(!(await outcomes(tab)).includes("covered"));
+}));
+
+test("an exercise opens on its rows, says what is missing, and explains the solution", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/lease-expiration?part=story.end", SLOWLY);
+  const addFault = async (row, choice) => {
+    await tab.getByRole("button", { name: row }).tap();
+    await tapAndSkip(tab, button(tab, choice));
+  };
+  await button(tab, "Next: Exercise").tap();
+  await addFault(/^B: write/, "Lose the reply");
+  await tab.locator(".goal-banner").getByText(/Still missing: B gets the lock before/).waitFor();
+  await button(tab, "Start again").tap();
+  await addFault(/^A: write/, "Delay the request");
+  await main(tab).getByText("Deliver").tap();
+  await tab.locator(".is-solved").getByText(/while the write was on its way/).waitFor({ timeout: 60_000 });
+  await button(tab, "Next lesson: Fencing tokens").waitFor({ timeout: 60_000 });
+}));
+
+test("the exercise can be skipped", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/redlock?part=story.end", SMALL);
+  await button(tab, "Skip the exercise").tap();
+  await tab.waitForURL(/ask-the-resource/);
 }));

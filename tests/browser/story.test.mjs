@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { button, hash, heard, step, verdict } from "./lesson_page.mjs";
 import { focusIs, go, page, shot } from "./lib.mjs";
-import { SIZES, main, nextSlide, openToday, pressWhilePlaying, reaches, slide, words } from "./story.mjs";
+import { LESSON_IDS, SIZES, main, nextSlide, openToday, pressWhilePlaying, reaches, slide, storyAddress, words } from "./story.mjs";
 
 const FIRST = "#/lesson/break-it";
 const at = (part, lesson = FIRST) => `${lesson}?edition=2&part=${part}`;
@@ -71,7 +71,7 @@ test("keyboard and announcements alone lead through the whole lesson", page(asyn
     await focusIs(tab, id === "question.1" ? "question" : "main");
   }
   assert.equal(await tab.evaluate(() => globalThis.lockscope.siteStorage().getItem("lockscope.done.break-it")), "1");
-  await tab.keyboard.press("Enter");
+  await button(tab, "Skip the exercise").press("Enter");
   await tab.waitForURL(/redisson/);
 }));
 
@@ -94,12 +94,53 @@ test("Stop holds the story, Back and the list of parts lead through it, and it c
   assert.deepEqual([await slide(tab), await hash(tab)], ["in-turn", healthy]);
 }));
 
-test("the learner beats the check by moving the pause, and is told what a try lacks", page(async ({ open }) => {
-  const tab = await openToday(open, at("beat-it", "#/lesson/lease-expiration"));
-  await button(tab, "read").click();
-  assert.match(await tab.locator(".feedback").innerText(), /stale write/i);
-  await button(tab, "write").click();
-  await reaches(tab, "gap");
+/** Runs in the page. Counts the words of prose and the controls, without the header, the pictures, the transport and marked terms. */
+function firstSight() {
+  const counts = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".top, .stage, .transport, .aloud");
+  const controls = [...document.querySelectorAll("a[href], button:not([data-term]), input, select, textarea, summary, [role=slider]")];
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  let prose = 0;
+  while (texts.nextNode()) {
+    const { parentElement, data } = texts.currentNode;
+    // The algorithm's steps are a picture of the program.
+    if (counts(parentElement) && !parentElement.closest(".algorithm")) prose += data.split(/\s+/).filter((word) => /\p{L}/u.test(word)).length;
+  }
+  return { prose, controls: controls.filter(counts).length };
+}
+
+test("a lesson opens with at most 100 words of prose and 12 controls", page(async ({ open }) => {
+  const tab = await openToday(open, "", { reducedMotion: "reduce" });
+  const faults = [];
+  for (const id of LESSON_IDS) {
+    await go(tab, storyAddress(id));
+    await main(tab).waitFor();
+    const { prose, controls } = await tab.evaluate(firstSight);
+    if (prose < 10 || prose > 100 || controls > 12) faults.push(`${id} opens with ${prose} words and ${controls} controls`);
+  }
+  assert.deepEqual(faults, []);
+}));
+
+test("a lesson prints as slides, with a page for each part and each question", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/zookeeper-recipe");
+  await tab.evaluate(() => { globalThis.print = () => { globalThis.hasPrinted = true; }; });
+  await button(tab, "Share").click();
+  await button(tab, "Print as slides (PDF)").click();
+  await tab.waitForFunction(() => globalThis.hasPrinted);
+  const titles = await tab.locator(".slide-words > h2").allTextContents();
+  assert.match(titles.join("|"), /^Create, then list\|Watch the predecessor.*A question\|The answer.*How does a lock in ZooKeeper work\?$/);
+  const pdf = (await tab.pdf({ preferCSSPageSize: true })).toString("latin1");
+  assert.equal(pdf.match(/MediaBox/g).length, titles.length);
+}));
+
+test("the debate ends on the article's table, whose rows lead to their runs", page(async ({ open }) => {
+  const points = (tab) => tab.locator(".debate-table .point").allTextContents();
+  const article = await openToday(open, "lessons/article.html", { started: false });
+  const tab = await openToday(open, "#/lesson/redlock-debate?part=conclusion");
+  await tab.locator(".claims-stage").waitFor();
+  assert.deepEqual(await points(tab), await points(article));
+  assert.equal(await verdict(tab).isVisible(), false);
+  await button(tab, "Show the run").first().click();
+  await reaches(tab, "point.1");
 }));
 
 test("a class votes twice, sees two bars an answer, and keeps its hands", page(async ({ open }) => {

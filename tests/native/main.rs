@@ -163,6 +163,7 @@ mod ui {
     mod designs;
     mod drag;
     mod editions;
+    mod goals;
     mod hand;
     mod number_field;
     mod own_file;

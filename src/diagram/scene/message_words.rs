@@ -18,6 +18,11 @@ pub(crate) fn label(run: &Run, id: MsgId) -> (Label, Option<Token>) {
         if follows_conflict(run, id) {
             label.gloss = format!("key exists: {}", label.gloss);
         }
+        if let Some(meaning) =
+            meaning_of_count(run, id).filter(|_| matches!(&*label.gloss, "0" | "1"))
+        {
+            label.gloss = format!("{} ({meaning})", label.gloss);
+        }
 
         // A statement has the spacing of its program.
         let code = Vec::from_iter(label.code.split_whitespace()).join(" ");
@@ -36,10 +41,23 @@ pub(crate) fn label(run: &Run, id: MsgId) -> (Label, Option<Token>) {
     (Label::new("", words), token)
 }
 
+fn cause(run: &Run, reply: MsgId) -> Option<&Testimony> {
+    let cause = run.record.event(run.record.sending(reply)).causes.iter().next()?;
+    run.record.event(cause).note()
+}
+
 fn follows_conflict(run: &Run, reply: MsgId) -> bool {
-    let cause = run.record.event(run.record.sending(reply)).causes.iter().next();
-    let note = cause.and_then(|cause| run.record.event(cause).note());
-    matches!(note, Some(Testimony::Own(reported)) if reported.spec.kind == CONFLICT)
+    matches!(cause(run, reply), Some(Testimony::Own(reported)) if reported.spec.kind == CONFLICT)
+}
+
+/// What it means when Redis answers a release or a renewal with a bare 1 or 0.
+fn meaning_of_count(run: &Run, reply: MsgId) -> Option<&'static str> {
+    match cause(run, reply)? {
+        Testimony::Free(..) => Some("deleted"),
+        Testimony::Extend(..) => Some("renewed"),
+        Testimony::Refuse(..) => Some("refused"),
+        _ => None,
+    }
 }
 
 /// The start of a message's label, as short as a wire needs it: a call without its arguments.

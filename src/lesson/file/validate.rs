@@ -16,6 +16,7 @@ use super::scenario::copied;
 use super::source::Source;
 use super::toml_reader::short;
 use crate::assertion::{Assertion, EventRef};
+use crate::beat::Beat;
 use crate::exercise::{LessonTask, Predict};
 use crate::model::Lesson;
 use crate::variant::{BASE, Variant};
@@ -305,7 +306,8 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    /// Checks that a beat links to each variant that has `shows` or `at`.
+    /// Checks that a beat links to each variant that has `shows` or `at`, unless a goal or a task
+    /// can use those.
     fn linked(&mut self, lesson: &Lesson, variant: &Variant) {
         let key = match (&variant.shows, &variant.at) {
             (Some(_), _) => "shows",
@@ -316,8 +318,16 @@ impl Checker<'_, '_, '_> {
             (None, Some(_)) => "at",
             (None, None) => return,
         };
+        let has_goal = |beat: &&Beat| beat.deed.as_ref().is_some_and(|deed| deed.goal.is_some());
+        let goals = lesson.beats.iter().filter(has_goal).map(|beat| &beat.variant);
+        let starts = goals.chain(lesson.tasks.iter().map(|task| &task.variant));
+        let explains_attempts =
+            starts.filter_map(|name| lesson.variant(name)).any(|start| start.same_scene(variant));
         // A scenario has no parts, so its links come from other pages.
-        if !lesson.beats.is_empty() && lesson.links_to(&variant.name).is_none() {
+        if !lesson.beats.is_empty()
+            && !explains_attempts
+            && lesson.links_to(&variant.name).is_none()
+        {
             let link = format!("expected a link `[words](run:{})` in a part", variant.name);
             let message = format!("no link leads to this run, so learners never see this; {link}");
             self.wrong(&["variants", &variant.name, key], 0, message);

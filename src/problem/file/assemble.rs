@@ -47,6 +47,7 @@ pub(super) fn problem(file: &str, form: &Form, scenario: &Scenario) -> Result<Pr
     let lines = form
         .right
         .iter()
+        .filter(|right| right.par != Some(false))
         .map(|right| count_lines(&Vec::from_iter(right.programs.values().cloned())));
     Ok(Problem {
         id: if stem.is_empty() { "problem" } else { id_of_stem(&stem) }.into(),

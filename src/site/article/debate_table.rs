@@ -1,65 +1,33 @@
-//! The table of the 2016 debate. Its claims, replies and runs are those of the debate's lesson.
+//! The table of the 2016 debate, with a link from each row to a figure or a run.
 
-use lockscope_diagram::{Element, tag, text_tag};
-use lockscope_documents::prose::{address, plain, run_link};
-use lockscope_lesson::{DebatePoint, Lesson, PointRun};
+use lockscope_diagram::{Element, text_tag};
+use lockscope_documents::claims_table::{Exchange, claims_table};
+use lockscope_documents::prose::{address, run_link};
+use lockscope_lesson::Lesson;
 
-use super::source::{DebateRow, DebateTable, Exchange, FigureSource};
+use super::source::{DebateTable, FigureSource};
 
-const RUNS: &str = "What the runs show";
-
-/// The table, with one row for each reply.
+/// The table.
 ///
 /// # Errors
-/// A row names a point, a run or a figure that does not exist.
+/// A row names a figure that does not exist.
 pub fn table(
     source: &DebateTable,
     lesson: &Lesson,
     figures: &[FigureSource],
 ) -> Result<Element, String> {
-    let (mut rows, mut headings) = (Vec::new(), [String::new(), String::new(), RUNS.into()]);
-    let exchanges = source.exchanges(lesson).ok_or("the table does not fit the debate's lesson")?;
-    for (row, Exchange { claims, reply, runs }) in source.rows.iter().zip(exchanges) {
-        headings[0] = format!("{}’s claim", claims.first().map_or("", |claim| surname(claim)));
-        headings[1] = format!("{}’s reply", surname(reply));
-        let mut evidence = Vec::from_iter(runs.iter().map(|run| text_tag("p", "", &run.shows)));
-        evidence.push(tag("p", "", [link(row, &runs, lesson, figures)?]));
-        let cells = [claims.into_iter().map(point).collect(), vec![point(reply)], evidence];
-        // A phone shows the cells below each other, each with its column's heading.
-        let cells = cells.into_iter().zip(&headings).map(|(content, heading)| {
-            tag("td", "", [text_tag("p", "cell-heading", heading)]).holding(content)
-        });
-        rows.push(tag("tr", "", cells));
+    let figure = |id: &String| figures.iter().find(|figure| figure.id == *id);
+    if let Some(id) = source.figures.values().find(|id| figure(id).is_none()) {
+        return Err(format!("there is no figure `{id}`"));
     }
-    let head = tag("tr", "", headings.map(|words| text_tag("th", "", words).with("scope", "col")));
-    let table = tag("table", "", [tag("thead", "", [head]), tag("tbody", "", rows)]);
-    let checkbox = Element::new("input").with("type", "checkbox");
-    let switch = tag("label", "", [checkbox, plain("Show the arguments in full")]);
-    Ok(tag("div", "debate-table", [switch, table]))
-}
-
-/// `Sanfilippo` for `Salvatore Sanfilippo (antirez)`.
-fn surname(point: &DebatePoint) -> &str {
-    point.by.split(' ').rfind(|word| !word.starts_with('(')).unwrap_or_default()
-}
-
-fn point(point: &DebatePoint) -> Element {
-    tag("div", "", [text_tag("p", "point", &point.title), text_tag("p", "argument", &point.claim)])
-}
-
-/// The link to a row's figure, or else to its first run.
-fn link(
-    row: &DebateRow,
-    runs: &[&PointRun],
-    lesson: &Lesson,
-    figures: &[FigureSource],
-) -> Result<Element, String> {
-    let Some(id) = &row.figure else {
-        let run = run_link(lesson, &runs.first().ok_or("a row needs a run")?.variant.text);
+    Ok(claims_table(lesson, &|row: &Exchange<'_>| {
+        if let Some(FigureSource { id, title, .. }) =
+            source.figures.get(&row.reply.id).and_then(figure)
+        {
+            return text_tag("a", "", format!("Figure: {title}")).with("href", format!("#{id}"));
+        }
+        let run = run_link(lesson, row.runs.first().map_or("", |run| &run.variant.text));
         let link = text_tag("a", "", "Open in the simulator");
-        return Ok(link.with("href", format!("lessons/{}", address(lesson, run))));
-    };
-    let figure = figures.iter().find(|figure| figure.id == *id);
-    let title = &figure.ok_or_else(|| format!("there is no figure `{id}`"))?.title;
-    Ok(text_tag("a", "", format!("Figure: {title}")).with("href", format!("#{id}")))
+        link.with("href", format!("lessons/{}", address(lesson, run)))
+    }))
 }

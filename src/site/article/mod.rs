@@ -78,8 +78,7 @@ impl Article {
         let figures = source::parse::<source::Figures>(built_in, FIGURES)?.figure;
         let scenarios = source::scenarios(built_in)?;
         let lesson = |id: &str| lessons.iter().find(|lesson| lesson.id == id);
-        let debate =
-            lesson(&text.debate.lesson).filter(|debate| text.debate.exchanges(debate).is_some());
+        let debate = lesson(&text.debate.lesson).filter(|debate| text.debate.fits(debate));
         let is_taken = scenarios.iter().any(|scenario| lesson(&scenario.id).is_some());
         let has_links = prose::linked_lessons(&text).iter().all(|id| lesson(id).is_some());
         let Some(debate) = debate.filter(|_| has_links && !is_taken).cloned() else {

@@ -1,6 +1,8 @@
 //! The article's source files in `lessons/article/`. Their format is internal, and may change.
 
-use lockscope_lesson::{DebatePoint, Lesson, PointRun};
+use std::collections::BTreeMap;
+
+use lockscope_lesson::Lesson;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
@@ -38,50 +40,19 @@ pub struct Section {
     pub text: String,
 }
 
-/// Says which lesson has the debate, and what supports each reply's row of the table.
+/// Says which lesson has the debate, and which figures the table's rows link to.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DebateTable {
     pub lesson: String,
-    pub rows: Vec<DebateRow>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct DebateRow {
-    /// The id of a point that answers others. The row has that point and those that it answers.
-    pub reply: String,
-    /// The variants to cite, from the runs of these points.
-    pub runs: Vec<String>,
-    /// The id of the figure to link to.
-    pub figure: Option<String>,
-}
-
-/// The points and runs of a row.
-pub struct Exchange<'l> {
-    pub claims: Vec<&'l DebatePoint>,
-    pub reply: &'l DebatePoint,
-    pub runs: Vec<&'l PointRun>,
+    /// The id of a figure, by the id of the row's reply.
+    pub figures: BTreeMap<String, String>,
 }
 
 impl DebateTable {
-    /// Looks up the points and runs of each row. `None` unless the rows cover exactly the lesson's points.
-    pub fn exchanges<'l>(&self, lesson: &'l Lesson) -> Option<Vec<Exchange<'l>>> {
-        let point = |id: &String| Some(lesson.point(id)?.1);
-        let (mut exchanges, mut listed) = (Vec::new(), Vec::new());
-        for row in &self.rows {
-            let reply = point(&row.reply)?;
-            let new = reply.answers.iter().filter(|id| !listed.contains(id));
-            let claims: Vec<_> = new.map(point).collect::<Option<_>>()?;
-            listed.extend(claims.iter().chain([&reply]).map(|point| &point.id));
-            let run = |variant: &String| {
-                let mut runs = claims.iter().chain([&reply]).flat_map(|point| &point.runs);
-                runs.find(|run| run.variant.text == *variant)
-            };
-            let runs = row.runs.iter().map(run).collect::<Option<_>>()?;
-            exchanges.push(Exchange { claims, reply, runs });
-        }
-        (listed.len() == lesson.debate.len()).then_some(exchanges)
+    /// Whether the lesson has every reply that the article links to a figure.
+    pub fn fits(&self, lesson: &Lesson) -> bool {
+        self.figures.keys().all(|reply| lesson.point(reply).is_some())
     }
 }
 

@@ -2,6 +2,7 @@
 
 // The debate.
 
+pub const SHOW_THE_RUN: &str = "Show the run";
 pub const ALL_CLAIMS: &str = "All claims side by side, with the conclusions";
 pub const ALL_CLAIMS_TITLE: &str = "The debate, claim by claim";
 pub const SHOWN_BY: &str = "What the runs show";

@@ -26,6 +26,24 @@ pub fn feedback(expected: Option<bool>, why: &str) -> String {
     }
 }
 
+/// The same for a question that asks why.
+pub fn reason_feedback(is_right: Option<bool>, why: &str) -> String {
+    match is_right {
+        Some(true) => format!("That is the reason. {why}"),
+        Some(false) => format!("That is not the reason. {why}"),
+        None => why.into(),
+    }
+}
+
+pub fn reason_tag(is_chosen: bool, is_right: bool) -> Option<&'static str> {
+    match (is_chosen, is_right) {
+        (true, true) => Some("your answer, and the reason"),
+        (true, false) => Some("your answer"),
+        (false, true) => Some("the reason"),
+        (false, false) => None,
+    }
+}
+
 pub fn hands_counted(totals: [u32; 2]) -> String {
     match totals {
         [0, 0] => "Enter the number of raised hands.".into(),

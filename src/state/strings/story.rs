@@ -22,6 +22,7 @@ pub const DELIVER: &str = "Deliver the message";
 pub const EARLIER_REMARKS: &str = "Before that";
 pub const PAUSE_BEFORE: &str = "Pause it just before:";
 pub const GOAL_MET: &str = "You did it.";
+pub const NOT_YET: &str = "Not yet.";
 pub const CHANGE_THE_RUN: &str = "Add a fault";
 
 pub const SUMMARY: &str = "Summary";

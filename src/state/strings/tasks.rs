@@ -13,6 +13,10 @@ pub const GOAL_TITLE: &str = "Goal";
 pub const SOLVED: &str = "Solved";
 pub const USE_YOUR_HAND: &str =
     "Play the run. Then press a row of the sequence diagram to add a fault there.";
+pub const PRESS_A_ROW: &str = "Press a row of the sequence diagram to add a fault there.";
+pub const PRESS_A_NAME: &str = "Press a button or a name in the cluster to add a fault.";
+pub const A_SOLUTION: &str = "A solution";
+pub const SKIP_EXERCISE: &str = "Skip the exercise";
 pub const START_TASK_AGAIN: &str = "Start again";
 pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";
 pub const TASKS: &str = "Tasks";
@@ -37,6 +41,10 @@ pub fn level(level: Option<Level>) -> &'static str {
 
 pub fn sent(token: i64) -> String {
     format!("You sent token {token}. The picture shows whether the token is accepted.")
+}
+
+pub fn still_missing(step: &str) -> String {
+    format!("Still missing: {step}")
 }
 
 pub fn goal_missed(solved_before: bool, missing: &str) -> String {

@@ -50,6 +50,8 @@ pub struct WorkbenchChunk {
     pub(super) perspective: fn(&StateProps) -> Html,
     /// A part's sweep, in place of the diagram.
     pub(super) sweep: fn(&StateProps) -> Html,
+    /// A debate's table of claims, in place of the pictures.
+    pub(super) claims: fn(&StateProps) -> Html,
     pub(super) drag_handles: fn(&StateProps, &Shared<Animation>, &OpenNumber) -> Html,
     /// The controls over the diagram.
     pub(super) selection: fn(&StateProps) -> Html,

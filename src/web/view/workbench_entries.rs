@@ -23,6 +23,7 @@ use super::sandbox::panel::{or_example, sandbox};
 use super::stage::perspective::perspective_card;
 use super::stage::perspective_stage::PerspectiveStage;
 use super::stage::{drag, selection};
+use super::story::debate::claims_stage;
 use super::sweep::stage::SweepStage;
 use super::workbench::tabs::{Workbench, legend};
 use super::workbench::tasks::{goal_banner, task};
@@ -58,6 +59,7 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     sweep: |props| {
         html! { <SweepStage ..props.clone() /> }
     },
+    claims: claims_stage,
     drag_handles: |props, animation, open| {
         drag::drag_handles(&props.state, &props.to, animation, open)
     },

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use lockscope::lesson::{Block, Lesson, Level, NextLesson};
-use lockscope::ui::state::action::{EditAction, PlaybackAction, StoryAction, TaskAction};
+use lockscope::lesson::{Block, Lesson};
+use lockscope::ui::state::action::StoryAction;
 use lockscope::ui::state::progress::Progress;
 use lockscope::ui::state::script::{Content, Slide, plain_text};
 use lockscope::ui::state::{Action, Destination, State};
@@ -162,9 +162,9 @@ fn every_part_of_a_released_lesson_still_has_its_address() {
 
 /// The link to a part names no edition, and so opens the newest.
 #[test]
-fn a_third_edition_keeps_the_parts_of_the_second() {
+fn the_newest_edition_keeps_the_parts_of_all_since_the_second() {
     let today = lessons();
-    for second in earlier().into_iter().filter(|lesson| lesson.edition == 2) {
+    for second in earlier().into_iter().filter(|lesson| lesson.edition >= 2) {
         let lesson = today.iter().find(|lesson| lesson.id == second.id).expect("it stays");
         for part in &second.beats {
             assert!(
@@ -175,27 +175,6 @@ fn a_third_edition_keeps_the_parts_of_the_second() {
             );
         }
     }
-}
-
-#[test]
-fn the_core_takes_half_an_hour_and_each_exercise_leads_on() {
-    let course: toml::Table = include_str!("../../../lessons/course.toml").parse().unwrap();
-    let ids = course["groups"][0]["lessons"].as_array().unwrap();
-    let core = lessons().into_iter().filter(|lesson| ids.contains(&lesson.id.as_str().into()));
-    let mut minutes = 0;
-    for mut lesson in core {
-        minutes += lesson.minutes;
-        lesson.next = Some(NextLesson { id: "next".into(), title: "Next".into() });
-        let summary = Destination { part: Some("story.end".into()), ..Destination::default() };
-        let state = State::open(lesson, &summary).expect("it runs");
-        let state = state.after(Action::Task(TaskAction::Level(Some(Level::Help))));
-        let (_, task) = state.task().expect(&state.lesson.id);
-        let solution = task.solution.iter().map(|edit| edit.text.clone()).collect();
-        let solved = state.after(Action::Edit(EditAction::Open(state.variant, solution, 0)));
-        let solved = solved.after(Action::Playback(PlaybackAction::End));
-        assert_eq!(solved.main_button().label, "Next lesson: Next", "{}", state.lesson.id);
-    }
-    assert!((20..=30).contains(&minutes), "{minutes}");
 }
 
 #[test]

@@ -3,14 +3,13 @@
 use lockscope::sim::{Micros, What};
 use lockscope_cluster::{Act, RowFault};
 use lockscope_playground::Press;
-use lockscope_state::action::{DragAction, EditAction, PlaybackAction, SelectAction, TaskAction};
+use lockscope_state::action::{DragAction, PlaybackAction, SelectAction};
 use lockscope_state::model::{Field, Number, View};
-use lockscope_state::progress::Progress;
 use lockscope_state::row_menu::fault_groups;
-use lockscope_state::{Action, Destination, State};
+use lockscope_state::{Action, State};
 
 use super::learner::{LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
-use crate::support::{lessons, seeds, stream};
+use crate::support::{seeds, stream};
 
 /// Each button of each row so far, as `A: read gives 100 | Lose the reply`.
 pub fn offered(state: &State) -> Vec<(String, Act)> {
@@ -121,37 +120,6 @@ fn each_length_of_the_shortest_pause_gets_its_answer_and_the_question_stays() {
         assert!(
             said.contains(wanted) && said.ends_with("How short can it be and still lose money?"),
             "{said}"
-        );
-    }
-}
-
-#[test]
-fn a_row_and_the_main_button_solve_the_exercises_about_a_pause_or_a_delay() {
-    let all = lessons();
-    for (id, row, choice, needs_fix) in [
-        ("lease-expiration", "A: write", "Delay the request", false),
-        ("one-redis", "A: read", "Pause A after the reply", true),
-        ("zookeeper-recipe", "B: exists", "Pause B after the reply", false),
-        ("ask-the-resource", "A: read", "Pause A after the reply", true),
-    ] {
-        let lesson = all.iter().find(|lesson| lesson.id == id).unwrap();
-        let mut state = State::open(lesson.clone(), &Destination::default()).unwrap();
-        state = state.after(Action::Task(TaskAction::Level(Some(lesson.tasks[0].level))));
-        state = state.after(Action::Playback(PlaybackAction::End));
-        state = state.after(Action::Hand(find(&state, row, choice), state.head.at));
-        state = state
-            .after(Action::Playback(PlaybackAction::Arrived(Progress::new(&state).halt.unwrap())));
-        state = state.after(Action::Hand(state.asked_act().expect(id), state.head.at));
-        if needs_fix {
-            let fix = lesson.defences.iter().position(|fix| {
-                lesson.tasks[0].solution.iter().any(|edit| edit.text == fix.edit.text)
-            });
-            state = state.after(Action::Edit(EditAction::Defend(fix.unwrap())));
-        }
-        assert!(
-            state.after(Action::Playback(PlaybackAction::End)).has_solved(),
-            "{id}: {:?}",
-            state.edits
         );
     }
 }

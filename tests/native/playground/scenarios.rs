@@ -16,7 +16,7 @@ use crate::cluster::support::text;
 /// Does what the caption asks for, with a button that is in sight.
 fn obey(learner: &mut Learner) {
     match learner.play.asked_act() {
-        Some(Act::Partition(_) | Act::HealAll) => learner.press(Press::Main),
+        Some(Act::Partition(_) | Act::HealAll | Act::Lose(_)) => learner.press(Press::Main),
         Some(act) => {
             assert!(learner.buttons(None).iter().any(|button| button.1 == act), "{act:?}");
             learner.act(act);

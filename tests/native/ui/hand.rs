@@ -199,7 +199,7 @@ fn a_lesson_chooses_its_picture_and_the_learner_and_old_links_choose_another() {
     let cluster = open("break-it", "lost");
     assert_eq!((shown(&cluster), shown(&race())), (View::Cluster, View::Diagram));
     assert!(cluster.shows_both_pictures() && race().shows_both_pictures());
-    assert!(!open("redlock", "validity").shows_both_pictures());
+    assert!(!open("zookeeper-recipe", "gone").shows_both_pictures());
     assert!(!choose(&cluster, View::Diagram).shows_both_pictures());
     assert_eq!(shown(&choose(&cluster, View::Diagram)), View::Diagram);
     assert_eq!(shown(&choose(&race(), View::Cluster)), View::Cluster);

@@ -92,7 +92,8 @@ fn every_lesson_shows_each_slide_once_with_its_own_run() {
             assert_eq!((state.story.slide, state.story.fit), (index, Fit::Exact), "{place}");
             assert!(now.event.is_none() || now.event == state.head.event, "{place}");
             if let Content::Question(question) = now.content {
-                assert!(state.open_question().is_some(), "{place}");
+                let asks_why = state.lesson.predictions[question].asks_why();
+                assert_eq!(state.open_question().is_none(), asks_why, "{place}");
                 assert!(state.right_answer(question).is_some(), "{place}");
             }
             state = next_slide(&state);
@@ -206,14 +207,15 @@ fn a_goal_accepts_any_way_and_says_what_is_missing() {
     let moved =
         |before: &str| played(state.after(Action::Story(StoryAction::MovePause(before.into()))));
     assert!(moved("work").missing_for_goal().is_some() && moved("work").shows_slide());
-    assert_eq!(slide(&moved("write")), "gap");
+    assert!(moved("write").deed_is_done());
     let delayed = state.after(Action::Edit(EditAction::Open(
         state.variant,
         vec!["delay client-a>storage#2 by 12s".into()],
         0,
     )));
     assert!(delayed.deed_is_done());
-    assert_eq!(slide(&pressed(&delayed)), "gap");
+    let seen = delayed.after(delayed.skip_action().expect("the attempt plays"));
+    assert_eq!(slide(&pressed(&seen)), "question.1");
 }
 
 #[test]
@@ -267,7 +269,7 @@ fn after_any_actions_questions_are_true_and_the_story_reaches_its_end() {
         for _ in 0..40 {
             state = state.after(random_action(&state, &mut draws));
             assert!(!state.is_travelling() || state.playback.playing, "the story hangs");
-            if state.asked().is_some() {
+            if state.open_question().is_some() {
                 let written = state.written[state.slide().variant].as_ref().expect("it has a run");
                 assert_eq!(state.show.hash(), written.hash());
             }

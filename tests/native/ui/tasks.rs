@@ -54,12 +54,13 @@ fn only_a_change_fulfils_a_task() {
 }
 
 #[test]
-fn a_task_opens_on_the_cluster_and_no_single_switch_solves_it() {
+fn a_task_opens_on_the_picture_that_it_needs_and_no_single_switch_solves_it() {
     let mut easy = Vec::new();
     for lesson in lessons() {
         for level in lesson.tasks.iter().map(|task| task.level) {
             let state = opened(lesson.clone()).after(Action::Task(TaskAction::Level(Some(level))));
-            assert!(state.cluster().is_some() && !state.workbench, "{}", lesson.id);
+            let has_rows = state.cluster().is_none() && state.head.event.is_some();
+            assert!(has_rows == state.task_needs_rows() && !state.workbench, "{}", lesson.id);
             for (index, defence) in state.defences() {
                 let switched = state.after(Action::Edit(EditAction::Defend(index)));
                 if switched.after(Action::Playback(PlaybackAction::End)).at_goal() {
@@ -100,6 +101,7 @@ fn a_goal_is_said_once() {
         open(RACE),
         [
             Action::Task(TaskAction::Level(Some(Level::Challenge))),
+            Action::Playback(PlaybackAction::Start),
             Action::Edit(EditAction::Add("delay client-a>resource#2 by 12s".into())),
         ],
     );
@@ -320,6 +322,7 @@ fn a_client_whose_program_is_over_can_be_broken_no_more() {
 fn a_step_is_done_as_soon_as_its_figure_comes_true() {
     let lesson = lessons().into_iter().find(|l| l.id == "why-a-mutex-does-not-stretch").unwrap();
     let state = opened(lesson).after(Action::Task(TaskAction::Level(Some(Level::Help))));
+    let state = state.after(Action::Playback(PlaybackAction::Start));
     let state =
         state.after(Action::Edit(EditAction::Add("at 700ms pause client-a for 20s".into())));
     let at = |secs| state.after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(secs))));

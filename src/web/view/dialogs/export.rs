@@ -3,7 +3,7 @@
 use lockscope_diagram as diagram;
 use lockscope_narrate as narrate;
 use lockscope_state::address::Route;
-use lockscope_state::printed_slides;
+use lockscope_state::lesson_slides;
 use lockscope_state::{State, strings};
 use yew::prelude::*;
 
@@ -70,7 +70,7 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
                 { strings::WHOLE_RUN }
             </h3>
             <div class="acts column">
-                <PrintSlides slides={move |()| printed_slides::of_run(&printed)} />
+                <PrintSlides slides={move |()| lesson_slides::of_lesson(&printed)} />
                 { save(strings::SAVE_SVG, "svg", "image/svg+xml", picture) }
                 { save(strings::SAVE_MARKDOWN, "md", "text/markdown", markdown) }
                 { save(strings::SAVE_JSON, "json", "application/json", json) }

@@ -30,8 +30,9 @@ impl Stage<'_> {
     pub fn view(self) -> Html {
         let (page, nodes, is_old) = (self.page, self.nodes, self.on_renew.is_some());
         let pictures = self.pictures();
+        let has_no_run = page.state.shown_sweep().is_some() || page.state.shows_claims();
         html! {
-            <div class={classes!("stage-area", page.state.shown_sweep().map(|_| "has-sweep"))}>
+            <div class={classes!("stage-area", has_no_run.then_some("has-no-run"))}>
                 <>{ self.task }</>
                 <div class="of-run" inert={is_old}>{ pictures }</div>
                 <div class="caption">
@@ -62,12 +63,13 @@ impl Stage<'_> {
         }
     }
 
-    /// A part's sweep or one node's perspective can take the place of the pictures.
+    /// A part's sweep, a debate's table or one node's perspective can take the place of the pictures.
     fn pictures(&self) -> Html {
         let (page, state) = (self.page, &self.page.state);
         let in_perspective = state.selection.perspective.is_some() && state.shows_tools();
         match workbench_chunk::loaded() {
             Some(chunk) if state.shown_sweep().is_some() => (chunk.sweep)(page),
+            Some(chunk) if state.shows_claims() => (chunk.claims)(page),
             Some(chunk) if in_perspective => (chunk.perspective)(page),
             _ => html! {
                 <Pictures {page} nodes={self.nodes.clone()} animation={self.animation} options={self.options.clone()} />

@@ -1,12 +1,12 @@
 //! A lesson's buttons: the main one with *Previous*, and the tools beside the transport.
 
-use lockscope_state::action::{PageAction, PresentAction, StoryAction};
+use lockscope_state::action::{PageAction, PresentAction, StoryAction, TaskAction};
 use lockscope_state::address::Route;
 use lockscope_state::layout::Layout;
 use lockscope_state::main_button::{MainButton, MainEffect};
 use lockscope_state::model::DialogKind;
 use lockscope_state::script::Content;
-use lockscope_state::{Action, strings};
+use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use crate::browser;
@@ -48,6 +48,16 @@ pub fn press_main(props: &StateProps) {
     }
 }
 
+/// The handler of a button that leaves the lesson for what follows it.
+pub fn to_next_lesson(state: &State) -> Callback<MouseEvent> {
+    let effect = with_tool(state.button_to_next_lesson()).effect;
+    Callback::from(move |_| {
+        if let MainEffect::Visit(fragment) = &effect {
+            browser::visit(fragment);
+        }
+    })
+}
+
 /// The foot of the panel.
 pub fn story_controls(props: &StateProps) -> Html {
     html! {
@@ -58,6 +68,11 @@ pub fn story_controls(props: &StateProps) -> Html {
                 </button>
             }
             { main_button(props) }
+            if props.state.offers_exercise() {
+                <button type="button" class="skip" aria-label={strings::SKIP_EXERCISE} onclick={to_next_lesson(&props.state)}>
+                    { strings::SKIP }
+                </button>
+            }
         </>
     }
 }
@@ -107,12 +122,13 @@ fn main_button(props: &StateProps) -> Html {
             press_main(&pressed);
         }
     });
-    let label = (!state.is_moving()).then(|| with_tool(state.main_button()).label);
+    let button = with_tool(state.main_button());
     let is_unsorted =
         matches!(state.slide().content, Content::Card(card) if state.answers.trays[card].is_none());
     let is_way_out = (state.asked().is_some() || is_unsorted) && !state.presenter.present
-        || state.deed().is_some_and(|deed| deed.goal.is_some()) && !state.deed_is_done();
-    let on_skip =
-        state.is_travelling().then(|| on_click(&props.to, Action::Story(StoryAction::GoOn)));
+        || state.has_goal() && !state.deed_is_done()
+        || button.effect == MainEffect::Do(Action::Task(TaskAction::Solve));
+    let label = (!state.is_moving()).then_some(button.label);
+    let on_skip = state.skip_action().map(|action| on_click(&props.to, action));
     frame::MainButton { label, is_way_out, on_press, on_skip }.view()
 }

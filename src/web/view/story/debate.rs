@@ -1,5 +1,7 @@
 //! The debate view: a point with its runs, and the table of claims.
 
+use lockscope_diagram::text_tag;
+use lockscope_documents::claims_table::claims_table;
 use lockscope_documents::{self as documents, RunLinks};
 use lockscope_lesson::{DebatePoint, RunOutcome};
 use lockscope_narrate::isolated;
@@ -99,6 +101,27 @@ fn linked(props: &StateProps, words: &'static str, points: &[(usize, &DebatePoin
         }
     });
     html! { <p class="linked">{ words }{ for each }</p> }
+}
+
+/// The table that ends the debate's story. Each row leads to its first claim and that claim's run.
+pub fn claims_stage(StateProps { state, to }: &StateProps) -> Html {
+    let table = claims_table(&state.lesson, &|row| {
+        let point = state.lesson.point(&row.claims[0].id).map_or(0, |(index, _)| index);
+        let button = text_tag("button", "link", strings::SHOW_THE_RUN);
+        button.with("type", "button").with("data-point", point)
+    });
+    let to = to.clone();
+    let onclick = move |event: MouseEvent| {
+        if let Some(Ok(point)) = browser::marked(&event, "data-point").map(|index| index.parse()) {
+            to.dispatch(Action::Debate(DebateAction::Point(point, 0)));
+            browser::focus_soon("main");
+        }
+    };
+    html! {
+        <section class="stage claims-stage" id="stage" tabindex="0" aria-label={strings::ALL_CLAIMS_TITLE} {onclick}>
+            { node(&table) }
+        </section>
+    }
 }
 
 /// The dialog with the table of claims, while open. Data attributes on its buttons name the run to

@@ -37,6 +37,8 @@ pub fn story_end(props: &StateProps) -> Html {
     let summary = Summary::of(lesson);
     let quiz = page_fact(state, "data-quiz");
     let mut practice = task_buttons(props).into_iter().chain([break_button(props)]);
+    // The main button already leads to an unsolved exercise.
+    let first_practice = practice.next().filter(|_| !state.offers_exercise());
     let remember = html! {
         <div class="prose">
             { blocks(summary.lines, props) }
@@ -68,7 +70,7 @@ pub fn story_end(props: &StateProps) -> Html {
                 if let Some(page) = &quiz {
                     <a href={site::file_url(page)}>{ strings::quiz::QUIZ }</a>
                 }
-                { for practice.next() }
+                <>{ for first_practice }</>
                 { problem_link(props) }
             </div>
             if !summary.lines.is_empty() {

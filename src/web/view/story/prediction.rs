@@ -49,6 +49,8 @@ fn answer(row: &Row, props: &StateProps) -> Html {
         classes!("answer", row.happened.then_some("happened"), guessed.then_some("guessed"));
     let tag = if row.happened && state.asks_for_change(row.question) {
         Some(strings::quiz::PREVENTS_IT)
+    } else if state.lesson.predictions[row.question].asks_why() {
+        strings::reason_tag(guessed, row.happened)
     } else {
         strings::answer_tag(guessed, row.happened)
     };

@@ -1,10 +1,9 @@
 //! The words beside the picture: one slide of the story, or what takes its place.
 
 use lockscope_documents::reported;
-use lockscope_lesson::{Beat, Block, LinkTarget};
+use lockscope_lesson::{Beat, Block};
 use lockscope_narrate::isolated;
-use lockscope_state::action::{PageAction, StoryAction};
-use lockscope_state::model::DialogKind;
+use lockscope_state::action::StoryAction;
 use lockscope_state::script::Content;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
@@ -109,7 +108,7 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
         blocks(if stays { std::slice::from_ref(block) } else { &[] }, props)
     });
     let shows = linked.map(|run| run.shows.clone().or_else(|| state.short_verdict()));
-    let has_goal = linked.is_none() && beat.deed.as_ref().is_some_and(|deed| deed.goal.is_some());
+    let has_goal = linked.is_none() && state.has_goal();
     html! {
         <>
             <h1>{ isolated(title) }</h1>
@@ -134,7 +133,7 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
                 </p>
             }
             if has_goal {
-                { goal(beat, props) }
+                { goal(props) }
             }
             if linked.is_some() {
                 <p>
@@ -151,9 +150,10 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
     }
 }
 
-/// The means to reach a part's goal, and how the last attempt went.
-fn goal(beat: &Beat, StateProps { state, to }: &StateProps) -> Html {
-    let places = state.pause_places();
+/// How the last attempt at a part's goal went, and the means that the stage does not have.
+fn goal(StateProps { state, to }: &StateProps) -> Html {
+    let has_number = state.number_of_goal().is_some();
+    let places = if has_number { Vec::new() } else { state.pause_places() };
     let buttons = places.iter().map(|place| {
         let onclick =
             on_click(to, Action::Story(StoryAction::MovePause(place.instruction.clone())));
@@ -163,28 +163,25 @@ fn goal(beat: &Beat, StateProps { state, to }: &StateProps) -> Html {
             </button>
         }
     });
-    let add_fault = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
-    // A live number in the words is already the means.
-    let mut links = beat.blocks.iter().flat_map(Block::links);
-    let needs_means = !links.any(|(target, _)| matches!(target, LinkTarget::Live(_)));
-    let met = state.deed_is_done().then(|| strings::GOAL_MET.to_string());
+    let is_met = state.deed_is_done();
     html! {
         <>
-            if needs_means && places.is_empty() {
-                <p>
-                    <button type="button" class="plain" aria-haspopup="dialog" onclick={add_fault}>
-                        { strings::CHANGE_THE_RUN }
-                    </button>
-                </p>
-            }
-            if needs_means && !places.is_empty() {
+            if !places.is_empty() {
                 <fieldset class="pause-places">
                     <legend>{ strings::PAUSE_BEFORE }</legend>
                     <div class="run-row">{ for buttons }</div>
                 </fieldset>
             }
-            if let Some(words) = met.or_else(|| state.missing_for_goal()) {
-                <p class="feedback">{ isolated(&words) }</p>
+            if let Some(words) = state.attempt_in_words() {
+                <p class={classes!("feedback", "attempt", is_met.then_some("is-met"))}>
+                    { isolated(&words) }
+                    if !is_met && !has_number && places.is_empty() {
+                        { " " }
+                        <button type="button" class="link" onclick={on_click(to, Action::Story(StoryAction::Resume))}>
+                            { strings::TRY_AGAIN }
+                        </button>
+                    }
+                </p>
             }
         </>
     }

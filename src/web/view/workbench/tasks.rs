@@ -5,6 +5,7 @@ use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, StoryAction, TaskAction};
 use lockscope_state::main_button::MainEffect;
 use lockscope_state::model::DialogKind;
+use lockscope_state::script::Content;
 use lockscope_state::tasks::StepStatus;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
@@ -15,6 +16,7 @@ use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::dialogs::frame::opener;
 use crate::view::homework::exercise::{ExerciseStatus, is_linked_run};
 use crate::view::homework::in_task::{assignment_link, author, is_homework};
+use crate::view::story::controls::to_next_lesson;
 use crate::view::widgets::{close_popover, icon};
 
 const TICK: &str = "M4 10.5l4 4 8-9";
@@ -73,7 +75,7 @@ pub fn task(props: &StateProps) -> Html {
     }
 }
 
-/// The goal above the picture. It shows the success too, because the verdict may well be red.
+/// The goal above the picture, and then why the run reaches it. The verdict may well be red.
 pub fn goal_banner(state: &State) -> Html {
     let Some((_, task)) = state.task() else { return html! {} };
     let is_solved = state.has_solved();
@@ -82,24 +84,37 @@ pub fn goal_banner(state: &State) -> Html {
         <section {class} aria-label={strings::GOAL_TITLE}>
             if is_solved {
                 <p class="solved">{ icon(TICK) }{ strings::SOLVED }</p>
+            } else {
+                <p class="goal">{ isolated(if state.at_goal() { strings::A_SOLUTION } else { &task.goal }) }</p>
             }
-            <p class="goal">{ isolated(&task.goal) }</p>
-            if !is_solved {
-                <p class="reached">{ isolated(&progress(state)) }</p>
-            }
+            <p class="reached">{ isolated(&progress(state)) }</p>
         </section>
     }
 }
 
-/// What the learner can do now, or what their run has come to.
+/// What the learner can do now, what their run lacks, or why it is a solution.
 fn progress(state: &State) -> String {
-    let is_over = state.head.event >= Some(state.show.finished);
-    let remark = state.remarks().pop().map(|remark| remark.title);
-    match (state.hint_for_hand().filter(|_| state.awaits_hand()), remark) {
-        _ if state.shows_solution() => strings::SOLUTION_SHOWN.into(),
-        (Some(hint), remark) => format!("{} {hint}", remark.unwrap_or_default()),
-        _ if is_over => state.goal_status(),
-        (None, remark) => remark.unwrap_or_else(|| strings::USE_YOUR_HAND.into()),
+    let remark = || state.remarks().pop().map(|remark| remark.title).unwrap_or_default();
+    if state.at_goal() {
+        state.solution_in_words()
+    } else if state.shows_solution() {
+        strings::SOLUTION_SHOWN.into()
+    } else if let Some(hint) = state.hint_for_hand().filter(|_| state.awaits_hand()) {
+        format!("{} {hint}", remark())
+    } else if state.is_at_start_of_task() {
+        how_to_begin(state).into()
+    } else if state.playback.playing {
+        remark()
+    } else {
+        state.goal_status()
+    }
+}
+
+fn how_to_begin(state: &State) -> &'static str {
+    match (state.task_needs_rows(), state.head.event) {
+        (true, None) => strings::USE_YOUR_HAND,
+        (true, Some(_)) => strings::PRESS_A_ROW,
+        (false, _) => strings::PRESS_A_NAME,
     }
 }
 
@@ -220,6 +235,7 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
         browser::focus_soon("main");
     });
     let open = !state.at_goal();
+    let follows_summary = open && state.slide().content == Content::End;
     let main_leaves =
         state.main_button().effect == MainEffect::Do(Action::Story(StoryAction::Resume));
     html! {
@@ -231,7 +247,11 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
                         { strings::SHOW_SOLUTION }
                     </button>
                 }
-                if !main_leaves {
+                if follows_summary {
+                    <button type="button" class="link" onclick={to_next_lesson(state)}>
+                        { strings::SKIP_EXERCISE }
+                    </button>
+                } else if !main_leaves {
                     <button type="button" class="link" onclick={leave}>
                         { strings::LEAVE_TASK }
                     </button>

@@ -1,0 +1,67 @@
+//! A debate in brief: one row for each reply, with the claims that it answers and what the runs
+//! show. The article and the debate's lesson both end on it.
+
+use lockscope_diagram::{Element, tag, text_tag};
+use lockscope_lesson::{DebatePoint, Lesson, PointRun};
+
+use super::prose::plain;
+
+const RUNS: &str = "What the runs show";
+
+/// A row of the table.
+pub struct Exchange<'l> {
+    /// The claims. One that has two replies is in the earlier row.
+    pub claims: Vec<&'l DebatePoint>,
+    /// The reply to them.
+    pub reply: &'l DebatePoint,
+    /// The clearest run of the first claim, and that of the reply if it is another.
+    pub runs: Vec<&'l PointRun>,
+}
+
+/// The rows, in the order of their first claims.
+pub fn exchanges(lesson: &Lesson) -> Vec<Exchange<'_>> {
+    let mut rows: Vec<Exchange<'_>> = Vec::new();
+    for claim in &lesson.debate {
+        let replies = lesson.replies(&claim.id);
+        let has_row = |row: &&mut Exchange<'_>| row.reply.answers.contains(&claim.id);
+        if let Some(row) = rows.iter_mut().find(has_row) {
+            row.claims.push(claim);
+        } else if let Some((_, reply)) = replies.first() {
+            let mut runs = Vec::from_iter(claim.runs.first().into_iter().chain(reply.runs.first()));
+            runs.dedup_by_key(|run| run.variant.text.clone());
+            rows.push(Exchange { claims: vec![claim], reply, runs });
+        }
+    }
+    rows
+}
+
+/// The table. `link` gives what ends a row's last cell.
+pub fn claims_table(lesson: &Lesson, link: &dyn Fn(&Exchange<'_>) -> Element) -> Element {
+    let (mut rows, mut headings) = (Vec::new(), [String::new(), String::new(), RUNS.into()]);
+    for row in exchanges(lesson) {
+        headings[0] = format!("{}’s claim", surname(row.claims[0]));
+        headings[1] = format!("{}’s reply", surname(row.reply));
+        let mut runs = Vec::from_iter(row.runs.iter().map(|run| text_tag("p", "", &run.shows)));
+        runs.push(tag("p", "", [link(&row)]));
+        let cells = [row.claims.into_iter().map(point).collect(), vec![point(row.reply)], runs];
+        // A phone shows the cells below each other, each with its column's heading.
+        let cells = cells.into_iter().zip(&headings).map(|(content, heading)| {
+            tag("td", "", [text_tag("p", "cell-heading", heading)]).holding(content)
+        });
+        rows.push(tag("tr", "", cells));
+    }
+    let head = tag("tr", "", headings.map(|words| text_tag("th", "", words).with("scope", "col")));
+    let table = tag("table", "", [tag("thead", "", [head]), tag("tbody", "", rows)]);
+    let checkbox = Element::new("input").with("type", "checkbox");
+    let switch = tag("label", "", [checkbox, plain("Show the arguments in full")]);
+    tag("div", "debate-table", [switch, table])
+}
+
+/// `Sanfilippo` for `Salvatore Sanfilippo (antirez)`.
+fn surname(point: &DebatePoint) -> &str {
+    point.by.split(' ').rfind(|word| !word.starts_with('(')).unwrap_or_default()
+}
+
+fn point(point: &DebatePoint) -> Element {
+    tag("div", "", [text_tag("p", "point", &point.title), text_tag("p", "argument", &point.claim)])
+}
