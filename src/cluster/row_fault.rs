@@ -1,7 +1,7 @@
 //! The faults that a row of the sequence diagram offers. Each goes back to its message's moment.
 
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Micros, MsgId};
+use lockscope_core::sim::{EventId, Micros, MsgId, What};
 
 /// A fault that is aimed at one message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -44,6 +44,20 @@ impl RowFault {
         let mut messages = other.record.messages.iter();
         let index = messages.position(|message| other.names().message(message) == name)?;
         Some(fault(MsgId(index as u32)))
+    }
+
+    /// For a pause after a reply: the pause before the call that the client sends in that same
+    /// instant, if it sends one. Otherwise that call would leave before the pause begins.
+    #[must_use]
+    pub fn before_next_call(self, run: &Run) -> RowFault {
+        let RowFault::PauseAfterReply(_) = self else { return self };
+        let later = &run.record.events[self.event(run).map_or(0, |event| event.0 as usize)..];
+        let mut instant = later.iter().take_while(|event| event.at == later[0].at);
+        let call = instant.find_map(|event| match event.what {
+            What::Send(id, _) if event.node == later[0].node => Some(id),
+            _ => None,
+        });
+        call.map_or(self, RowFault::PauseBeforeCall)
     }
 
     /// The edit of a pause that lasts until the learner ends it. `later` is a time just after its event.

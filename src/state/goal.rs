@@ -100,6 +100,9 @@ impl State {
 
     /// Turns a press on the stage into an attempt.
     pub(super) fn attempt(&mut self, mut act: Act, at: Micros) {
+        if let Act::AtRow { fault, .. } = &mut act {
+            *fault = fault.before_next_call(&self.show.run);
+        }
         let (slide, mut head) = (self.slide(), self.moment_of(act, at));
         let (mut run, mut edits) = (self.show.run.clone(), self.edits.clone());
         let original = self.written[slide.variant].clone().filter(|_| self.is_attempt());

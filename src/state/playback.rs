@@ -98,7 +98,9 @@ impl State {
             Pace::Travel(target) => Vec::from_iter(self.fits().event(self.slide_at(target))),
             _ if self.is_attempt() && !self.workbench => vec![self.end_of_attempt()],
             // The learner has done all that the task needs, so the run plays on until that shows.
-            _ if self.will_reach_goal() => Vec::from_iter(self.hand_wait()),
+            _ if self.will_reach_goal() => {
+                self.hand_wait().into_iter().chain([self.goal_event()]).collect()
+            }
             _ if self.takes_presses() => {
                 let waits = self
                     .hand_wait()

@@ -71,10 +71,12 @@ impl Script {
         }
         writer.mark_stops(&mut slides);
         let last = slides.last().map_or(0, |slide| slide.variant);
+        let last_part = slides.iter().rfind(|slide| slide.content.question().is_none());
+        let summary = writer.summary_variant(last_part.map_or(last, |slide| slide.variant));
         slides.splice(0..0, writer.opening(&slides));
         slides.extend(writer.cards());
         let end = slides.len();
-        slides.push(Slide::stop(Content::End, writer.summary_variant(last).unwrap_or(last)));
+        slides.push(Slide::stop(Content::End, summary.unwrap_or(last)));
         slides.extend(writer.points());
         slides.extend(writer.parts(true));
         let tokens_from =

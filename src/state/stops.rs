@@ -73,7 +73,8 @@ impl State {
             .page
             .last_stop
             .is_some_and(|stop| self.show.time(stop.event.0) == self.head.at);
-        !self.playback.playing && !is_at_stop && !self.at_end()
+        let opens_task = self.is_at_start_of_task() && self.head == self.opening_of_task();
+        !self.playback.playing && !is_at_stop && !self.at_end() && !opens_task
     }
 
     fn set_stop(&mut self, stop: Option<StoryStop>) {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lockscope_cluster::hand;
 use lockscope_core::run::{Edit, EditForm, NodeKind, Run, parse_edit};
 use lockscope_core::sim::Micros;
 use lockscope_diagram::is_crowd;
@@ -242,6 +243,22 @@ impl State {
         self.task().is_some_and(is_met) && !self.at_goal()
     }
 
+    /// The event that shows that the run reaches the goal: the last one that the goal names, unless
+    /// one of its figures is decided only later.
+    pub(super) fn goal_event(&self) -> u32 {
+        let (show, run) = (&self.show, &self.show.run);
+        let lines = self.task().into_iter().flat_map(|(_, task)| &task.done);
+        let claims = Vec::from_iter(lines.filter_map(|line| holds(run, line)));
+        let named = claims.iter().filter_map(|claim| claim.comes_true(run)).max();
+        let named = named.map_or(0, |event| event.0);
+        let so_far = show.judgement_at(show.time(named));
+        let is_open = |claim: &Assertion| {
+            claim.is_figure()
+                && !so_far.as_ref().is_some_and(|so_far| claim.has_become_true(run, so_far))
+        };
+        if claims.iter().any(is_open) { named.max(show.decided) } else { named }
+    }
+
     /// Whether the learner's own run has reached the goal.
     #[doc(hidden)]
     pub fn has_solved(&self) -> bool {
@@ -254,7 +271,9 @@ impl State {
             return strings::GOAL_IN_THIS_RUN.into();
         }
         let Some((index, _)) = self.task() else { return String::new() };
-        match self.missing_for_task() {
+        // A fault that the learner has yet to end can still go either way.
+        let is_open = !self.at_end() && hand::open_edits(&self.show.run).next().is_some();
+        match self.missing_for_task().filter(|_| !is_open) {
             Some(missing) => {
                 strings::goal_missed(self.tasks.solved.get(index) == Some(&true), &missing)
             }

@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { dialog, edits, hash, openLesson, step, verdict } from "./lesson_page.mjs";
-import { ALL_CASES, passes } from "./lib.mjs";
+import { ALL_CASES, hurried, passes } from "./lib.mjs";
 import { main, openToday, reaches, words } from "./story.mjs";
 import { editsOf, playButton, tool, workbench } from "./workbench.mjs";
 

@@ -134,7 +134,7 @@ test("a lesson prints as slides, with a page for each part and each question", p
 
 test("the debate ends on the article's table, whose rows lead to their runs", page(async ({ open }) => {
   const points = (tab) => tab.locator(".debate-table .point").allTextContents();
-  const article = await openToday(open, "lessons/article.html", { started: false });
+  const article = await openToday(open, "article.html", { started: false });
   const tab = await openToday(open, "#/lesson/redlock-debate?part=conclusion");
   await tab.locator(".claims-stage").waitFor();
   assert.deepEqual(await points(tab), await points(article));

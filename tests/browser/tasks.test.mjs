@@ -26,6 +26,7 @@ test("a challenge is done on the cluster, is decided by the run, and survives a 
   await accessible(tab);
   await shot(tab, "lesson-challenge");
 
+  await pressKeys(tab, "Home");
   const write = tab.getByRole("button", { name: /^Hold back the message “write .* from A/ });
   while (!(await write.count())) await pressKeys(tab, "ArrowRight");
   await write.press("Enter");
@@ -97,9 +98,9 @@ test("tokens are sent by hand, and the resource lets pass what is not lower", pa
   await card(tab).getByText("You reached the goal earlier, but not in this run.").waitFor();
 }));
 
-test("on a phone the goal stands above the cluster, and at the top of the workbench", page(async ({ open }) => {
+test("on a phone the goal is above the diagram, and at the top of the workbench", page(async ({ open }) => {
   const tab = await openLesson(open, `${RACE}?level=challenge`, PHONE);
-  for (const part of [banner(tab), tab.locator(".cluster")]) assert.ok(await inSight(part));
+  for (const part of [banner(tab), tab.locator(".stage")]) assert.ok(await inSight(part));
   await accessible(tab);
   await addEdits(tab, "at 1s kill client-b");
   await tab.locator(".task-brief .goal").scrollIntoViewIfNeeded();

@@ -63,7 +63,7 @@ impl Drawing<'_> {
         let along = |class| line([extent.left, extent.right], [strip.middle(); 2], class);
         match stop.kind {
             StopKind::Halted(how) => {
-                let length = rounded(stop.span.to.since(stop.span.from));
+                let length = in_hundredths(stop.span.to.since(stop.span.from));
                 let word = narrate::stopped(how);
                 let texts = if stop.span.to < self.facts.end && !self.is_card {
                     vec![format!("{word} for {length}"), format!("{word} {length}"), length]
@@ -185,6 +185,15 @@ pub(super) fn below(strip: Strip) -> i32 {
 
 /// A duration without the few milliseconds that the network adds to it.
 pub(super) fn rounded(length: Micros) -> String {
-    let unit = if length.0 < 200_000 { 1_000 } else { 50_000 };
+    rounded_to(length, 50_000)
+}
+
+/// A duration that has to match the length on the handle, or add up to it.
+pub(super) fn in_hundredths(length: Micros) -> String {
+    rounded_to(length, 10_000)
+}
+
+fn rounded_to(length: Micros, unit: u64) -> String {
+    let unit = if length.0 < 200_000 { 1_000 } else { unit };
     narrate::span(Micros((length.0 + unit / 2) / unit * unit))
 }

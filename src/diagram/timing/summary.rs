@@ -7,7 +7,7 @@ use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_narrate::{self as narrate, Ending, Tone};
 
-use super::clients::rounded;
+use super::clients::in_hundredths;
 use super::lengths::{Lengths, first_write};
 use super::outcome::{Outcome, OutcomeKind, lost_sum};
 
@@ -49,7 +49,9 @@ impl Lengths {
                 (Tone::Fenced, "No harm is done.".into(), Some(text.into()))
             }
             OutcomeKind::Lucky => {
+                let elsewhere = |safe| format!("{safe} The near miss is elsewhere in the run.");
                 let text = why_lucky(run).or_else(|| self.write_without_lock(run));
+                let text = text.or_else(|| self.why_safe(run).map(elsewhere));
                 (Tone::Near, "Lucky: no harm is done.".into(), text.or_else(|| Some(verdict(run))))
             }
             OutcomeKind::Stuck => (Tone::Near, verdict(run), None),
@@ -80,7 +82,7 @@ impl Lengths {
         (lock_ends <= read).then(|| {
             format!(
                 "{slow} {} the lock {} after the {} begins, and {next} reads {} later. \
-                 Subtract the {} that {slow}’s write still needs to get there first.",
+                 Subtract the {} that {slow} still needs to finish and write.",
                 if is_released { "releases" } else { "loses" },
                 about(lock_ends.since(self.origin)),
                 self.noun(),
@@ -224,7 +226,7 @@ fn name(run: &Run, client: ProcId) -> String {
 }
 
 fn about(length: Micros) -> String {
-    unbroken(rounded(length))
+    unbroken(in_hundredths(length))
 }
 
 /// Keeps a number on one line with its unit.

@@ -44,7 +44,7 @@ pub fn wake(client: &str) -> String {
 }
 
 pub fn try_fix(fix: &str) -> String {
-    format!("Would “{fix}” help here? Switch it on.")
+    format!("Would “{fix}” help here? Switch it on below.")
 }
 
 pub fn time_waits(press: &str) -> String {

@@ -15,7 +15,7 @@ pub const USE_YOUR_HAND: &str =
     "Play the run. Then press a row of the sequence diagram to add a fault there.";
 pub const PRESS_A_ROW: &str = "Press a row of the sequence diagram to add a fault there.";
 pub const PRESS_A_NAME: &str = "Press a button or a name in the cluster to add a fault.";
-pub const A_SOLUTION: &str = "A solution";
+pub const A_SOLUTION: &str = "A solution. It does not count as your own.";
 pub const SKIP_EXERCISE: &str = "Skip the exercise";
 pub const START_TASK_AGAIN: &str = "Start again";
 pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";

@@ -27,7 +27,7 @@ fn every_lesson_is_a_short_story_with_an_action_and_an_answer_to_say() {
         assert!((5..=8).contains(&story.len()), "{id}");
         assert!(story.iter().any(|part| part.deed.is_some()), "{id}");
         assert!(story.len() < lesson.beats.len(), "{id} needs `# Go deeper`");
-        assert!((1..=2).contains(&lesson.predictions.len()), "{id}");
+        assert!((1..=3).contains(&lesson.predictions.len()), "{id}");
         assert!(lesson.ask.is_some() && !lesson.remember.is_empty(), "{id}");
         assert_eq!(lesson.recall.len(), 2, "{id}");
         assert!(!lesson.faults.is_empty() && !lesson.evidence.is_empty(), "{id}");

@@ -153,7 +153,7 @@ fn each_tab_has_its_outcomes_in_order_and_explains_its_shortest_harmful_pause() 
         drag(&mut learner, shortest);
         let why = lengths.summary_of_boundary(&learner.run(), shortest);
         assert!(why.title.starts_with("The shortest harmful pause is"), "{why:?}");
-        assert!(why.tone == Tone::Harm && why.text.ends_with("to get there first."), "{why:?}");
+        assert!(why.tone == Tone::Harm && why.text.ends_with("to finish and write."), "{why:?}");
     }
 }
 

@@ -8,7 +8,7 @@ use lockscope::ui::state::main_button::MainEffect;
 use lockscope::ui::state::model::{Field, View};
 use lockscope::ui::state::script::Content;
 use lockscope::ui::state::{Action, State};
-use lockscope_cluster::Act;
+use lockscope_cluster::{Act, RowFault};
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_lesson::live::LiveValue;
 use lockscope_state::lesson_slides::of_lesson;
@@ -85,11 +85,16 @@ fn attempts(state: &State) -> Vec<Vec<Action>> {
 fn at_most_three_presses_in_a_row_only_advance() {
     let mut minutes = 0;
     for mut state in core() {
-        let (id, mut in_a_row) = (state.lesson.id.clone(), 0);
+        // The press that has opened the lesson counts, and so does the one that leaves its summary.
+        let (id, mut in_a_row) = (state.lesson.id.clone(), 1);
         minutes += state.lesson.minutes;
         assert!(state.lesson.predictions.iter().any(|question| question.asks_why()), "{id}");
-        while state.slide().content != Content::End {
-            in_a_row = if state.has_goal() || state.asked().is_some() { 0 } else { in_a_row + 1 };
+        for _ in 0..=state.story.script.end {
+            in_a_row = match state.asked() {
+                Some(_) => 0,
+                None if state.has_goal() => 1,
+                None => in_a_row + 1,
+            };
             assert!(in_a_row <= 3, "{id} #{}", state.slide().content.id(&state.lesson));
             state = next_slide(&state);
         }
@@ -117,9 +122,7 @@ fn each_goal_can_be_met_and_missed_and_a_miss_is_explained() {
         assert!(2 * explained > missed.len(), "{id}: {explained} of {}", missed.len());
         for state in &met {
             assert_eq!(state.attempt_in_words().as_deref(), Some("You did it."), "{id}");
-            let asked = press_main(state);
-            let question = asked.asked().expect("a question follows the goal");
-            assert!(asked.lesson.predictions[question].asks_why(), "{id}");
+            assert_eq!(press_main(state).story.slide, goal.story.slide + 1, "{id}");
         }
     }
 }
@@ -163,16 +166,35 @@ fn a_lesson_prints_a_page_for_each_slide_with_its_own_run() {
 }
 
 #[test]
-fn show_me_leads_to_the_question_and_gives_no_praise() {
+fn show_me_leads_on_and_gives_no_praise() {
     for goal in core().into_iter().map(at_goal) {
         let playing = goal.after(Action::Story(StoryAction::Next));
         assert!(playing.attempt_in_words().is_none());
-        let asked = skipped(playing);
-        let question = asked.asked().expect("it asks why");
+        assert_eq!(skipped(playing).story.slide, goal.story.slide + 1);
+    }
+}
+
+#[test]
+fn a_question_that_asks_why_is_answered_with_a_reason() {
+    for state in core() {
+        let mut questions = state.lesson.predictions.iter();
+        let question = questions.position(|question| question.asks_why()).unwrap();
+        let asked = state.after(Action::Story(StoryAction::Open(Content::Question(question))));
         let right = asked.right_answer(question).expect("one reason holds");
         let answered = asked.after(Action::Answer(AnswerAction::Guess(right)));
         assert!(answered.feedback(question).starts_with("That is the reason."));
     }
+}
+
+#[test]
+fn a_pause_after_a_reply_comes_before_the_call_that_follows_it() {
+    let goal =
+        core().into_iter().find(|state| state.lesson.id == "one-redis").map(at_goal).unwrap();
+    let is_after_reply = |press: &Action| {
+        matches!(press, Action::Hand(Act::AtRow { fault: RowFault::PauseAfterReply(_), .. }, _))
+    };
+    let mut pauses = presses(&goal).into_iter().filter(is_after_reply);
+    assert!(pauses.any(|press| goal.after(press).deed_is_done()));
 }
 
 #[test]

@@ -21,11 +21,13 @@ const REPLACED_CALLS: [(&str, &str); 2] = [
 ];
 
 /// The modules whose custom sections hold the small files. `static/loader.js` takes them out.
-/// Every lesson downloads the first, so that one has only what the story needs.
-const PACKS: [&str; 2] = ["small_story.wasm", "small_chunks.wasm"];
+/// Every lesson downloads the first two, so those have only what the [`PACKED_CHUNKS`] need.
+const PACKS: [&str; 3] = ["small_story.wasm", "small_saving.wasm", "small_chunks.wasm"];
+/// The chunks that have a pack of their own, in the order of [`PACKS`].
+const PACKED_CHUNKS: [&str; 2] = ["story", "saved_work"];
 /// For each pack, a request for a smaller file costs more time than its bytes. A lesson needs all
 /// of the first pack, so larger files waste nothing there.
-const SMALL_BYTES: [usize; 2] = [30_000, 10_000];
+const SMALL_BYTES: [usize; 3] = [30_000, 10_000, 10_000];
 
 /// Splits a module that was linked with `--emit-relocs`. The folder gets the chunks, [`LOADER`] and [`LIST`].
 pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
@@ -68,9 +70,14 @@ pub fn modules(folder: &Path) -> io::Result<Vec<String>> {
 pub fn pack_small(folder: &Path) -> Result<(), Box<dyn Error>> {
     let (mut loader, list) =
         (fs::read_to_string(folder.join(LOADER))?, fs::read_to_string(folder.join(LIST))?);
-    let story = list.lines().find_map(|line| line.strip_prefix("story ")).unwrap_or_default();
-    let pack_of = |name: &str| usize::from(!story.split(' ').any(|own| own == name));
-    let mut packs = [Module::new(), Module::new()];
+    let needs = |chunk: &str, name: &str| {
+        let files = list.lines().find_map(|line| line.strip_prefix(chunk)?.strip_prefix(' '));
+        files.is_some_and(|files| files.split(' ').any(|file| file == name))
+    };
+    let pack_of = |name: &str| {
+        PACKED_CHUNKS.iter().position(|chunk| needs(chunk, name)).unwrap_or(PACKED_CHUNKS.len())
+    };
+    let mut packs = PACKS.map(|_| Module::new());
     for name in modules(folder)? {
         let (bytes, pack) = (fs::read(folder.join(&name))?, pack_of(&name));
         if bytes.len() < SMALL_BYTES[pack] {

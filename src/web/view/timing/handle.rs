@@ -171,6 +171,8 @@ struct Grab {
     /// How far the pointer is from the end of the fault, in steps.
     offset: f64,
     is_on_track: bool,
+    /// -1 or 1 on one of the handle's arrows, which move it by a step if the pointer does not move.
+    arrow: i64,
     /// The position that it has last set.
     position: Option<u64>,
 }
@@ -220,7 +222,8 @@ fn follow(
             .length
             .map_or(handle.steps as f64, |length| length.0 as f64 / handle.step.0 as f64);
         let offset = if is_on_track { 0.0 } else { steps_at_pointer() - end };
-        return Some(Grab { x: event.client_x(), offset, is_on_track, position: None });
+        let arrow = arrow_at(&target, event.client_x()).unwrap_or(0);
+        return Some(Grab { x: event.client_x(), offset, is_on_track, arrow, position: None });
     }
     let mut grab = grab?;
     let has_moved = grab.position.is_some() || (event.client_x() - grab.x).abs() >= TREMBLE;
@@ -235,8 +238,20 @@ fn follow(
     if kind == "pointermove" {
         return Some(grab);
     }
+    if kind == "pointerup" && grab.position.is_none() && grab.arrow != 0 {
+        let position = handle.position().saturating_add_signed(grab.arrow).clamp(1, handle.steps);
+        handle.move_to(position, handle.position());
+        grab.position = Some(position);
+    }
     if grab.position.is_some() {
         handle.let_go();
     }
     None
+}
+
+/// The direction of the handle's arrow at this place. Each has a quarter of the handle.
+fn arrow_at(target: &Element, x: i32) -> Option<i64> {
+    let area = target.closest(".figure-handle").ok()??.get_bounding_client_rect();
+    let share = (f64::from(x) - area.left()) / area.width();
+    Some(i64::from(share > 0.75) - i64::from(share < 0.25))
 }
