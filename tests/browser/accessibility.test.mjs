@@ -109,7 +109,7 @@ const CHECKS = {
       [at("question.1"), (tab) => tab.getByRole("button", { name: /is rejected/ }).click(), ".decided .guessed"],
       ["#/lesson/efficiency-or-correctness?part=card.1", (tab) => button(tab, "Correctness: bad data").click(), ".feedback"],
       [at("beat-it", "lease-expiration"), (tab) => button(tab, "read").click(), ".feedback"],
-      [at("story.end"), (tab) => tab.locator(".story-end > .practice button").first().click(), "#task-title"],
+      [at("story.end"), (tab) => button(tab, "Next: Exercise").click(), "#task-title"],
       [at("expired"), (tab) => tab.locator("#live-pause").fill("2").then(() => tab.keyboard.press("Enter")), ".own-numbers"],
     ]) {
       const tab = await visit(address);

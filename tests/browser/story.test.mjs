@@ -127,7 +127,7 @@ test("a lesson prints as slides, with a page for each part and each question", p
   await button(tab, "Print as slides (PDF)").click();
   await tab.waitForFunction(() => globalThis.hasPrinted);
   const titles = await tab.locator(".slide-words > h2").allTextContents();
-  assert.match(titles.join("|"), /^Create, then list\|Watch the predecessor.*A question\|The answer.*How does a lock in ZooKeeper work\?$/);
+  assert.match(titles.join("|"), /^Create, then list\|A question\|The answer\|Delete to release.*How does a lock in ZooKeeper work\?$/);
   const pdf = (await tab.pdf({ preferCSSPageSize: true })).toString("latin1");
   assert.equal(pdf.match(/MediaBox/g).length, titles.length);
 }));

@@ -100,7 +100,7 @@ test("tokens are sent by hand, and the resource lets pass what is not lower", pa
 
 test("on a phone the goal is above the diagram, and at the top of the workbench", page(async ({ open }) => {
   const tab = await openLesson(open, `${RACE}?level=challenge`, PHONE);
-  for (const part of [banner(tab), tab.locator(".stage")]) assert.ok(await inSight(part));
+  for (const part of [banner(tab), tab.locator("#show-diagram[aria-pressed=true]")]) assert.ok(await inSight(part));
   await accessible(tab);
   await addEdits(tab, "at 1s kill client-b");
   await tab.locator(".task-brief .goal").scrollIntoViewIfNeeded();

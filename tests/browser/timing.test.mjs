@@ -45,7 +45,7 @@ test("the band is uncovered only where the learner has been, and the boundary is
   await says(tab, "B’s $20 is lost");
   assert.deepEqual(await outcomes(tab), ["covered", "harm", "covered"]);
   for (let seconds = 13; seconds >= 10; seconds -= 0.5) await slider(tab).press("ArrowLeft");
-  await says(tab, /^You found it\. The shortest harmful pause is 10\.1\ss\..*to get there first/);
+  await says(tab, /^You found it\. The shortest harmful pause is 10\.1\ss\..*to finish and write/);
   assert.deepEqual(await outcomes(tab), ["safe", "lucky", "harm", "harm"]);
   assert.match(await main(tab).innerText(), /^Next/);
 }));

@@ -40,7 +40,7 @@ test("the teachers' page leads to a hand-out, and only the teacher's sheet has i
   const answered = await tab.locator("#hand-out .question").allTextContents();
   assert.deepEqual(answered.map((text, index) => `${index + 1}. ${text}`), questions);
   const sheet = await tab.locator("main").textContent();
-  for (const question of answered.slice(-2)) assert.equal(sheet.split(question).length, 2, question);
+  assert.equal(sheet.split(answered.at(-1)).length, 2, "the open question is on the sheet only once");
   for (const answer of await tab.locator("#hand-out .question + p").allTextContents()) assert.ok(!all.includes(answer.slice(-40)), answer);
 }));
 

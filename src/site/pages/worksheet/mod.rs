@@ -55,7 +55,11 @@ fn with_items<T>(
     let stops = asked
         .each()
         .filter_map(|(question, run)| Stop::at_question(lesson, &script, run?, question));
-    let mut stops = Vec::from_iter(stops.take(2));
+    // The front asks to draw what happens next, so it needs a question whose outcome is still open.
+    let (reasons, predictions): (Vec<_>, Vec<_>) =
+        stops.partition(|stop| stop.question.is_some_and(Predict::asks_why));
+    let reasons = reasons.into_iter().take(usize::from(!predictions.is_empty()));
+    let mut stops = Vec::from_iter(predictions.into_iter().take(2).chain(reasons).take(2));
     let variant = lesson.story().first().map_or(BASE, |beat| &beat.variant);
     let run = stops.is_empty().then(|| lesson.compile(variant, &[]).ok().map(Run::of)).flatten();
     stops.extend(run.as_ref().map(|run| Stop::halfway(lesson, run, variant)));

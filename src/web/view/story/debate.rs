@@ -108,7 +108,8 @@ pub fn claims_stage(StateProps { state, to }: &StateProps) -> Html {
     let table = claims_table(&state.lesson, &|row| {
         let point = state.lesson.point(&row.claims[0].id).map_or(0, |(index, _)| index);
         let button = text_tag("button", "link", strings::SHOW_THE_RUN);
-        button.with("type", "button").with("data-point", point)
+        let run = row.runs.first().map_or("", |run| &run.variant.text);
+        button.with("type", "button").with("data-run", run).with("data-point", point)
     });
     let to = to.clone();
     let onclick = move |event: MouseEvent| {
