@@ -149,7 +149,7 @@ test("the story isolates names on every slide", page(async ({ open }) => {
     while ((await slide()) === before) await tab.locator("#main").click();
   }
   await isolates(tab.locator("#words"), CELL);
-  await tab.locator(".story-end > .practice button").click();
+  await tab.getByRole("button", { name: "Next: Exercise" }).click();
   await isolates(tab.locator("#words"), CELL);
 }));
 
