@@ -159,7 +159,7 @@ test("on a phone, hints come one at a time, and a press leads to the mistake or 
 
 test("a lesson's end leads to its problem, and a pass leads on as the lesson does", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/ask-the-resource?part=story.end");
-  await button(tab, "Next: Interview room").waitFor();
+  await button(tab, "Next: Exercise").waitFor();
   await tab.getByRole("link", { name: "Problem", exact: true }).click();
   const [right] = PROBLEMS.find(({ id }) => id === "no-lock").examples.find(({ kind }) => kind === "right").programs;
   await field(tab).fill(right);
