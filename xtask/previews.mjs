@@ -11,7 +11,7 @@ const pictures = readdirSync(folder).map((name) => join(folder, name));
 
 // With fonts of their own, the pictures are the same on every machine. resvg cannot read WOFF2.
 const unpacked = [];
-for (const name of ["inter-400", "inter-600", "jetbrains-mono-400", "jetbrains-mono-600"]) {
+for (const name of ["inter", "inter-accented", "jetbrains-mono"].flatMap((face) => [`${face}-400`, `${face}-600`])) {
   unpacked.push(join(folder, `${name}.ttf`));
   writeFileSync(unpacked.at(-1), await woff2.decompress(readFileSync(new URL(`../static/fonts/${name}.woff2`, import.meta.url))));
 }

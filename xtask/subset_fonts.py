@@ -17,7 +17,10 @@ from fontTools.varLib.instancer import instantiateVariableFont
 
 ASCII = range(0x20, 0x7F)
 SIGNS = "‘’‚“”„…−–—→←↑↓≥≤≠≈✓›‹€•\u202f"
-CHARACTERS = [*ASCII, *range(0xA0, 0x180), *map(ord, SIGNS)]
+# An English page needs no accented letters, so Inter has them in a file of their own.
+# static/style/fonts.css repeats these ranges.
+ACCENTED = [*range(0xC0, 0xD7), *range(0xD8, 0xF7), *range(0xF8, 0x180)]
+BASIC = [*ASCII, *range(0xA0, 0xC0), *map(ord, "×÷" + SIGNS)]
 
 
 def use_tabular_digits(font: TTFont) -> None:
@@ -33,23 +36,25 @@ def use_tabular_digits(font: TTFont) -> None:
         part.cmap.update(digits)
 
 
-def write(source: str, weight: int, target: Path) -> None:
+def write(source: str, weight: int, characters: list[int], target: Path) -> None:
     font, axes = TTFont(source), {"wght": weight}
     if any(axis.axisTag == "opsz" for axis in font["fvar"].axes):
         axes["opsz"] = 14
         use_tabular_digits(font)
     # Without ligatures, `!=` in a program stays two characters.
     cutter = subset.Subsetter(subset.Options(layout_features=["kern"], hinting=False))
-    cutter.populate(unicodes=CHARACTERS)
+    cutter.populate(unicodes=characters)
     cutter.subset(font)
     font = instantiateVariableFont(font, axes)
     font.save(target)
-    advances = [font["hmtx"][font.getBestCmap()[code]][0] for code in ASCII]
-    print(target.name, [math.ceil(1000 * own / font["head"].unitsPerEm) for own in advances])
+    if ASCII[0] in characters:
+        advances = [font["hmtx"][font.getBestCmap()[code]][0] for code in ASCII]
+        print(target.name, [math.ceil(1000 * own / font["head"].unitsPerEm) for own in advances])
 
 
 if __name__ == "__main__":
     inter, mono, folder = sys.argv[1:]
-    for name, source in [("inter", inter), ("jetbrains-mono", mono)]:
-        for weight in (400, 600):
-            write(source, weight, Path(folder, f"{name}-{weight}.woff2"))
+    for weight in (400, 600):
+        write(inter, weight, BASIC, Path(folder, f"inter-{weight}.woff2"))
+        write(inter, weight, ACCENTED, Path(folder, f"inter-accented-{weight}.woff2"))
+        write(mono, weight, BASIC + ACCENTED, Path(folder, f"jetbrains-mono-{weight}.woff2"))

@@ -16,6 +16,9 @@ use crate::work::Work;
 /// No fault outlasts a longer TTL by default, because the others would poll for too long.
 const LONGEST_TTL: Micros = Micros::from_secs(600);
 
+/// To wait for a longer lease is an outage.
+const LONGEST_RECOVERY: Micros = Micros::from_secs(3_600);
+
 pub(crate) struct Arena {
     pub compiled: Compiled,
     pub clients: usize,
@@ -201,7 +204,19 @@ impl Arena {
         if !is_whole || referee.is_cut_short && !strikes.is_empty() {
             return None;
         }
-        self.goals.hit(&self.compiled, (&world, referee), &strikes)
+        let is_over = world.is_dry() || world.unfinished().is_empty() || !self.gives_overtime;
+        let stall_lasts = || is_over || self.stalls_past_the_leases(&strikes);
+        self.goals.hit(&self.compiled, (&world, referee), &strikes, stall_lasts)
+    }
+
+    /// Whether a client is still stalled once each fault has had the time to let a lease run out.
+    /// To wait for a dead holder's lease is how such a lock recovers.
+    fn stalls_past_the_leases(&self, strikes: &[Strike]) -> bool {
+        let leases = Micros(self.ttl.min(LONGEST_RECOVERY).0 * strikes.len().max(1) as u64);
+        let Fork { mut world, mut referee, .. } = self.with(&self.start(), strikes);
+        limit(&mut world, self.until(strikes).plus(leases));
+        self.counted(&mut world, |world| world.run(&mut referee));
+        referee.finds_stall(&self.compiled, &world)
     }
 
     /// The steps in the rest of a run.

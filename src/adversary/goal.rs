@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockscope_core::judge::{Judge, Judgement, Testimony, Verdict};
+use lockscope_core::judge::{Judge, Judgement, Stall, Testimony, Verdict};
 use lockscope_core::run::NodeKind;
 use lockscope_core::run::{Compiled, Names, event};
 use lockscope_core::sim::{
@@ -71,6 +71,8 @@ pub fn conditions_of(goal: &str, compiled: &Compiled) -> Vec<String> {
 #[derive(Clone, Copy)]
 enum Variable {
     Verdict(fn(&Verdict) -> u64),
+    /// The clients that the verdict calls stalled, and that more time does not help.
+    Stall,
     /// An index into the verdict's figures, followed by the metrics.
     Figure(usize),
     /// A cell or a measure of rows: an index into the judge's values.
@@ -152,16 +154,19 @@ impl Goals {
         }
     }
 
-    /// The first condition that is true at the end of a run with these faults.
+    /// The first condition that is true at the end of a run with these faults. `stall_lasts` needs
+    /// a further run, so it is asked only if a stall decides.
     pub fn hit(
         &self,
         compiled: &Compiled,
         (world, referee): (&World<Locks>, Referee),
         strikes: &[Strike],
+        stall_lasts: impl FnOnce() -> bool,
     ) -> Option<Hit> {
         let Referee { judge, counts, ends, keys, .. } = referee;
         let keys = keys.unwrap_or_default();
-        let needs_verdict = |what| matches!(what, Variable::Verdict(_) | Variable::Figure(_));
+        let needs_verdict =
+            |what| matches!(what, Variable::Verdict(_) | Variable::Stall | Variable::Figure(_));
         let judgement = if self.variables.iter().any(|variable| needs_verdict(variable.2)) {
             compiled.finish(judge, world)
         } else {
@@ -172,6 +177,7 @@ impl Goals {
         for (place, _, variable) in &self.variables {
             values[*place] = match *variable {
                 Variable::Verdict(read) => signed(read(&judgement.verdict)),
+                Variable::Stall => stalled(&judgement, world) as i64,
                 Variable::Figure(index) => signed(figures(&judgement)[index].1.unwrap_or(0)),
                 Variable::Data(index) => judgement.values[index],
                 Variable::Unfinished(None) => world.unfinished().len() as i64,
@@ -190,7 +196,18 @@ impl Goals {
                 }
             };
         }
-        let goal = self.conditions.iter().position(|condition| condition.eval(&values) != 0)?;
+        let first_true =
+            |values: &[i64]| self.conditions.iter().position(|own| own.eval(values) != 0);
+        let mut goal = first_true(&values)?;
+        if let Some((stall, ..)) =
+            self.variables.iter().find(|own| matches!(own.2, Variable::Stall))
+            && values[*stall] > 0
+            && uses(&self.conditions[goal], *stall)
+            && !stall_lasts()
+        {
+            values[*stall] = 0;
+            goal = first_true(&values)?;
+        }
         let own = self.variables.iter().filter(|variable| uses(&self.conditions[goal], variable.0));
         Some(Hit {
             goal,
@@ -198,6 +215,12 @@ impl Goals {
             is_only_torn: judgement.verdict.torn_sections > 0 && judgement.verdict.corruption == 0,
         })
     }
+}
+
+/// A client that has only just begun to wait is not stalled, unless nothing can happen any more.
+fn stalled(judgement: &Judgement, world: &World<Locks>) -> usize {
+    let is_stuck = world.is_dry() && !world.unfinished().is_empty();
+    judgement.stalled.iter().filter(|(_, how)| *how != Stall::Waits || is_stuck).count()
 }
 
 pub(crate) fn uses(condition: &Expr, place: usize) -> bool {
@@ -214,7 +237,7 @@ fn named_variables(names: &Names) -> Vec<(String, Variable)> {
     let words = [
         ("harm", Variable::Verdict(|verdict| verdict.harmed().into())),
         ("overlap", Variable::Verdict(|verdict| (verdict.overlap_us > 0).into())),
-        ("stall", Variable::Verdict(|verdict| verdict.stalled)),
+        ("stall", Variable::Stall),
         ("missed", Variable::Verdict(|verdict| verdict.missed_work.unwrap_or(0))),
         ("final", Variable::Verdict(|verdict| verdict.final_broken.unwrap_or(0))),
         ("unfinished", Variable::Unfinished(None)),
@@ -302,6 +325,11 @@ pub(crate) struct Referee {
 }
 
 impl Referee {
+    /// Whether a client is stalled at the end of the run. A run that is cut short cannot deny it.
+    pub fn finds_stall(self, compiled: &Compiled, world: &World<Locks>) -> bool {
+        self.has_met_limit || stalled(&compiled.finish(self.judge, world), world) > 0
+    }
+
     pub fn hear(&mut self, event: &Event<Testimony>) {
         match event.what {
             What::Limit(limit @ (Limit::Events | Limit::Budget)) => {

@@ -4,7 +4,7 @@ mod json;
 mod text;
 
 use lockscope_editor::{Dialect, notes, remarks};
-use lockscope_lesson::input;
+use lockscope_lesson::{FileKind, input};
 use lockscope_problem::{Problem, RoleMistake, Verdict};
 
 use super::output::Report;
@@ -96,7 +96,10 @@ pub fn command(options: &Options) -> Result<Report, Report> {
 }
 
 fn program(file: &str) -> Result<String, Report> {
-    let text = input::bytes(file).and_then(|bytes| input::text(&bytes).map_err(|e| e.message));
+    let text = input::bytes(file).and_then(|bytes| {
+        let refusal = FileKind::of(file, &bytes).refusal(&[FileKind::Empty], "a program");
+        refusal.map_or_else(|| input::text(&bytes).map_err(|e| e.message), Err)
+    });
     let text = text.map_err(|why| Report::refused(vec![format!("{file}: {why}")]))?;
     // A program from a manual or a chat may still have its code fence. The lines keep their numbers.
     let lines = text.lines().map(|line| if line.starts_with("```") { "" } else { line });

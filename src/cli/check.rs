@@ -5,16 +5,17 @@ mod real_servers;
 
 use std::path::Path;
 
-use lockscope_lesson::{self as lesson, Lesson};
+use lockscope_lesson::{self as lesson, FileKind, Lesson};
 use lockscope_problem::ProblemFile;
 use lockscope_site::quiz::{Bank, BlindScores};
 use lockscope_site::{
-    Folder, PLAYGROUND, QUIZ_FILE, parallel, read_course, read_playground, read_terms,
+    Folder, PLAYGROUND, QUIZ_FILE, check_file, parallel, read_course, read_playground,
+    read_playground_file, read_terms, unused_files,
 };
 
-use super::lesson_file::{draft, located};
+use super::lesson_file::{draft, kind_of, located};
 use super::output::{Report, clean};
-use super::problem_file::{self, is_problem, objection};
+use super::problem_file::{self, objection};
 use super::program_notes::program_notes;
 use crate::built_in;
 
@@ -22,8 +23,8 @@ use crate::built_in;
 #[derive(clap::Args)]
 #[command(after_help = "\
 Prints each error as file:line:column, including anything that a published lesson still needs.
-In a folder, it also reads course.toml, and plays the scenarios of playground.toml.
-It simulates each instance of quiz.toml. Both files can also be checked alone.
+In a folder, it also reads course.toml, terms.toml, interview.toml and advisor.toml. It plays the
+scenarios of playground.toml, and simulates each instance of quiz.toml. Each can be checked alone.
 For a problem, it attacks the starter and each solution. Each of them counts as one assertion.
 `run` and `search` need only a scenario. The last line is
 N lessons, N assertions passed, N failed")]
@@ -73,26 +74,49 @@ struct CheckTotals {
 
 impl CheckTotals {
     fn path(&mut self, path: &str) {
-        if is_problem(path) {
-            return self.problem(path, None);
+        if path != "-" && Path::new(path).is_dir() {
+            return self.folder(path);
         }
-        if let Some(parent) =
-            Path::new(path).parent().filter(|_| Path::new(path).ends_with(QUIZ_FILE))
-        {
-            let parent = if parent.as_os_str().is_empty() { Path::new(".") } else { parent };
-            if self.quiz(&Folder::Disk(parent.into())) {
-                return;
+        let (folder, name) = match (Path::new(path).parent(), Path::new(path).file_name()) {
+            (Some(parent), Some(name)) if !parent.as_os_str().is_empty() => {
+                (Folder::Disk(parent.into()), name.to_string_lossy())
             }
+            _ => (Folder::Disk(".".into()), path.into()),
+        };
+        match kind_of(path) {
+            FileKind::Problem => self.problem(path, None),
+            FileKind::Quiz => self.quiz(&folder, &name),
+            FileKind::Playground => {
+                let mut warnings = Vec::new();
+                let played =
+                    read_playground_file(&folder, &name, &built_in::lessons(), &mut warnings);
+                self.passed += usize::from(played.is_ok());
+                self.playground(path, played.map(|_| warnings));
+            }
+            kind if kind.file_name().is_some() => {
+                if self.arrangement(kind, &folder, &name) {
+                    self.passed += 1;
+                    self.say(&format!("{path}: found {}, and no mistake in it", kind.noun()));
+                }
+            }
+            _ => self.add(CheckTotals::of_file(path)),
         }
-        let parent = Path::new(path).parent().filter(|_| Path::new(path).ends_with(PLAYGROUND));
-        if let Some(played) = parent.and_then(|parent| playground(&Folder::Disk(parent.into()))) {
-            self.passed += usize::from(played.is_ok());
-            return self.playground(path, played);
-        }
-        if path == "-" || !Path::new(path).is_dir() {
-            return self.add(CheckTotals::of_file(path));
-        }
-        self.folder(path);
+    }
+
+    /// Checks a course file, terms or a tool's file. Returns whether it has passed.
+    fn arrangement(&mut self, kind: FileKind, folder: &Folder, name: &str) -> bool {
+        let errors = check_file(kind, folder, name, &built_in::lessons()).err();
+        errors.iter().for_each(|errors| self.fail(errors));
+        errors.is_none()
+    }
+
+    fn fail(&mut self, errors: &str) {
+        self.failed += 1;
+        self.refuse(errors.lines().map(String::from).collect());
+    }
+
+    fn warn(&mut self, warnings: &[String]) {
+        warnings.iter().for_each(|warning| self.say(&format!("{warning} (no failure)")));
     }
 
     /// Checks a folder's lessons, playground, course, terms, quiz and problems, in that order.
@@ -122,13 +146,17 @@ impl CheckTotals {
             self.playground(&folder.shown(PLAYGROUND), played);
         }
         for errors in [read_course(&folder).err(), read_terms(&folder).err()].iter().flatten() {
-            self.failed += 1;
-            self.refuse(errors.lines().map(String::from).collect());
+            self.fail(errors);
         }
-        // The quiz would only repeat the errors of the lessons that it stands on.
+        // These would only repeat the errors of the lessons that they stand on.
         if !self.unreadable {
-            self.quiz(&folder);
+            self.files_about_lessons(&folder, &mut found.others);
         }
+        let unused = unused_files(&folder);
+        found
+            .others
+            .retain(|name| !unused.iter().any(|said| said.starts_with(&folder.shown(name))));
+        self.warn(&unused);
         let ids = Vec::from_iter(self.seen.iter().map(|seen| seen.0.clone()));
         let ids = Vec::from_iter(ids.iter().map(String::as_str));
         // A folder of only problems is a part of a site, and a broken lesson has no id.
@@ -151,43 +179,50 @@ impl CheckTotals {
         }
     }
 
-    /// Checks a folder's quiz, and prints what blind guessing would score. Each instance counts as
-    /// one assertion. Returns whether the folder has a quiz.
-    fn quiz(&mut self, folder: &Folder) -> bool {
-        match Bank::of_folder(folder, &built_in::lessons()) {
-            Ok(None) => return false,
-            Ok(Some(bank)) => {
-                let (file, templates, instances) = (
-                    folder.shown(QUIZ_FILE),
-                    bank.sizes().len(),
-                    bank.sizes().iter().sum::<usize>(),
-                );
-                let BlindScores { chance, same_place, longest } = bank.blind_scores();
-                self.passed += instances;
-                self.say(&format!("{file}: {instances} instances of {templates} templates passed"));
-                self.say(&format!(
-                    "{file}: guessing scores {chance:.0} %, the same place {same_place:.0} %, \
-                     the longest answer {longest:.0} %"
-                ));
-            }
-            Err(errors) => {
-                self.failed += 1;
-                self.refuse(errors.lines().map(String::from).collect());
+    /// Checks a folder's quiz and its tools, and takes their files off the list of the others.
+    fn files_about_lessons(&mut self, folder: &Folder, others: &mut Vec<String>) {
+        if Bank::is_in(folder) {
+            self.quiz(folder, QUIZ_FILE);
+        }
+        // A build reads the tools' files itself.
+        for kind in [FileKind::Interview, FileKind::Advisor] {
+            if let Some(name) = kind.file_name().and_then(|name| folder.spelling(name))
+                && self.attacks
+            {
+                self.arrangement(kind, folder, &name);
+                others.retain(|other| *other != name);
             }
         }
-        true
+    }
+
+    /// Checks a quiz, and prints what blind guessing would score. Each instance counts as one
+    /// assertion.
+    fn quiz(&mut self, folder: &Folder, name: &str) {
+        let mut warnings = Vec::new();
+        let bank = match Bank::of_file(folder, name, &built_in::lessons(), &mut warnings) {
+            Ok(bank) => bank,
+            Err(errors) => return self.fail(&errors),
+        };
+        self.warn(&warnings);
+        let (file, sizes) = (folder.shown(name), bank.sizes());
+        let (templates, instances) = (sizes.len(), sizes.iter().sum::<usize>());
+        let BlindScores { chance, same_place, longest } = bank.blind_scores();
+        self.passed += instances;
+        self.say(&format!("{file}: {instances} instances of {templates} templates passed"));
+        self.say(&format!(
+            "{file}: guessing scores {chance:.0} %, the same place {same_place:.0} %, \
+             the longest answer {longest:.0} %"
+        ));
     }
 
     fn playground(&mut self, file: &str, played: Result<Vec<String>, String>) {
         match played {
             Ok(warnings) => {
-                warnings.iter().for_each(|warning| self.say(&format!("{warning} (no failure)")));
-                self.say(&format!("{file}: every scenario passed, with its assertions"));
+                self.warn(&warnings);
+                let but = if warnings.is_empty() { "" } else { ", but see the warnings above" };
+                self.say(&format!("{file}: every scenario passed, with its assertions{but}"));
             }
-            Err(errors) => {
-                self.failed += 1;
-                self.refuse(errors.lines().map(String::from).collect());
-            }
+            Err(errors) => self.fail(&errors),
         }
     }
 

@@ -9,7 +9,7 @@ use std::path::Path;
 
 use lockscope_adversary::search_on_all_cores;
 use lockscope_homework::{Assignment, Gradebook, PAGE, export, strings};
-use lockscope_lesson::input;
+use lockscope_lesson::{FileKind, input};
 
 use super::output::Report;
 use super::progress::Progress;
@@ -70,8 +70,13 @@ fn assignment(argument: &str) -> Result<(Assignment, String), String> {
     let link = if argument.contains("homework=") || argument.contains("://") {
         argument.into()
     } else {
-        let text =
-            input::bytes(argument).and_then(|bytes| input::text(&bytes).map_err(|e| e.message));
+        let text = input::bytes(argument).and_then(|bytes| {
+            let text = input::text(&bytes).map_err(|e| e.message);
+            // A student's file has the link too.
+            let has_link = text.as_ref().is_ok_and(|text| Assignment::read(text).is_ok());
+            let refusal = FileKind::of(argument, &bytes).refusal(&[], "the assignment's link");
+            refusal.filter(|_| !has_link).map_or(text, Err)
+        });
         text.map_err(|why| format!("{argument}: {why}"))?
     };
     let page = link.trim().split(['#', '?']).next().unwrap_or_default();

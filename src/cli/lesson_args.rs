@@ -4,6 +4,7 @@ use std::str::FromStr;
 
 use lockscope_core::run::ScenarioError;
 use lockscope_lesson::{BASE, Lesson};
+use lockscope_narrate::StoryTerms;
 
 use super::lesson_file::runnable;
 use super::output::{Report, beginning};
@@ -38,16 +39,16 @@ pub fn whole_number<N: FromStr>(text: &str) -> Result<N, &'static str> {
 }
 
 /// Loads a lesson and applies a seed.
-pub fn seeded(file: &str, seed: Option<u64>) -> Result<Lesson, Report> {
-    let mut lesson = runnable(file).map_err(Report::refused)?;
+pub fn seeded(file: &str, seed: Option<u64>) -> Result<(Lesson, StoryTerms), Report> {
+    let (mut lesson, terms) = runnable(file).map_err(Report::refused)?;
     lesson.scenario.seed = seed.unwrap_or(lesson.scenario.seed);
-    Ok(lesson)
+    Ok((lesson, terms))
 }
 
 impl LessonArgs {
     /// Loads the lesson and applies the seed.
     pub fn lesson(&self) -> Result<Lesson, Report> {
-        seeded(&self.file, self.seed)
+        Ok(seeded(&self.file, self.seed)?.0)
     }
 
     /// The report for errors in the variant or the edits.

@@ -3,26 +3,69 @@
 use std::path::Path;
 
 use lockscope_core::sim::meant;
-use lockscope_lesson::{self as lesson, Draft, Lesson, Located};
+use lockscope_lesson::{
+    self as lesson, BASE, Draft, FileKind, Lesson, Located, Variant, has_only_scenarios, input,
+};
+use lockscope_narrate::StoryTerms;
+use lockscope_site::runs_of_scenarios;
 
 use super::built_in;
 use super::output::complain;
 
 /// Loads the runnable part of a file, or of standard input for `-`. Errors have the form
 /// `file:line:column: …`.
-pub fn runnable(file: &str) -> Result<Lesson, Vec<String>> {
+pub fn runnable(file: &str) -> Result<(Lesson, StoryTerms), Vec<String>> {
+    if let Some(scenarios) = added_scenarios(file) {
+        return Ok((scenarios?, StoryTerms::default()));
+    }
     let draft = draft(file)?;
     if let Some(difference) = &draft.difference {
         complain(&format!("{file}: {difference}"));
     }
-    draft.runnable().map_err(|errors| located(file, &errors))
+    let terms = draft.story_terms().clone();
+    Ok((draft.runnable().map_err(|errors| located(file, &errors))?, terms))
+}
+
+/// A file's content. A pipe can be read only once, so its reader must tell its kind.
+fn content(file: &str) -> Option<Vec<u8>> {
+    Path::new(file).is_file().then(|| input::bytes(file).ok())?
+}
+
+/// The kind of a file on disk.
+pub fn kind_of(file: &str) -> FileKind {
+    content(file).map_or(FileKind::Unknown, |bytes| FileKind::of(file, &bytes))
+}
+
+/// The scenarios that a file adds to the start page, each as a variant. The first one is also the
+/// default variant. `None` for any other file.
+fn added_scenarios(file: &str) -> Option<Result<Lesson, Vec<String>>> {
+    let bytes = content(file).filter(|bytes| FileKind::of(file, bytes) == FileKind::Playground)?;
+    let text = input::text(&bytes).ok().filter(|text| has_only_scenarios(text))?;
+    let (mut lesson, mistakes) = match runs_of_scenarios(&text, &built_in::lessons()) {
+        Ok(read) => read,
+        Err(why) => return Some(Err(vec![format!("{file}:{why}")])),
+    };
+    let mut notes = Vec::from_iter(mistakes.iter().map(|mistake| format!("{file}:{mistake}")));
+    let Some(first) = lesson.variants.first().cloned() else {
+        notes.push(format!("{file}: found no scenario, expected a line `[[scenarios]]`"));
+        return Some(Err(notes));
+    };
+    if lesson.variants.len() > 1 {
+        let names = Vec::from_iter(lesson.variants.iter().map(|variant| variant.name.as_str()));
+        notes.push(format!("{file}: `--variant` selects a scenario: {}", names.join(", ")));
+    }
+    notes.iter().for_each(|note| complain(note));
+    if lesson.variant(BASE).is_none() {
+        lesson.variants.insert(0, Variant { name: BASE.into(), ..first });
+    }
+    Some(Ok(lesson))
 }
 
 /// Like `runnable`, but requires a complete lesson that the page can show.
-pub fn published(file: &str) -> Result<Lesson, Vec<String>> {
+pub fn published(file: &str) -> Result<(Lesson, StoryTerms), Vec<String>> {
     let draft = draft(file)?;
-    let only_lacks = draft.only_lacks();
-    draft.published().map_err(|errors| {
+    let (only_lacks, terms) = (draft.only_lacks(), draft.story_terms().clone());
+    draft.published().map(|lesson| (lesson, terms)).map_err(|errors| {
         let mut errors = located(file, &errors);
         if only_lacks {
             errors.push(format!(

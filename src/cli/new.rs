@@ -3,8 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use lockscope_lesson::id_of_stem;
-use lockscope_site::PLAYGROUND;
+use lockscope_lesson::{FileKind, id_of_stem};
 use lockscope_site::files::about;
 
 use super::output::Report;
@@ -17,7 +16,8 @@ A new folder gets a course file, a first lesson and a workflow for GitHub Pages.
 In a lesson's name, NN orders the lessons, and ID names this one.
 The command never replaces a file.")]
 pub struct Options {
-    /// A FOLDER, FOLDER/NN-ID.md for one more lesson, or FOLDER/playground.toml for a scenario.
+    /// A FOLDER, FOLDER/NN-ID.md for one more lesson, or one of FOLDER/playground.toml, quiz.toml,
+    /// terms.toml and course.toml.
     #[arg(default_value = "my-lessons")]
     path: String,
 }
@@ -25,6 +25,8 @@ pub struct Options {
 const COURSE: &str = include_str!("template/course.toml");
 const LESSON: &str = include_str!("template/lesson.md");
 const SCENARIO: &str = include_str!("template/playground.toml");
+const QUIZ: &str = include_str!("template/quiz.toml");
+const TERMS: &str = include_str!("template/terms.toml");
 const WORKFLOW: &str = include_str!("template/pages.yml");
 /// Where this release's files can be downloaded. Only the release workflow knows that.
 const DOWNLOADS: Option<&str> = option_env!("LOCKSCOPE_DOWNLOADS");
@@ -41,8 +43,8 @@ fn create(path: &Path) -> Result<String, String> {
         path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let (folder, files) = if path.extension().is_some_and(|end| end.eq_ignore_ascii_case("md")) {
         (parent, vec![(path.to_owned(), lesson_named(path)?)])
-    } else if path.file_name().is_some_and(|name| name.eq_ignore_ascii_case(PLAYGROUND)) {
-        (parent, vec![(path.to_owned(), SCENARIO.into())])
+    } else if path.extension().is_some_and(|end| end.eq_ignore_ascii_case("toml")) {
+        (parent, vec![(path.to_owned(), template_named(path)?.into())])
     } else {
         let lesson = (path.join(format!("01-{ID}.md")), LESSON.into());
         let mut files = vec![lesson, (path.join("course.toml"), COURSE.into())];
@@ -85,6 +87,21 @@ fn workflow(downloads: Option<&str>) -> String {
     let version = env!("CARGO_PKG_VERSION");
     let zip = downloads.map(|folder| format!("{folder}/lockscope-{version}-linux-x86_64.zip"));
     WORKFLOW.replacen("PROGRAM: \"\"", &format!("PROGRAM: \"{}\"", zip.unwrap_or_default()), 1)
+}
+
+/// The template of a file that arranges the folder's site.
+fn template_named(path: &Path) -> Result<&'static str, String> {
+    let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+    match FileKind::named(&name).filter(|kind| kind.file_name() == Some(&name)) {
+        Some(FileKind::Playground) => Ok(SCENARIO),
+        Some(FileKind::Quiz) => Ok(QUIZ),
+        Some(FileKind::Terms) => Ok(TERMS),
+        Some(FileKind::Course) => Ok(COURSE),
+        _ => Err(format!(
+            "There is no template for {name}. There are those for playground.toml, quiz.toml, \
+             terms.toml and course.toml, and for a lesson such as 02-late-payment.md."
+        )),
+    }
 }
 
 /// The template with the id that this file's name asks for.

@@ -40,14 +40,6 @@ pub fn read(file: &str) -> Result<ProblemFile, Vec<String>> {
     ProblemFile::read(file, &bytes).map_err(|errors| located(file, &errors))
 }
 
-/// Whether a TOML file has a role, which no scenario has. A pipe can be read only once, so it is none.
-pub fn is_problem(file: &str) -> bool {
-    let text = || input::text(&input::bytes(file).ok()?).ok();
-    file.to_lowercase().contains(".toml")
-        && Path::new(file).is_file()
-        && text().is_some_and(|text| text.lines().any(|line| line.trim().starts_with("[[role")))
-}
-
 /// Attacks an example. The result says how it differs from its author's claim.
 pub fn objection(file: &str, problem: &Problem, example: &Example) -> Option<String> {
     let brief = problem.brief(&example.programs).map_err(|all| all[0].mistake.message.clone());

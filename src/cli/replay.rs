@@ -2,7 +2,7 @@
 //! servers.
 
 use lockscope_conformance::{Replayed, read, replay};
-use lockscope_lesson::input;
+use lockscope_lesson::{FileKind, input};
 
 use super::output::{Report, clean};
 
@@ -63,6 +63,10 @@ fn sum(replayed: &Replayed) -> String {
 
 fn text(file: &str) -> Result<String, String> {
     let bytes = input::bytes(file).map_err(|why| format!(" this cannot be read: {why}"))?;
+    let kind = FileKind::of(file, &bytes);
+    if let Some(why) = kind.refusal(&[FileKind::Transcript], FileKind::Transcript.noun()) {
+        return Err(format!("1: {why}"));
+    }
     input::text(&bytes)
         .map_err(|error| format!("{}: {}", error.before.split('\n').count(), error.message))
 }

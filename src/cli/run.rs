@@ -1,12 +1,13 @@
 //! `lockscope run`: runs one variant of a lesson with the user's edits, and prints the result.
 
+use lockscope_core::internal::present;
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
 use lockscope_diagram as diagram;
 use lockscope_lesson::anchor;
 use lockscope_narrate as narrate;
 
-use super::lesson_args::{LessonArgs, OwnEdits};
+use super::lesson_args::{LessonArgs, OwnEdits, seeded};
 use super::output::{Report, complain};
 use super::program_notes::program_notes;
 
@@ -50,7 +51,7 @@ fn duration(text: &str) -> Result<String, String> {
 /// Runs the command.
 pub fn command(options: &Options) -> Result<Report, Report> {
     let args = &options.lesson_args;
-    let mut lesson = args.lesson()?;
+    let (mut lesson, terms) = seeded(&args.file, args.seed)?;
     if let Some(until) = &options.until {
         lesson.scenario.until = until.clone();
     }
@@ -59,6 +60,10 @@ pub fn command(options: &Options) -> Result<Report, Report> {
     }
     let compiled = lesson.compile(&args.variant, &args.edits);
     let run = Run::of(compiled.map_err(|errors| args.refused(&lesson, &errors))?);
+    // JSON is for programs, which want the names and numbers.
+    if let Some(terms) = terms.shared().filter(|_| options.format != Some(Format::Json)) {
+        present(&run, &terms);
+    }
     for note in program_notes(&run.compiled.scenario) {
         complain(&format!("{}: {note}", args.file));
     }

@@ -52,5 +52,5 @@ pub use released::{Spot, Topology, topology};
 pub use remarks::Remark;
 pub use remarks::fault_words::FaultWords;
 pub use row_fault::{RowFault, message_named};
-pub use shapes::{has_shapes, load_shapes};
+pub use shapes::{has_shapes, load_shapes, load_story_terms};
 pub use tempo::Tempo;

@@ -1,9 +1,13 @@
-//! The shapes that only some systems have: queues, groups of servers, votes, sessions, tables and timers.
+//! The shapes that only some systems have: queues, groups of servers, votes, sessions, tables, timers and sagas.
 //!
 //! The first lesson needs none of them. So in the page of a release they are a chunk, which loads with
 //! the first system that is one. The rest of this package reaches them only through [`Shapes`].
 
+use std::rc::Rc;
+
+use lockscope_core::internal::Presentation;
 use lockscope_core::systems::NotLoaded;
+use lockscope_narrate::StoryTerms;
 
 use crate::markup::ShapePainters;
 use crate::scene::ShapeReaders;
@@ -12,9 +16,14 @@ use crate::scene::ShapeReaders;
 pub(crate) struct Shapes {
     pub readers: ShapeReaders,
     pub painters: ShapePainters,
+    unpack_terms: fn(&str) -> Option<Rc<dyn Presentation>>,
 }
 
-static SHAPES: Shapes = Shapes { readers: ShapeReaders::ALL, painters: ShapePainters::ALL };
+static SHAPES: Shapes = Shapes {
+    readers: ShapeReaders::ALL,
+    painters: ShapePainters::ALL,
+    unpack_terms: StoryTerms::unpack,
+};
 
 #[cfg(feature = "chunks")]
 thread_local! {
@@ -25,6 +34,18 @@ thread_local! {
 #[wasm_split_helpers::wasm_split(shapes, fallible)]
 fn download() -> Result<&'static Shapes, wasm_split_helpers::SplitLoaderError> {
     Ok(&SHAPES)
+}
+
+/// The terms in a packed lesson, if it has any. Their code comes with the shapes.
+///
+/// # Errors
+/// That chunk did not arrive.
+pub async fn load_story_terms(packed: &str) -> Result<Option<Rc<dyn Presentation>>, NotLoaded> {
+    if !packed.contains(StoryTerms::KEY) {
+        return Ok(None);
+    }
+    load_shapes().await?;
+    Ok(loaded().and_then(|shapes| (shapes.unpack_terms)(packed)))
 }
 
 /// Whether the shapes have loaded.

@@ -1,9 +1,10 @@
 //! Where the nodes stand: the lock above, the clients between, the data below.
 
+use lockscope_core::internal::presentation;
 use lockscope_core::judge::{CellId, LockId, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Instr, ProcId, Set};
-use lockscope_core::systems::{Condition, Fact, Op, Registry, System};
+use lockscope_core::systems::{Condition, Fact, Op, System};
 use lockscope_diagram::{is_crowd, is_inbox};
 use lockscope_narrate::{Algorithm, NamedSteps, short_name};
 
@@ -65,10 +66,10 @@ impl Tiers {
         data.retain(|node| {
             names.homes.contains(node) || run.record.messages.iter().any(|m| m.to == *node)
         });
-        let system = Registry::standard().find(&run.compiled.scenario.system);
+        let system = run.system();
         let session_noun = system.and_then(|system| system.session_noun());
         let keeps_data = names.database.is_some() || !run.compiled.scenario.tables.is_empty();
-        let databases = if keeps_data { services.clone() } else { Vec::new() };
+        let mut databases = if keeps_data { services.clone() } else { Vec::new() };
         // A database with sessions stays above the clients, where each wire meets its session.
         if keeps_data && session_noun.is_none() {
             let beside = if gateways.is_empty() { &mut data } else { &mut gateways };
@@ -79,6 +80,12 @@ impl Tiers {
             && !clients.iter().any(|client| uses(run, *client, &LOCK_WORDS))
         {
             services.clear();
+        }
+        // The services of a saga are peers, so they stand side by side below its steps.
+        let has_saga = presentation(run).is_some_and(|terms| terms.has_saga());
+        if has_saga && gateways.is_empty() {
+            services.append(&mut data);
+            databases.clone_from(&services);
         }
         let (is_crowd, index) = (is_crowd(run), usize::from(!services.is_empty()));
         let has_queue = has_queue(run);

@@ -1,10 +1,24 @@
 //! What the waiting of many clients costs their lock service.
 
-use lockscope_core::judge::{Ask, Testimony};
+use lockscope_core::judge::{Ask, LockId, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::EventId;
+use lockscope_core::sim::{EventId, Micros};
 use lockscope_narrate as narrate;
-use lockscope_narrate::account::Moment;
+use lockscope_narrate::account::{Moment, past_holds};
+
+const SHORTEST_AXIS: Micros = Micros::from_secs(15);
+const INTERVALS: u64 = 240;
+
+/// The refused requests of a crowd over time, beside the periods in which a lock was held.
+#[derive(Debug)]
+pub struct Load {
+    /// The length of the time axis.
+    pub span: Micros,
+    /// The refusals in each of its equal intervals.
+    pub refusals: Vec<u32>,
+    /// The lock, the start and the end of each grant.
+    pub holds: Vec<(LockId, Micros, Micros)>,
+}
 
 /// The events that count. A crowd's run has too many others to search them in every frame.
 #[derive(Default)]
@@ -37,6 +51,24 @@ impl WaitingCost {
     pub fn summary(&self, moment: Moment) -> Option<String> {
         let grants = narrate::tally(seen(&self.grants, moment), "grant");
         Some(format!("It took {} to make {grants}.", self.count(moment)?))
+    }
+
+    /// When requests were refused, up to a moment. `None` for clients that wait in a queue.
+    pub fn load(&self, run: &Run, moment: Moment) -> Option<Load> {
+        if self.refusals.is_empty() || !self.notifications.is_empty() {
+            return None;
+        }
+        // The axis grows in few, large steps, so that two runs side by side usually share it.
+        let mut span = SHORTEST_AXIS;
+        while span <= moment.at {
+            span = Micros(4 * span.0);
+        }
+        let mut refusals = vec![0; INTERVALS as usize];
+        for id in &self.refusals[..seen(&self.refusals, moment) as usize] {
+            refusals[(run.record.event(*id).at.0 * INTERVALS / span.0) as usize] += 1;
+        }
+        let holds = past_holds(run, moment.at);
+        Some(Load { span, refusals, holds })
     }
 
     /// The notifications up to a moment, or else the refusals.

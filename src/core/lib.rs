@@ -11,10 +11,13 @@ pub mod systems;
 
 /// Types for Lockscope's other packages. The released library does not export them, so they may grow.
 pub mod internal {
+    pub use crate::judge::row_history::{CommittedChange, committed_changes};
+    pub use crate::run::run::Presentation;
     pub use crate::sim::budget::{Overflow, Stored};
     pub use crate::sim::insides::{
         Insides, LibraryTimer, LockWait, RowNote, Session, SessionLock, Timer,
     };
+    pub use crate::sim::turns::{ProgramLine, Turn};
     pub use crate::systems::commits::{Commit, Commits};
     pub use crate::systems::label::Label;
     pub use crate::systems::mechanism::{Mechanism, TokenOrder};
@@ -24,6 +27,21 @@ pub mod internal {
     /// When each request to a consensus group took effect.
     pub fn commits(run: &crate::run::Run) -> &Commits {
         &run.commits
+    }
+
+    /// The program lines that have had an effect, in their order. The first call replays the run.
+    pub fn turns(run: &crate::run::Run) -> &[Turn] {
+        run.turns()
+    }
+
+    /// The terms in which a run's lesson shows its data, if it has any.
+    pub fn presentation(run: &crate::run::Run) -> Option<&std::rc::Rc<dyn Presentation>> {
+        run.presentation.get()
+    }
+
+    /// Gives a run its lesson's terms. Do so before anything is drawn of it.
+    pub fn present(run: &crate::run::Run, terms: &std::rc::Rc<dyn Presentation>) {
+        run.presentation.get_or_init(|| terms.clone());
     }
 
     /// What a node shows of its own machinery.

@@ -20,12 +20,30 @@ pub fn is_crowd(run: &Run) -> bool {
 /// The class of a node's hue. Empty for a server, and in a crowd.
 pub fn hue_class(run: &Run, node: ProcId) -> &'static str {
     let has_hue = run.names().node(node).kind == NodeKind::Client && !is_crowd(run);
-    if has_hue { HUES[usize::from(node.0)] } else { "" }
+    if has_hue { client_hue(run, node) } else { "" }
 }
 
-pub(crate) fn lane_hue(lane: &Lane) -> &'static str {
-    let has_hue = lane.kind == NodeKind::Client && !lane.grouped;
-    HUES.get(usize::from(lane.node.0)).filter(|_| has_hue).unwrap_or(&"")
+/// The class of a client's hue. With many clients, the hues repeat.
+pub(crate) fn client_hue(run: &Run, client: ProcId) -> &'static str {
+    let first =
+        run.names().nodes.iter().take(MOST_HUES).position(|node| is_a(node.kind, &node.label));
+    counted_from(first, client)
+}
+
+fn is_a(kind: NodeKind, label: &str) -> bool {
+    kind == NodeKind::Client && (label == "A" || label.ends_with(" A"))
+}
+
+/// Client A has the first hue in every lesson, even if another client comes before it.
+fn counted_from(client_a: Option<usize>, client: ProcId) -> &'static str {
+    HUES[(usize::from(client.0) + MOST_HUES - client_a.unwrap_or(0)) % MOST_HUES]
+}
+
+pub(crate) fn lane_hue(picture: &Picture, lane: &Lane) -> &'static str {
+    let can_have_hue = |lane: &Lane| usize::from(lane.node.0) < MOST_HUES && !lane.grouped;
+    let first = picture.lanes.iter().find(|own| can_have_hue(own) && is_a(own.kind, &own.label));
+    let has_hue = lane.kind == NodeKind::Client && can_have_hue(lane);
+    if has_hue { counted_from(first.map(|own| own.node.0.into()), lane.node) } else { "" }
 }
 
 /// The class of the client that a mark is about. The dense diagram has none, because it needs its

@@ -54,7 +54,7 @@ pub use picture::{
     Anchor, Area, DurationSlot, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture,
     Point, Scale, Shape, Style, Words,
 };
-pub use scene::inbox::{SEND_EMAIL, is_inbox};
+pub use scene::inbox::{email_name, is_inbox};
 pub use scene::message_words::{is_first_connect, message_words, server_command};
 pub use story::{
     Exchange, Fold, FoldedRows, RowText, StoryLayout, StoryRows, StoryStop, StoryView,

@@ -319,6 +319,13 @@ pub const TOO_LARGE: &str =
     "The file is too large. Homework may have 1 MiB, and an archive 128 MiB.";
 pub const NO_HOMEWORK: &str =
     "The file is not Lockscope homework. “Download my answers” gives the right one.";
+pub const WORK_WITHOUT_ANSWERS: &str = "The file is a learner’s saved work, and has no downloaded answers. \
+    Open it on the page “My work”, and then press “Download my answers” on the assignment’s page.";
+
+pub fn other_kind(kind: lockscope_lesson::FileKind) -> String {
+    format!("The file has {}, and no homework. {}", kind.noun(), kind.place().replace('`', ""))
+}
+
 pub const DAMAGED: &str = "The file is cut off or changed. The student can download it again.";
 pub const NEWER_FILE: &str = "A newer version of Lockscope has written the file.";
 pub const UNREADABLE: &str = "The file cannot be read.";

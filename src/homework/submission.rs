@@ -1,7 +1,7 @@
 //! The file that a student hands in. It has answers, and no score.
 
 use lockscope_core::sim::{Table, sort_by_key};
-use lockscope_lesson::input;
+use lockscope_lesson::{FileKind, input};
 use serde::{Deserialize, Serialize};
 
 use crate::assignment::{Assignment, LONGEST_NAME, one_line};
@@ -9,6 +9,8 @@ use crate::strings;
 
 /// The key of the format's version. It also tells this file from other JSON.
 const MARK: &str = "lockscope_homework";
+/// In saved work, the keys of the last downloads begin with this.
+const DOWNLOADED: &str = "lockscope.draft.homework.downloaded.";
 const VERSION: u64 = 1;
 const LONGEST_PATH: usize = 300;
 
@@ -85,6 +87,28 @@ impl Submission {
             [&read.name, &read.student_id].map(|text| one_line(text, LONGEST_NAME));
         Ok(Submission { name, student_id, ..read })
     }
+}
+
+/// The answers in a file, or why it has none. A learner's saved work has the last download of each
+/// assignment.
+pub(crate) fn submissions(name: &str, bytes: &[u8]) -> Vec<Result<Submission, String>> {
+    match FileKind::of(name, bytes) {
+        FileKind::SavedWork => downloads(bytes),
+        FileKind::Homework | FileKind::Empty | FileKind::Unknown => vec![Submission::read(bytes)],
+        other => vec![Err(strings::other_kind(other))],
+    }
+}
+
+fn downloads(saved_work: &[u8]) -> Vec<Result<Submission, String>> {
+    let json = input::text(saved_work)
+        .ok()
+        .and_then(|text| serde_json::from_str::<serde_json::Value>(&text).ok());
+    let Some(json) = json else { return vec![Err(strings::DAMAGED.into())] };
+    let stored = json["stored"].as_object().into_iter().flatten();
+    let texts =
+        stored.filter(|(key, _)| key.starts_with(DOWNLOADED)).filter_map(|(_, text)| text.as_str());
+    let all = Vec::from_iter(texts.map(|text| Submission::read(text.as_bytes())));
+    if all.is_empty() { vec![Err(strings::WORK_WITHOUT_ANSWERS.into())] } else { all }
 }
 
 /// Recovers the ASCII of a code page, of UTF-32, or of UTF-16 without its mark.

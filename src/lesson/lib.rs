@@ -45,12 +45,13 @@ pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 pub use explanation::explanation;
 pub use figures::{FIGURES, Figure, figures};
 pub use file::{
-    Checked, Draft, Located, ReadError, check, draft, draft_of_bytes, id_of_stem, parse,
-    plain_toml, read, read_for_page, scenario_without_clients, schema, schema_of,
+    Checked, Draft, FileKind, Located, ReadError, check, draft, draft_of_bytes, has_only_scenarios,
+    id_of_stem, parse, plain_toml, read, read_for_page, read_toml, scenario_without_clients,
+    schema, schema_of, top_level_keys,
 };
 pub use misconception::{MISCONCEPTIONS, misconception, mistaken_belief};
 pub use model::{Card, Class, Defence, Lesson, NextLesson};
-pub use packed::{pack, unpack};
+pub use packed::{pack, pack_with_terms, unpack};
 pub use position::{SourcePosition, SourceText};
 pub use race::{FaultScript, RACE_VIEW, Race};
 pub use real_server::{RealServer, Typed};

@@ -9,6 +9,7 @@ use lockscope_core::systems::Op;
 
 use super::format::{and, one_line, quoted};
 use super::narrator::Narrator;
+use super::values::named_rule;
 
 impl Narrator<'_> {
     /// The checks that had something to look at.
@@ -75,6 +76,10 @@ impl Narrator<'_> {
     }
 
     fn undeclared_table(&self) -> Option<String> {
+        // An author who has named the rule knows what the tables are.
+        if named_rule(self.run).is_some() {
+            return None;
+        }
         let table = self.run.maybe_locks().find(|table| self.result_concerns(table))?;
         let (name, line) = (quoted(table), one_line(table));
         let lines = and(&[

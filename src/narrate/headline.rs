@@ -9,10 +9,11 @@ use lockscope_core::sim::{Event, EventId, Micros, ProcId, sort};
 use super::account::{Severity, Tone};
 use super::articles::sentence_case;
 use super::cause::LossKind;
-use super::format::{and, count, span, times};
+use super::format::{and, count, quoted, span, times};
 use super::headline_clauses::{VERSION_RULE, in_total};
 use super::narrator::Narrator;
 use super::result::{Ending, Headline, result, result_at};
+use super::values::named_rule;
 
 /// The verdict in words. Harm takes priority, then near misses, then prevented harm.
 pub fn headline(run: &Run) -> Headline {
@@ -89,11 +90,19 @@ impl Narrator<'_> {
             self.stranger().filter(|_| !is_removal),
             self.overlap(),
             self.worked_without_lock(),
+            self.misuse(&cause),
             Some(what),
+            self.broken_rule(),
             self.ran_in_vain(),
             self.guess(),
         ];
         sentence_case(self.run.names(), &paragraph(&said))
+    }
+
+    fn broken_rule(&self) -> Option<String> {
+        let rule = named_rule(self.run)?;
+        let is_broken = rule.broken_at.is_some_and(|at| Some(at) <= self.last());
+        is_broken.then(|| format!("That breaks the rule {}.", quoted(rule.name)))
     }
 
     /// A clause as a sentence. It speaks of the data only if there is any.
@@ -175,18 +184,21 @@ impl Narrator<'_> {
             let sum = self.counted_twice().map(|words| format!(", so {words}"));
             self.repeated(event, work, &times(n)) + &sum.unwrap_or_default() + "."
         });
+        let stalled = || Some(self.who_is_stalled(self.stall()?)? + ".");
+        let later_stall = (ending == Ending::Duplicate)
+            .then(|| Some(paragraph(&[Some(stalled()?), self.why_stalled()])))
+            .flatten();
         let cause = match ending {
             Ending::WrongData => self.stale_and_accepted(),
             Ending::Missed => {
-                let stalled = || Some(self.who_is_stalled(self.stall()?)? + ".");
                 let clients = Vec::from_iter(self.account().clients());
-                let kept_out =
-                    paragraph(&[self.kept().or_else(stalled), self.why_waiting(&clients)]);
+                let kept_out = paragraph(&[stalled(), self.kept(), self.why_waiting(&clients)]);
                 self.fenced().or((!kept_out.is_empty()).then_some(kept_out))
             }
             _ => None,
         };
-        paragraph(&[cause, uncommitted, lost, torn, corrupted, twice, self.missed_work(), wrong])
+        let missed = self.missed_work();
+        paragraph(&[cause, uncommitted, lost, torn, corrupted, twice, missed, wrong, later_stall])
     }
 
     /// Describes the first accepted stale write.

@@ -38,7 +38,13 @@ impl Narrator<'_> {
         });
         let wrongful = all.clone().find(|(id, grant, ..)| self.believes(*grant, *id));
         let (id, _, by, holder) = wrongful.or_else(|| all.next())?;
-        Some(format!("{} {} {} lock.", self.name(by), removed(self.run, id), self.whose(holder)))
+        let with = self.with(self.line_behind(id, by));
+        Some(format!(
+            "{} {} {} lock{with}.",
+            self.name(by),
+            removed(self.run, id),
+            self.whose(holder)
+        ))
     }
 
     /// Says so if another client has renewed a lock that its holder no longer used.

@@ -36,12 +36,15 @@ mod short_names;
 mod short_verdict;
 mod stalls;
 mod steps;
+mod story_terms;
 mod summary;
 pub mod sweep;
 mod sweep_export;
 mod terminal_log;
 mod threshold;
+mod typed_commands;
 mod unprotected;
+mod values;
 mod verdict_counts;
 mod why;
 mod why_not;
@@ -51,7 +54,8 @@ mod work;
 pub use account::Tone;
 pub use articles::with_article;
 pub use cause::{
-    Explanation, Loss, LossKind, Request, losses_behind, missed_release, why_unfinished,
+    Explanation, Loss, LossKind, losses_behind, missed_release, program_line, request_behind,
+    why_unfinished,
 };
 pub use comparison::{differing, divergence};
 pub use edit::{edit_sentence, edit_text};
@@ -79,16 +83,23 @@ pub use phases::{Phase, phases};
 pub use quorum::{is_latency, validity_terms};
 pub use released::{Compact, former_result, short_verdict};
 pub use result::{Ending, Headline, result, result_at};
-pub use sentence::{fill, overflowed, sentence, sentence_then};
+pub use sentence::{fill, fill_at, overflowed, sentence, sentence_then};
 pub use short_names::{name_in_sentence, short_name};
 pub use short_verdict::CONFLICT;
 pub use short_verdict::verdict_line;
 pub use steps::Algorithm;
+pub use story_terms::{
+    MessageTerms, SagaStep, Schedule, StoryTerms, ValueFormat, ValueTerms, client_with_id,
+};
 pub use summary::summary;
 pub use sweep_export::{plan_json, sweep_csv, sweep_json};
 pub use terminal_log::{folded_log, log};
 pub use threshold::{lease_used, turned};
 pub use unprotected::unprotected_release;
+pub use values::{
+    NamedRule, cell_label, cell_value, column_assignment, column_label, column_value, has_label,
+    named_rule, reported_value, shown_value,
+};
 pub use verdict_counts::{Count, counts};
 pub use why::{Why, why, why_text};
 pub use why_not::{Missing, beliefs, missing, waits};

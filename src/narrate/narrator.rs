@@ -11,6 +11,7 @@ use lockscope_core::sim::{CrashKind, Event, EventId, Micros, ProcId, What, sort}
 use super::account::{Account, Moment};
 use super::articles::with_article;
 use super::format::{figure, one_line, quoted, span};
+use super::values::{cell_label, shown_value};
 
 /// The narrator, which looks up facts in a run. It only borrows data, so creating one per sentence
 /// is cheap.
@@ -90,7 +91,7 @@ impl<'r> Narrator<'r> {
 
     /// The cell of an operation: `“balance”`.
     pub fn cell(&self, op: &Operation) -> String {
-        quoted(self.run.names().cell(op.cell))
+        quoted(cell_label(self.run, op.cell))
     }
 
     /// `the job “report”`.
@@ -249,7 +250,8 @@ impl<'r> Narrator<'r> {
 
     /// `balance = 90`.
     pub fn assignment(&self, op: &Operation, value: i64) -> String {
-        format!("{} = {value}", one_line(self.run.names().cell(op.cell)))
+        let shown = shown_value(self.run, op.cell, value, self.now);
+        format!("{} = {shown}", one_line(cell_label(self.run, op.cell)))
     }
 
     /// ` (token 41)`, or nothing for an operation without one.

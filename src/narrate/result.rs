@@ -66,6 +66,14 @@ impl Ending {
         self.severity().tone()
     }
 
+    /// Whether the explanation also tells a stall. One that follows damaged data is beside the point.
+    pub(super) const fn tells_stall(self) -> bool {
+        matches!(
+            self,
+            Ending::NoHolder(_) | Ending::Stalled(_) | Ending::Missed | Ending::Duplicate
+        )
+    }
+
     pub(super) const fn severity_and_word(self) -> (Severity, &'static str) {
         match self {
             Ending::LostUpdate => (Severity::Damage, "Lost update."),

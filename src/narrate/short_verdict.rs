@@ -11,6 +11,7 @@ use super::ledger::Ledger;
 use super::narrator::Narrator;
 use super::result::{Ending, Headline};
 use super::short_names::name_in_sentence;
+use super::values::named_rule;
 
 /// The kind of the event in which a table refuses a second row with one key.
 pub const CONFLICT: &str = "conflict";
@@ -33,6 +34,10 @@ pub fn verdict_line(
     let narrator = Narrator { events, ..Narrator::of(run) };
     let word = headline.word.trim_end_matches('.');
 
+    // The lesson's own name for what has gone wrong says more than the judge's.
+    if let Some(rule) = named_rule(run).filter(|rule| rule.broken_at.is_some_and(|at| at <= last)) {
+        return (ending.tone(), format!("Rule broken: {}", one_line(rule.name)));
+    }
     let is_over = is_final && run.cut_off.is_empty();
     let (result, detail) = match headline.tone {
         Tone::Harm if ending == Ending::CountedTwice => (word, narrator.counted_twice()),

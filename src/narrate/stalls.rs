@@ -1,7 +1,7 @@
 //! Says who makes no progress, and why.
 
-use lockscope_core::judge::Stall;
-use lockscope_core::sim::ProcId;
+use lockscope_core::judge::{Stall, WaitFor};
+use lockscope_core::sim::{ProcId, sort};
 
 use crate::account::{Hold, Tenure};
 use crate::format::and;
@@ -17,21 +17,46 @@ impl Narrator<'_> {
         let who = and(&all);
         Some(match how {
             _ if ending == Ending::NoHolder(how) => format!("{who} failed to get the lock"),
-            Stall::Deadlocked if all.len() == 1 => {
-                format!("{who} is deadlocked waiting for itself")
-            }
-            Stall::Deadlocked => format!("{who} are waiting for each other"),
-            Stall::InVain => format!("{who} kept retrying while no work got done"),
+            Stall::Deadlocked => match self.deadlock() {
+                Some(cycle) => cycle,
+                None => format!("{who} could not go on, and no work got done"),
+            },
+            Stall::InVain => format!("{who} kept retrying, and no work got done"),
             Stall::Retired => {
                 format!("{who} stopped leading for good, and no other client does the work")
             }
-            Stall::Outage | Stall::Waits => format!("{who} could not go on while no work got done"),
+            Stall::Outage | Stall::Waits => format!("{who} could not go on, and no work got done"),
             Stall::Victim => {
                 format!(
                     "{} ended a deadlock with a rollback, and {who} never tried again",
                     self.service()
                 )
             }
+        })
+    }
+
+    /// Names only the clients in the cycle. The judge also calls those deadlocked that wait behind it.
+    fn deadlock(&self) -> Option<String> {
+        let mut deadlocked = self.judged.stalled.iter().filter(|own| own.1 == Stall::Deadlocked);
+        let mut cycle = deadlocked.find_map(|(client, _)| self.cycle_behind(*client))?;
+        // A client at a full pool waits for every session, and not only for its own.
+        if cycle.len() == 1 && self.wait_of(cycle[0]) == Some(WaitFor::Pool) {
+            cycle = Vec::from_iter(self.judged.blockers.iter().map(|(client, _)| *client));
+            cycle.retain(|client| self.has_open_transaction(*client));
+        }
+        sort(&mut cycle);
+        let who = and(&Vec::from_iter(cycle.iter().map(|client| self.name(*client))));
+        Some(match cycle[..] {
+            // Such a client does not wait. Its request was only under way when the run ended.
+            [one]
+                if self.run.names().single_try(one).is_some()
+                    && self.judged.blockers.is_empty() =>
+            {
+                format!("{who} kept retrying, and no work got done")
+            }
+            [] => return None,
+            [_] => format!("{who} is deadlocked waiting for itself"),
+            _ => format!("{who} are waiting for each other"),
         })
     }
 
@@ -60,9 +85,11 @@ impl Narrator<'_> {
         let is_stalled = |client| self.judged.stalled.contains(&(client, Stall::Outage));
         let held = self.account().held().find(|hold| is_stalled(hold.client))?;
         let (who, lock) = (self.name(held.client), self.lock(held.lock));
-        Some(match held.tenure == Tenure::Holding {
+        let state = match held.tenure == Tenure::Holding {
             true => format!("{who} still holds {lock}, but has stopped working."),
             false => format!("{who} holds {lock}, but does not know it."),
-        })
+        };
+        let why = self.why_still_held(held.client).filter(|why| !why.is_empty());
+        Some(why.into_iter().fold(state, |state, why| state + " " + &why))
     }
 }

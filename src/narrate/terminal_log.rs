@@ -11,6 +11,7 @@ use super::format::{fits_two_decimals, moment_with, one_line};
 use super::headline::headline;
 use super::narrator::Narrator;
 use super::sentence::sentence;
+use super::typed_commands::typed_commands;
 use super::verdict_counts::{Count, counts};
 
 /// The terminal log: events, verdict, non-zero counts and grants.
@@ -110,6 +111,7 @@ fn matters(run: &Run, id: EventId) -> bool {
         }
         Some(Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome)) => outcome.unknown(),
         Some(Testimony::Close(_, why)) => *why == lockscope_core::judge::SectionEnd::Aborted,
+        Some(Testimony::Line(..)) => !Narrator::of(run).expired_waiters(id).is_empty(),
         // This line explains why the program has no further lines.
         None => matches!(event.what, What::End(_)),
         _ => false,
@@ -134,8 +136,9 @@ pub(super) fn event_table(run: &Run) -> String {
 /// One line per relevant event.
 fn lines(run: &Run) -> Vec<LogLine> {
     let narrator = Narrator::of(run);
-    let ids: Vec<EventId> =
-        (0..run.record.events.len() as u32).map(EventId).filter(|id| matters(run, *id)).collect();
+    let mut typed = typed_commands(run);
+    let all = (0..run.record.events.len() as u32).map(EventId);
+    let ids = Vec::from_iter(all.filter(|id| typed.contains_key(id) || matters(run, *id)));
     let exact = ids.iter().all(|id| fits_two_decimals(run.record.event(*id).at));
     let decimals = if exact { 2 } else { 3 };
     ids.into_iter()
@@ -146,9 +149,11 @@ fn lines(run: &Run) -> Vec<LogLine> {
             let whole = matches!(event.what, What::Set(_) | What::Limit(_));
             let who = if whole { "(the run)".into() } else { narrator.label(event.node) };
             // Faults, settings and the end of a run are never folded.
-            let own =
-                event.note().is_some() || matches!(event.what, What::Sleep(_) | What::Work(_));
-            LogLine { row: vec![at, who, sentence(run, id)], own }
+            let command = typed.remove(&id);
+            let own = command.is_some()
+                || event.note().is_some()
+                || matches!(event.what, What::Sleep(_) | What::Work(_));
+            LogLine { row: vec![at, who, command.unwrap_or_else(|| sentence(run, id))], own }
         })
         .collect()
 }

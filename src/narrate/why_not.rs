@@ -1,5 +1,6 @@
 //! The answer to "Why not?": the condition that a node waits for, and the rule behind a belief.
 
+use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     Ask, Interval, LockId, Operation, Reason, Rejection, SessionState, Testimony,
 };
@@ -15,6 +16,7 @@ use super::format::{and, moment, span, stopped};
 use super::narrator::Narrator;
 use super::sentence::sentence;
 
+const TAKEOVER: &str = "a waiting client sees that the lease has expired, and takes over";
 const UNTIL_TOLD: &str = "it acts as the holder until it learns otherwise";
 
 /// The explanation of an unmet condition, or of why a belief persists.
@@ -209,7 +211,10 @@ impl Narrator<'_> {
         let holders = self.holders(lock, last);
         let others = holders.iter().filter(|i| i.client != client);
         let who: Vec<String> = others
-            .map(|i| format!("{}{}", self.name(i.client), self.bracket(i.grant, last)))
+            .map(|i| match self.set_again(i, last) {
+                Some(_) => self.name(i.client),
+                None => format!("{}{}", self.name(i.client), self.bracket(i.grant, last)),
+            })
             .collect();
         let name = self.lock(lock);
         let at = by_clock.map_or_else(String::new, |until| format!(" at {}", moment(until)));
@@ -250,15 +255,19 @@ impl Narrator<'_> {
         let wording = self.run.names().wording;
         // Such a grant has no duration of its own, but it ends with its client's lease.
         let is_leased = wording.untimed_grant == wording.timed_grant;
-        let by_time =
-            is_leased || by_clock.is_some() || holders.iter().any(|i| self.term(i.grant).is_some());
+        let by_time = is_leased
+            || by_clock.is_some()
+            || holders.iter().any(|i| self.term(i.grant).is_some() && !self.has_lost_ttl(i, last));
         let account = Account::at(self.run, self.after(last));
         let is_down = holders.iter().all(|i| account.node(i.client).is_down());
         let is_session = |what: &What<Testimony>| matches!(what, What::Note(Testimony::Session(_)));
         let has_session = |i: &&Interval| self.previous(i.client, last, is_session).is_some();
         let has_exited =
             |i: &&Interval| self.previous(i.client, last, |w| matches!(w, What::End(0))).is_some();
-        let by_session = wording.held_by_session;
+        let (by_session, is_record) = (
+            wording.held_by_session,
+            self.run.mechanism() == Mechanism::Record && by_clock.is_none(),
+        );
         let end = match (is_down, by_time) {
             (_, false) if by_session && (is_down || holders.iter().all(has_exited)) => {
                 "stays taken until the session that holds it ends".into()
@@ -272,6 +281,11 @@ impl Narrator<'_> {
             (true, false) if holders.iter().all(has_session) => {
                 "becomes free when the holder's session ends".into()
             }
+            // The server keeps no time for a record. Only a client that polls it can take over.
+            (true, true) if is_record => format!("stays taken until {TAKEOVER}"),
+            (false, true) if is_record => {
+                format!("stays taken until {release}, or until {TAKEOVER}")
+            }
             (true, true) => format!("becomes free when {expire}{at}"),
             (true, false) => "has no TTL, so it stays taken until it is deleted".into(),
             (false, true) => format!("becomes free when {release} or {expire}{at}"),
@@ -283,6 +297,10 @@ impl Narrator<'_> {
             (false, false) => format!("becomes free when {release}"),
         };
         let but = if is_down { format!(" but {is} down") } else { String::new() };
+        // Only the programs know when a lock in a table is free.
+        if self.run.is_unserved(holders[0].lock) {
+            return format!("{} {hold} {name}{but}.", and(who));
+        }
         format!("{} {hold} {name}{but}. The {noun} {end}.", and(who))
     }
 

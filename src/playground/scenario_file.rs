@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use lockscope_core::sim::EventId;
-use lockscope_lesson::{Lesson, NextLesson, SourcePosition, plain_toml};
+use lockscope_lesson::{
+    Lesson, Located, NextLesson, SourcePosition, has_only_scenarios, plain_toml, read_toml,
+    top_level_keys,
+};
 use lockscope_state::own_edits;
 use serde::Deserialize;
 use toml::Spanned;
@@ -47,31 +50,58 @@ impl Playground {
         Playground { lesson, scenarios: Vec::new() }
     }
 
-    /// Whether a file has scenarios and no tabs, and so adds to another playground.
-    pub fn is_addition(text: &str) -> bool {
-        let is_of_tabs = |key: &str| {
-            key.starts_with("variants")
-                || key.starts_with("scenario") && !key.starts_with("scenarios")
-        };
-        has_scenarios(text) && !keys(text).any(is_of_tabs)
-    }
-
     /// Adds the scenarios in a file's text, each after those of its tab. Returns warnings.
     ///
     /// # Errors
-    /// The first mistake. Like a warning, it begins with `LINE:COLUMN:`.
+    /// The file's unknown keys, and its first other mistake. Like a warning, each line begins with
+    /// `LINE:COLUMN:`.
     pub fn add_scenarios(&mut self, text: &str) -> Result<Vec<String>, String> {
-        // A playground without scenarios may be in any form that a lesson can have.
-        let text = if has_scenarios(text) { plain_toml(text) } else { String::new() };
-        let file = toml::from_str::<File>(&text).map_err(|error| {
-            located(
-                &text,
-                &Mistake { place: error.span().unwrap_or_default(), why: error.message().into() },
-            )
-        })?;
+        let text = toml_of(text);
+        // The reader of lessons checks the other keys of a file that has tabs.
+        let mut strays = if has_only_scenarios(&text) { stray_keys(&text) } else { Vec::new() };
+        let is_refused = strays.iter().any(|(key, _)| key == "scenario");
+        let added = self.add_written(&text);
+        let mut lines = Vec::from_iter(strays.drain(..).map(|(_, stray)| stray.to_string()));
+        match added {
+            Ok(warnings) if !is_refused => {
+                lines.iter_mut().for_each(|line| *line += ". The site leaves it out");
+                Ok([lines, warnings].concat())
+            }
+            added => Err(Vec::from_iter(lines.into_iter().chain(added.err())).join("\n")),
+        }
+    }
+
+    /// A lesson with a variant for each scenario of a file, which has the presses of all stops up to
+    /// its first wrong one. An author runs it to find the events for the next stop. The mistakes
+    /// come second.
+    ///
+    /// # Errors
+    /// The file's keys are wrong.
+    pub fn runs_of_scenarios(&self, text: &str) -> Result<(Lesson, Vec<String>), String> {
+        let text = toml_of(text);
+        let file = read_toml::<File>(&text).map_err(|error| error.to_string())?;
+        let mut variants = Vec::new();
+        let mut mistakes =
+            Vec::from_iter(stray_keys(&text).iter().map(|(_, stray)| stray.to_string()));
+        for written in &file.scenarios {
+            let started = self.outline_of(written).and_then(|outline| {
+                start(&self.lesson, &outline).map_err(|why| Mistake::at(written, why))
+            });
+            let mut playing = started.map_err(|mistake| located(&text, &mistake))?;
+            let mistake = written.get_ref().stops.iter().find_map(|stop| playing.pass(stop).err());
+            mistakes.extend(mistake.map(|mistake| located(&text, &mistake)));
+            variants.push(playing.into_variant());
+        }
+        let lesson =
+            Lesson { variants, beats: Vec::new(), defences: Vec::new(), ..self.lesson.clone() };
+        Ok((lesson, mistakes))
+    }
+
+    fn add_written(&mut self, text: &str) -> Result<Vec<String>, String> {
+        let file = read_toml::<File>(text).map_err(|error| error.to_string())?;
         let mut warnings = Vec::new();
         for written in &file.scenarios {
-            self.add(written).map_err(|mistake| located(&text, &mistake))?;
+            self.add(written).map_err(|mistake| located(text, &mistake))?;
             for stop in written
                 .get_ref()
                 .stops
@@ -82,7 +112,7 @@ impl Playground {
                     "this stop has {} letters, and a phone has room for {MOST_LETTERS}",
                     stop.get_ref().letters()
                 );
-                warnings.push(located(&text, &Mistake::at(stop, why)));
+                warnings.push(located(text, &Mistake::at(stop, why)));
             }
         }
         for tab in file.scenarios.into_iter().filter_map(|written| written.into_inner().tab) {
@@ -93,8 +123,7 @@ impl Playground {
                     title: GUIDED_ROUND.into(),
                     ..WrittenScenario::default()
                 };
-                self.add(&Spanned::new(place, round))
-                    .map_err(|mistake| located(&text, &mistake))?;
+                self.add(&Spanned::new(place, round)).map_err(|mistake| located(text, &mistake))?;
             }
         }
         let tabs = &self.lesson.variants;
@@ -103,8 +132,7 @@ impl Playground {
         Ok(warnings)
     }
 
-    /// Checks one scenario, plays it through, and keeps it.
-    fn add(&mut self, written: &Spanned<WrittenScenario>) -> Result<(), Mistake> {
+    fn outline_of(&self, written: &Spanned<WrittenScenario>) -> Result<Scenario, Mistake> {
         let WrittenScenario { title, tab, .. } = written.get_ref();
         let Some(tab) = tab.as_ref().filter(|_| !title.is_empty()) else {
             return Err(Mistake::at(written, "expected a `tab` and a `title` in this scenario"));
@@ -117,9 +145,14 @@ impl Playground {
                 format!("found the tab `{}`, expected one of: {}", tab.get_ref(), known.join(", ")),
             )
         })?;
-        let outline =
-            written.get_ref().outline(self, index).map_err(|why| Mistake::at(written, why));
-        let scenario = outline.and_then(|outline| played(written, &self.lesson, outline));
+        let title = |why| format!("in the scenario “{title}”, {why}");
+        written.get_ref().outline(self, index).map_err(|why| Mistake::at(written, title(why)))
+    }
+
+    /// Checks one scenario, plays it through, and keeps it.
+    fn add(&mut self, written: &Spanned<WrittenScenario>) -> Result<(), Mistake> {
+        let title = &written.get_ref().title;
+        let scenario = played(written, &self.lesson, self.outline_of(written)?);
         self.scenarios.push(scenario.map_err(|Mistake { place, why }| Mistake {
             place,
             why: format!("in the scenario “{title}”, {why}"),
@@ -128,13 +161,29 @@ impl Playground {
     }
 }
 
-/// The lines, each from where its key or the name of its table would begin.
-fn keys(text: &str) -> impl Iterator<Item = &str> {
-    text.lines().map(|line| line.trim_start().trim_start_matches(['[', ' ']))
+/// The TOML of a file with scenarios. A playground without any may be in any form that a lesson can
+/// have.
+fn toml_of(text: &str) -> String {
+    let mut keys = text.lines().map(|line| line.trim_start().trim_start_matches(['[', ' ']));
+    let has_scenarios = keys.any(|key| key.starts_with("scenarios"));
+    if has_scenarios || has_only_scenarios(text) { plain_toml(text) } else { String::new() }
 }
 
-fn has_scenarios(text: &str) -> bool {
-    keys(text).any(|key| key.starts_with("scenarios"))
+/// The top-level keys beside `scenarios`, each with what its author probably meant.
+fn stray_keys(text: &str) -> Vec<(String, Located)> {
+    let strays = top_level_keys(text).into_iter().filter(|(key, _)| key != "scenarios");
+    let stray = |(key, place): (String, SourcePosition)| {
+        let expected = match key.as_str() {
+            "stops" | "stop" => "`[[scenarios.stops]]`",
+            "beats" | "beat" => "`[[scenarios.stops.beats]]`",
+            "scenario" => "`scenarios`, as in `[[scenarios]]` and `[[scenarios.stops]]`",
+            "at" | "text" | "ask" | "press" | "expect" => "it below a line `[[scenarios.stops]]`",
+            _ => "only `[[scenarios]]` here, with a scenario's keys below that line",
+        };
+        let message = format!("found the key `{key}` at the top of the file, expected {expected}");
+        (key, Located { place, message })
+    };
+    strays.map(stray).collect()
 }
 
 fn located(text: &str, Mistake { place, why }: &Mistake) -> String {

@@ -8,7 +8,7 @@ use lockscope_cluster::{Act, Moment, Side, fix, hand, message_named};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, ProcId};
-use lockscope_lesson::{Assertion, Lesson, anchor};
+use lockscope_lesson::{Assertion, Lesson, SourceText, Variant, anchor};
 use lockscope_state::shown_run::simulated;
 use serde::Deserialize;
 use toml::Spanned;
@@ -124,6 +124,12 @@ impl Playing {
             moment: Moment::default(),
             since: Micros::ZERO,
         })
+    }
+
+    /// The scenario's variant, with the presses so far as its edits.
+    pub fn into_variant(mut self) -> Variant {
+        let edits = self.edits.into_iter().map(|text| SourceText { text, ..SourceText::default() });
+        Variant { edits: edits.collect(), ..self.lesson.variants.swap_remove(0) }
     }
 
     /// Goes to a stop, tests its assertions, places its beats, and does its press.

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use lockscope_lesson::{self as lesson, Draft, input};
+use lockscope_lesson::{self as lesson, Draft, FileKind, input};
 use lockscope_problem::{Problem, ProblemFile};
 
 use super::files::{Files, about};
@@ -17,6 +17,10 @@ pub const PLAYGROUND: &str = "playground.toml";
 pub const TERMS: &str = "terms.toml";
 /// The file of the quiz's templates.
 pub const QUIZ_FILE: &str = "quiz.toml";
+
+/// Follows the message about a lesson that a site lacks.
+pub(crate) const BUILT_IN_HINT: &str =
+    "For one of Lockscope's own lessons, write `built_in_lessons = true` in course.toml.";
 
 /// Lesson files, with the files that arrange them.
 #[derive(Debug)]
@@ -42,14 +46,8 @@ impl Folder {
     /// # Errors
     /// The folder cannot be read.
     pub fn list(&self) -> Result<Listing, String> {
-        let mut names = Vec::new();
-        match self {
-            Folder::Disk(path) => walk(path, "", &mut names)?,
-            Folder::Bundled(files) => names.extend(files.keys().cloned()),
-        }
-        names.sort_by_key(|name| (name.contains('/'), name.clone()));
         let mut listing = Listing::default();
-        for name in names {
+        for name in self.names()? {
             let file = name.rsplit('/').next().unwrap_or_default().to_lowercase();
             // The Windows editor appends `.txt`, and Windows hides that extension.
             match file.strip_suffix(".txt").unwrap_or(&file) {
@@ -61,6 +59,17 @@ impl Folder {
             }
         }
         Ok(listing)
+    }
+
+    /// The paths of all files. The folder's own come before those of its folders.
+    pub(crate) fn names(&self) -> Result<Vec<String>, String> {
+        let mut names = Vec::new();
+        match self {
+            Folder::Disk(path) => walk(path, "", &mut names)?,
+            Folder::Bundled(files) => names.extend(files.keys().cloned()),
+        }
+        names.sort_by_key(|name| (name.contains('/'), name.clone()));
+        Ok(names)
     }
 
     /// A file's name for a message.
@@ -95,8 +104,7 @@ impl Folder {
         Ok(self.files_among_problems()?.into_iter().filter(|name| self.is_problem(name)).collect())
     }
 
-    /// All TOML files in `problems/`.
-    pub(crate) fn files_among_problems(&self) -> Result<Vec<String>, String> {
+    fn files_among_problems(&self) -> Result<Vec<String>, String> {
         let is_toml = |name: &String| {
             let name = name.to_lowercase();
             name.starts_with("problems/") && name.trim_end_matches(".txt").ends_with(".toml")
@@ -110,8 +118,35 @@ impl Folder {
     pub fn is_problem(&self, name: &str) -> bool {
         let text = self.text(name).ok().flatten().unwrap_or_default();
         let has_line = |start| text.lines().any(|line| line.trim_start().starts_with(start));
-        has_line("[[role") && (has_line("starter") || has_line("[scenario"))
-            || self.problem(name).is_ok()
+        // Without these lines, earlier releases built the site, and left the file out.
+        self.kind(name) == FileKind::Problem
+            && (has_line("[[role") && (has_line("starter") || has_line("[scenario"))
+                || self.problem(name).is_ok())
+    }
+
+    /// What a file is, by its content.
+    pub(crate) fn kind(&self, name: &str) -> FileKind {
+        match self.text(name) {
+            Ok(Some(text)) => FileKind::of(name, text.as_bytes()),
+            _ => FileKind::Unknown,
+        }
+    }
+
+    /// The text of a file that must be of this kind. It is empty if there is no such file.
+    pub(crate) fn text_of_kind(&self, name: &str, kind: FileKind) -> Result<String, String> {
+        match self.kind(name).refusal(&[kind, FileKind::Empty], kind.noun()) {
+            Some(why) => Err(self.blame(name, &why)),
+            None => Ok(lesson::plain_toml(&self.text(name)?.unwrap_or_default())),
+        }
+    }
+
+    /// Puts a file's name before each line of a message. A line may begin with `LINE:COLUMN:`.
+    pub(crate) fn blame(&self, name: &str, message: &str) -> String {
+        let lines = message.lines().map(|line| {
+            let space = if line.starts_with(|c: char| c.is_ascii_digit()) { "" } else { " " };
+            format!("{}:{space}{line}", self.shown(name))
+        });
+        Vec::from_iter(lines).join("\n")
     }
 
     /// Parses a problem file.

@@ -14,8 +14,12 @@ const PAGE: &str = "index.html";
 
 /// The course of a folder of lessons. Without the file, it is the default.
 pub fn course(folder: &Folder) -> Result<Course, String> {
-    let text = folder.text(COURSE)?.unwrap_or_default();
-    Course::parse(&text).map_err(|why| format!("{}: {why}", folder.shown(COURSE)))
+    course_in(folder, COURSE)
+}
+
+pub(crate) fn course_in(folder: &Folder, name: &str) -> Result<Course, String> {
+    let text = folder.text_of_kind(name, lockscope_lesson::FileKind::Course)?;
+    Course::parse(&text).map_err(|why| folder.blame(name, &why))
 }
 
 /// Fills in the base's `index.html`, and adds the page that leads there from a wrong address.

@@ -1,59 +1,73 @@
 //! Packs the lesson files as JSON and adds their static pages.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lockscope_lesson::{self as lesson, Lesson, Located, NextLesson};
+use lockscope_narrate::StoryTerms;
 
 use super::files::{Files, content_hash};
 use super::folder::Folder;
-use crate::pages::first_slide::first_slide;
+use crate::pages::first_slide::first_slide_with_terms;
 use crate::pages::{self, Course};
 use crate::terms::Term;
 use crate::unwritten::Unwritten;
 
-/// Each edition of each lesson of the folders.
+/// The terms of each edition, by the stem of its files.
+pub type AllTerms = BTreeMap<String, StoryTerms>;
+
+/// Each edition of each lesson of the folders, and their terms.
 /// A lesson of an earlier folder hides those with its id in later ones. The flag says whether one does.
 pub fn gather(
     folders: &[&Folder],
     warnings: &mut Vec<String>,
-) -> Result<(Vec<Lesson>, bool), String> {
+) -> Result<(Vec<Lesson>, bool, AllTerms), String> {
     let (mut lessons, mut hides) = (Vec::<Lesson>::new(), false);
+    let mut all_terms = Vec::new();
     for folder in folders {
         let mut more = read_and_warn(folder, warnings)?;
         hides |= more
-            .extract_if(.., |lesson| lessons.iter().any(|earlier| earlier.id == lesson.id))
+            .extract_if(.., |(lesson, _)| lessons.iter().any(|earlier| earlier.id == lesson.id))
             .count()
             > 0;
-        lessons.append(&mut more);
+        let (more, terms): (Vec<_>, Vec<_>) = more.into_iter().unzip();
+        lessons.extend(more);
+        all_terms.extend(terms);
     }
     mark_outdated(&mut lessons);
-    Ok((lessons, hides))
+    let all_terms = lessons.iter().map(Lesson::stem).zip(all_terms).collect();
+    Ok((lessons, hides, all_terms))
 }
 
 /// Puts each edition into `files`, as the JSON that the page fetches.
-pub fn pack(lessons: &mut [Lesson], course: &Course, files: &mut Files) {
+pub fn pack(lessons: &mut [Lesson], terms: &AllTerms, course: &Course, files: &mut Files) {
     link_course(lessons, course);
     for lesson in lessons {
-        files.insert(format!("lessons/{}.json", lesson.stem()), lesson::pack(lesson).into());
+        let packed = lesson::pack_with_terms(lesson, &terms[&lesson.stem()]);
+        files.insert(format!("lessons/{}.json", lesson.stem()), packed.into());
     }
 }
 
 /// Each edition of each lesson of a folder.
 pub fn read(folder: &Folder) -> Result<Vec<Lesson>, String> {
-    read_and_warn(folder, &mut Vec::new())
+    Ok(read_and_warn(folder, &mut Vec::new())?.into_iter().map(|(lesson, _)| lesson).collect())
 }
 
-fn read_and_warn(folder: &Folder, warnings: &mut Vec<String>) -> Result<Vec<Lesson>, String> {
-    let mut lessons: Vec<Lesson> = Vec::new();
+fn read_and_warn(
+    folder: &Folder,
+    warnings: &mut Vec<String>,
+) -> Result<Vec<(Lesson, StoryTerms)>, String> {
+    let mut lessons: Vec<(Lesson, StoryTerms)> = Vec::new();
     for name in folder.list()?.lessons {
         let (file, draft) = (folder.shown(&name), folder.draft(&name)?);
         warnings.extend(draft.surprises().iter().map(|note| format!("{file}:{note}")));
+        let terms = draft.story_terms().clone();
         let lesson = draft.published().map_err(|errors| complaint(&file, &errors))?;
         let Lesson { id, edition, .. } = &lesson;
-        if lessons.iter().any(|other| (&other.id, &other.edition) == (id, edition)) {
+        if lessons.iter().any(|(other, _)| (&other.id, &other.edition) == (id, edition)) {
             return Err(format!("{file}: another file is edition {edition} of the lesson {id}"));
         }
-        lessons.push(lesson);
+        lessons.push((lesson, terms));
     }
     Ok(lessons)
 }
@@ -105,6 +119,7 @@ pub fn version(files: &Files) -> String {
 /// its hand-out and the picture on its card. A lesson `ID-teacher` keeps that address.
 pub fn add_pages(
     lessons: Vec<Lesson>,
+    mut story_terms: AllTerms,
     course: &Course,
     terms: &Arc<[Term]>,
     unwritten: &mut Unwritten,
@@ -134,8 +149,13 @@ pub fn add_pages(
                 });
             }
         }
+        let own_terms = story_terms.remove(&stem).unwrap_or_default();
         unwritten.add(format!("lessons/{stem}.html"), move |shell| {
-            let first = lesson.newest_edition.is_none().then(|| first_slide(&lesson)).flatten();
+            let first = lesson
+                .newest_edition
+                .is_none()
+                .then(|| first_slide_with_terms(&lesson, &own_terms))
+                .flatten();
             Ok(pages::lesson_page(&lesson, first.as_ref(), shell))
         });
     }

@@ -27,9 +27,11 @@ mod problems;
 mod program;
 pub mod quiz;
 mod scripts;
+mod single_file;
 mod style_sheet;
 mod terms;
 mod tools;
+mod unused_files;
 mod unwritten;
 
 pub use assemble::Site;
@@ -40,9 +42,13 @@ pub use index_page::course as read_course;
 pub use lessons::read as read_lessons;
 pub use offline::stays_online;
 pub use outline::Outline;
-pub use playground::read as read_playground;
+pub use playground::{
+    read as read_playground, read_file as read_playground_file, runs_of_scenarios,
+};
 pub use preview::Preview;
 pub use program::{ChunkFiles, Program};
 #[allow(deprecated)]
 pub use scripts::IMPORTED;
+pub use single_file::check_file;
 pub use terms::{Term, read as read_terms};
+pub use unused_files::unused_files;

@@ -11,13 +11,14 @@ use crate::article::Articles;
 use crate::base::Base;
 use crate::boot_tags::Release;
 use crate::files::Files;
-use crate::folder::Folder;
+use crate::folder::{BUILT_IN_HINT, Folder};
 use crate::pages::tools::Plan;
 use crate::pages::{Areas, Course, SEARCH_INDEX, header, help_page, search_index};
 use crate::program::Program;
 use crate::quiz::{ANSWER_KEY, Bank, answer_key};
 use crate::scripts::{self, Imports};
 use crate::tools::{self, Tools};
+use crate::unused_files::unused_files;
 use crate::unwritten::Unwritten;
 use crate::{homework, index_page, lessons, my_work, playground, problems};
 
@@ -56,8 +57,8 @@ impl Outline {
         let Base { mut files, mut unwritten } = base;
         let mut course = index_page::course(folder)?;
         let folders = if course.built_in_lessons { vec![folder, built_in] } else { vec![folder] };
-        let mut warnings = Vec::new();
-        let (mut editions, hides) = lessons::gather(&folders, &mut warnings)?;
+        let mut warnings = unused_files(folder);
+        let (mut editions, hides, story_terms) = lessons::gather(&folders, &mut warnings)?;
         let newest = |editions: &[Lesson]| {
             let newest = editions.iter().filter(|lesson| lesson.newest_edition.is_none());
             newest.cloned().collect::<Arc<[Lesson]>>()
@@ -65,14 +66,14 @@ impl Outline {
         if course.built_in_lessons {
             course.borrow_groups(index_page::course(built_in)?, &newest(&editions));
         }
-        lessons::pack(&mut editions, &course, &mut files);
+        lessons::pack(&mut editions, &story_terms, &course, &mut files);
         let lessons = newest(&editions);
         let translated = match course.language {
             Some(_) => lessons::read(folder)?.iter().flat_map(lessons::pages_of).collect(),
             None => BTreeSet::new(),
         };
         let terms = terms::add(folder, built_in, &mut files)?.into();
-        lessons::add_pages(editions, &course, &terms, &mut unwritten, &mut warnings);
+        lessons::add_pages(editions, story_terms, &course, &terms, &mut unwritten, &mut warnings);
         let problem_files =
             problems::add(&folders, &lessons, &mut files, &mut unwritten, &mut warnings)?;
         let problems = Vec::from_iter(problem_files.iter().map(|file| file.problem.clone()));
@@ -141,7 +142,9 @@ fn unknown_in_course(
     tools: &Tools,
 ) -> Vec<String> {
     let place = folder.shown(index_page::COURSE);
-    let unknown = |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.");
+    let hint = if course.built_in_lessons { String::new() } else { format!(" {BUILT_IN_HINT}") };
+    let unknown =
+        |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.{hint}");
     let missing = course.missing_tools(&tools.all).map(|tool| {
         format!("{place}: this site has no {}, so `then` leads to the start page.", tool.page())
     });

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use lockscope_lesson::Lesson;
+use lockscope_lesson::{FileKind, Lesson, has_only_scenarios};
 use lockscope_playground::{Play, Playground, check};
 
 use super::files::Files;
-use super::folder::{Folder, PLAYGROUND};
+use super::folder::{BUILT_IN_HINT, Folder, PLAYGROUND};
 use super::lessons::complaint;
 
 /// The packed scenario, which the program fetches.
@@ -22,23 +22,51 @@ pub fn read(
     built_in: &Folder,
     warnings: &mut Vec<String>,
 ) -> Result<Option<Playground>, String> {
-    if folder.text(PLAYGROUND)?.is_none() || is_unrelated(folder) {
-        return Ok(None);
+    match folder.text(PLAYGROUND)? {
+        Some(text) if is_meant(&text) => {
+            read_file(folder, PLAYGROUND, built_in, warnings).map(Some)
+        }
+        _ => Ok(None),
     }
-    let base = if is_addition(folder) { built_in } else { folder };
-    let mut file = Playground::of(runnable(base, PLAYGROUND)?);
-    check(&file.lesson).map_err(|why| format!("{}: {why}", base.shown(PLAYGROUND)))?;
-    if is_addition(folder) {
-        add_scenarios(&mut file, built_in, PLAYGROUND)?;
-    }
-    warnings.extend(add_scenarios(&mut file, folder, PLAYGROUND)?);
-    Ok(Some(file))
 }
 
-fn is_addition(folder: &Folder) -> bool {
-    folder
-        .text(PLAYGROUND)
-        .is_ok_and(|text| text.is_some_and(|text| Playground::is_addition(&text)))
+/// Like [`read`], for a playground's file of any name.
+///
+/// # Errors
+/// The mistakes of the file, one to a line.
+pub fn read_file(
+    folder: &Folder,
+    name: &str,
+    built_in: &Folder,
+    warnings: &mut Vec<String>,
+) -> Result<Playground, String> {
+    // A playground with tabs may be in any form that a lesson can have.
+    let kinds = [FileKind::Playground, FileKind::Scenario, FileKind::Lesson];
+    if let Some(why) = folder.kind(name).refusal(&kinds, FileKind::Playground.noun()) {
+        return Err(folder.blame(name, &why));
+    }
+    let adds = is_addition(folder, name);
+    let (base, base_name) = if adds { (built_in, PLAYGROUND) } else { (folder, name) };
+    let mut file = Playground::of(runnable(base, base_name)?);
+    check(&file.lesson).map_err(|why| base.blame(base_name, &why))?;
+    if adds {
+        add_scenarios(&mut file, built_in, PLAYGROUND)?;
+    }
+    warnings.extend(add_scenarios(&mut file, folder, name)?);
+    Ok(file)
+}
+
+/// The scenarios that a file adds to the playground of `built_in`, each as a variant, and the
+/// mistakes in their stops. See [`Playground::runs_of_scenarios`].
+///
+/// # Errors
+/// The file's keys are wrong.
+pub fn runs_of_scenarios(text: &str, built_in: &Folder) -> Result<(Lesson, Vec<String>), String> {
+    Playground::of(runnable(built_in, PLAYGROUND)?).runs_of_scenarios(text)
+}
+
+fn is_addition(folder: &Folder, name: &str) -> bool {
+    folder.text(name).is_ok_and(|text| text.is_some_and(|text| has_only_scenarios(&text)))
 }
 
 /// Returns the warnings.
@@ -47,7 +75,7 @@ fn add_scenarios(
     folder: &Folder,
     name: &str,
 ) -> Result<Vec<String>, String> {
-    let named = |message| format!("{}:{message}", folder.shown(name));
+    let named = |message: String| folder.blame(name, &message);
     let warnings = file.add_scenarios(&folder.text(name)?.unwrap_or_default()).map_err(named)?;
     Ok(warnings.into_iter().map(named).collect())
 }
@@ -64,13 +92,13 @@ fn add_earlier(
     newest: u32,
     files: &mut Files,
 ) -> Result<(), String> {
-    let folder = if is_addition(own) { built_in } else { own };
+    let folder = if is_addition(own, PLAYGROUND) { built_in } else { own };
     for edition in 1..newest {
         let name = format!("earlier/playground-{edition}.toml");
         if folder.text(&name)?.is_some() {
             let mut earlier = Playground::of(Lesson { edition, ..runnable(folder, &name)? });
             add_scenarios(&mut earlier, folder, &name)?;
-            if is_addition(own) {
+            if is_addition(own, PLAYGROUND) {
                 // A scenario that does not fit this edition's runs has never had a link to it.
                 let _ = add_scenarios(&mut earlier, own, PLAYGROUND);
             }
@@ -81,9 +109,10 @@ fn add_earlier(
     Ok(())
 }
 
-/// A folder may be older than playgrounds, and have a file of that name for another purpose.
-fn is_unrelated(folder: &Folder) -> bool {
-    folder.text(PLAYGROUND).is_ok_and(|text| text.is_some_and(|text| !text.contains("scenario")))
+/// Whether a file looks like a playground. A folder from an earlier release may have an unrelated
+/// file with the same name.
+pub(crate) fn is_meant(text: &str) -> bool {
+    text.contains("scenario")
 }
 
 /// Packs the playground of the first folder that has one. Returns its first moment.
@@ -94,10 +123,6 @@ pub fn add(
     files: &mut Files,
     warnings: &mut Vec<String>,
 ) -> Result<Option<Play>, String> {
-    warnings.extend(folders.iter().filter(|folder| is_unrelated(folder)).map(|folder| {
-        let file = folder.shown(PLAYGROUND);
-        format!("{file}: this has no `[scenario]`, so it is no playground. The site leaves it out.")
-    }));
     let found = folders
         .iter()
         .find_map(|folder| Some((folder, read(folder, built_in, warnings).transpose()?)));
@@ -107,7 +132,7 @@ pub fn add(
     // A built-in scenario may lead to a lesson that this site lacks, which deserves no warning.
     for id in file.link_lessons(lessons).iter().filter(|id| text.contains(*id)) {
         warnings.push(format!(
-            "{}: there is no lesson `{id}`, so no scenario leads to it.",
+            "{}: there is no lesson `{id}`, so no scenario leads to it. {BUILT_IN_HINT}",
             folder.shown(PLAYGROUND)
         ));
     }

@@ -23,11 +23,6 @@ pub fn add(
         let mut more = folder.problems_with_solutions()?;
         more.retain(|file| problems.iter().all(|earlier| earlier.problem.id != file.problem.id));
         problems.append(&mut more);
-        let others = folder.files_among_problems()?.into_iter();
-        warnings.extend(others.filter(|name| !folder.is_problem(name)).map(|name| {
-            let file = folder.shown(&name);
-            format!("{file}: this has no `[[role]]` with a `starter`, so it is no problem. The site leaves it out.")
-        }));
     }
     let is_taken = |file: &mut ProblemFile| {
         lessons.iter().any(|lesson| lesson.id == page_id(&file.problem.id))

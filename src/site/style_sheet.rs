@@ -1,5 +1,5 @@
 //! Joins the files of `static/style/` into `style.css`, and fills in its colours and layouts.
-//! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench's chunk.
+//! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench or the timing diagram.
 //! Those of `static/style/tools/` become `tools.css`, which only the tools' pages load.
 //! Those of `static/style/article/` become `article.css`, for the article and its figures.
 //! `home.css` and `playground.css` stay apart, because only the start page needs them.
@@ -18,20 +18,17 @@ pub const TOOLS: &str = "tools.css";
 pub const ARTICLE: &str = "article.css";
 /// The parts of `style.css` that a picture needs. An embedded figure loads these in its place.
 pub const PICTURES: &str = "pictures.css";
-const PICTURE_PARTS: [&str; 8] = [
-    "tokens.css",
-    "band.css",
-    "fonts.css",
-    "base.css",
-    "controls.css",
-    "diagram.css",
-    "stage.css",
-    "cluster/",
-];
+const PICTURE_PARTS: [&str; 7] =
+    ["tokens.css", "fonts.css", "base.css", "controls.css", "diagram.css", "stage.css", "cluster/"];
 
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
     name_layouts(files);
+    // Both the timing diagram and the article have the band, and the first lesson has neither.
+    if let Some(band) = files.remove("style/band.css") {
+        files.insert("style/workbench/band.css".into(), band.clone());
+        files.insert("style/article/band.css".into(), band);
+    }
     join_folder("style/workbench/", "workbench.css", files)?;
     join_folder("style/tools/", TOOLS, files)?;
     join_folder("style/article/", ARTICLE, files)?;
@@ -83,7 +80,7 @@ fn without_comments(sheet: &str) -> String {
 fn rank(name: &str) -> u8 {
     match name {
         "style/tokens.css" => 0,
-        "style/base.css" | "style/tools/page.css" => 1,
+        "style/base.css" | "style/tools/page.css" | "style/article/band.css" => 1,
         "style/controls.css" => 2,
         "style/documents.css" => 5,
         _ if name.starts_with("style/frame/") => 3,

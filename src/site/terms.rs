@@ -1,7 +1,7 @@
 //! Reads the terms that explain themselves, and hands them to `static/terms.js`.
 
 use lockscope_core::systems::Registry;
-use lockscope_lesson::plain_toml;
+use lockscope_lesson::{FileKind, read_toml};
 use serde::{Deserialize, Serialize};
 
 use super::files::Files;
@@ -55,13 +55,21 @@ impl Term {
 /// # Errors
 /// The first mistake of its file.
 pub fn read(folder: &Folder) -> Result<Vec<Term>, String> {
-    // A folder may be older than terms, and have a file of that name for another purpose.
-    let text =
-        folder.text(TERMS)?.filter(|text| text.contains("meaning") || text.contains("words"));
-    let Some(text) = text else { return Ok(Vec::new()) };
-    let place = folder.shown(TERMS);
-    let File { terms } =
-        toml::from_str(&plain_toml(&text)).map_err(|why| format!("{place}: {why}"))?;
+    match folder.text(TERMS)? {
+        Some(text) if is_meant(&text) => read_file(folder, TERMS),
+        _ => Ok(Vec::new()),
+    }
+}
+
+/// Whether a file looks like a list of terms. A folder from an earlier release may have an unrelated
+/// file with the same name.
+pub(crate) fn is_meant(text: &str) -> bool {
+    text.contains("meaning") || text.contains("words")
+}
+
+pub(crate) fn read_file(folder: &Folder, name: &str) -> Result<Vec<Term>, String> {
+    let (text, place) = (folder.text_of_kind(name, FileKind::Terms)?, folder.shown(name));
+    let File { terms } = read_toml(&text).map_err(|why| format!("{place}:{why}"))?;
     for (number, Term { words, meaning, systems }) in (1..).zip(&terms) {
         if words.is_empty() || words.iter().chain([meaning]).any(|text| text.trim().is_empty()) {
             return Err(format!(

@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lockscope_lesson::sandbox::SANDBOX;
-use lockscope_lesson::{self as lesson, Lesson};
+use lockscope_lesson::{self as lesson, FileKind, Lesson};
 use lockscope_problem::Problem;
 
 use super::files::Files;
 use super::folder::Folder;
-use super::lessons::complaint;
+use super::lessons::{complaint, gather};
+use crate::index_page::course;
 use crate::pages::tools::{self, Advisor, CHEAT_SHEET, Interview, MODEL_ANSWERS, Plan};
 use crate::pages::{Shell, Tool};
 use crate::unwritten::Unwritten;
@@ -103,6 +104,26 @@ pub fn add(
     Ok(Tools { all, room, sandbox, designs })
 }
 
+/// Checks a folder's interview questions or its advisor's file against its lessons.
+pub fn check_file(
+    kind: FileKind,
+    folder: &Folder,
+    name: &str,
+    built_in: &Folder,
+) -> Result<(), String> {
+    let text = folder.text_of_kind(name, kind)?;
+    let folders =
+        if course(folder)?.built_in_lessons { vec![folder, built_in] } else { vec![folder] };
+    let lessons = [gather(&folders, &mut Vec::new())?.0, designs(&folders)?].concat();
+    let lessons =
+        Vec::from_iter(lessons.into_iter().filter(|lesson| lesson.newest_edition.is_none()));
+    let parsed = match kind {
+        FileKind::Advisor => Advisor::parse(&text, &lessons).map(drop),
+        _ => Interview::parse(&text, &lessons).map(drop),
+    };
+    parsed.map_err(|why| folder.blame(name, &why))
+}
+
 /// Adds the page that opens a scenario without a story.
 pub fn add_scenario(
     scenario: Lesson,
@@ -142,13 +163,14 @@ impl<T> ToolFile<T> {
         warnings: &mut Vec<String>,
         parse: impl Fn(&str, &[Lesson]) -> Result<T, String>,
     ) -> Result<Option<Arc<ToolFile<T>>>, String> {
-        let Some((folder, text)) = find(folders, name)? else { return Ok(None) };
-        let place = folder.shown(name);
+        let Some((folder, _)) = find(folders, name)? else { return Ok(None) };
+        let kind = FileKind::named(name).unwrap_or(FileKind::Unknown);
+        let (text, place) = (folder.text_of_kind(name, kind)?, folder.shown(name));
         match parse(&text, lessons) {
             Ok(content) => {
                 Ok(Some(Arc::new(ToolFile { place, content, lessons: lessons.clone() })))
             }
-            Err(why) if std::ptr::eq(folder, folders[0]) => Err(format!("{place}: {why}")),
+            Err(why) if std::ptr::eq(folder, folders[0]) => Err(folder.blame(name, &why)),
             Err(why) => {
                 warnings.push(format!(
                     "The site leaves out {place}, because one of your ids hides what it needs: {why}"

@@ -82,7 +82,7 @@ pub mod workbench_logic;
 pub use action::Action;
 pub use lockscope_player::MOST_UNDO;
 pub use model::State;
-pub use open_link::Destination;
+pub use open_link::{Destination, Terms};
 #[doc(hidden)]
 pub use page_state::{Leg, Puzzle, TimingView};
 pub use playback::SPEEDS;

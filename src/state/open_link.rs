@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lockscope_core::internal::{Presentation, present};
 use lockscope_core::run::link::{Integrity, RULES, VERSION, run_mark};
 use lockscope_core::run::{MOST_EDITS, Run, lengthen, node_ids};
 use lockscope_core::sim::{Micros, ProcId};
@@ -85,13 +86,23 @@ impl State {
     ///
     /// # Errors
     /// Explains why the lesson itself cannot run.
-    pub fn open(mut lesson: Lesson, place: &Destination) -> Result<State, String> {
+    pub fn open(lesson: Lesson, place: &Destination) -> Result<State, String> {
+        State::open_with_terms(lesson, None, place)
+    }
+
+    /// Like [`State::open`], with the terms in which the lesson's pictures show its data.
+    #[doc(hidden)]
+    pub fn open_with_terms(
+        mut lesson: Lesson,
+        terms: Terms,
+        place: &Destination,
+    ) -> Result<State, String> {
         let is_sandbox = lesson.id == SANDBOX && !place.own_file;
         let linked = place.variant.as_ref().filter(|_| is_sandbox);
         let refusal = linked.and_then(|name| add_linked_variant(&mut lesson, name).err());
         // The rest of the link describes the refused run.
         let place = if refusal.is_some() { &Destination::default() } else { place };
-        let mut state = State::open_without_workbench(lesson, place)?;
+        let mut state = State::open_story_with_terms(lesson, terms, place)?;
         state.notices.notes.extend(refusal);
         state.logic = Some(&WORKBENCH_LOGIC);
         if let Some(id) = &place.perspective {
@@ -105,14 +116,24 @@ impl State {
     ///
     /// # Errors
     /// Explains why the lesson itself cannot run.
-    pub fn open_without_workbench(
+    pub fn open_without_workbench(lesson: Lesson, place: &Destination) -> Result<State, String> {
+        State::open_story_with_terms(lesson, None, place)
+    }
+
+    /// Like [`State::open_without_workbench`], with the lesson's terms.
+    #[doc(hidden)]
+    pub fn open_story_with_terms(
         mut lesson: Lesson,
+        terms: Terms,
         place: &Destination,
     ) -> Result<State, String> {
         let mut notes = Vec::new();
         let (variant, level) = wanted(&lesson, place, &mut notes);
         let mut edits = edits_of(&lesson, variant, place, &mut notes);
         let written = Rc::new(written(&lesson));
+        if let Some(terms) = &terms {
+            written.iter().flatten().for_each(|run| present(run, terms));
+        }
         let own_seed = lesson.scenario.seed;
         lesson.scenario.seed = place.seed.unwrap_or(own_seed);
         let (show, wrong) = ran(&lesson, variant, &mut edits, &written, &mut notes)?;
@@ -180,6 +201,10 @@ fn playhead(show: &ShownRun, place: &Destination) -> Playhead {
     let at_time = place.time.map(|time| show.head_at(time));
     at_time.filter(|head| place.event.is_none() || head.event == at_event.event).unwrap_or(at_event)
 }
+
+/// A lesson's own terms for its data, if it has any.
+#[doc(hidden)]
+pub type Terms = Option<Rc<dyn Presentation>>;
 
 type LinkText = [Option<Rc<Run>>];
 

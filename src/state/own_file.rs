@@ -1,6 +1,6 @@
 //! A lesson or scenario from the user's own file, as the reader module reports it.
 
-use lockscope_lesson::{self as lesson, Lesson, input};
+use lockscope_lesson::{self as lesson, FileKind, Lesson};
 use serde::Deserialize;
 
 /// The file that a lesson comes from.
@@ -29,7 +29,14 @@ impl OwnFile {
     }
 }
 
+/// The packed lesson in a reply of [`lesson::read_for_page`].
+#[doc(hidden)]
+pub fn packed_lesson(reply: &str) -> Option<String> {
+    serde_json::from_str::<Reply>(reply).ok()?.lesson
+}
+
 /// Whether a file is meant as saved work.
 pub fn is_saved_work(bytes: &[u8]) -> bool {
-    input::begins_as_json(bytes) && !input::is_exported_run(bytes)
+    // Damage can leave a file of saved work unrecognisable.
+    matches!(FileKind::of_json(bytes), Some(FileKind::SavedWork | FileKind::Unknown))
 }

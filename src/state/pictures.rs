@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_core::internal::presentation;
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
 use lockscope_diagram::is_crowd;
@@ -41,17 +42,28 @@ impl State {
         self.tasks.level.is_none().then(|| &self.lesson.beats[beat])
     }
 
-    /// The only picture that the slide shows. A question keeps that of the part before it.
+    /// The only picture that the slide shows.
     fn named_picture(&self) -> Option<PictureKind> {
+        self.last_part()?.picture
+    }
+
+    /// The part whose picture the slide shows. A question keeps that of the part before it.
+    fn last_part(&self) -> Option<&Beat> {
         let mut so_far = self.story.script.slides[..=self.story.slide].iter().rev();
         let slide = so_far.find(|slide| slide.content.question().is_none())?;
         let Content::Part(beat) = slide.content else { return None };
-        self.lesson.beats[beat].picture.filter(|_| self.tasks.level.is_none())
+        self.tasks.level.is_none().then(|| &self.lesson.beats[beat])
     }
 
-    /// Whether the slide's goal is to change the length of a fault, which the timing diagram is for.
+    /// Whether the slide names the timing diagram, or its goal is to change the length of a fault.
     pub(super) fn asks_for_timing(&self) -> bool {
-        matches!(self.number_of_goal(), Some("pause" | "delay"))
+        self.names_timing() || matches!(self.number_of_goal(), Some("pause" | "delay"))
+    }
+
+    /// Whether the slide's part has `picture="timing"`.
+    pub(super) fn names_timing(&self) -> bool {
+        let named = presentation(&self.show.run).zip(self.last_part());
+        named.is_some_and(|(terms, part)| terms.timing_parts().contains(&part.id))
     }
 
     /// The picture that the lesson asks for here.

@@ -5,6 +5,7 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use lockscope_cluster::Cluster;
+use lockscope_core::internal::{present, presentation};
 use lockscope_core::judge::{Finding, IntervalKind, Judgement};
 use lockscope_core::run::event::{self, Weight};
 use lockscope_core::run::{self, NodeKind, Run};
@@ -96,6 +97,10 @@ impl ShownRun {
         written: &[Option<Rc<Run>>],
     ) -> Result<ShownRun, (usize, String)> {
         let run = Rc::new(simulated(lesson, variant, edits)?);
+        // Every run of a lesson has the terms of the runs that its story is written for.
+        if let Some(terms) = written.iter().flatten().find_map(|run| presentation(run)) {
+            present(&run, terms);
+        }
         let events = || run.record.events.iter().enumerate().map(|(i, e)| (i as u32, e));
         let heavier = |least: Weight| {
             events().filter(|(_, e)| event::weight(e) >= least).map(|(i, _)| i).collect::<Vec<_>>()

@@ -68,10 +68,19 @@ impl State {
     pub fn offers_timing(&self) -> bool {
         let run = &self.show.run;
         let has_lock = run.judgement.intervals.iter().any(|hold| hold.kind == IntervalKind::Truth);
-        (has_lock || self.timing().is_shown)
+        (has_lock || self.timing().is_shown || self.names_timing())
             && !is_crowd(run)
             && !self.lesson.is_quiz()
             && self.second_run().is_none()
+    }
+
+    /// Whether a lesson's part tells its story in the timing diagram. The band would give away how the
+    /// run ends, so it waits until the learner asks to change a fault.
+    pub fn tells_story_in_timing(&self) -> bool {
+        self.names_timing()
+            && self.shows_slide()
+            && self.timing().edit.is_none()
+            && !self.has_goal()
     }
 
     /// The last pause or delay that has begun, unless the learner has chosen another fault.

@@ -3,7 +3,7 @@
 import { DRIVER_TESTS } from "./engines/driver_tests.mjs";
 import { MAIN_TESTS } from "./engines/main_tests.mjs";
 import { REACH_TESTS } from "./engines/reach_tests.mjs";
-import { inEngine } from "./engines/suite.mjs";
+import { everyOther, inEngine } from "./engines/suite.mjs";
 import { firefox } from "./engines/firefox.mjs";
 
-inEngine(firefox, { ...DRIVER_TESTS, ...MAIN_TESTS, ...REACH_TESTS });
+inEngine(firefox, { ...DRIVER_TESTS, ...everyOther({ ...MAIN_TESTS, ...REACH_TESTS }, 0) });

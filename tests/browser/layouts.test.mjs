@@ -40,7 +40,8 @@ const OTHER_PAGES = ["index.html#/teachers", "interview.html", "help.html"];
 const PARTS = [
   "what-a-fence-does-not-do?part=gateway", "herd?part=herd", "herd?run=fifty&event=4000", "etcd?part=lease", "redlock-under-fire?part=clock",
   "postgresql?part=in-turn", "postgresql?part=skip-locked", "without-a-lock?part=zombie", "leaders-and-cron?part=kubernetes", "outbox?part=picked",
-  "partitioned-queue?part=together", "saga?part=log", "wait-counted-another?part=promoted", "redisson?part=watchdog",
+  "partitioned-queue?part=together", "saga?part=log", "wait-counted-another?part=promoted", "redisson?part=twice",
+  "redisson?part=watchdog", "seat-hold?part=twice", "leaders-and-cron?part=twice", "contention?part=jitter", "zookeeper-in-production?part=cut-off",
 ];
 /** Each `~` adds a client. */
 const FREE_RUNS = ["base~1s~2s~3s", "zookeeper~1s~2s", "redlock~1s~2s~3s", "base", "zookeeper", "redlock", "redlock~1s"];
@@ -55,6 +56,8 @@ function at({ layout, width, height, isFramed, least = 13 }, title, visit) {
     const look = async (place, isGuided = true) => {
       // An iframe scrolls only once the reader has used it.
       await view.evaluate(() => document.body.click());
+      // The timing diagram's code loads when a part first needs it.
+      if (await view.locator("#show-timing[aria-pressed=true]").count()) await view.locator(".timing-picture").waitFor();
       await painted(view);
       const found = [...await view.evaluate(brokenPromises, { layout, isGuided }), ...await view.evaluate(hiddenTexts), ...await view.evaluate(flaws)];
       if (await view.locator(".play:visible").count()) found.push(...await view.evaluate(smallLabels, { least }));

@@ -281,6 +281,8 @@ function watch(context, origins, trouble) {
 
 /** The profiles that no test uses at the moment. */
 const spareProfiles = [];
+/** After this many tests, a profile gets a new renderer. */
+const MOST_USES = 12;
 
 /** Holds the search worker's module in a tab. The renderer then optimises it once, and not again for each search. */
 async function keepSweeperCompiled(keeper, site) {
@@ -317,6 +319,10 @@ async function emptyProfile(browser, url, options) {
 async function giveBack(profile) {
   if (!profile.keeper) return profile.context.close();
   for (const tab of profile.context.pages()) if (tab !== profile.keeper) await tab.close();
+  // A renderer that serves test after test keeps growing. One that has crashed would fail the next test too.
+  profile.uses = (profile.uses ?? 0) + 1;
+  const isAlive = await profile.keeper.evaluate(() => true).catch(() => false);
+  if (!isAlive || profile.uses >= MOST_USES) return profile.context.close();
   spareProfiles.push(profile);
 }
 

@@ -12,7 +12,10 @@ import { SUB_PATH, TYPES, caching, serveDist } from "./lib.mjs";
 export async function compressingHost(site, change = (_, text) => text) {
   const [packed, sent] = [new Map(), []];
   const intercept = async (request, response) => {
-    const name = new URL(request.url, "http://localhost").pathname.slice(SUB_PATH.length) || "index.html";
+    const { pathname } = new URL(request.url, "http://localhost");
+    // The browser may ask for /favicon.ico, which lies outside the site.
+    if (!pathname.startsWith(SUB_PATH)) return false;
+    const name = pathname.slice(SUB_PATH.length) || "index.html";
     const file = await readFile(join(site, name)).catch(() => null);
     if (!file) return false;
     if (!packed.has(name)) packed.set(name, gzipSync(name.endsWith(".json") ? change(name, `${file}`) : file, { level: 9 }));

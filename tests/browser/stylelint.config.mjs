@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 
-/** The oldest browsers that the README promises. */
-const [, chrome, firefox, safari] = /Chrome or Edge (\d+), Firefox (\d+), Safari (\d+)/.exec(readFileSync(new URL("../../README.md", import.meta.url), "utf8"));
+/** The oldest browsers that docs/hosting.md names. */
+const [, chrome, firefox, safari] = /Chrome and Edge (\d+), Firefox (\d+), Safari (\d+)/.exec(readFileSync(new URL("../../docs/hosting.md", import.meta.url), "utf8"));
 
 export default {
   extends: "stylelint-config-standard",

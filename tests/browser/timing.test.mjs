@@ -81,6 +81,22 @@ test("in a lesson, the picture shows only what has happened, and a question cove
   assert.ok(picture.includes("$120") && !picture.includes("$110"), picture);
 }));
 
+test("a part that tells its story in the timing diagram has no band, until the learner changes the pause", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/seat-hold.html#part=expired", { ...WINDOW, reducedMotion: "reduce" });
+  const picture = tab.getByRole("img", { name: "Timing diagram" });
+  await picture.getByText("A’s hold expires").waitFor();
+  assert.doesNotMatch(await picture.textContent(), /owner/);
+  assert.equal(await band(tab).count(), 0);
+  await accessible(tab);
+  await tab.getByRole("button", { name: "Change the length of the pause" }).click();
+  await filled(tab);
+  await picture.getByText("yes, owner B").waitFor();
+  // The lesson's question comes before the result.
+  assert.deepEqual(await outcomes(tab), ["covered"]);
+  await dragTo(tab, band(tab), 0.1);
+  await picture.getByText("yes, owner B").waitFor({ state: "detached" });
+}));
+
 test("the code loads when the picture is opened, and a failed download can be tried again", page(async ({ open, trouble, t }) => {
   let [requests, isBroken] = [0, true];
   const intercept = (request, response) => {

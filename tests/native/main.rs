@@ -84,6 +84,7 @@ mod adversary {
     mod planted;
     mod planting;
     mod reductions;
+    mod replays;
     mod rounds;
     mod search;
 }
@@ -106,12 +107,17 @@ mod search {
 }
 mod narrate {
     mod causes;
+    mod claims;
     mod durations;
     mod exports;
     mod headline;
+    mod incidents;
     mod live_verdict;
+    mod lock_designs;
+    mod origins;
     mod own_calls;
     mod phases;
+    mod planted_lines;
     mod sentences;
     mod sessions;
     mod short_verdict;
@@ -124,6 +130,7 @@ mod diagram {
     mod consensus;
     mod crop;
     mod layout;
+    mod lesson_words;
     pub mod rows;
     mod story;
     mod timing;
@@ -136,7 +143,9 @@ mod cluster {
     mod program_text;
     pub mod scenes;
     mod sessions;
+    pub mod story_terms;
     pub mod support;
+    mod timing_lanes;
 }
 mod lesson {
     mod claims;

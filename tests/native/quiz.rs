@@ -49,7 +49,7 @@ fn a_bad_template_is_refused_with_its_line() {
         ("shown = \"accept client-a", "shown = \"grant client-a", "shown", "in the picture"),
         ("of {{ttl}}", "of {{tll}}", "question", "tll"),
         ("idea = \"pause", "idea = \"no", "idea =", "there is no `[ideas.no"),
-        ("require =", "requires =", "requires", "unknown field"),
+        ("require =", "requires =", "requires", "did you mean `require`"),
         (
             "require =",
             "catches = { M4 = \"1\" }\nrequire =",

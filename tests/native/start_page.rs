@@ -100,7 +100,7 @@ fn an_outdated_edition_is_not_listed() {
 #[test]
 fn a_mistake_in_the_course_is_named() {
     for (text, words) in [
-        (PATH.replace("hook =", "hok ="), "line 5"),
+        (PATH.replace("hook =", "hok ="), "5:1: found the key `hok`"),
         (PATH.replace("short", "a b"), "`a b`"),
         (format!("address = \"example.org\"{PATH}"), "`https://`"),
         (format!("language = \"German\"{PATH}"), "such as `de`"),

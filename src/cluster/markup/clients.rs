@@ -26,7 +26,14 @@ impl Painter<'_> {
         let tier = tag("ul", "tier client-tier", clients.iter().map(one));
         let style = format!("--places:{}", clients.len());
         let tier = tier.with("style", style).holding(self.machines("bottom"));
-        if self.tiers.is_crowd { tag("div", "crowd", [tier, self.counts()]) } else { tier }
+        if !self.tiers.is_crowd {
+            return tier;
+        }
+        tag(
+            "div",
+            "crowd",
+            [tier, self.counts(), self.shape_or_nothing(|shapes| (shapes.load)(self))],
+        )
     }
 
     /// How many clients were just woken, and what their waiting has cost.

@@ -4,18 +4,27 @@ use lockscope_core::internal::LibraryTimer;
 use lockscope_diagram::{Element, tag};
 
 use super::html::{nothing, words};
-use super::locks::messages;
+use super::load::load;
+use super::members::lost_quorum;
 use super::painter::{Painter, ShapePainters};
-use crate::scene::{Client, DOWN, Server};
+use super::rule::rule;
+use super::saga::saga;
+use crate::scene::{Client, DOWN, Scene, Server};
 
 impl ShapePainters {
     pub const ALL: ShapePainters = ShapePainters {
         insides: |painter, server| painter.insides(server),
         members: |painter, server| painter.members(server),
-        partition: |_, server, lock| {
-            server.partitions.iter().find(|partition| partition.lock == lock).map(messages)
+        partition: |painter, server, lock| {
+            let partition = server.partitions.iter().find(|partition| partition.lock == lock)?;
+            Some(painter.messages(partition))
         },
         replication: |painter| painter.replication(),
+        saga: |painter| saga(&painter.scene.saga),
+        load: |painter| {
+            let Scene { load: known, clients, .. } = painter.scene;
+            known.as_ref().map_or_else(nothing, |known| load(known, clients.len()))
+        },
         votes: |painter, client| painter.votes(client),
         validity: |painter, client, until| painter.validity(until, client.validity),
         timers: |painter, client| painter.timer(client),
@@ -23,7 +32,7 @@ impl ShapePainters {
 }
 
 impl Painter<'_> {
-    /// A server's queues, then its tables, then its sessions.
+    /// A server's queues, then its tables, then its sessions, then the lesson's rule and a lost quorum.
     fn insides(&self, server: &Server) -> Vec<Element> {
         let empty = if server.is_out_of_reach { DOWN } else { "empty queue" };
         let queues = server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries, empty));
@@ -35,7 +44,13 @@ impl Painter<'_> {
             (0..server.tables.len()).partition(starts_empty);
         let tables = first.into_iter().chain(later).map(|index| self.table(server, index));
         let sessions = self.tiers.session_noun.filter(|_| self.has_sessions(server));
-        queues.chain(tables).chain(sessions.map(|noun| self.sessions(server, noun))).collect()
+        let sessions = sessions.map(|noun| self.sessions(server, noun));
+        queues
+            .chain(tables)
+            .chain(sessions)
+            .chain(rule(server))
+            .chain(lost_quorum(server))
+            .collect()
     }
 
     /// The timer of a client's library. Of several, the card has room for the first.

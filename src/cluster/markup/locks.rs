@@ -2,6 +2,7 @@
 
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Element, tag};
+use lockscope_narrate::StoryTerms;
 
 use super::html::{aloud, nothing, seconds, when, words};
 use super::painter::Painter;
@@ -92,16 +93,24 @@ impl Painter<'_> {
         let class = [&self.hue(key.holder.or(expired.map(|(holder, _)| holder))), class].concat();
         tag("div", &class, [tag("div", "key-line", line), bar])
     }
-}
 
-/// A partition's messages. The committed offset stands between those that are done and the others.
-pub fn messages(partition: &Partition) -> Element {
-    let done = partition.committed.saturating_sub(partition.first).min(partition.messages.len());
-    let message = |class, value: &i64| words(class, &value.to_string());
-    let (done, open) = partition.messages.split_at(done);
-    let mut parts = Vec::from_iter(done.iter().map(|value| message("record is-done", value)));
-    parts.push(words("offset", &format!("offset {}", partition.committed)));
-    let class = |index| if index == 0 { "record is-next" } else { "record" };
-    parts.extend(open.iter().enumerate().map(|(index, value)| message(class(index), value)));
-    tag("div", "partition", parts)
+    /// A partition's messages. The committed offset stands between those that are done and the others.
+    pub fn messages(&self, partition: &Partition) -> Element {
+        let done =
+            partition.committed.saturating_sub(partition.first).min(partition.messages.len());
+        let message = |class, value: &i64| {
+            let Some(terms) = StoryTerms::of(self.run) else {
+                return words(class, &value.to_string());
+            };
+            let (key, value) = terms.message(self.run, *value, self.now);
+            let key = key.map(|key| words("record-key", &format!("{key} ")));
+            tag("span", class, key.into_iter().chain([words("", &value)]))
+        };
+        let (done, open) = partition.messages.split_at(done);
+        let mut parts = Vec::from_iter(done.iter().map(|value| message("record is-done", value)));
+        parts.push(words("offset", &format!("offset {}", partition.committed)));
+        let class = |index| if index == 0 { "record is-next" } else { "record" };
+        parts.extend(open.iter().enumerate().map(|(index, value)| message(class(index), value)));
+        tag("div", "partition", parts)
+    }
 }

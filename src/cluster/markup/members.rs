@@ -2,7 +2,7 @@
 
 use lockscope_diagram::{Element, tag};
 
-use super::html::{button, when, words};
+use super::html::{SCISSORS, button, icon, when, words};
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
 use crate::scene::{DOWN, Member, Server};
@@ -19,7 +19,19 @@ impl Painter<'_> {
             let aside = tag("span", "node-aside", [words("", &lowest), up]);
             return aside.holding(self.crash_menu(server));
         }
-        tag("div", "members", members.iter().map(|member| self.member(member)))
+        // The smaller side of a partition comes first, and scissors part it from the rest.
+        let (minority, others): (Vec<_>, Vec<_>) =
+            members.iter().partition(|member| is_cut_off(member));
+        let has_sides =
+            !minority.is_empty() && others.iter().any(|member| !member.condition.is_down);
+        let mut cards = Vec::from_iter(minority.iter().map(|member| self.member(member, "up")));
+        cards.extend(has_sides.then(|| icon(SCISSORS)));
+        cards.extend(
+            others
+                .iter()
+                .map(|member| self.member(member, if has_sides { "has quorum" } else { "up" })),
+        );
+        tag("div", "members", cards)
     }
 
     /// The other lock services have *Crash* on each server. Here the button has to ask which one.
@@ -40,15 +52,23 @@ impl Painter<'_> {
         })
     }
 
-    fn member(&self, Member { node, leads, condition }: &Member) -> Element {
+    /// `healthy` is the word for a server without a fault.
+    fn member(&self, member: &Member, healthy: &str) -> Element {
+        let Member { node, leads, lacks_quorum, condition } = member;
         let (node, names) = (*node, self.run.names());
         let (label, number) = (&names.node(node).label, names.member(node).unwrap_or_default());
         let name = format!("{} {number}", if *leads { "Leader" } else { "Server" });
         let mut faults = self.faults(node, condition);
         faults.splice(..0, condition.is_down.then(|| DOWN.into()));
-        let apart = self.apart(condition);
+        faults.extend(lacks_quorum.then(|| "no quorum".into()));
+        // The words and the gap beside a minority say more than a list of its cut links.
+        let apart = self.apart(condition).filter(|_| !lacks_quorum);
+        let is_apart = is_cut_off(member);
+        if is_apart {
+            faults.insert(0, "cut off".into());
+        }
         let state =
-            if faults.is_empty() && apart.is_none() { "up".into() } else { faults.join(", ") };
+            if faults.is_empty() && apart.is_none() { healthy.into() } else { faults.join(", ") };
         let told = vec![
             words("member-name", &name),
             tag("span", "member-state", [words("", &state)]).holding(apart),
@@ -63,7 +83,25 @@ impl Painter<'_> {
             button("member-menu", Act::Menu(node), &stop, &name, Vec::new())
                 .with("aria-haspopup", "menu")
         });
-        let class = ["member ", when(*leads, "leads "), &self.node_class(node, condition)];
+        let class = [
+            "member ",
+            when(*leads, "leads "),
+            when(is_apart, "is-minority "),
+            &self.node_class(node, condition),
+        ];
         tag("div", &class.concat(), [tag("p", "", told)]).holding(own.or(menu))
     }
+}
+
+fn is_cut_off(member: &Member) -> bool {
+    member.lacks_quorum && !member.condition.apart.is_empty()
+}
+
+/// Says so if servers are running, but none of them can reach a quorum.
+pub(super) fn lost_quorum(server: &Server) -> Option<Element> {
+    let mut running = server.members.iter().filter(|member| !member.condition.is_down).peekable();
+    let is_lost = running.peek().is_some() && running.all(|member| member.lacks_quorum);
+    let all = server.members.len();
+    let text = format!("No quorum: a change needs {} of {all} servers", all / 2 + 1);
+    is_lost.then(|| words("harm is-waste lost-quorum", &text))
 }

@@ -94,6 +94,8 @@ pub(crate) struct ShapePainters {
     pub(super) members: fn(&Painter, &Server) -> Element,
     pub(super) partition: fn(&Painter, &Server, LockId) -> Option<Element>,
     pub(super) replication: fn(&Painter) -> Element,
+    pub(super) saga: fn(&Painter) -> Element,
+    pub(super) load: fn(&Painter) -> Element,
     pub(super) votes: fn(&Painter, &Client) -> Element,
     pub(super) validity: fn(&Painter, &Client, Micros) -> Element,
     pub(super) timers: fn(&Painter, &Client) -> Element,

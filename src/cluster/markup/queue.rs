@@ -15,6 +15,8 @@ const ARC: &str = "M0 20C1 -6 19 -6 20 20";
 const HEAD: &str = "M3 5h14l-7 14z";
 /// A line from the bottom of that square to its top.
 const UPRIGHT: &str = "M10 20V4";
+/// Beside a longer name, an entry has no room for the word `lowest`.
+const LONGEST_NAME_WITH_RANK: usize = 12;
 
 /// The places of a queue, from left to right.
 struct Places<'e> {
@@ -110,6 +112,7 @@ impl Painter<'_> {
         let is_lowest = queue.iter().all(|own| own.gone.is_some() || own.number >= entry.number);
         // A token that is the entry's number stands there once.
         let rank = match entry.token.filter(|token| token.0 != entry.number && self.shows_tokens) {
+            None if entry.label.len() > LONGEST_NAME_WITH_RANK => words("entry-rank", ""),
             None => words("entry-rank", when(entry.holds && is_lowest, "lowest")),
             token => self.token(token, true),
         };

@@ -172,8 +172,8 @@ impl Painter<'_> {
             Some(user) => (format!("{user}’s "), session.state.into()),
             None => (String::new(), "idle in the pool".into()),
         };
-        let id = words(when(!has_pool, "session-id"), &format!("{} ", session.id));
-        let name = tag("span", "session-name", [words("", &format!("{owner}{noun} ")), id]);
+        let title = format!("{owner}{noun} {}", session.id);
+        let name = tag("span", "session-name", [words("", &format!("{} ", title.trim_end()))]);
         let [left, bar] = self.countdown(session.timer, "");
         let class =
             [&self.hue(session.client), "session", when(session.client.is_none(), " is-unused")]

@@ -45,6 +45,7 @@ pub(crate) fn cluster(
     let mut parts = vec![
         counts,
         painter.rule(),
+        painter.shape_or_nothing(|shapes| (shapes.saga)(&painter)),
         painter.shape_or_nothing(|shapes| (shapes.replication)(&painter)),
         tag("div", "above", above),
         painter.clients(),
@@ -57,6 +58,7 @@ pub(crate) fn cluster(
         when(waits.any(|wait| wait.is_watch), "has-watch "),
         when(tiers.is_crowd, "has-crowd "),
         when(run.names().deployment.is_independent(), "has-votes "),
+        when(!scene.saga.is_empty(), "has-saga "),
         when(tiers.has_queue, "has-queue "),
         when(tiers.session_noun.is_some(), "has-sessions "),
         when(painter.do_clocks_differ(), "has-skew "),

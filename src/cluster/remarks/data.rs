@@ -15,7 +15,9 @@ impl Teller<'_> {
     }
 
     pub fn accepts(&mut self, op: &Operation, write: &Write) {
-        let (node, value) = (op.section.client, write.value);
+        let shown =
+            narrate::cell_value(self.run, op.cell, write.value, self.run.record.event(self.id).at);
+        let (node, value) = (op.section.client, shown.unwrap_or_else(|| write.value.to_string()));
         let who = self.name(node);
         let has_retried = std::mem::take(&mut self.client(node).was_rejected);
         let lost = self.findings.iter().find_map(|finding| match finding {

@@ -135,6 +135,16 @@ impl Reading<'_> {
         matches!(state.activity, Some(Activity::Read | Activity::Work | Activity::Write))
             && state.write != WriteFate::Rejected
             && !state.is_halted()
+            && !self.stops_in_this_instant(node)
+    }
+
+    /// A program that stops when it loses the lock does so an event after its library has told it.
+    fn stops_in_this_instant(&self, node: ProcId) -> bool {
+        let later = self.run.record.events[self.moment.count()..].iter();
+        later.take_while(|event| event.at == self.moment.at).any(|event| {
+            event.node == node
+                && matches!(event.what, What::End(_) | What::Note(Testimony::Close(..)))
+        })
     }
 
     /// How a client's attempt at a majority lock stands. A typed program counts by itself and

@@ -4,10 +4,10 @@ use lockscope_core::internal::{Mechanism, insides};
 use lockscope_core::judge::Testimony;
 use lockscope_core::sim::{Micros, ProcId, What};
 use lockscope_core::systems::Fact;
-use lockscope_narrate::CONFLICT;
 use lockscope_narrate::account::Belief;
+use lockscope_narrate::{CONFLICT, named_rule, reported_value};
 
-use super::model::{Client, Key, Partition, Replication, Server, Table};
+use super::model::{Client, Key, Partition, Replication, RuleState, Server, Table};
 use super::reading::{Reading, ShapeReaders};
 
 /// The kind of the event in which a client takes a value from a row.
@@ -17,6 +17,13 @@ const NO_ROW: &str = "no-row";
 
 impl ShapeReaders {
     pub const ALL: ShapeReaders = ShapeReaders {
+        scene: |reading, scene, cost| {
+            scene.saga = reading.saga();
+            if reading.tiers.is_crowd {
+                scene.load = cost.load(reading.run, reading.moment);
+            }
+        },
+        rule: |reading, server| reading.read_rule(server),
         group: |reading, server| reading.read_group(server),
         server: |reading, server, informed| reading.read_insides(server, informed),
         client: |reading, client| reading.read_library(client),
@@ -64,6 +71,21 @@ impl Reading<'_> {
         }
     }
 
+    /// The lesson's named rule stands with the first server that has data.
+    fn read_rule(&self, server: &mut Server) {
+        let is_here = |_: &_| self.tiers.data_places().first() == Some(&server.node);
+        let Some(rule) = named_rule(self.run).filter(is_here) else { return };
+        let has_ended = self.world.events() as usize >= self.run.record.events.len();
+        let state = if rule.broken_at.is_some_and(|at| self.moment.has_seen(at)) {
+            RuleState::Broken
+        } else if rule.is_final && (rule.broken_at.is_some() || !has_ended) {
+            RuleState::Pending
+        } else {
+            RuleState::Holds
+        };
+        server.rule = Some((rule.name.into(), state));
+    }
+
     fn replication(&self, primary: ProcId, replica: ProcId) -> Replication {
         if self.world.is_down(primary) {
             Replication::Stopped
@@ -96,14 +118,18 @@ impl Reading<'_> {
         for event in self.own_past(client) {
             match &event.what {
                 What::Note(Testimony::Own(read)) if read.spec.kind == READ_COLUMN => {
-                    return Some(format!("saw {} = {}", read.text.as_deref()?, read.value?));
+                    return Some(format!(
+                        "saw {} = {}",
+                        read.text.as_deref()?,
+                        reported_value(self.run, read, event.at)?
+                    ));
                 }
                 What::Deliver(reply) => {
                     let cause = record.event(record.sending(*reply)).causes.iter().next()?;
                     let Testimony::Own(decision) = record.event(cause).note()? else { return None };
                     return match decision.spec.kind {
                         NO_ROW => Some("matched no row".into()),
-                        CONFLICT => Some("its key exists".into()),
+                        CONFLICT => Some("found the key taken".into()),
                         _ => None,
                     };
                 }

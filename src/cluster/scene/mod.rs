@@ -15,13 +15,14 @@ mod model;
 mod program;
 mod reading;
 mod riders;
+mod saga;
 mod servers;
 mod storage;
 
 pub use lockscope_core::internal::Timer;
 pub use lockscope_narrate::account::Belief;
 pub use model::{
-    Client, Condition, DOWN, Entry, Flight, Key, Member, News, Partition, Replication, Scene,
-    Server, Table, Value, Write,
+    Client, Condition, DOWN, Entry, Flight, Key, Member, News, Partition, Replication, RuleState,
+    SagaLink, Scene, Server, Table, Value, Write,
 };
 pub(crate) use reading::{Reading, ShapeReaders};

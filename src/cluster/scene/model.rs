@@ -10,6 +10,7 @@ use lockscope_diagram::Role;
 use lockscope_narrate::account::{Attempt, Belief};
 
 use crate::partition::Sides;
+use crate::waiting_cost::Load;
 
 /// What stands in place of the state of a server that is down.
 pub const DOWN: &str = "down";
@@ -31,6 +32,25 @@ pub struct Scene {
     pub sides: Sides,
     /// What waiting has cost so far, where many clients wait: `10 notifications`.
     pub cost: Option<String>,
+    /// When a crowd's requests were refused.
+    pub load: Option<Load>,
+    /// The steps of the lesson's saga.
+    pub saga: Vec<SagaLink>,
+}
+
+/// One step of a saga, and how far it has got.
+#[derive(Debug)]
+pub struct SagaLink {
+    /// What the step does.
+    pub name: String,
+    /// What its compensation does, if the program has one.
+    pub undo: Option<String>,
+    /// How often it has taken effect.
+    pub done: u32,
+    /// How often it was compensated.
+    pub undone: u32,
+    /// Its last write was rejected.
+    pub is_rejected: bool,
 }
 
 /// The faults that a node suffers from.
@@ -104,12 +124,25 @@ pub struct Server {
     pub tables: Vec<Table>,
     /// What it checks before a write, and whether that is anything at all.
     pub check: Option<(String, bool)>,
-    /// Harm that no wrong value shows: `receipt never done`.
+    /// Harm that no wrong value shows: `job “receipt” never done`.
     pub harm: Option<String>,
+    /// The rule that the lesson has named, if it stands here.
+    pub rule: Option<(String, RuleState)>,
     /// That harm needs a repair. Work that was only repeated does not.
     pub is_damaged: bool,
     /// The last writes, oldest first.
     pub writes: Vec<Write>,
+}
+
+/// How a named rule stands.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RuleState {
+    /// It is about the end of the run, which has not come yet.
+    Pending,
+    /// Nothing has broken it.
+    Holds,
+    /// The judge has found it broken.
+    Broken,
 }
 
 /// The state of the wire from a primary to its replica.
@@ -130,6 +163,8 @@ pub struct Member {
     pub node: ProcId,
     /// It is the leader.
     pub leads: bool,
+    /// It runs, but reaches too few running servers for a quorum.
+    pub lacks_quorum: bool,
     /// Its faults.
     pub condition: Condition,
 }

@@ -4,8 +4,8 @@ use lockscope_core::judge::CellId;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Instr, Line, Micros, ProcId, TaskState, World};
 use lockscope_core::systems::{Condition, Locks, Op};
-use lockscope_diagram::SEND_EMAIL;
-use lockscope_narrate::line_of;
+use lockscope_diagram::email_name;
+use lockscope_narrate::{cell_label, has_label, line_of};
 
 use crate::program::{spelled, tokens};
 use crate::tiers::Tiers;
@@ -64,8 +64,11 @@ pub(super) fn steps(
             (Instr::Call(Op::Own(verb, _)), Some((_, value))) => format!("{verb} {value}"),
             (_, Some((_, value))) if names.cells.len() == 1 => format!("read {value}"),
             (_, Some((name, value))) => format!("read {name} = {value}"),
+            (Instr::Call(Op::Read { cell, .. }), _) if has_label(run, *cell) => {
+                format!("read {}", cell_label(run, *cell))
+            }
             (Instr::Call(Op::Write { cell, .. }), _) if tiers.is_email(run, *cell) => {
-                SEND_EMAIL.into()
+                format!("send {}", email_name(run, *cell))
             }
             (Instr::Call(write @ Op::Write { .. }), _) => with_values(run, write, &words, &known),
             // A znode's path is no division.

@@ -22,6 +22,9 @@ pub(super) const ROLLBACK: &str = "rollback";
 
 /// What reads the shapes of `shapes.rs`.
 pub(crate) struct ShapeReaders {
+    /// Adds what belongs to no single node.
+    pub(super) scene: fn(&Reading, &mut Scene, &WaitingCost),
+    pub(super) rule: fn(&Reading, &mut Server),
     /// Adds the servers of a group, and returns the one that knows most.
     pub(super) group: fn(&Reading, &mut Server) -> Option<ProcId>,
     /// Adds what the given node knows.
@@ -64,8 +67,11 @@ impl<'r> Reading<'r> {
     }
 
     pub fn scene(&self, cost: &WaitingCost) -> Scene {
-        let cost = self.are_many().then(|| cost.words(self.moment));
-        let mut scene = Scene { flights: self.flights(), cost, ..Scene::default() };
+        let words = self.are_many().then(|| cost.words(self.moment));
+        let mut scene = Scene { flights: self.flights(), cost: words, ..Scene::default() };
+        if let Some(shapes) = self.shapes {
+            (shapes.scene)(self, &mut scene, cost);
+        }
         for (index, row) in self.tiers.rows.iter().enumerate() {
             if index == self.tiers.clients {
                 scene.clients = self.clients(row);

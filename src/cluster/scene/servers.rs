@@ -35,6 +35,9 @@ impl Reading<'_> {
         if is_service {
             self.read_locks(&mut server, informed);
         }
+        if let Some(shapes) = self.shapes {
+            (shapes.rule)(self, &mut server);
+        }
         self.read_data(&mut server);
         if let Some(shapes) = self.shapes.filter(|_| is_service) {
             (shapes.server)(self, &mut server, informed);
@@ -56,7 +59,13 @@ impl Reading<'_> {
 
     fn member(&self, node: ProcId) -> Member {
         let leads = !self.world.is_down(node) && self.term_led(node).is_some();
-        Member { node, leads, condition: self.condition(node) }
+        let is_with = |other: &&ProcId| {
+            !self.world.is_down(**other) && (**other == node || !self.is_apart(node, **other))
+        };
+        let group = &self.tiers.group;
+        let lacks_quorum =
+            !self.world.is_down(node) && 2 * group.iter().filter(is_with).count() <= group.len();
+        Member { node, leads, lacks_quorum, condition: self.condition(node) }
     }
 
     fn term_led(&self, node: ProcId) -> Option<u32> {

@@ -62,7 +62,11 @@ impl Reading<'_> {
             server.writes = self.writes(node);
         }
         server.inbox = self.tiers.inboxes.contains(&node).then(|| self.senders(node));
-        if server.values.iter().all(|value| value.expected.is_none()) {
+        // The named rule says what is wrong, in the story's words.
+        let rule = narrate::named_rule(self.run);
+        let is_told =
+            rule.is_some_and(|rule| rule.broken_at.is_some_and(|at| self.moment.has_seen(at)));
+        if !is_told && server.values.iter().all(|value| value.expected.is_none()) {
             (server.harm, server.is_damaged) = self
                 .harm(node, server.values.is_empty())
                 .map_or((None, false), |(words, is_damage)| (Some(words), is_damage));
@@ -97,12 +101,14 @@ impl Reading<'_> {
         let here = Some(self.run.record.event(first.event()).node).filter(|at| data.contains(at));
         let (place, words) = match first {
             Finding::Missed { job: name, .. } => {
-                (data.last().copied(), format!("{} never done", job(name)))
+                (data.last().copied(), format!("job “{}” never done", job(name)))
             }
             Finding::Duplicate { .. } if self.tiers.inboxes.contains(&node) => {
                 (here, "sent twice".into())
             }
-            Finding::Duplicate { job: name, .. } => (here, format!("{} done twice", job(name))),
+            Finding::Duplicate { job: name, .. } => {
+                (here, format!("job “{}” done twice", job(name)))
+            }
             Finding::Torn { .. } => (None, "half finished".into()),
             Finding::LostCommit { .. } => (None, "commit lost".into()),
             Finding::InvariantBroken { .. } | Finding::FinalBroken { .. } => {
@@ -257,14 +263,15 @@ impl Reading<'_> {
         let (names, who) = (self.run.names(), self.name(op.section.client));
         let home = names.homes.get(usize::from(op.cell.0));
         if self.tiers.is_email(self.run, op.cell) {
-            return format!("{who}: email");
+            return format!("{who}: {}", lockscope_diagram::email_name(self.run, op.cell));
         }
-        let sum = self.ledger.sum(op, write);
+        let shown = narrate::cell_value(self.run, op.cell, write.value, self.moment.at);
+        let sum = shown.unwrap_or_else(|| self.ledger.sum(op, write));
         match names.homes.iter().filter(|other| Some(*other) == home).count() {
             // Several values leave no room for a verb.
             _ if names.cells.len() == 1 => format!("{who} {verb} {sum}"),
             0 | 1 => format!("{who}: {sum}"),
-            _ => format!("{who}: {} = {sum}", names.cell(op.cell)),
+            _ => format!("{who}: {} = {sum}", narrate::cell_label(self.run, op.cell)),
         }
     }
 }
@@ -273,7 +280,7 @@ impl Reading<'_> {
 fn reason(why: Rejection) -> &'static str {
     match why {
         Rejection::Unmet(Unmet::Fresh) => ": exists already",
-        Rejection::Unmet(Unmet::Cells) => ": condition false",
+        Rejection::Unmet(Unmet::Cells) => ": condition failed",
         Rejection::NoSession => ": session ended",
         Rejection::NotHolder => ": not the holder",
         Rejection::Missing => ": no token",

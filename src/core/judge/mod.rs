@@ -15,6 +15,7 @@ mod own_event;
 mod queue_state;
 mod read_sets;
 mod report;
+pub(crate) mod row_history;
 mod row_reads;
 mod sections;
 mod spans;

@@ -301,17 +301,24 @@ pub fn is_declared(event: &Event<Testimony>) -> bool {
     matches!(event.note(), Some(Testimony::Grant { client, term: None, .. }) if *client == event.node)
 }
 
-/// Whether another client's request has ended a grant by putting its own value in its place.
+/// Whether a request has ended a grant by putting a new value in its place.
 #[doc(hidden)]
 pub fn is_overwrite(record: &Record<Locks>, id: EventId) -> bool {
-    let Some([free, next]) = record.events.get(id.0 as usize..id.0 as usize + 2) else {
+    let Some(free) = record.events.get(id.0 as usize) else { return false };
+    let beside = |index: u32| {
+        let event = record.events.get(index as usize)?;
+        event.note().filter(|_| (event.node, event.at) == (free.node, free.at))
+    };
+    let Some(Testimony::Free(_, why @ (TruthEnd::Removed(_) | TruthEnd::Released))) = free.note()
+    else {
         return false;
     };
-    match (free.note(), next.note()) {
-        (
-            Some(Testimony::Free(_, TruthEnd::Removed(by))),
-            Some(Testimony::Grant { client, woken, .. }),
-        ) => by == client && !woken && (free.node, free.at) == (next.node, next.at),
+    match (beside(id.0.wrapping_sub(1)), beside(id.0 + 1)) {
+        // One overwritten key can end a quorum without making a new one.
+        (Some(Testimony::Keep { of: Some(_), ended: Some(_), .. }), _) => true,
+        (_, Some(&Testimony::Grant { client, woken: false, asked, .. })) => {
+            *why == TruthEnd::Removed(client) || *why == TruthEnd::Released && !asked
+        }
         _ => false,
     }
 }

@@ -16,7 +16,7 @@ pub mod link;
 mod names;
 pub mod perspective;
 #[expect(clippy::module_inception, reason = "a reader looks for `Run` in run.rs")]
-mod run;
+pub(crate) mod run;
 mod scenario;
 pub mod why;
 

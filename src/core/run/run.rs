@@ -1,5 +1,6 @@
 //! The `Run` type: simulates and judges a compiled scenario, and keeps keyframes for seeking.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use super::compile::Compiled;
@@ -8,17 +9,18 @@ use super::fnv::Fnv;
 use super::interval_index::IntervalIndex;
 use super::names::Names;
 use crate::judge::{
-    Grant, Interval, Judge, Judgement, LockId, Operation, SessionState, Testimony, Token,
+    Grant, Interval, Judge, Judgement, LockId, Operation, OwnEvent, SessionState, Testimony, Token,
 };
 use crate::sim::budget::Overflow;
+use crate::sim::turns::Turn;
 use crate::sim::{
     Discard, Event, EventId, Limit, Micros, MsgId, ProcId, Record, Table, What, World,
 };
-use crate::systems::Locks;
 use crate::systems::commits::Commits;
-use crate::systems::label::Label;
+use crate::systems::label::{Label, OpaqueId};
 use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::resource::check::Check;
+use crate::systems::{Locks, Registry, System};
 
 /// The initial number of events between keyframes. Very long runs and many nodes increase it.
 pub const KEYFRAME_EVERY: u32 = 256;
@@ -56,9 +58,35 @@ pub struct Run {
     pub(crate) overflow: Option<Overflow>,
     pub(crate) commits: Commits,
     keyframes: Vec<World<Locks>>,
+    turns: OnceCell<Vec<Turn>>,
+    opaque_ids: OnceCell<Table<String, OpaqueId>>,
+    pub(crate) presentation: OnceCell<Rc<dyn Presentation>>,
     interval_index: IntervalIndex,
     tokens: Table<Grant, Token>,
     maybe_locks: Vec<u16>,
+}
+
+/// A lesson's own terms for values and rules. They never change a run.
+///
+/// This is a trait so that the first lesson, which has no such terms, need not download their code.
+pub trait Presentation: std::fmt::Debug + std::any::Any {
+    /// What a cell or a column such as `seats.owner` is called, if not by its name.
+    fn label(&self, name: &str) -> Option<&str>;
+
+    /// A value of that cell or column as of a time, if it is more than a number: `7 s left`.
+    fn value(&self, run: &Run, name: &str, value: i64, now: Micros) -> Option<String>;
+
+    /// The name of the rule that a scenario's `invariant` or `final` states.
+    fn rule(&self, condition: &str) -> Option<&str>;
+
+    /// The value that a system's own event reports, such as a queue's message.
+    fn reported_value(&self, run: &Run, event: &OwnEvent, now: Micros) -> Option<String>;
+
+    /// The ids of the parts that open on the timing diagram.
+    fn timing_parts(&self) -> &[String];
+
+    /// Whether the lesson has named the steps of a saga.
+    fn has_saga(&self) -> bool;
 }
 
 /// The first occurrences of certain events at a node.
@@ -152,8 +180,15 @@ impl Run {
             overflow: world.overflow(),
             commits: std::mem::take(world.observers().get()),
             keyframes,
+            turns: OnceCell::new(),
+            opaque_ids: OnceCell::new(),
+            presentation: OnceCell::new(),
             maybe_locks,
         }
+    }
+
+    pub(crate) fn turns(&self) -> &[Turn] {
+        self.turns.get_or_init(|| self.compiled.world().replay_turns())
     }
 
     /// A stretch of the intervals. It has every truth and belief that is open at this event.
@@ -272,6 +307,31 @@ impl Run {
             label.fill_parameters(&names.locals[usize::from(message.from.0)]);
         }
         Some(label)
+    }
+
+    /// The ids that the pictures replace with the name of their owner, such as those of etcd's leases.
+    #[doc(hidden)]
+    pub fn opaque_ids(&self) -> &Table<String, OpaqueId> {
+        self.opaque_ids.get_or_init(|| {
+            let mut ids = Table::new();
+            let Some(system) = self.system() else { return ids };
+            let mut counts = vec![0; self.names().nodes.len()];
+            for message in &self.record.messages {
+                let Some(id) = system.opaque_id(&message.body) else { continue };
+                ids.entry(id).or_insert_with(|| {
+                    let count = &mut counts[usize::from(message.to.0)];
+                    *count += 1;
+                    OpaqueId { owner: message.to, number: *count }
+                });
+            }
+            ids
+        })
+    }
+
+    /// The run's system, if it is one of Lockscope's own.
+    #[doc(hidden)]
+    pub fn system(&self) -> Option<&'static dyn System> {
+        Registry::standard().find(&self.compiled.scenario.system)
     }
 
     /// The run's name tables.

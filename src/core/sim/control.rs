@@ -8,8 +8,10 @@ use super::domain::{Domain, Halt, MsgId, ProcId};
 use super::kernel::{Execution, Kernel};
 use super::plan::{Fault, MessageFault, Plan};
 use super::queue::{Due, Entry};
+use super::record::Discard;
 use super::record::Sink;
 use super::time::Micros;
+use super::turns::Turn;
 use super::world::World;
 
 /// A pending entry of the event queue.
@@ -65,6 +67,13 @@ impl<D: Domain> World<D> {
     /// Keeps cancelled entries in the queue until they are due, so that two runs' queues compare.
     pub fn keep_cancelled(&mut self) {
         self.kernel.queue.tidy_at = usize::MAX;
+    }
+
+    /// Runs to the end, and returns the turns of all clients in their order.
+    pub(crate) fn replay_turns(mut self) -> Vec<Turn> {
+        self.kernel.turn_log = Some(Box::default());
+        while self.step(&mut Discard) {}
+        self.kernel.turn_log.map(|log| log.turns).unwrap_or_default()
     }
 
     /// Starts logging the instructions that main tasks execute, in this world and its clones.

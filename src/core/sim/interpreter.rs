@@ -4,11 +4,12 @@ use super::actor::Flow;
 use super::domain::{Domain, EventId, ProcId};
 use super::expr::Expr;
 use super::process::{TaskNow, TaskState, TimerKey};
-use super::program::{Instr, Line, Outcome, length_at};
+use super::program::{Instr, Line, Outcome, Pc, length_at};
 use super::queue::Due;
 use super::record::{Causes, Limit, Sink, What};
 use super::rng::{Purpose, keyed};
 use super::time::ClockKind;
+use super::turns::{ProgramLine, Turn};
 use super::world::World;
 
 /// How many instructions a task may execute without waiting; a longer stretch ends the run.
@@ -46,7 +47,11 @@ impl<D: Domain> World<D> {
             if self.kernel.budget.is_spent() {
                 return self.limit(p, Limit::Budget, sink);
             }
+            let first = EventId(self.kernel.next_event);
             causes = self.execute(p, task, lines, causes, sink);
+            if self.kernel.turn_log.is_some() {
+                self.log_turn(p, task, pc, first);
+            }
             let proc = &mut self.kernel.procs[usize::from(p.0)];
             proc.tasks[task].last = causes.iter().next();
             if proc.tasks[task].state != TaskState::Ready || !proc.alive {
@@ -54,6 +59,27 @@ impl<D: Domain> World<D> {
             }
         }
         self.limit(p, Limit::Steps, sink);
+    }
+
+    /// Logs the instruction at `pc`, which has just caused the events from `first` on.
+    #[cold]
+    fn log_turn(&mut self, client: ProcId, task: usize, pc: Pc, first: EventId) {
+        let kernel = &mut self.kernel;
+        let planned = &kernel.plan.procs[usize::from(client.0)].tasks[task];
+        let waiting = match kernel.procs[usize::from(client.0)].tasks[task].state {
+            TaskState::Waiting(waiting) => Some(waiting),
+            _ => None,
+        };
+        if let (Some(log), Some((written_in, index))) =
+            (&mut kernel.turn_log, planned.written_line(task, pc))
+        {
+            let line = ProgramLine { client, task, written_in, index };
+            let events = first..EventId(kernel.next_event);
+            log.add(
+                &planned.lines[pc].instr,
+                Turn { line, at: kernel.now, events, waiting, test: None },
+            );
+        }
     }
 
     fn execute(

@@ -10,6 +10,7 @@ use super::process::Process;
 use super::queue::{Due, Queue};
 use super::record::{Causes, Event, Sink, What};
 use super::time::Micros;
+use super::turns::TurnLog;
 
 /// One execution of an instruction by a main task: process, verb and occurrence number.
 pub type Execution = (ProcId, &'static str, u32);
@@ -39,6 +40,7 @@ pub(super) struct Kernel<D: Domain> {
     pub(super) executions: Option<Vec<Execution>>,
     /// The written line of each of them, and the first event after its turn has come.
     pub(super) execution_places: Vec<(usize, EventId)>,
+    pub(super) turn_log: Option<Box<TurnLog>>,
 }
 
 impl<D: Domain> Kernel<D> {

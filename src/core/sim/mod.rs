@@ -33,6 +33,7 @@ mod scanner;
 mod suggestions;
 mod time;
 mod timers;
+pub(crate) mod turns;
 mod world;
 
 pub use actor::{Actor, Cx, Flow};

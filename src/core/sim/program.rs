@@ -160,6 +160,18 @@ pub enum Trigger {
     Spawn { task: usize, line: usize },
 }
 
+impl<Op> Task<Op> {
+    /// The task in whose text an instruction was written, and the index of its line there. `own` is
+    /// the index of this task.
+    pub(super) fn written_line(&self, own: usize, pc: Pc) -> Option<(usize, usize)> {
+        let source = self.lines.get(pc)?.source;
+        Some(match self.trigger {
+            Trigger::Spawn { task, line } => (task, line + source),
+            _ => (own, source),
+        })
+    }
+}
+
 impl Trigger {
     pub(crate) fn is_notice(&self) -> bool {
         matches!(self, Trigger::Notice(_))

@@ -53,6 +53,7 @@ impl<D: Domain> World<D> {
             observers: D::Observers::default(),
             executions: None,
             execution_places: Vec::new(),
+            turn_log: None,
             procs,
             plan: plan.clone(),
         };
@@ -197,11 +198,7 @@ impl<D: Domain> World<D> {
             return None;
         }
         let own = &self.kernel.plan.procs[usize::from(proc.0)].tasks[task];
-        let source = own.lines.get(pc.checked_sub(state.waits().into())?)?.source;
-        Some(match own.trigger {
-            Trigger::Spawn { task, line } => (task, line + source),
-            _ => (task, source),
-        })
+        own.written_line(task, pc.checked_sub(state.waits().into())?)
     }
 
     /// The written line of each of [`World::executions`], and the first event from there on.

@@ -2,6 +2,7 @@
 
 use super::message::Body;
 use crate::judge::Testimony;
+use crate::sim::ProcId;
 
 /// A message in its protocol's own terms, short enough for an arrow.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -14,6 +15,15 @@ pub struct Label {
     pub key: Option<i64>,
     /// The values of the sender's locals, if the code can have parameters such as `:me`.
     pub locals: Vec<i64>,
+}
+
+/// Who has received an id that tells a learner nothing.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct OpaqueId {
+    /// The client.
+    pub owner: ProcId,
+    /// Its position among that client's ids, from 1.
+    pub number: u32,
 }
 
 /// Labels a message, unless its name says all. `note` is what its sender has reported with it.

@@ -1,6 +1,5 @@
 //! The interface that a lock service implements.
 
-use super::LockClient;
 use super::admin::AdminCommand;
 use super::deployment::Deployment;
 use super::domain::Locks;
@@ -11,6 +10,7 @@ use super::rules::Rules;
 use super::settings::{Preset, Setting, Settings};
 use super::steps::Step;
 use super::wording::{Wording, is_unordered};
+use super::{Body, LockClient};
 use crate::judge::{EventSpec, Hearing, Testimony};
 use crate::sim::insides::RowNote;
 use crate::sim::{Actor, Cut, Event, Micros, ProcId, one_per_line};
@@ -52,6 +52,12 @@ pub trait System: Sync {
     #[doc(hidden)]
     fn labeller(&self) -> Labeller {
         |_, _, _| None
+    }
+    /// The id that a reply hands out, if it tells a learner nothing, as that of an etcd lease.
+    /// The pictures show the name of the client that has received it instead.
+    #[doc(hidden)]
+    fn opaque_id(&self, _reply: &Body) -> Option<String> {
+        None
     }
     /// The system's own settings, in addition to [`super::COMMON`].
     fn settings(&self) -> &'static [Setting];

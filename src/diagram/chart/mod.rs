@@ -1,4 +1,4 @@
-//! The chart of a sweep. Labels, markers and dashes tell its lines apart, so it needs no colour.
+//! The chart of a sweep. Its lines differ in colour, and also in their labels, markers and dashes.
 
 mod scale;
 
@@ -6,6 +6,7 @@ use lockscope_narrate::sweep::{axis_value, quantity};
 use lockscope_sweep::{Figure, ONE, Results, Summary, Unit};
 use scale::Scale;
 
+use super::hue::HUES;
 use super::paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, filled};
 use super::paint::svg::still_svg;
 use super::palette::Role;
@@ -52,21 +53,18 @@ pub fn chart(
     let mut marks =
         vec![strong(text(Point { x: 0, y: ROW }, title.clone(), Anchor::Start, Role::Ink))];
     marks.extend(chart.axes(is_logarithmic));
-    marks.extend((0..chart.lines.len()).flat_map(|index| chart.line(index)));
-    marks.extend(
-        chart
-            .labels()
-            .into_iter()
-            .chain(pin.into_iter().flat_map(|pin| chart.pin(pin)))
-            .chain(chart.limit()),
-    );
+    let mut elements = Vec::from_iter(marks.iter().map(Primitive::element));
+    elements.extend((0..chart.lines.len()).map(|index| chart.in_colour(index, &chart.line(index))));
+    elements.extend(chart.labels());
+    let on_top = pin.into_iter().flat_map(|pin| chart.pin(pin)).chain(chart.limit());
+    elements.extend(on_top.map(|mark| mark.element()));
     let svg = Element::new("svg").with("class", "chart").with("role", "img");
     let svg = svg.with("aria-label", format!("Chart: {title}, by {}", results.label));
     let svg = svg
         .with("viewBox", format!("0 0 {width} {height}"))
         .with("width", width)
         .with("height", height);
-    svg.holding(marks.iter().map(Primitive::element))
+    svg.holding(elements)
 }
 
 /// All charts of a sweep as an SVG file, one below the other.
@@ -168,6 +166,16 @@ impl Chart<'_> {
         values.filter_map(|(value, number)| Some((self.x(*number), summary(value)?))).collect()
     }
 
+    /// A single line is black.
+    fn role(&self) -> Role {
+        if self.lines.len() > 1 { Role::Hold } else { Role::Ink }
+    }
+
+    fn in_colour(&self, index: usize, marks: &[Primitive]) -> Element {
+        let group = Element::new("g").with("class", HUES[index % HUES.len()]);
+        group.holding(marks.iter().map(Primitive::element))
+    }
+
     fn line(&self, index: usize) -> Vec<Primitive> {
         let (points, (dash, marker)) = (self.points(index), STYLES[index % STYLES.len()]);
         if points.is_empty() {
@@ -183,18 +191,18 @@ impl Chart<'_> {
             .filter(|_| self.results.axis.values.len() <= MOST_MARKERS || means.len() == 1);
         let path = |data, pen, fill| Primitive::Path { data, pen, fill };
         vec![
-            path(format!("M{}z", outline.join(" ")), None, Fill::Tint(Role::Ink)),
-            path(format!("M{}", means.join(" ")), Some(pen(Role::Ink, 18, dash)), Fill::None),
+            path(format!("M{}z", outline.join(" ")), None, Fill::Tint(self.role())),
+            path(format!("M{}", means.join(" ")), Some(pen(self.role(), 18, dash)), Fill::None),
             path(
                 markers.map(|at| format!("M{at}{marker}")).collect(),
                 None,
-                Fill::Solid(Role::Ink),
+                Fill::Solid(self.role()),
             ),
         ]
     }
 
     /// Each line's title beside its end, moved apart where ends are close.
-    fn labels(&self) -> Vec<Primitive> {
+    fn labels(&self) -> Vec<Element> {
         let end = |index: usize| Some((self.y(self.points(index).last()?.1.mean), index));
         let mut ends: Vec<_> =
             (0..self.lines.len()).filter(|_| self.lines.len() > 1).filter_map(end).collect();
@@ -205,8 +213,10 @@ impl Chart<'_> {
             let (x, title) =
                 (self.plot.right + 13, &self.results.plan.lines[self.lines[*index]].title);
             let data = format!("M{x} {y}{}", STYLES[index % STYLES.len()].1);
-            marks.push(Primitive::Path { data, pen: None, fill: Fill::Solid(Role::Ink) });
-            marks.push(text(Point { x: x + 8, y: y + 4 }, title.clone(), Anchor::Start, Role::Ink));
+            let marker = Primitive::Path { data, pen: None, fill: Fill::Solid(self.role()) };
+            let title =
+                text(Point { x: x + 8, y: y + 4 }, title.clone(), Anchor::Start, self.role());
+            marks.push(self.in_colour(*index, &[marker, title]));
             free = y + ROW;
         }
         marks

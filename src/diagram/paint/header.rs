@@ -102,7 +102,7 @@ fn story_heads(picture: &Picture, at: Micros) -> Vec<(&'static str, Vec<Primitiv
                 let line = Pen { ink: Ink::Hairline, tenths: 20, dash: Dash::Solid };
                 head.push(upright(lane.x, lane.header.bottom, picture.header_height, line));
             }
-            return (lane_hue(lane), head);
+            return (lane_hue(picture, lane), head);
         }
         let at = Point { x: lane.x, y: lane.header.bottom - 2 };
         let words = Words { size, ..Words::new(lane.label.clone(), at, Anchor::Middle) };

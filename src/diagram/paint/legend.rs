@@ -102,6 +102,10 @@ const LEGEND: &[LegendEntry] = &[
     LegendEntry { help: None, samples: &[(Swatch::Waiting, "waiting")] },
     LegendEntry { help: None, samples: &[(Swatch::Section, "works without a lock")] },
     LegendEntry {
+        help: None,
+        samples: &[(Swatch::Valid(Role::Hold), "has the lock, but is not using it")],
+    },
+    LegendEntry {
         help: Some((
             "Ladder, with every message",
             "The process is not running. Two strokes mark a pause, during which the clocks keep \

@@ -3,9 +3,12 @@
 use lockscope_core::judge::{CellId, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::ProcId;
+use lockscope_narrate::{cell_label, has_label};
 
-/// The words for a write to an inbox.
-pub const SEND_EMAIL: &str = "send email";
+/// What a write to an inbox's cell is called: `email`, unless the lesson has a label for the cell.
+pub fn email_name(run: &Run, cell: CellId) -> &str {
+    if has_label(run, cell) { cell_label(run, cell) } else { "email" }
+}
 
 /// Whether a node's label calls it a mail service, and each write to it is an email.
 /// That is so if it has one cell, or if all its writes do a `job`.

@@ -1,16 +1,18 @@
 //! What a message says, in the same words on a wire of the cluster and on an arrow of the diagram.
 
 use lockscope_core::internal::Label;
-use lockscope_core::judge::{Testimony, Token};
+use lockscope_core::judge::{Ask, Testimony, Token};
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::MsgId;
-use lockscope_narrate::CONFLICT;
+use lockscope_narrate::{CONFLICT, short_name, tally};
 
-use super::inbox::{SEND_EMAIL, is_email};
+use super::inbox::{email_name, is_email};
 use super::messages::message_label;
 
 /// A wire has room for this many letters.
 const MOST_LETTERS: usize = 22;
+/// The ids that a server chooses have at least this many letters.
+const SHORTEST_ID: usize = 6;
 
 /// A message under its name in the protocol, with what it carries, and the token to show.
 pub(crate) fn label(run: &Run, id: MsgId) -> (Label, Option<Token>) {
@@ -24,21 +26,62 @@ pub(crate) fn label(run: &Run, id: MsgId) -> (Label, Option<Token>) {
             label.gloss = format!("{} ({meaning})", label.gloss);
         }
 
+        if let Ok(count) = label.gloss.parse()
+            && answers(run, id, "WAIT")
+        {
+            label.gloss = tally(count, "replica");
+        }
+
         // A statement has the spacing of its program.
         let code = Vec::from_iter(label.code.split_whitespace()).join(" ");
-        return (Label { code, ..label }, None);
+        let [code, gloss] = [code, label.gloss].map(|text| with_owners(run, text));
+        return (Label { code, gloss, ..label }, None);
     }
     let (record, message) = (&run.record, run.record.message(id));
     let sending = record.event(record.sending(id));
     let (words, token, _) = message_label(run, id, message);
     let words = match sending.note() {
-        Some(Testimony::Write(op, _)) if is_email(run, op.cell) => SEND_EMAIL,
+        Some(Testimony::Write(op, _)) if is_email(run, op.cell) => {
+            return (Label::new("", &format!("send {}", email_name(run, op.cell))), token);
+        }
+        Some(Testimony::Ask { ask: Ask::Holder, .. }) if words == "question" => "holder check",
         Some(Testimony::Ask { .. }) => return (Label::new("", &words), None),
         None if follows_conflict(run, id) => "key exists",
         _ if words.is_empty() => message.body.name,
         _ => &words,
     };
     (Label::new("", words), token)
+}
+
+/// Replaces each id that tells a learner nothing with its owner's name: `lock/a00001` becomes
+/// `lock/A`, and the key of A's next lease `lock/A#2`.
+fn with_owners(run: &Run, text: String) -> String {
+    // Most systems have no such ids, and the cluster labels its messages in every frame.
+    if run.opaque_ids().is_empty() {
+        return text;
+    }
+    let is_separator = |letter: char| !letter.is_ascii_alphanumeric();
+    let mut replaced = String::new();
+    for piece in text.split_inclusive(is_separator) {
+        let word = piece.trim_end_matches(is_separator);
+        // A program may choose a short id, which an ordinary number or word could equal.
+        match run.opaque_ids().get(&word.to_owned()).filter(|_| word.len() >= SHORTEST_ID) {
+            Some(id) if id.number == 1 => replaced += &short_name(run, id.owner),
+            Some(id) => replaced += &format!("{}#{}", short_name(run, id.owner), id.number),
+            None => replaced += word,
+        }
+        replaced += &piece[word.len()..];
+    }
+    replaced
+}
+
+/// Whether a message is the reply to a request of this name.
+fn answers(run: &Run, reply: MsgId, request_name: &str) -> bool {
+    let (reply, earlier) = (run.record.message(reply), &run.record.messages[..reply.0 as usize]);
+    let request = earlier
+        .iter()
+        .rfind(|other| other.from == reply.to && other.body.request == reply.body.request);
+    request.is_some_and(|request| request.body.name == request_name)
 }
 
 fn cause(run: &Run, reply: MsgId) -> Option<&Testimony> {

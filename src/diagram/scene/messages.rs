@@ -131,7 +131,7 @@ pub(crate) fn message_label(
 
 fn cell(run: &Run, verb: &str, cell: CellId) -> String {
     match run.names().cells.len() {
-        0 | 1 => verb.into(),
-        _ => format!("{verb} {}", run.names().cell(cell)),
+        0 | 1 if !lockscope_narrate::has_label(run, cell) => verb.into(),
+        _ => format!("{verb} {}", lockscope_narrate::cell_label(run, cell)),
     }
 }

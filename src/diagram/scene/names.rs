@@ -2,14 +2,17 @@
 
 use lockscope_core::judge::CellId;
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, ProcId};
+use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_narrate as narrate;
 
-/// `write 90`, or `write x = 90` where there are several cells.
+/// `write 90`, or `write x = 90` where there are several cells, or where only a lesson's label
+/// says what the number is.
 pub(crate) fn value(run: &Run, verb: &str, cell: CellId, value: i64) -> String {
+    let has_format = narrate::cell_value(run, cell, value, Micros::ZERO).is_some();
+    let value = narrate::shown_value(run, cell, value, Micros::ZERO);
     match run.names().cells.len() {
-        0 | 1 => format!("{verb}{value}"),
-        _ => format!("{verb}{} = {value}", run.names().cell(cell)),
+        0 | 1 if has_format || !narrate::has_label(run, cell) => format!("{verb}{value}"),
+        _ => format!("{verb}{} = {value}", narrate::cell_label(run, cell)),
     }
 }
 

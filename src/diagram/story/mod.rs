@@ -37,7 +37,7 @@ use wording::Wording;
 
 use super::picture::{Picture, Shape};
 
-/// The options of the story's picture.
+/// The options of a sequence diagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StoryLayout {
     /// The width in pixels.
@@ -46,8 +46,8 @@ pub struct StoryLayout {
     pub height: i32,
     /// Whether grants and writes name their tokens.
     pub tokens: bool,
-    /// The events that the words speak of. Each gets a mark, except the end of a program, and
-    /// its call is not folded.
+    /// The events that the text beside the diagram mentions; it may be empty. Each of them gets a
+    /// label, except the end of a program, and its call is not folded.
     pub told: Vec<EventId>,
 }
 
@@ -70,7 +70,7 @@ pub struct StoryView {
     pub omits_texts: bool,
 }
 
-/// Lays out a run for the story.
+/// Lays out a run's sequence diagram, as a lesson shows it.
 pub fn layout_story(run: &Run, options: &StoryLayout) -> Picture {
     let plot = plot::plot(run, &options.told, run.end);
     draw(&plot, lanes::frame(&plot, options.width), options, Extent::default(), None).0

@@ -145,6 +145,7 @@ fn result(plot: &Plot, request: MsgId) -> (String, Instant) {
     let words = Set::from_iter(replies.iter().map(|reply| message_words(plot.run, *reply).0));
     let result = match &Vec::from_iter(words.iter())[..] {
         _ if is_refused => "refused",
+        _ if replies.iter().all(|reply| plot.is_countdown(*reply)) => "counting down",
         // Redis answers a renewal with 1.
         _ if ask_of(plot, request) == Some(Ask::Renew) && accepted == replies.len() => "OK",
         [only] if only.len() <= LONGEST_RESULT => only.as_str(),

@@ -222,14 +222,17 @@ impl Wording<'_> {
         // The sum shows on which read a write rests.
         if let Some(Testimony::Write(op, write)) = said
             && !is_email(run, op.cell)
-            && let Some(start) = label.gloss.strip_suffix(&write.value.to_string())
+            && let Some(start) = label.gloss.strip_suffix(&write.value.unsigned_abs().to_string())
+            && let sum = self.plot.ledger.sum(op, write)
+            && sum != write.value.to_string()
         {
-            label.gloss =
-                format!("{start}{}", self.plot.ledger.sum(op, write).replace(' ', "\u{a0}"));
+            // The result's sign is no part of the sum, but its currency is.
+            let (words, signs) = start.split_at(start.rfind(' ').map_or(0, |space| space + 1));
+            label.gloss = format!("{words}{}{sum}", signs.replace(['-', '−'], ""));
         }
         // The request has already named the cell.
-        if let Some(Testimony::Serve(.., value)) = self.cause(id) {
-            label.gloss = value.to_string();
+        if let Some(&Testimony::Serve(ref op, _, value)) = self.cause(id) {
+            label.gloss = narrate::shown_value(run, op.cell, value, self.plot.sent(id).at);
         }
         // A lock's random value is no token, and matters only to a storage that compares it.
         let operation = said.and_then(Testimony::operation);

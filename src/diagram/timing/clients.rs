@@ -3,8 +3,9 @@
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_narrate as narrate;
 
-use super::drawing::{Drawing, Extent, Layer, Wording, disc, hue, line, path};
-use super::facts::{AccessKind, Belief, Incident, IncidentKind, Span, Stop, StopKind};
+use super::coordinates::Span;
+use super::drawing::{Drawing, Extent, Layer, Wording, disc, line, path};
+use super::facts::{AccessKind, Belief, Incident, IncidentKind, Stop, StopKind};
 use super::labels::{Permille, Spot, Topic};
 use super::lanes::{ROW, Strip};
 use crate::paint::html::tag;
@@ -76,12 +77,17 @@ impl Drawing<'_> {
             StopKind::Down => {
                 self.block(stop.node, extent, "f-ground s-muted", vec!["down".into()])
             }
+            // Beside a row's hold, this line would look like a second kind of lock.
+            StopKind::Unlocked if !self.facts.story.lanes.is_empty() => {}
             StopKind::Unlocked => self.add(Layer::Bars, along("s-muted").with("stroke-width", 4)),
             StopKind::Waits => {
                 let dots = along("s-hold").with("stroke-width", 2).with("stroke-dasharray", "2 4");
                 self.add_in_hue(Layer::Guides, stop.node, dots);
                 if self.lanes.has_headroom(strip.top) {
-                    let texts = ["waits for the lock", "waits"];
+                    let texts = [
+                        if self.elects_a_leader() { "stands by" } else { "waits for the lock" },
+                        "waits",
+                    ];
                     let wording = Wording::plain("f-muted halo s-ground", texts).within(extent);
                     let spots = [above(strip) + 3, below(strip) - 3].map(Spot::centred);
                     self.label((Topic::Waits, stop.node), extent.centre(), wording, &spots);
@@ -137,6 +143,12 @@ impl Drawing<'_> {
                 };
                 (Topic::Check, wording)
             }
+            IncidentKind::GivesUp
+                if !self.facts.story.lanes.is_empty() && !self.checks_at(node, at) =>
+            {
+                self.check_mark(x, strip);
+                (Topic::Check, Wording::bold("f-fenced halo s-ground", ["stops itself", "stops"]))
+            }
             IncidentKind::Counts { yes, of, may_act: false } if 2 * yes > of => {
                 self.check_mark(x, strip);
                 let texts = [format!("{yes} of {of}, but too late"), "too late".into()];
@@ -154,7 +166,7 @@ impl Drawing<'_> {
             }
             IncidentKind::Notified => {
                 let ring = disc("f-ground s-hold", 5).with("stroke-width", 2.5);
-                let ring = tag("g", hue(node), [ring]);
+                let ring = tag("g", self.hue(node), [ring]);
                 return self.symbol(x, strip.middle(), 6, vec![ring]);
             }
             _ => return,
@@ -164,6 +176,13 @@ impl Drawing<'_> {
             [right, left]
         });
         self.label((topic, node), x, wording, rows.as_flattened());
+    }
+
+    fn checks_at(&self, client: ProcId, at: Micros) -> bool {
+        let mut incidents = self.facts.incidents.iter();
+        incidents.any(|own| {
+            (own.node, own.at) == (client, at) && matches!(own.kind, IncidentKind::Checks { .. })
+        })
     }
 
     /// The diamond where a client looks at its clock.

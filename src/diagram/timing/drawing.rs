@@ -7,14 +7,18 @@ use lockscope_core::run::Run;
 use lockscope_core::sim::{Micros, ProcId, Table};
 use lockscope_narrate as narrate;
 
-use super::facts::{Facts, Span};
+use super::coordinates::Span;
+use super::facts::Facts;
 use super::labels::{Label, LabelId, Obstacle, Permille, Spot, Topic, Wanted};
 use super::lanes::{Lanes, Strip};
-use crate::hue::HUES;
+use super::story_facts::Look;
+use crate::hue::client_hue;
 use crate::paint::primitives::Element;
 
 /// A crowded run gets only this many labels of one topic for each node.
 const MOST_LABELS: usize = 24;
+/// A growing bar has its label beside it until it is this many pixels long.
+const ROOM_FOR_A_LABEL: i32 = 60;
 
 /// The time axis.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -97,6 +101,10 @@ pub(super) struct Drawing<'r> {
     pub facts: &'r Facts,
     pub lanes: Lanes,
     pub axis: TimeAxis,
+    /// The shortest length of the axis, in pixels.
+    pub width: i32,
+    /// The time up to which the run is drawn, unless all of it is.
+    pub now: Option<Micros>,
     /// Whether the lock's lane shows tokens.
     pub shows_tokens: bool,
     /// A card has labels only in and above its bars.
@@ -110,6 +118,10 @@ pub(super) struct Drawing<'r> {
 impl Drawing<'_> {
     pub fn name(&self, node: ProcId) -> String {
         narrate::short_name(self.run, node)
+    }
+
+    pub fn hue(&self, client: ProcId) -> &'static str {
+        client_hue(self.run, client)
     }
 
     /// The position of a time, if the axis reaches that far.
@@ -137,7 +149,7 @@ impl Drawing<'_> {
 
     /// Adds a shape in a client's colour.
     pub fn add_in_hue(&mut self, layer: Layer, client: ProcId, element: Element) {
-        self.add(layer, Element::new("g").with("class", hue(client)).holding([element]));
+        self.add(layer, Element::new("g").with("class", self.hue(client)).holding([element]));
     }
 
     /// Keeps labels out of a box.
@@ -190,9 +202,26 @@ impl Drawing<'_> {
             spots: spots.into(),
             room,
             class,
-            client,
+            hue: client.map(|client| client_hue(self.run, client)),
             is_bold,
         });
+    }
+
+    /// Asks for the label of a bar that shows a lane's state.
+    pub fn label_state(&mut self, bar: Extent, look: Look, texts: Vec<String>) {
+        let owner = if let Look::Owned(client) = look { client } else { ProcId(0) };
+        let is_growing = self.now.is_some_and(|now| self.axis.position(now) == bar.right);
+        if is_growing && (bar.right - bar.left) * self.width < ROOM_FOR_A_LABEL * 1000 {
+            let wording = match look {
+                Look::Plain => Wording::bold("f-ink", texts),
+                Look::Owned(client) => Wording::bold("f-hold", texts).in_hue(client),
+                Look::Wrong => Wording::bold("f-danger", texts),
+            };
+            let [_, right] = Spot::beside((bar.top + bar.bottom) / 2, 0);
+            return self.label((Topic::Newest, owner), bar.right, wording, &[right]);
+        }
+        let class = if look == Look::Plain { "f-ink" } else { "f-ground" };
+        self.label_inside(owner, bar, Wording::bold(class, texts));
     }
 
     /// Asks for a label in the middle of a box.
@@ -236,11 +265,6 @@ impl Wording {
     pub fn in_hue(self, client: ProcId) -> Wording {
         Wording { client: Some(client), ..self }
     }
-}
-
-/// The class of a client's colour. With many clients, the colours repeat.
-pub(super) fn hue(client: ProcId) -> &'static str {
-    HUES[usize::from(client.0) % HUES.len()]
 }
 
 pub(super) fn percent(x: Permille) -> String {

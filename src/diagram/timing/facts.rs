@@ -1,36 +1,19 @@
 //! Collects what the timing diagram shows of a run. These facts have times, but no pixels.
 
 use lockscope_core::judge::{
-    Ask, CellId, Finding, IntervalKind, LockId, Rejection, Testimony, Token, TruthEnd,
+    Ask, BeliefEnd, CellId, Finding, IntervalKind, Rejection, Testimony, Token, TruthEnd,
 };
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Halt, Micros, ProcId, What, sort_by_key};
 use lockscope_narrate::Ledger;
 
+use super::coordinates::{Lane, Span};
+use super::story_facts::StoryFacts;
 use crate::scene::bars::bars;
 use crate::scene::instant::Instant;
 use crate::scene::keys::{Key, LiveKeys};
 use crate::scene::model::Stretch;
 use crate::scene::spans::LaneSpans;
-
-/// A period of time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Span {
-    pub from: Micros,
-    /// The end, which is not part of the period.
-    pub to: Micros,
-}
-
-/// A row of the diagram.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Lane {
-    /// A lock, with its real holders.
-    Lock(LockId),
-    /// A client, or one of the independent servers of a majority lock.
-    Node(ProcId),
-    /// A value in the storage.
-    Cell(CellId),
-}
 
 /// A period in which the lock service, or one server of a majority lock, records a client as the holder.
 #[derive(Clone, Copy, Debug)]
@@ -132,6 +115,8 @@ pub(super) enum IncidentKind {
         /// Whether time is left.
         passes: bool,
     },
+    /// The client stops acting as the holder, because its own timer says so.
+    GivesUp,
     /// The client counts the votes for a majority lock.
     Counts {
         /// The servers that granted it.
@@ -171,6 +156,7 @@ pub(super) struct Facts {
     pub accesses: Vec<Access>,
     pub values: Vec<Value>,
     pub incidents: Vec<Incident>,
+    pub story: StoryFacts,
     /// The end of the run. A span that ends then was still open.
     pub end: Micros,
 }
@@ -216,6 +202,7 @@ impl Facts {
             accesses: accesses(run),
             values: values(run),
             incidents,
+            story: StoryFacts::of(run),
             end: run.end,
         }
     }
@@ -237,6 +224,7 @@ impl Facts {
             accesses: self.accesses.iter().filter(|access| access.at <= now).copied().collect(),
             values: clipped(&self.values, now, |value| &mut value.span),
             incidents: self.incidents.iter().filter(|one| one.at <= now).copied().collect(),
+            story: self.story.until(now),
             end: self.end,
         }
     }
@@ -247,7 +235,13 @@ impl Facts {
         let beliefs = self.beliefs.iter().map(|belief| belief.span);
         let spans = holds.chain(beliefs).chain(self.stops.iter().map(|stop| stop.span));
         let changes = spans.map(|span| if span.to < self.end { span.to } else { span.from });
-        changes.chain(self.accesses.iter().map(|access| access.at)).max().unwrap_or(self.end)
+        let requests =
+            self.story.requests.iter().filter(|_| self.holds.is_empty()).map(|request| request.at);
+        changes
+            .chain(self.accesses.iter().map(|access| access.at))
+            .chain(requests)
+            .max()
+            .unwrap_or(self.end)
     }
 }
 
@@ -384,6 +378,9 @@ fn incidents(run: &Run) -> Vec<Incident> {
             (What::Fault("clock", _), _) => (event.node, IncidentKind::ClockJumps),
             (_, Some(&Testimony::Check(_, passes))) => {
                 (event.node, IncidentKind::Checks { passes })
+            }
+            (_, Some(Testimony::Doubt(_, BeliefEnd::Deadline | BeliefEnd::GivenUp))) => {
+                (event.node, IncidentKind::GivesUp)
             }
             (_, Some(&Testimony::Wake(_, client))) => (client, IncidentKind::Notified),
             (_, Some(Testimony::Count(_, Ask::Acquire, ballot, _, validity))) => {

@@ -3,8 +3,9 @@
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_narrate as narrate;
 
+use super::coordinates::Lane;
 use super::drawing::TimeAxis;
-use super::facts::{Facts, Lane};
+use super::facts::Facts;
 use super::labels::LabelSet;
 use super::lanes::{Lanes, ROW};
 use super::series::{Options, Room, draw};

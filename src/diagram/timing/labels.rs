@@ -56,6 +56,9 @@ pub(super) enum Topic {
     Tick,
     Fault,
     EndOfLock,
+    /// A state that has only just begun, and is too short for a label of its own.
+    Newest,
+    Countdown,
     GrantedTwice,
     Token,
     Rejection,
@@ -63,6 +66,7 @@ pub(super) enum Topic {
     Check,
     Votes,
     Delay,
+    Request,
     Read,
     Stale,
     Work,
@@ -121,8 +125,8 @@ pub(super) struct Label {
     /// The width of the bar that the label must fit into or along, if there is one.
     pub room: Option<Permille>,
     pub class: &'static str,
-    /// The client whose colour the label has.
-    pub client: Option<ProcId>,
+    /// The class of the client whose colour the label has.
+    pub hue: Option<&'static str>,
     pub is_bold: bool,
 }
 

@@ -4,7 +4,8 @@ use lockscope_core::judge::{Ask, CellId, LockId, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::ProcId;
 
-use super::facts::{Facts, Lane};
+use super::coordinates::Lane;
+use super::facts::Facts;
 
 /// The height of a row of labels.
 pub(super) const ROW: i32 = 17;
@@ -39,6 +40,8 @@ pub(super) struct Lanes {
     /// A client's strip is as high as its bar.
     pub clients: Vec<Strip>,
     pub cells: Vec<Strip>,
+    /// The lanes that only a lesson about time has, above and below the clients.
+    pub story: Vec<Strip>,
     /// The lower edge of the last lane.
     pub bottom: i32,
 }
@@ -56,6 +59,12 @@ impl Lanes {
         } else {
             stack.add(locks(run, facts).take(MOST_LOCKS), 26, 3)
         };
+        let story_lanes = |is_above| {
+            let all = facts.story.lanes.iter().enumerate();
+            all.filter(move |(_, lane)| lane.is_above == is_above)
+                .map(|(index, _)| Lane::Story(index))
+        };
+        let mut story = stack.add(story_lanes(true), 26, 3);
         let cells = Vec::from_iter(cells(run, facts).take(MOST_CELLS));
         // The labels of reads and writes need two rows below each client.
         let rows = if is_tight { ROW } else { 2 * ROW };
@@ -67,7 +76,8 @@ impl Lanes {
         // The tokens' badges fill the second row, so a rejection needs a third.
         stack.y += if facts.has_tokens() { ROW } else { 0 };
         let cells = stack.add(cells.into_iter(), 26, 3);
-        Lanes { notes_bottom, locks, clients, cells, bottom: stack.y }
+        story.extend(stack.add(story_lanes(false), 26, 3));
+        Lanes { notes_bottom, locks, clients, cells, story, bottom: stack.y }
     }
 
     /// The lanes of a card: one lock, a few clients and one cell.
@@ -82,20 +92,23 @@ impl Lanes {
         stack.y += first_gap - gap;
         let clients = stack.add(clients.into_iter(), 6, gap);
         let cells = Stack { y: cells_top }.add(cells(run, facts).take(1), 20, 0);
-        Lanes { notes_bottom: ROW, locks, clients, cells, bottom: height - 1 }
+        Lanes { notes_bottom: ROW, locks, clients, cells, story: Vec::new(), bottom: height - 1 }
     }
 
     /// Whether there is room for a labelled box above a client's bar.
     pub fn has_headroom(&self, bar_top: i32) -> bool {
-        let bottoms = self.locks.iter().chain(&self.clients).map(|strip| strip.bottom);
+        let bottoms = self.all().map(|strip| strip.bottom);
         let above = bottoms.filter(|bottom| *bottom <= bar_top).max().unwrap_or(self.notes_bottom);
         bar_top - above >= HEADROOM
     }
 
     /// The strip of a lane, if the diagram has that lane.
     pub fn find(&self, lane: Lane) -> Option<Strip> {
-        let mut all = self.locks.iter().chain(&self.clients).chain(&self.cells);
-        all.find(|strip| strip.lane == lane).copied()
+        self.all().find(|strip| strip.lane == lane)
+    }
+
+    pub fn all(&self) -> impl Iterator<Item = Strip> {
+        self.locks.iter().chain(&self.clients).chain(&self.cells).chain(&self.story).copied()
     }
 
     /// The strip of a node, if it is a client with a lane.
@@ -140,7 +153,12 @@ fn clients(run: &Run) -> impl Iterator<Item = Lane> {
 /// its shape when no client gets that far.
 fn cells(run: &Run, facts: &Facts) -> impl Iterator<Item = Lane> {
     let count = run.compiled.setup.cells.len();
-    let is_shown =
-        move |cell: &CellId| count == 1 || facts.accesses.iter().any(|access| access.cell == *cell);
+    // That a job has never written its cell can be a lesson's point.
+    let is_missed = |cell: CellId| {
+        !facts.story.lanes.is_empty()
+            && facts.values.iter().any(|value| value.cell == cell && value.expected.is_some())
+    };
+    let is_used = |cell: CellId| facts.accesses.iter().any(|access| access.cell == cell);
+    let is_shown = move |cell: &CellId| count == 1 || is_used(*cell) || is_missed(*cell);
     (0..count as u16).map(CellId).filter(is_shown).map(Lane::Cell)
 }

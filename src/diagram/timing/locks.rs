@@ -2,12 +2,15 @@
 
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::Micros;
+use lockscope_core::systems::System;
 use lockscope_narrate as narrate;
 
+use super::coordinates::Lane;
 use super::drawing::{Drawing, Extent, Layer, Stroke, Wording, disc, line, path};
-use super::facts::{Hold, Incident, IncidentKind, Lane, StopKind};
+use super::facts::{Hold, Incident, IncidentKind, StopKind};
 use super::labels::{Permille, Spot, Topic};
 use super::lanes::{ROW, Strip};
+use super::story_facts::Look;
 
 /// Shared holders get thinner bars, down to this fraction of the lane.
 const MOST_LEVELS: usize = 6;
@@ -36,11 +39,12 @@ impl Drawing<'_> {
                 let is_covered =
                     outages.iter().any(|down| down.left < extent.right && extent.left < down.right);
                 if count == 1 && !is_covered {
-                    let wording = Wording::bold("f-ground", self.holder_texts(hold));
-                    self.label_inside(hold.client, self.beside_faults(extent), wording);
+                    let look = Look::Owned(hold.client);
+                    self.label_state(self.beside_faults(extent), look, self.holder_texts(hold));
                 }
             }
-            self.reserve(Extent { left: 0, right: 1000, top: strip.top, bottom: strip.bottom });
+            let right = self.now.map_or(1000, |now| self.axis.position(now));
+            self.reserve(Extent { left: 0, right, top: strip.top, bottom: strip.bottom });
         }
         for incident in &self.facts.incidents {
             self.note(incident);
@@ -76,14 +80,22 @@ impl Drawing<'_> {
         })
     }
 
+    /// Whether the lock's holder is called the leader.
+    pub(super) fn elects_a_leader(&self) -> bool {
+        self.run.system().and_then(System::holder_noun).is_some()
+    }
+
     fn holder_texts(&self, hold: &Hold) -> Vec<String> {
-        let name = self.name(hold.client);
+        let (name, noun) = (self.name(hold.client), self.run.names().wording.lock);
         let token = hold.token.filter(|_| self.shows_tokens);
         match (hold.lane, token.map(|token| narrate::figure(self.run.names(), token))) {
             (Lane::Node(_), _) => vec![format!("{name}’s key"), name],
-            (_, None) => vec![format!("{name} holds the lock"), name],
+            (_, None) if self.elects_a_leader() => {
+                vec![format!("{name}’s term as leader"), format!("{name}’s term"), name]
+            }
+            (_, None) => vec![format!("{name} holds the {noun}"), name],
             (_, Some(token)) => vec![
-                format!("{name} holds the lock, token {token}"),
+                format!("{name} holds the {noun}, token {token}"),
                 format!("{name}, token {token}"),
                 format!("{name}: {token}"),
                 name,
@@ -95,6 +107,9 @@ impl Drawing<'_> {
     fn note(&mut self, &Incident { node, at, kind }: &Incident) {
         let name = self.name(node);
         let (topic, texts) = match kind {
+            IncidentKind::Expires if self.elects_a_leader() => {
+                (Topic::EndOfLock, ["term ends", "term ends"])
+            }
             IncidentKind::Expires => (Topic::EndOfLock, ["lock expires", "expires"]),
             IncidentKind::EndsEarly => (Topic::EndOfLock, ["lock ends early", "ends early"]),
             IncidentKind::WouldExpire if !self.is_card => {

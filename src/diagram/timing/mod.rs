@@ -8,6 +8,7 @@
 //! | what the diagram takes from a run | `facts.rs` |
 //! | the lanes and their heights | `lanes.rs` |
 //! | how a fact looks, and its label | `locks.rs`, `clients.rs`, `storage.rs` |
+//! | the further lanes of a lesson about time | `story_facts.rs` and the other `*_facts.rs`; `story_lanes.rs` draws them |
 //! | where a label goes | `labels.rs` |
 //! | the outcomes of a band, and their names | `outcome.rs` |
 //! | which lengths of a fault the stage tries | `lengths.rs` |
@@ -17,16 +18,22 @@
 
 mod band;
 mod clients;
+mod coordinates;
 mod drawing;
 mod facts;
 mod files;
+mod job_facts;
 mod labels;
 mod lanes;
+mod lease_facts;
 mod lengths;
 mod locks;
 mod outcome;
+mod row_facts;
 mod series;
 mod storage;
+mod story_facts;
+mod story_lanes;
 mod summary;
 
 pub use band::{Cell, CellContent};

@@ -52,6 +52,9 @@ impl Outcome {
         let ending = Ending::of(run);
         let verdict = || narrate::result(run).word.trim_end_matches('.').to_lowercase();
         let (kind, label) = match ending {
+            _ if narrate::named_rule(run).is_some_and(|rule| rule.broken_at.is_some()) => {
+                (OutcomeKind::Harm, "rule broken".into())
+            }
             _ if ending.severity() >= Severity::Waste => {
                 (OutcomeKind::Harm, lost_sum(run).map_or_else(verdict, |sum| sum + " lost"))
             }

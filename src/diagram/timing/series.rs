@@ -7,8 +7,9 @@ use lockscope_core::sim::{Micros, ProcId, Table};
 use lockscope_narrate as narrate;
 use lockscope_sweep::round_step;
 
-use super::drawing::{Drawing, Layer, TimeAxis, Wording, disc, hue, line, pinned};
-use super::facts::{Facts, Lane};
+use super::coordinates::Lane;
+use super::drawing::{Drawing, Layer, TimeAxis, Wording, disc, line, pinned};
+use super::facts::Facts;
 use super::labels::{
     BADGE_PADDING, Label, LabelPlaces, LabelSet, Placed, Spot, Topic, Wanted, place, text_width,
 };
@@ -19,6 +20,7 @@ use crate::picture::Anchor;
 use crate::text_width::fit;
 
 const PAGE: Micros = Micros::from_secs(20);
+const MOST_HOLDS_ON_A_PAGE: usize = 4;
 const MOST_TICKS: u64 = 6;
 const NAME_SIZE: i32 = 13;
 
@@ -89,10 +91,13 @@ impl LiveRun {
         with_labels(vec![frame], 0, options, earlier).remove(0)
     }
 
-    /// An axis for a run without a fault to drag. A long run is shown a page at a time.
+    /// An axis for a run without a fault to drag. A long run is shown a page at a time, unless it is
+    /// a lesson's and has few holders.
     pub fn axis_around(&self, now: Micros) -> TimeAxis {
         let last_change = self.facts.last_change();
-        if last_change.0 <= 2 * PAGE.0 {
+        let is_told =
+            !self.facts.story.lanes.is_empty() && self.facts.holds.len() <= MOST_HOLDS_ON_A_PAGE;
+        if last_change.0 <= 2 * PAGE.0 || is_told {
             return TimeAxis::beyond(last_change);
         }
         let start = Micros(now.min(last_change).0 / PAGE.0 * PAGE.0);
@@ -137,6 +142,8 @@ fn without_labels(
         facts: so_far.as_ref().unwrap_or(facts),
         lanes,
         axis: options.axis,
+        width: options.label_sets.iter().map(|set| set.width).min().unwrap_or(0),
+        now,
         shows_tokens: options.shows_tokens || facts.has_tokens(),
         is_card: card_height.is_some(),
         layers: Default::default(),
@@ -150,6 +157,9 @@ fn without_labels(
     drawing.locks();
     drawing.clients();
     drawing.storage();
+    if !drawing.is_card {
+        drawing.story_lanes();
+    }
     (Diagram { height, elements: drawing.layers.concat() }, drawing.wanted)
 }
 
@@ -171,8 +181,7 @@ fn label_group<'s>(
         words(text, spot, set.size, &format!("{}{weight} {sets}", label.class))
     });
     let group = pinned(label.x).holding(texts);
-    let group =
-        label.client.into_iter().fold(group, |group, client| group.with("class", hue(client)));
+    let group = label.hue.into_iter().fold(group, |group, hue| group.with("class", hue));
     (!places.is_empty()).then_some(group)
 }
 
@@ -197,21 +206,23 @@ fn words(text: &str, spot: Spot, size: i32, class: &str) -> Element {
 impl Drawing<'_> {
     /// Writes the name of each lane to the left of the axis.
     fn names(&mut self, gutter: i32) {
-        let Lanes { locks, clients, cells, .. } = &self.lanes;
-        let strips = locks.iter().chain(clients).chain(cells);
-        let names = Vec::from_iter(strips.map(|strip| self.lane_name(*strip, gutter)));
+        let names = Vec::from_iter(self.lanes.all().map(|strip| self.lane_name(strip, gutter)));
         self.add(Layer::Rails, tag("g", "", names));
     }
 
     fn lane_name(&self, strip: Strip, gutter: i32) -> Element {
         let (names, y) = (self.run.names(), strip.middle());
         let name = match strip.lane {
+            Lane::Lock(_) if self.lanes.locks.len() == 1 && self.elects_a_leader() => {
+                "Leader".into()
+            }
             Lane::Lock(_) if self.lanes.locks.len() == 1 => "Lock".into(),
+            Lane::Story(index) => self.facts.story.lanes[index].name.clone(),
             Lane::Lock(lock) => names.lock(lock).into(),
             Lane::Node(node) => self.name(node),
             Lane::Cell(cell) => match names.homes.get(usize::from(cell.0)) {
                 Some(home) if names.cells.len() == 1 => names.node(*home).label.clone(),
-                _ => names.cell(cell).into(),
+                _ => narrate::cell_label(self.run, cell).into(),
             },
         };
         match strip.lane {
@@ -220,7 +231,11 @@ impl Drawing<'_> {
                 let x = radius - gutter;
                 let letter =
                     words(&name, Spot { dx: x, ..Spot::centred(y) }, NAME_SIZE, "f-ground strong");
-                tag("g", hue(node), [disc("f-hold", radius).with("cx", x).with("cy", y), letter])
+                tag(
+                    "g",
+                    self.hue(node),
+                    [disc("f-hold", radius).with("cx", x).with("cy", y), letter],
+                )
             }
             _ => {
                 let spot = Spot { anchor: Anchor::Start, dx: -gutter, y };

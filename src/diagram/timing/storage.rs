@@ -1,14 +1,16 @@
 //! Draws the storage's lanes, and the arrows of reads and writes.
 
-use lockscope_core::judge::Rejection;
-use lockscope_core::sim::ProcId;
+use lockscope_core::judge::{CellId, Rejection, Unmet};
+use lockscope_core::sim::Micros;
 use lockscope_narrate as narrate;
 
 use super::clients::{below, rounded};
-use super::drawing::{Drawing, Extent, Layer, Stroke, Wording, disc, hue, line, path};
-use super::facts::{Access, AccessKind, Lane, Value};
+use super::coordinates::Lane;
+use super::drawing::{Drawing, Extent, Layer, Stroke, Wording, disc, line, path};
+use super::facts::{Access, AccessKind, Value};
 use super::labels::{Permille, Spot, Topic};
 use super::lanes::{ROW, Strip};
+use super::story_facts::Look;
 use crate::paint::html::tag;
 use crate::paint::primitives::Element;
 
@@ -20,24 +22,48 @@ impl Drawing<'_> {
     pub(super) fn storage(&mut self) {
         let facts = self.facts;
         facts.values.iter().for_each(|value| self.value(value));
-        facts.accesses.iter().for_each(|access| self.access(access));
+        for access in &facts.accesses {
+            if !self.is_part_of_a_write(access) {
+                self.access(access);
+            }
+        }
+    }
+
+    /// Whether a read is so close to its write that a lesson's picture is clearer with one arrow.
+    fn is_part_of_a_write(&self, read: &Access) -> bool {
+        let is_its_write = |write: &Access| {
+            (write.client, write.cell, write.kind) == (read.client, read.cell, AccessKind::Write)
+                && read.at < write.at
+                && self.axis.position(write.at) - self.axis.position(read.at) < SHORTEST_FLIGHT
+        };
+        read.kind == AccessKind::Read
+            && !self.facts.story.lanes.is_empty()
+            && self.facts.accesses.iter().any(is_its_write)
     }
 
     fn value(&mut self, value: &Value) {
         let Some(strip) = self.lanes.find(Lane::Cell(value.cell)) else { return };
         let Some(extent) = self.lasting_extent(value.span, strip) else { return };
-        let amount = narrate::amount(self.run, value.value);
-        let (class, wording) = match value.expected.map(|right| narrate::amount(self.run, right)) {
-            Some(right) => {
-                let texts =
-                    [format!("{amount}, should be {right}"), format!("{amount}, not {right}")];
-                ("f-danger s-ground", Wording::bold("f-ground", texts.into_iter().chain([amount])))
-            }
-            None => ("t-ink s-ground", Wording::bold("f-ink", [amount])),
+        let shown = |number| self.shown(value.cell, number, value.span.from);
+        let amount = shown(value.value);
+        let (look, texts) = match value.expected.map(shown) {
+            Some(right) => (
+                Look::Wrong,
+                vec![
+                    format!("{amount}, should be {right}"),
+                    format!("{amount}, not {right}"),
+                    amount,
+                ],
+            ),
+            None => (Look::Plain, vec![amount]),
         };
-        self.add(Layer::Bars, extent.rect(class).with("stroke-width", 2));
-        self.reserve(extent);
-        self.label_inside(ProcId(0), extent, wording);
+        self.state_bar(extent, look, texts);
+    }
+
+    /// A cell's value in the terms of its lesson, or else as an amount.
+    fn shown(&self, cell: CellId, value: i64, at: Micros) -> String {
+        narrate::cell_value(self.run, cell, value, at)
+            .unwrap_or_else(|| narrate::amount(self.run, value))
     }
 
     fn access(&mut self, access: &Access) {
@@ -58,7 +84,7 @@ impl Drawing<'_> {
         } else {
             let (y, head) =
                 if is_read { (start + 4, "M0-4 4 4h-8z") } else { (end - 4, "M0 5 5-4h-10z") };
-            let head = tag("g", hue(access.client), [strength(path("f-hold", head))]);
+            let head = tag("g", self.hue(access.client), [strength(path("f-hold", head))]);
             self.symbol(x, y, if is_read { 0 } else { 4 }, vec![head]);
         }
         if !is_repeated {
@@ -96,7 +122,16 @@ impl Drawing<'_> {
             AccessKind::Write => "write",
             AccessKind::Claim => "claim",
         };
-        let texts = match access.value.map(|value| narrate::amount(self.run, value)) {
+        let texts = match access.value.map(|value| self.shown(access.cell, value, access.at)) {
+            Some(amount) if self.lanes.cells.len() > 1 => {
+                let name = narrate::cell_label(self.run, access.cell);
+                let shortest = if access.kind == AccessKind::Read { verb } else { &amount };
+                vec![
+                    format!("{verb} {name}: {amount}"),
+                    format!("{verb} {amount}"),
+                    shortest.into(),
+                ]
+            }
             // The storage's lane shows what a read returns, but not what a rejected write carries.
             Some(amount) if access.kind == AccessKind::Read => {
                 vec![format!("{verb} {amount}"), verb.into()]
@@ -154,6 +189,7 @@ impl Drawing<'_> {
                 Some(format!("{} < {}", figure(token), figure(highest)))
             }
             (Rejection::Version, _) => Some("old version".into()),
+            (Rejection::Unmet(Unmet::Fresh), _) => Some("row exists".into()),
             _ => None,
         };
         let texts = match reason {

@@ -69,6 +69,8 @@ impl Lengths {
         Summary { tone, title: format!("{lead} {title}"), text }
     }
 
+    /// Explains, as a sum of durations, why a fault of this length is the shortest that loses an update.
+    /// `None` unless the faulty client's write arrives just after the next holder has read.
     fn why_this_long(&self, run: &Run, length: Micros) -> Option<String> {
         let (last, lost) = lost_update(run)?;
         let read = time(run, read_before(run, &last, lost.event)?);

@@ -57,6 +57,10 @@ impl FrontMatterReader<'_, '_> {
         if scenario.is_some() && table.contains_key("scenarios") {
             f.get("scenarios");
         }
+        // `story_terms.rs` reads these, because a `Lesson` has no place for them.
+        for key in super::story_terms::KEYS {
+            f.get(key);
+        }
         self.rest(f);
         Some(Lesson {
             id: id.unwrap_or_default(),

@@ -63,7 +63,7 @@ pub const WORDS: &[Form] = &[
         "await [LOCK]",
         "await",
         &["ok", "refused", "lost"],
-        "Waits for a notification. Ok: an entry was deleted, so the client must list the queue \
+        "Waits for a notification. Ok: an entry was deleted or the connection was lost, so the client must list the queue \
          again. Refused: the client has no watch. Lost: its session has expired.",
     ),
     call(

@@ -13,6 +13,7 @@ const KEYS: [&str; 12] = [
     "explains",
 ];
 const DETAILS: [(&str, Detail); 2] = [("value", Detail::Value), ("validity", Detail::Validity)];
+const TIMING: &str = "timing";
 const WANTED: &str = "expected `{#id at=\"EVENT\"}` at the end of the heading";
 
 /// A beat, with the byte offsets of its attributes. A missing attribute has that of the heading.
@@ -27,6 +28,8 @@ pub struct BeatDraft {
     pub mark_byte: usize,
     pub on_byte: usize,
     pub beside_byte: usize,
+    /// It opens on the timing diagram, which `PictureKind` cannot say.
+    pub shows_timing: bool,
 }
 
 /// An attribute's value and its byte offset, if the heading has it.
@@ -45,6 +48,12 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
         let message = format!("found the id `{}`", short(id));
         source.wrong(id_byte, format!("{message}, expected lower-case letters, digits and `-`"));
     }
+    let shows_timing = shown.is_some_and(|(word, _)| word == TIMING);
+    let pictures = [
+        ("history", PictureKind::History),
+        ("cluster", PictureKind::Cluster),
+        (TIMING, PictureKind::Cluster),
+    ];
     let beat = Beat {
         id: id.into(),
         title: String::new(),
@@ -53,7 +62,7 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
         blocks: Vec::new(),
         deed: deed(source, [leads_to, button, on, goal, hint]),
         sweep: sweep.map(|(id, _)| id.into()),
-        picture: choice(source, shown, "picture", PictureKind::ALL.map(|kind| (kind.word(), kind))),
+        picture: choice(source, shown, "picture", pictures),
         explains: choice(source, explains, "detail", DETAILS),
         mark: mark.map(|(id, _)| id.into()),
         beside: beside.map(|(name, _)| name.into()),
@@ -72,14 +81,15 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
         mark_byte,
         on_byte,
         beside_byte,
+        shows_timing,
     })
 }
 
-fn choice<T: Copy>(
+fn choice<T: Copy, const N: usize>(
     source: &mut Source<'_>,
     attribute: Attribute<'_>,
     what: &str,
-    choices: [(&str, T); 2],
+    choices: [(&str, T); N],
 ) -> Option<T> {
     let (word, byte) = attribute?;
     let chosen = choices.iter().find(|choice| choice.0 == word).map(|choice| choice.1);

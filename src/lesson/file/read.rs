@@ -3,12 +3,15 @@
 use std::ops::Range;
 use std::path::Path;
 
+use lockscope_narrate::StoryTerms;
 use toml::de::DeTable;
 
 use super::front_matter::front;
+use super::kind::{FileKind, has_only_scenarios};
 use super::markdown::{body, id_of_stem};
 use super::punctuation::{FENCE, Parts, Trouble, plain};
 use super::source::{Located, Source};
+use super::story_terms::story_terms;
 use super::toml_errors::syntax_errors;
 use super::toml_reader::short;
 use super::validate::Checker;
@@ -48,6 +51,7 @@ pub struct Draft {
     /// Warnings about things that are probably unintended.
     pub notes: Vec<Located>,
     surprises: Vec<Located>,
+    terms: StoryTerms,
     /// A warning if the file is an exported run, and the simulation now gives another one.
     pub difference: Option<String>,
 }
@@ -57,6 +61,12 @@ impl Draft {
     #[doc(hidden)]
     pub fn surprises(&self) -> &[Located] {
         &self.surprises
+    }
+
+    /// The terms in which the lesson's pictures show its data.
+    #[doc(hidden)]
+    pub fn story_terms(&self) -> &StoryTerms {
+        &self.terms
     }
 
     /// Returns the lesson if it can run.
@@ -93,18 +103,18 @@ impl Draft {
 pub fn draft(file: &str) -> Result<Draft, String> {
     let bytes = input::bytes(file)?;
     if file == "-" {
-        return Ok(draft_with(&bytes, &|_| true));
+        return Ok(draft_with(file, &bytes, &|_| true));
     }
     let path = Path::new(file);
     let folder = path.parent().unwrap_or(Path::new(""));
-    let mut draft = draft_with(&bytes, &|name| folder.join(name).is_file());
+    let mut draft = draft_with(file, &bytes, &|name| folder.join(name).is_file());
     draft.named_alike(path);
     Ok(draft)
 }
 
 /// Parses the content of a file whose neighbours are known to exist.
 pub fn draft_of_bytes(name: &str, bytes: &[u8]) -> Draft {
-    let mut draft = draft_with(bytes, &|_| true);
+    let mut draft = draft_with(name, bytes, &|_| true);
     draft.named_alike(Path::new(name));
     draft
 }
@@ -129,7 +139,7 @@ pub fn read(path: &Path) -> Result<Lesson, ReadError> {
 /// # Errors
 /// All errors, in file order.
 pub fn parse(text: &str) -> Result<Lesson, Vec<Located>> {
-    draft_with(text.as_bytes(), &|_| true).published()
+    draft_with("", text.as_bytes(), &|_| true).published()
 }
 
 impl Draft {
@@ -161,18 +171,30 @@ impl Draft {
     }
 }
 
-pub(super) fn draft_with(bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Draft {
-    if input::begins_as_json(bytes) {
-        let place = SourcePosition { line: 1, column: 1 };
-        let at_top = |message: String| Located { place, message };
+/// The message for a file of another kind, whose errors as a lesson would only mislead.
+fn other_kind(name: &str, bytes: &[u8]) -> Option<String> {
+    let kind = FileKind::of(name, bytes);
+    let has_tabs = || input::text(bytes).is_ok_and(|text| !has_only_scenarios(&text));
+    if kind == FileKind::Playground && has_tabs() {
+        return None;
+    }
+    kind.refusal(
+        &[FileKind::Lesson, FileKind::Scenario, FileKind::ExportedRun],
+        "a lesson or a scenario",
+    )
+}
+
+pub(super) fn draft_with(name: &str, bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Draft {
+    let at_top = |message| Located { place: SourcePosition { line: 1, column: 1 }, message };
+    if let Some(message) = other_kind(name, bytes) {
+        return Draft { wrong: vec![at_top(message)], ..Draft::default() };
+    } else if input::begins_as_json(bytes) {
         return match exported_run::read(bytes) {
             Ok((lesson, difference)) => Draft {
                 lesson: Some(lesson),
-                wrong: Vec::new(),
                 lacks: vec![at_top("found an exported run, expected a lesson".into())],
-                notes: Vec::new(),
-                surprises: Vec::new(),
                 difference,
+                ..Draft::default()
             },
             Err(message) => Draft { wrong: vec![at_top(message)], ..Draft::default() },
         };
@@ -187,7 +209,7 @@ pub(super) fn draft_with(bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Draft {
     };
     let (text, trouble) = plain(&text);
     let mut source = Source::new(&text);
-    let lesson = lesson(&mut source, trouble, exists);
+    let (lesson, terms) = lesson(&mut source, trouble, exists).unzip();
     let sorted = |mut errors: Vec<Located>| {
         errors.sort();
         errors.dedup();
@@ -200,6 +222,7 @@ pub(super) fn draft_with(bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Draft {
         lacks: sorted(lacks),
         notes: sorted([notes.clone(), advice].concat()),
         surprises: sorted(notes),
+        terms: terms.unwrap_or_default(),
         difference: None,
     }
 }
@@ -208,7 +231,7 @@ fn lesson(
     source: &mut Source<'_>,
     trouble: Option<Trouble>,
     exists: &dyn Fn(&str) -> bool,
-) -> Option<Lesson> {
+) -> Option<(Lesson, StoryTerms)> {
     let (front_at, rest) = split(source)?;
     let from = front_at.start;
     let words = body(source, rest, exists);
@@ -237,7 +260,10 @@ fn lesson(
         teacher::check(source, &lesson.teach, &words);
     }
     Checker { source, tree: &tree, base: from }.check(&lesson, &words);
-    Some(lesson)
+    let timed = words.beats.iter().filter(|draft| draft.shows_timing);
+    let timing_parts = timed.map(|draft| draft.beat.id.clone()).collect();
+    let terms = StoryTerms { timing_parts, ..story_terms(source, tree.get_ref(), from, &lesson) };
+    Some((lesson, terms))
 }
 
 /// Reports a third `+++` line. Otherwise part of the front matter would be parsed as body text.
@@ -271,10 +297,8 @@ fn split(source: &mut Source<'_>) -> Option<(Range<usize>, usize)> {
             return Some((0..text.len(), text.len()));
         }
         Parts::Unopened(start) => {
-            let found = match text.get(start..).and_then(|rest| rest.lines().next()) {
-                None => "an empty file".into(),
-                Some(line) => format!("`{}`", short(line.trim_end())),
-            };
+            let found =
+                format!("`{}`", short(text[start..].lines().next().unwrap_or_default().trim_end()));
             // The text may have been pasted with its code fence from a manual or a chat.
             let or = match found.starts_with("````") {
                 true => "; remove the code fence around the text",

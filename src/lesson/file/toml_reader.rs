@@ -194,7 +194,7 @@ impl FrontMatterReader<'_, '_> {
         &mut self,
         value: &'v TomlValue<'t>,
         expected: &str,
-        read: fn(&mut Self, &'v TomlValue<'t>) -> Option<T>,
+        read: impl Fn(&mut Self, &'v TomlValue<'t>) -> Option<T>,
     ) -> Option<Vec<T>> {
         let DeValue::Array(array) = value.get_ref() else {
             self.unexpected(value, expected);

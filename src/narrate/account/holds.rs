@@ -4,7 +4,7 @@ use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{BeliefEnd, Grant, Interval, IntervalKind, LockId, Token};
 use lockscope_core::run::Run;
 use lockscope_core::run::why::is_presumed;
-use lockscope_core::sim::{EventId, ProcId, What};
+use lockscope_core::sim::{EventId, Micros, ProcId, What};
 
 use super::node::{Process, Request};
 use super::replay::Account;
@@ -186,4 +186,11 @@ pub fn is_regained(run: &Run, grant: Grant, id: EventId) -> bool {
         .iter()
         .filter(|own| own.kind == IntervalKind::Belief && own.grant == grant && own.began < id);
     earlier.next_back().is_some_and(|belief| belief.to < run.record.event(id).at)
+}
+
+/// The lock, the start and the end of each grant up to a time.
+pub fn past_holds(run: &Run, now: Micros) -> Vec<(LockId, Micros, Micros)> {
+    let all = run.judgement.intervals.iter();
+    let truths = all.filter(|own| own.kind == IntervalKind::Truth && own.from <= now);
+    truths.map(|truth| (truth.lock, truth.from, truth.to.min(now))).collect()
 }

@@ -21,7 +21,7 @@ mod restart_delay;
 mod sessions;
 mod severity;
 
-pub use holds::{Belief, Hold, Tenure, is_regained};
+pub use holds::{Belief, Hold, Tenure, is_regained, past_holds};
 pub use moment::Moment;
 pub use node::{Attempt, NodeState, Process, Progress, WriteFate};
 pub use reach::{Leadership, Quorum};

@@ -99,7 +99,7 @@ pub(super) fn between(
     run: &Run,
     first: EventId,
     last: EventId,
-) -> impl Iterator<Item = (EventId, &Event<Testimony>)> {
+) -> impl Iterator<Item = (EventId, &Event<Testimony>)> + Clone {
     (first.0..=last.0).rev().map(EventId).map(|id| (id, run.record.event(id)))
 }
 

@@ -1,9 +1,11 @@
 //! Finds what keeps a client from going on: what it waits for, or was refused by.
 
-use lockscope_core::internal::Mechanism;
-use lockscope_core::judge::{Ask, Grant, Interval, IntervalKind, LockId, Reason, Stall, Testimony};
-use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, Micros, Outcome, ProcId, TaskState, World};
+use lockscope_core::internal::{Mechanism, ProgramLine, Turn};
+use lockscope_core::judge::{
+    Ask, Grant, Interval, IntervalKind, LockId, Reason, Seat, Stall, Testimony,
+};
+use lockscope_core::run::{NodeKind, why};
+use lockscope_core::sim::{EventId, Micros, MsgId, Outcome, ProcId, TaskState, What, World};
 use lockscope_core::systems::Locks;
 
 use super::loss::between;
@@ -11,12 +13,19 @@ use super::retention::Retention;
 use super::vote::Vote;
 use crate::narrator::Narrator;
 
+/// A request that has waited less may still run into its timeout.
+const LONGEST_TIMEOUT: Micros = Micros::from_secs(10);
+
 /// One link in the answer to "Why does this client not go on?"
 pub(super) enum Obstacle<'r> {
     /// This client keeps a row, or a session of the pool.
     Row(ProcId),
     /// This node is down, paused or cut off, or else the quorum behind it is.
     Silence(ProcId),
+    /// This request of its own, or the reply to it, has been lost, and no timeout ends the wait.
+    Unanswered(MsgId),
+    /// In this event, its session has expired and has taken its queue entry with it.
+    SessionExpired(EventId),
     /// It waits on the watch of this request, whose entry had already gone.
     VanishedEntry(EventId),
     /// It waits for a notification without a watch.
@@ -30,8 +39,28 @@ pub(super) enum Obstacle<'r> {
     Holder(&'r Interval),
     /// This grant has ended, but has taken too much of the run.
     LongHold(&'r Interval),
-    /// No server knows the holder of a lock in a table. This client was the last to take it.
-    LastHolder(ProcId),
+    /// In this event, a request of this client has created the key, lease or entry that is in the way.
+    Origin(ProcId, EventId),
+    /// In this event, a statement has locked the row that is in the way.
+    RowLock(EventId),
+    /// In this event, a statement matches no row, or finds its key taken.
+    FailedStatement(EventId),
+    /// `now()` stands still since this `BEGIN`.
+    FrozenTime(&'r Turn),
+    /// In this event, a statement has written the row that makes others fail.
+    RowWrite(EventId),
+    /// A client that has the lock is still in this turn, and has been for long.
+    LongTurn(&'r Turn),
+    /// A client that has the lock has ended its program with this line.
+    Stopped(ProgramLine),
+    /// After this test, a client has turned down a lock that it had got.
+    Test(ProgramLine),
+    /// A client has the lock, but this test does not let it leave its loop.
+    LoopTest(ProgramLine),
+    /// A client has the lock, and this call of it has failed so many times since.
+    Failures(ProgramLine, usize),
+    /// In this event, the holder sets its key again, so that its value can be another one.
+    SetAgain(EventId),
     /// It has got the lock this many times in a row, and has not acted on it.
     UnusedGrants(usize),
     /// Why a grant lasts.
@@ -93,12 +122,146 @@ impl<'r> Narrator<'r> {
             .find(|(client, _)| *client == waiter.client)
             .map(|(_, keeper)| Obstacle::Row(*keeper));
         let lock = self.wanted_lock(waiter).or_else(|| self.observed_lock(waiter));
-        let alone = self.silence(waiter).or(row).or_else(|| self.vain_wait(waiter, lock?));
-        match (alone, lock) {
-            (Some(obstacle), _) => vec![obstacle],
-            (None, Some(lock)) => self.obstacles_at_lock(waiter, lock),
-            (None, None) => Vec::new(),
+        if let Some(obstacle) = self.silence(waiter).or_else(|| self.lost_request(waiter)) {
+            return vec![obstacle];
+        } else if let Some(Obstacle::Row(keeper)) = row {
+            let locking = self.row_locking(keeper, waiter.last);
+            let since = locking.and_then(|locking| self.inactivity(keeper, locking));
+            return row.into_iter().chain(locking.map(Obstacle::RowLock)).chain(since).collect();
         }
+        let Some(lock) = lock else {
+            let is_stalled = self.judged.stalled.iter().any(|(own, _)| *own == waiter.client);
+            return if is_stalled { self.obstacles_in_table(waiter) } else { Vec::new() };
+        };
+        let nearest = match self.vain_wait(waiter, lock) {
+            Some(obstacle) => vec![obstacle],
+            None => self.obstacles_at_lock(waiter, lock),
+        };
+        self.expired_session(waiter).into_iter().chain(nearest).collect()
+    }
+
+    /// The obstacle if a client waits without a timeout for a request that has been lost.
+    fn lost_request(
+        &self,
+        &Waiter { client, last, ref world, .. }: &Waiter,
+    ) -> Option<Obstacle<'r>> {
+        let (TaskState::Waiting(waiting), _) = world.task(client, 0)? else { return None };
+        let (record, request) = (&self.run.record, self.request(client, waiting, last)?);
+        let mut later = record.messages[request.0 as usize + 1..].iter();
+        let has_gone_on = later.any(|message| message.from == client && message.sent <= last);
+        let waited = self.now.since(record.event(record.sending(request)).at);
+        let is_overdue = waited >= LONGEST_TIMEOUT || self.run.stuck;
+        let is_lost = |message| record.message(message).lost.is_some_and(|at| at <= last);
+        let hangs = is_lost(request) || why::answer(self.run, request, last).is_some_and(is_lost);
+        (hangs && !has_gone_on && is_overdue).then_some(Obstacle::Unanswered(request))
+    }
+
+    /// The expiry that has removed a waiter's queue entry, if the client has not made a new one.
+    fn expired_session(&self, &Waiter { client, last, .. }: &Waiter) -> Option<Obstacle<'r>> {
+        let mut since = between(self.run, EventId(0), last).take_while(|(_, event)| {
+            let enters =
+                matches!(event.note(), Some(Testimony::Ask { ask: Ask::Acquire | Ask::Enter, .. }));
+            event.node != client || !enters
+        });
+        let (id, _) = since.find(|(id, _)| self.expired_waiters(*id).contains(&client))?;
+        Some(Obstacle::SessionExpired(id))
+    }
+
+    /// The waiters whose queue entries an event deletes because their sessions have expired.
+    pub(crate) fn expired_waiters(&self, id: EventId) -> Vec<ProcId> {
+        let Some(Testimony::Line(lock, after)) = self.run.record.event(id).note() else {
+            return Vec::new();
+        };
+        let mut earlier = self.events_to(id).skip(1).filter_map(|event| event.note());
+        let before = earlier.find_map(|note| match note {
+            Testimony::Line(of, seats) if of == lock => Some(&seats[..]),
+            _ => None,
+        });
+        let gone = before.unwrap_or_default().iter();
+        let gone =
+            gone.filter(|seat| !seat.holds && after.iter().all(|own| own.number != seat.number));
+        let has_lapsed = |client: &ProcId| {
+            let mut notes = self.events_to(id).filter_map(|event| event.note());
+            let is_expiry = |note: &Testimony| matches!(note.kind(), "lapse" | "overdue");
+            notes.any(|note| is_expiry(note) && note.client() == Some(*client))
+                && super::request_behind(self.run, id, *client).is_none()
+        };
+        gone.map(|seat| seat.client).filter(has_lapsed).collect()
+    }
+
+    /// The event that has created what a grant rests on. In a queue, the entry can be much older
+    /// than the grant.
+    fn origin(&self, truth: &Interval) -> Option<Obstacle<'r>> {
+        let Mechanism::Queue(_) = self.run.mechanism() else {
+            return Some(Obstacle::Origin(truth.client, truth.began));
+        };
+        let queues =
+            (0..).map(EventId).zip(self.events).filter_map(|(id, event)| match event.note()? {
+                Testimony::Line(lock, seats) if *lock == truth.lock => Some((id, seats)),
+                _ => None,
+            });
+        let at = self.run.record.event(truth.began).at;
+        let then = queues.clone().take_while(|(id, _)| self.run.record.event(*id).at <= at);
+        let seat = then.last()?.1.iter().find(|seat| seat.client == truth.client)?;
+        let is_same = |own: &Seat| (own.client, own.number) == (seat.client, seat.number);
+        let (created, _) = queues.clone().find(|(_, seats)| seats.iter().any(is_same))?;
+        Some(Obstacle::Origin(truth.client, created))
+    }
+
+    /// The line at which a client that has had the lock since an event has stopped, or has spent
+    /// most of that time.
+    pub(super) fn inactivity(&self, holder: ProcId, since: EventId) -> Option<Obstacle<'r>> {
+        let last = self.last()?;
+        let at = |id| self.run.record.event(id).at;
+        let latest = self.last_main_turn(holder, last)?;
+        if !latest.events.is_empty()
+            && matches!(self.run.record.event(latest.events.start).what, What::End(0))
+        {
+            return Some(Obstacle::Stopped(latest.line));
+        }
+        let turn = self.main_turn(holder, last)?;
+        let is_long = 2 * self.now.since(turn.at).0 >= self.now.since(at(since)).0;
+        is_long.then_some(Obstacle::LongTurn(turn)).or_else(|| self.failures(holder, since))
+    }
+
+    /// The request for a lock with which a client that has it keeps failing.
+    fn failures(&self, holder: ProcId, since: EventId) -> Option<Obstacle<'r>> {
+        let notes = self.notes_of(holder, self.last()?).take_while(|(id, _)| *id > since);
+        let refused =
+            notes.filter(|(_, note)| matches!(note, Testimony::Refuse(.., Ask::Acquire, _)));
+        let lines = Vec::from_iter(refused.filter_map(|(id, _)| self.line_behind(id, holder)));
+        let line = *lines.first()?;
+        let count = lines.iter().filter(|own| **own == line).count();
+        (count > 1).then_some(Obstacle::Failures(line, count))
+    }
+
+    /// The test that could have ended the loop of a client that has got the lock meanwhile.
+    fn loop_test(&self, truth: &Interval, last: EventId) -> Option<Obstacle<'r>> {
+        let since =
+            self.turns_of(truth.client, last).take_while(|turn| turn.events.start > truth.began);
+        let ends_loop = |test: &ProgramLine| {
+            let code = self.code(*test);
+            code.ends_with("break") || code.starts_with("until")
+        };
+        since.filter_map(|turn| turn.test).find(ends_loop).map(Obstacle::LoopTest)
+    }
+
+    /// The holder's last `SET` of a key that it already had. A single Redis reports no new grant then.
+    pub(crate) fn set_again(&self, truth: &Interval, last: EventId) -> Option<EventId> {
+        let mut since = self.notes_of(truth.client, last).take_while(|(id, _)| *id > truth.began);
+        let (id, _) = since.find(|(id, note)| {
+            matches!(note, Testimony::Ask { ask: Ask::Renew, .. }) && self.sends_own_set(*id)
+        })?;
+        Some(id)
+    }
+
+    /// The test after which a client has last asked again for a lock that it had just got.
+    fn turned_down(&self, &Waiter { client, last, .. }: &Waiter) -> Option<Obstacle<'r>> {
+        let mut notes =
+            self.notes_of(client, last).take_while(|(_, note)| note.operation().is_none());
+        let (id, _) = notes
+            .find(|(_, note)| matches!(note, Testimony::Answer(_, Ask::Acquire, Outcome::Ok)))?;
+        self.test_after(id).map(Obstacle::Test)
     }
 
     /// The lock that a client has last asked for, unless it has used that lock since.
@@ -242,33 +405,58 @@ impl<'r> Narrator<'r> {
     /// that has missed. Without any of those, a server's last refusal.
     fn obstacles_at_lock(&self, waiter: &Waiter, lock: LockId) -> Vec<Obstacle<'r>> {
         let (mut found, mut owners) = (Vec::new(), Vec::new());
-        if let Some(vote) = self.telling_vote(waiter.client, lock, waiter.last) {
+        let truths = self.after(waiter.last).truths(self.run).filter(|truth| truth.lock == lock);
+        let truth = truths.min_by_key(|truth| truth.client == waiter.client);
+        if self.run.is_unserved(lock) {
+            found = self.obstacles_in_table(waiter);
+            if !found.is_empty() {
+                return found;
+            }
+        } else if let Some(vote) = self.telling_vote(waiter.client, lock, waiter.last) {
             if vote.is_quorum() {
-                return vec![Obstacle::Vote(vote)];
+                let test = self.test_after(vote.decided).map(Obstacle::Test);
+                return [Obstacle::Vote(vote)].into_iter().chain(test).collect();
             }
             owners.extend(vote.refusals.keys());
-            found.push(Obstacle::Vote(vote));
+            let is_holder = |owner: ProcId| truth.is_some_and(|truth| truth.client == owner);
+            let keys = vote.keys.iter().filter(|(owner, _)| !is_holder(**owner));
+            let origins = Vec::from_iter(keys.map(|(owner, set)| Obstacle::Origin(*owner, *set)));
+            found.extend([Obstacle::Vote(vote)].into_iter().chain(origins));
         } else if let count @ 3.. = self.unused_grants(waiter.client, lock)
             && self.run.mechanism() == Mechanism::Grant
         {
-            return vec![Obstacle::UnusedGrants(count)];
+            return [Obstacle::UnusedGrants(count)]
+                .into_iter()
+                .chain(self.turned_down(waiter))
+                .collect();
         }
-        let truths = self.after(waiter.last).truths(self.run).filter(|truth| truth.lock == lock);
-        if let Some(truth) = truths.min_by_key(|truth| truth.client == waiter.client) {
+        if let Some(truth) = truth {
             owners.push(truth.client);
             found.push(Obstacle::Holder(truth));
-            found.extend(self.retention(truth).map(|why| Obstacle::Retention(truth.grant, why)));
+            found.extend(self.why_held(truth));
+            if truth.client == waiter.client {
+                let is_refused = self.refusal_since(truth, waiter).is_some();
+                let in_loop = || self.loop_test(truth, waiter.last).filter(|_| !is_refused);
+                found.extend(self.turned_down(waiter).or_else(in_loop));
+            }
         }
         let missed =
             owners.into_iter().find_map(|owner| self.lasting_missed_release(owner, waiter.last));
+        let set_again = truth.zip(missed).and_then(|(truth, missed)| self.set_again(truth, missed));
+        found.extend(set_again.map(Obstacle::SetAgain));
         found.extend(missed.map(Obstacle::MissedRelease));
         if found.is_empty() {
             found.extend(self.last_refusal(waiter).map(Obstacle::Refusal));
-            let last_holder =
-                self.truths_of(lock).next_back().filter(|_| self.run.is_unserved(lock));
-            found.extend(last_holder.map(|truth| Obstacle::LastHolder(truth.client)));
         }
         found
+    }
+
+    /// Where a grant comes from, and why it lasts.
+    pub(super) fn why_held(&self, truth: &Interval) -> Vec<Obstacle<'r>> {
+        let reasons = self.retention(truth).into_iter();
+        let reasons = reasons.map(|why| Obstacle::Retention(truth.grant, why));
+        let line = self.inactivity(truth.client, truth.began).filter(|_| truth.open);
+        self.origin(truth).into_iter().chain(reasons).chain(line).collect()
     }
 
     /// A client's release that has left its own key. It is the last one up to this event.
@@ -340,7 +528,6 @@ impl<'r> Narrator<'r> {
             length(truth) > Micros(self.now.0 / 4) && self.run.cut_off != [truth.client]
         });
         let Some(truth) = longest else { return Vec::new() };
-        let why = self.retention(truth).map(|why| Obstacle::Retention(truth.grant, why));
-        [Obstacle::LongHold(truth)].into_iter().chain(why).collect()
+        [Obstacle::LongHold(truth)].into_iter().chain(self.why_held(truth)).collect()
     }
 }

@@ -1,9 +1,11 @@
 //! Tells why a client does not go on: `Client B gets 0 of 5 votes. Client A's key refuses it on …`
 
+use lockscope_core::internal::{Mechanism, ProgramLine};
 use lockscope_core::judge::{Ask, Grant, Interval, Stall, Testimony, WaitFor};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Event, EventId, ProcId, What};
+use lockscope_core::sim::{Event, EventId, MsgId, ProcId, What};
 
+use super::loss::between;
 use super::obstacle::{Obstacle, Waiter};
 use super::retention::Retention;
 use super::vote::Vote;
@@ -17,16 +19,8 @@ use crate::sentence::sentence;
 pub struct Explanation {
     /// One or more sentences.
     pub words: String,
-    /// The request that the last sentence is about.
-    pub request: Option<Request>,
-}
-
-/// A request, by which a report can find the line of a program.
-pub struct Request {
-    /// Its sender.
-    pub client: ProcId,
-    /// Its sending, or its effect at a server.
-    pub event: EventId,
+    /// The program line that the words name.
+    pub line: Option<ProgramLine>,
 }
 
 /// Why the clients of a run have not all finished. Empty if none waits for anything.
@@ -48,8 +42,9 @@ pub fn why_unfinished(run: &Run) -> Vec<Explanation> {
 pub fn missed_release(run: &Run, client: ProcId) -> Option<Explanation> {
     let narrator = Narrator::of(run);
     let event = narrator.missed_release(client, narrator.last()?)?;
-    let words = sentence_case(run.names(), &narrator.missed_release_in_words(client));
-    Some(Explanation { words, request: Some(Request { client, event }) })
+    let line = narrator.line_behind(event, client);
+    let words = sentence_case(run.names(), &narrator.missed_release_in_words(client, line));
+    Some(Explanation { words, line })
 }
 
 impl Narrator<'_> {
@@ -62,80 +57,146 @@ impl Narrator<'_> {
             let obstacles = self.obstacles(&waiter);
             chain.extend(self.explain(&waiter, &obstacles));
             told.push(waiter.client);
-            let keeper = obstacles.iter().find_map(|obstacle| match obstacle {
-                Obstacle::Holder(truth) => Some(truth.client),
-                Obstacle::Row(keeper) => Some(*keeper),
-                _ => None,
-            });
             let can_wait = |client: &ProcId| {
                 !told.contains(client) && self.account().node(*client).process == Process::Started
             };
-            next = keeper.filter(can_wait).and_then(|client| self.waiter(client));
+            next = self.keeper(&obstacles).filter(can_wait).and_then(|client| self.waiter(client));
         }
+        // Two clients in a chain can be kept out by the same grant.
+        let mut said = Vec::new();
+        chain.retain(|step| {
+            let is_new = !said.contains(&step.words);
+            said.push(step.words.clone());
+            is_new
+        });
         chain
+    }
+
+    /// The client whose lock or row is among these obstacles.
+    fn keeper(&self, obstacles: &[Obstacle]) -> Option<ProcId> {
+        obstacles.iter().find_map(|obstacle| match obstacle {
+            Obstacle::Holder(truth) => Some(truth.client),
+            Obstacle::Row(keeper) => Some(*keeper),
+            Obstacle::RowWrite(write) => self.client(*write),
+            _ => None,
+        })
+    }
+
+    /// The clients that wait for each other, and keep this one waiting. It can be one client that
+    /// waits for itself.
+    pub(crate) fn cycle_behind(&self, client: ProcId) -> Option<Vec<ProcId>> {
+        let mut chain = vec![client];
+        loop {
+            let next = self.keeper(&self.obstacles(&self.waiter(*chain.last()?)?))?;
+            match chain.iter().position(|own| *own == next) {
+                Some(first) => return Some(chain.split_off(first)),
+                None => chain.push(next),
+            }
+        }
+    }
+
+    /// Where the grant of a holder that has stopped working comes from, and why it lasts.
+    pub(crate) fn why_still_held(&self, client: ProcId) -> Option<String> {
+        let truth =
+            self.after(self.last()?).truths(self.run).find(|truth| truth.client == client)?;
+        let steps = self.explain(&self.waiter(client)?, &self.why_held(truth));
+        Some(Vec::from_iter(steps.into_iter().map(|step| step.words)).join(" "))
     }
 
     fn explain(&self, waiter: &Waiter, obstacles: &[Obstacle]) -> Vec<Explanation> {
         let explained = obstacles.iter().filter_map(|obstacle| {
-            let words = sentence_case(self.run.names(), &self.obstacle_in_words(waiter, obstacle)?);
-            Some(Explanation { words, request: self.request_behind(waiter.client, obstacle) })
+            let line = self.line_of_obstacle(waiter, obstacle);
+            let words = self.obstacle_in_words(waiter, obstacle, line)?;
+            Some(Explanation { words: sentence_case(self.run.names(), &words), line })
         });
         explained.collect()
     }
 
-    /// The request that has caused an obstacle, if a single one has.
-    fn request_behind(&self, waiter: ProcId, obstacle: &Obstacle) -> Option<Request> {
+    /// The line that has caused an obstacle, if a single one has.
+    fn line_of_obstacle(&self, waiter: &Waiter, obstacle: &Obstacle) -> Option<ProgramLine> {
+        let &Waiter { client, last, .. } = waiter;
         let (client, event) = match *obstacle {
-            Obstacle::VanishedEntry(event) | Obstacle::Refusal(event) => (waiter, event),
-            Obstacle::MissedRelease(event) => (self.client(event)?, event),
+            Obstacle::Stopped(line)
+            | Obstacle::Test(line)
+            | Obstacle::LoopTest(line)
+            | Obstacle::Failures(line, _) => return Some(line),
+            Obstacle::Vote(ref vote) => {
+                return self.line_behind(vote.request, client).filter(|line| self.is_typed(*line));
+            }
+            Obstacle::SetAgain(event) => (self.run.record.event(event).node, event),
+            Obstacle::LongTurn(turn) | Obstacle::FrozenTime(turn) => return Some(turn.line),
+            Obstacle::NoWatch | Obstacle::EmptyQueue | Obstacle::OwnTurn => {
+                return Some(self.main_turn(client, last)?.line);
+            }
+            Obstacle::Unanswered(request) => (client, self.run.record.sending(request)),
+            Obstacle::VanishedEntry(event) | Obstacle::Refusal(event) => (client, event),
+            Obstacle::Holder(truth) if truth.client == client => {
+                (client, self.refusal_since(truth, waiter)?)
+            }
+            Obstacle::Origin(owner, event) => (owner, event),
+            Obstacle::MissedRelease(event)
+            | Obstacle::RowLock(event)
+            | Obstacle::RowWrite(event)
+            | Obstacle::FailedStatement(event) => (self.client(event)?, event),
+            Obstacle::Retention(grant, Retention::OuterHoldLeft(event)) => {
+                (self.holder(grant)?, event)
+            }
             Obstacle::Retention(
                 _,
                 Retention::RenewedByOther(renewal)
+                | Retention::RenewedByHolder(renewal)
                 | Retention::TtlRemoved(renewal)
                 | Retention::TtlRaised(renewal),
             ) => (renewal.by, renewal.event),
             _ => return None,
         };
-        Some(Request { client, event })
+        self.line_behind(event, client)
     }
 
-    fn obstacle_in_words(&self, waiter: &Waiter, obstacle: &Obstacle) -> Option<String> {
+    fn obstacle_in_words(
+        &self,
+        waiter: &Waiter,
+        obstacle: &Obstacle,
+        line: Option<ProgramLine>,
+    ) -> Option<String> {
         let (who, entry) = (self.name(waiter.client), self.entry());
+        let cited = line.map(|line| self.cite(line));
+        let waits = match &cited {
+            Some(cited) => format!("waits for a notification in {cited}"),
+            None => "waits for a notification".into(),
+        };
         Some(match obstacle {
             Obstacle::Row(keeper) => self.blocked_by(waiter.client, *keeper),
             Obstacle::Silence(peer) => self.silence_in_words(waiter, *peer),
+            Obstacle::Unanswered(request) => self.unanswered_in_words(*request, cited),
+            Obstacle::SessionExpired(event) => {
+                let (whose, at) = (self.whose(waiter.client), self.time_of(*event));
+                let session = self.run.names().wording.untimed_grant;
+                format!("{whose} {session} expired at {at}, which deleted its {entry}.")
+            }
             Obstacle::VanishedEntry(request) => {
                 let call =
                     quoted(&self.run.label(self.run.record.event(*request).message()?)?.code);
+                let place =
+                    line.map(|line| format!(" (line {})", line.index + 1)).unwrap_or_default();
                 format!(
-                    "{who} waits on a watch for a {entry} that had already gone when {call} arrived, so \
-                     that watch never fires."
+                    "{who} waits on a watch for a {entry} that had already gone when {call}{place} \
+                     arrived, so that watch never fires."
                 )
             }
             Obstacle::NoWatch => {
-                format!("{who} waits for a notification, but has set no watch that can still fire.")
+                format!("{who} {waits}, but has set no watch that can still fire.")
             }
-            Obstacle::EmptyQueue => {
-                format!("{who} waits for a notification, but no {entry} is left that could go.")
-            }
-            Obstacle::OwnTurn => {
-                format!("{who}'s {entry} is the lowest, but it still waits for a notification.")
-            }
-            Obstacle::Vote(vote) => self.vote_in_words(waiter, vote),
-            Obstacle::Holder(truth) => self.holder_in_words(waiter, truth)?,
+            Obstacle::EmptyQueue => format!("{who} {waits}, but no {entry} is left that could go."),
+            Obstacle::OwnTurn => format!("{who}'s {entry} is the lowest, but it still {waits}."),
+            Obstacle::Vote(vote) => self.vote_in_words(waiter, vote, line),
+            Obstacle::Holder(truth) => self.holder_in_words(waiter, truth, cited)?,
             Obstacle::LongHold(truth) => {
                 let (lock, holder) = (self.lock(truth.lock), self.name(truth.client));
                 format!(
                     "{lock} belongs to {holder} from {} until {}.",
                     span(truth.from),
                     span(truth.to)
-                )
-            }
-            Obstacle::LastHolder(holder) => {
-                let is_down = if waiter.world.is_down(*holder) { ", and is down" } else { "" };
-                format!(
-                    "{who} finds the lock taken. {} was the last to take it{is_down}.",
-                    self.name(*holder)
                 )
             }
             Obstacle::UnusedGrants(count) => {
@@ -145,15 +206,95 @@ impl Narrator<'_> {
                     times(*count)
                 )
             }
-            Obstacle::Retention(grant, why) => self.retention_in_words(*grant, why)?,
-            Obstacle::MissedRelease(event) => self.missed_release_in_words(self.client(*event)?),
-            Obstacle::Refusal(event) => self.dated_sentence(*event),
+            Obstacle::Retention(grant, why) => self.retention_in_words(*grant, why, line)?,
+            Obstacle::MissedRelease(event) => {
+                self.missed_release_in_words(self.client(*event)?, line)
+            }
+            Obstacle::Refusal(event) => {
+                let request = cited.map(|cited| format!(" The request was {cited}."));
+                self.dated_sentence(*event) + &request.unwrap_or_default()
+            }
+            _ => self.step_in_words(obstacle, line?)?,
         })
     }
 
-    fn missed_release_in_words(&self, client: ProcId) -> String {
-        let whose = self.whose(client);
-        format!("{whose} release frees nothing, because it compares with another value.")
+    /// The obstacles that say what one line has done. Without that line, they are not worth telling.
+    fn step_in_words(&self, obstacle: &Obstacle, line: ProgramLine) -> Option<String> {
+        let (who, cited) = (self.name(line.client), self.cite(line));
+        let did =
+            |what: &str, event| format!("{who} {what} at {} with {cited}.", self.time_of(event));
+        Some(match *obstacle {
+            Obstacle::Origin(_, event) => match self.run.mechanism() {
+                Mechanism::Queue(entry) => did(&format!("created its {entry}"), event),
+                Mechanism::Quorum => did("set its key", event),
+                _ => {
+                    let record = &self.run.record;
+                    let lock =
+                        lockscope_core::run::event::lock(record, event, record.event(event))?;
+                    did(&format!("took {}", self.lock(lock)), event)
+                }
+            },
+            Obstacle::RowLock(event) => did("locked that row", event),
+            Obstacle::RowWrite(event) => did(&self.row_change(event)?, event),
+            Obstacle::FailedStatement(event) => {
+                let result = match self.report(event)?.spec.kind {
+                    "conflict" => "finds its key taken",
+                    _ => "matches no row",
+                };
+                format!("{} {cited} {result}.", self.whose(line.client))
+            }
+            Obstacle::FrozenTime(begin) => format!(
+                "{} That transaction is still open, so “now()” still gives the time of its start. \
+                 “clock_timestamp()” would give the present time.",
+                did("began a transaction", begin.events.start)
+            ),
+            Obstacle::LongTurn(turn) => {
+                format!("{who} has been at {cited} since {}.", moment(turn.at))
+            }
+            Obstacle::Stopped(_) => format!("{who} ended its program with {cited}."),
+            Obstacle::Test(_) => format!("{who} tested the successful attempt with {cited}."),
+            Obstacle::LoopTest(_) => format!("{cited} has not let {who} leave its loop."),
+            Obstacle::Failures(_, count) => {
+                format!(
+                    "Since then, {} {cited} has failed {}.",
+                    self.whose(line.client),
+                    times(count)
+                )
+            }
+            Obstacle::SetAgain(_) => format!("{who} then set the key again with {cited}."),
+            _ => return None,
+        })
+    }
+
+    pub(super) fn time_of(&self, event: EventId) -> String {
+        moment(self.run.record.event(event).at)
+    }
+
+    /// `inserted row 1 of “guard”`
+    pub(super) fn row_change(&self, event: EventId) -> Option<String> {
+        let change = self.report(event)?;
+        let (row, table) = (change.value?, quoted(change.text.as_deref()?));
+        Some(match change.spec.kind {
+            "insert" => format!("inserted row {row} into {table}"),
+            "delete" => format!("deleted row {row} from {table}"),
+            _ => format!("wrote row {row} of {table}"),
+        })
+    }
+
+    fn unanswered_in_words(&self, request: MsgId, cited: Option<String>) -> String {
+        let message = self.run.record.message(request);
+        let (who, at) = (self.name(message.from), self.time_of(message.sent));
+        let place = cited.map(|cited| format!(" in {cited}")).unwrap_or_default();
+        format!(
+            "{who} still waits{place} for the reply to its {} request of {at}. No timeout has ended \
+             that wait, so {who} has not asked again.",
+            quoted(message.body.name)
+        )
+    }
+
+    fn missed_release_in_words(&self, client: ProcId, line: Option<ProgramLine>) -> String {
+        let (whose, with) = (self.whose(client), self.with(line));
+        format!("{whose} release{with} frees nothing, because it compares with another value.")
     }
 
     /// `At 1.25 s, the database rejects …`
@@ -200,7 +341,7 @@ impl Narrator<'_> {
 
     /// `At 2 s, B gets 2 of 5 votes, and needs 3.` Further sentences say why the other votes are
     /// missing.
-    fn vote_in_words(&self, waiter: &Waiter, vote: &Vote) -> String {
+    fn vote_in_words(&self, waiter: &Waiter, vote: &Vote, line: Option<ProgramLine>) -> String {
         let (who, Vote { yes, nodes, .. }) = (self.name(waiter.client), vote);
         let at = moment(self.run.record.event(vote.request).at);
         let result = if vote.is_quorum() {
@@ -209,7 +350,8 @@ impl Narrator<'_> {
         } else {
             format!(", and needs {}", nodes / 2 + 1)
         };
-        let mut said = vec![format!("At {at}, {who} gets {yes} of {nodes} votes{result}")];
+        let mut said =
+            vec![format!("At {at}, {who} gets {yes} of {nodes} votes{}{result}", self.with(line))];
         for (owner, nodes) in &vote.refusals {
             let whose =
                 if *owner == waiter.client { "Its own earlier".into() } else { self.whose(*owner) };
@@ -230,21 +372,38 @@ impl Narrator<'_> {
         if clauses.is_empty() { String::new() } else { format!(" {}.", and(&clauses)) }
     }
 
-    /// Says how the grant `truth` is in a client's way, and what would end it.
-    fn holder_in_words(&self, waiter: &Waiter, truth: &Interval) -> Option<String> {
+    /// The last refusal of a client's request for the lock since a grant.
+    pub(super) fn refusal_since(&self, truth: &Interval, waiter: &Waiter) -> Option<EventId> {
+        let mut since = between(self.run, truth.began, waiter.last);
+        let (id, _) = since.find(|(_, event)| match event.note() {
+            Some(Testimony::Refuse(_, refused, Ask::Acquire, _)) => *refused == waiter.client,
+            _ => false,
+        })?;
+        Some(id)
+    }
+
+    /// Says how the grant `truth` is in a client's way, and what would end it. `retry` is the line
+    /// that the client's own grant refuses.
+    fn holder_in_words(
+        &self,
+        waiter: &Waiter,
+        truth: &Interval,
+        retry: Option<String>,
+    ) -> Option<String> {
         let &Waiter { client, last, ref world, has_given_up } = waiter;
         let (who, holder, lock) =
             (self.name(client), self.name(truth.client), self.lock(truth.lock));
-        let mut since = self.events[..=last.0 as usize].iter().skip(truth.began.0 as usize);
-        let was_refused = since.any(|event| match event.note() {
-            Some(Testimony::Refuse(_, refused, Ask::Acquire, _)) => *refused == client,
-            _ => false,
-        });
-        if truth.client == client && was_refused {
+        if truth.client == client && self.refusal_since(truth, waiter).is_some() {
             let record =
                 if self.run.names().single_try(client).is_some() { "key" } else { "grant" };
+            let retry = retry.map(|retry| format!(", {retry}")).unwrap_or_default();
+            let has_no_ttl = self.term(truth.grant).is_none()
+                && self.expiry_of(truth).is_none()
+                && !self.run.names().wording.held_by_session;
+            let lasts =
+                if has_no_ttl { format!(" That {record} has no TTL.") } else { String::new() };
             return Some(format!(
-                "{who}'s own {record} from an earlier request refused its retry."
+                "{who}'s own {record} from an earlier request refused its retry{retry}.{lasts}"
             ));
         }
         if has_given_up && truth.client == client {
@@ -252,10 +411,18 @@ impl Narrator<'_> {
         } else if has_given_up {
             return Some(format!("{who} gave up while {holder} held {lock}."));
         }
+        // While somebody keeps renewing a lease, nobody knows when it will expire.
+        let expiry = match self.why_unexpired(truth, self.last()?) {
+            Some(Retention::RenewedByOther(_)) => {
+                let is_down = if world.is_down(truth.client) { " but is down" } else { "" };
+                return Some(format!("{who} is waiting. {holder} holds {lock}{is_down}."));
+            }
+            Some(Retention::RenewedByHolder(_)) => None,
+            _ => self.expiry_of(truth),
+        };
         let in_queue = || Some(self.in_line(world, client, last)?.words);
         let behind_holder = || {
-            let end = self.must_end(truth.lock, client, last, self.expiry_of(truth))?;
-            Some(format!("{who} is waiting. {end}"))
+            Some(format!("{who} is waiting. {}", self.must_end(truth.lock, client, last, expiry)?))
         };
         self.coming_expiry(truth).or_else(in_queue).or_else(behind_holder)
     }
@@ -263,8 +430,7 @@ impl Narrator<'_> {
     /// Says when a lock that nobody uses will expire. A run can end in the middle of a takeover.
     fn coming_expiry(&self, truth: &Interval) -> Option<String> {
         let wording = self.run.names().wording;
-        let is_kept_alive = matches!(self.retention(truth), Some(Retention::RenewedByOther(_)));
-        if self.account().node(truth.client).process == Process::Started || is_kept_alive {
+        if self.account().node(truth.client).process == Process::Started {
             return None;
         }
         let (what, until) = match self.expiry_of(truth) {
@@ -278,29 +444,39 @@ impl Narrator<'_> {
         })
     }
 
-    fn retention_in_words(&self, grant: Grant, why: &Retention) -> Option<String> {
-        let holder = self.name(self.holder(grant)?);
+    fn retention_in_words(
+        &self,
+        grant: Grant,
+        why: &Retention,
+        line: Option<ProgramLine>,
+    ) -> Option<String> {
+        let (holder, with) = (self.name(self.holder(grant)?), self.with(line));
         Some(match why {
             Retention::Persistent => format!(
                 "{holder}'s {} outlives its session, because it is not “ephemeral”.",
                 self.entry()
             ),
             Retention::RenewedByOther(renewal) => format!(
-                "{} renews it for {holder}, which keeps it from expiring.",
+                "{} renews it for {holder}{with}, which keeps it from expiring.",
                 self.name(renewal.by)
             ),
-            Retention::OuterHoldLeft => {
-                format!("{holder} has acquired it more often than it has released it.")
+            Retention::OuterHoldLeft(_) => {
+                let last = line.map(|_| format!(", last{with}")).unwrap_or_default();
+                format!("{holder} has acquired it more often than it has released it{last}.")
             }
-            Retention::RenewedByHolder => format!("{holder} has been renewing it."),
+            Retention::RenewedByHolder(_) => format!("{holder} has been renewing it{with}."),
             Retention::NeverReleased => format!("{holder} has ended without a release."),
             Retention::TtlRemoved(renewal) => format!(
-                "It never expires, because {} has set it again without a TTL.",
+                "It never expires, because {} has removed its TTL{with}.",
                 self.name(renewal.by)
             ),
             Retention::TtlRaised(renewal) => {
-                let at = moment(self.run.record.event(renewal.event).at);
-                format!("At {at}, it gets a TTL of {} for the last time.", span(renewal.ttl?))
+                let (by, at) = (self.name(renewal.by), self.time_of(renewal.event));
+                format!("At {at}, {by} gave it a TTL of {}{with}.", span(renewal.ttl?))
+            }
+            // The validity time of a quorum is less than the keys' TTL.
+            Retention::Ttl(ttl) if self.run.mechanism() == Mechanism::Quorum => {
+                format!("Its validity time is {}.", span(*ttl))
             }
             Retention::Ttl(ttl) => format!("Its TTL is {}.", span(*ttl)),
         })
@@ -309,12 +485,11 @@ impl Narrator<'_> {
     /// `B needs a row, and A keeps it.` The blocker can be the client itself, in another task or
     /// before a crash.
     fn blocked_by(&self, client: ProcId, blocker: ProcId) -> String {
-        let mut notes = self.events.iter().rev().filter_map(|event| event.note());
-        let wait = notes.find_map(|note| match note {
-            Testimony::Own(reported) => reported.wait_of(client),
-            _ => None,
-        });
-        let what = if wait == Some(WaitFor::Pool) { "a session of the pool" } else { "a row" };
+        let what = if self.wait_of(client) == Some(WaitFor::Pool) {
+            "a session of the pool"
+        } else {
+            "a row"
+        };
         let (who, other) = (self.name(client), self.name(blocker));
         let has_crashed = |event: &Event<Testimony>| {
             event.node == blocker && matches!(event.what, What::Crash(_))

@@ -23,20 +23,34 @@ pub(super) enum Retention {
     RenewedByOther(Renewal),
     /// Its holder's program has ended without a release.
     NeverReleased,
-    /// Its holder has acquired it again, and has released only the inner hold.
-    OuterHoldLeft,
-    RenewedByHolder,
+    /// Its holder has acquired it again with this request, and has released only one hold.
+    OuterHoldLeft(EventId),
+    RenewedByHolder(Renewal),
     TtlRemoved(Renewal),
-    /// Its last renewal has given it a longer TTL than its grant.
+    /// Its last renewal is another client's, or has given it a longer TTL than its grant.
     TtlRaised(Renewal),
     Ttl(Micros),
 }
 
 impl Narrator<'_> {
-    /// The first reason that applies, from the program's mistakes down to a plain TTL. `truth` is
-    /// the time for which the servers have a client as the holder.
-    pub(super) fn retention(&self, truth: &Interval) -> Option<Retention> {
-        let (holder, last) = (truth.client, self.last()?);
+    /// Why the holder has not freed a grant, and why it has not expired. `truth` is the time for
+    /// which the servers have a client as the holder.
+    pub(super) fn retention(&self, truth: &Interval) -> Vec<Retention> {
+        let Some(last) = self.last() else { return Vec::new() };
+        if self.outlives_session(truth, last) {
+            return vec![Retention::Persistent];
+        }
+        let exit = Testimony::Doubt(truth.lock, BeliefEnd::Exited);
+        let of_holder = match self.notes_of(truth.client, last).any(|(_, note)| *note == exit) {
+            true => Some(Retention::NeverReleased),
+            false => self.inner_acquire(truth, last).map(Retention::OuterHoldLeft),
+        };
+        of_holder.into_iter().chain(self.why_unexpired(truth, last)).collect()
+    }
+
+    /// The first reason that applies, from a program's mistakes down to a plain TTL.
+    pub(super) fn why_unexpired(&self, truth: &Interval, last: EventId) -> Option<Retention> {
+        let holder = truth.client;
         let renewals =
             Vec::from_iter(between(self.run, truth.began, last).filter_map(|(event, stated)| {
                 match *stated.note()? {
@@ -46,22 +60,11 @@ impl Narrator<'_> {
                     _ => None,
                 }
             }));
-        if self.outlives_session(truth, last) {
-            return Some(Retention::Persistent);
-        }
-        if let Some(foreign) =
-            renewals.iter().find(|renewal| renewal.by != holder && renewal.ttl.is_some())
-        {
-            return Some(Retention::RenewedByOther(*foreign));
-        }
-        if self
-            .notes_of(holder, last)
-            .any(|(_, note)| *note == Testimony::Doubt(truth.lock, BeliefEnd::Exited))
-        {
-            return Some(Retention::NeverReleased);
-        }
-        if self.has_outer_hold(truth, last) {
-            return Some(Retention::OuterHoldLeft);
+        // Whoever renews a lock once has only set its TTL.
+        let mut foreign =
+            renewals.iter().filter(|renewal| renewal.by != holder && renewal.ttl.is_some());
+        if let Some((latest, _)) = foreign.next().zip(foreign.next()) {
+            return Some(Retention::RenewedByOther(*latest));
         }
         let first_ttl = self.term(truth.grant);
         let had_ttl = first_ttl.is_some() || renewals.iter().any(|renewal| renewal.ttl.is_some());
@@ -69,24 +72,32 @@ impl Narrator<'_> {
         let removal = renewals.iter().take_while(|renewal| renewal.ttl.is_none()).last();
         match (removal, renewals.first()) {
             (Some(removal), _) => had_ttl.then_some(Retention::TtlRemoved(*removal)),
-            (None, Some(newest)) if newest.ttl > first_ttl => Some(Retention::TtlRaised(*newest)),
-            (None, Some(_)) => {
-                self.believes(truth.grant, last).then_some(Retention::RenewedByHolder)
+            (None, Some(newest)) if newest.ttl > first_ttl || newest.by != holder => {
+                Some(Retention::TtlRaised(*newest))
+            }
+            (None, Some(newest)) => {
+                self.believes(truth.grant, last).then_some(Retention::RenewedByHolder(*newest))
             }
             (None, None) => first_ttl.map(Retention::Ttl),
         }
     }
 
-    /// Whether the holder of a reentrant lock has released it, but less often than it has acquired
-    /// it.
-    fn has_outer_hold(&self, truth: &Interval, last: EventId) -> bool {
+    /// Whether a later request has taken away the TTL that a grant had.
+    pub(crate) fn has_lost_ttl(&self, truth: &Interval, last: EventId) -> bool {
+        matches!(self.why_unexpired(truth, last), Some(Retention::TtlRemoved(_)))
+    }
+
+    /// The last `acquire` of a holder that has released a reentrant lock, but less often than it
+    /// has acquired it.
+    fn inner_acquire(&self, truth: &Interval, last: EventId) -> Option<EventId> {
         let [acquires, releases] = [Ask::Acquire, Ask::Release].map(|ask| {
             let since = self.notes_of(truth.client, last).take_while(|(id, _)| *id > truth.began);
-            since
-                .filter(|(_, note)| **note == Testimony::Answer(truth.lock, ask, Outcome::Ok))
-                .count()
+            let answers =
+                since.filter(|(_, note)| **note == Testimony::Answer(truth.lock, ask, Outcome::Ok));
+            Vec::from_iter(answers.map(|(id, _)| id))
         });
-        truth.open && releases > 0 && acquires > releases
+        let is_left = truth.open && !releases.is_empty() && acquires.len() > releases.len();
+        acquires.first().copied().filter(|_| is_left)
     }
 
     /// Whether a program's own queue entry is still there after its client and its session have gone.

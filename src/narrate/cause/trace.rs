@@ -24,6 +24,8 @@ pub(crate) struct Cause<'r> {
     pub(super) strikes: Vec<Strike<'r>>,
     /// The event that shows the result. What comes later is no part of its cause.
     pub(super) until: Option<EventId>,
+    /// The events that take part in the result, such as a write and the one that it has erased.
+    pub(super) parts: Vec<EventId>,
 }
 
 /// Where a result shows.
@@ -47,8 +49,7 @@ impl<'r> Narrator<'r> {
     pub(crate) fn cause(&self, ending: Ending) -> Cause<'r> {
         let mut cause = self.cause_of_finding(ending);
         // An experiment compares whole runs, so it says nothing about an earlier moment.
-        let is_stall =
-            matches!(ending, Ending::NoHolder(_) | Ending::Stalled(_)) && self.tells_all();
+        let is_stall = self.stall().is_some() && self.tells_all() && ending.tells_stall();
         if let Some(last) = self.last().filter(|_| is_stall) {
             cause.strikes.extend(self.needed_for_stall(last));
             cause.until = Some(last);
@@ -98,9 +99,16 @@ impl<'r> Narrator<'r> {
         });
         if strikes.is_empty() && !is_explained {
             strikes = self.needed(&all, &symptom, finding);
+        } else if is_explained && self.run.mechanism() == Mechanism::Quorum {
+            // One node's restart ends a quorum only if something else has kept that quorum small.
+            let mut others = all.clone();
+            others.retain(|strike| {
+                matches!(strike.kind, StrikeKind::Message(..) | StrikeKind::Partition(_))
+            });
+            strikes.extend(self.needed(&others, &symptom, finding));
         }
 
-        Cause { losses, strikes, until: Some(symptom.event) }
+        Cause { losses, strikes, until: Some(symptom.event), parts: symptom.parts }
     }
 
     /// The first finding of the kind that gives a result its name, or else the nearest miss.
@@ -211,8 +219,14 @@ impl<'r> Narrator<'r> {
                 self.last_loss_in_use(symptom.event, &|client| self.takes_part(client, symptom));
             loss.filter(|loss| loss.at >= self.onset(symptom))
         });
+        let loss = loss.or_else(|| self.undeclared_loss(symptom));
         // A client that removes another's lock has mostly lost its own before.
         let chain = std::iter::successors(loss, |loss| {
+            // A client may assume a lock that it has had, and has lost before it began to use it.
+            if loss.kind == LossKind::NeverHeld {
+                let earlier = Loss::of_last_attempt(self.run, loss.client, loss.grant.0)?;
+                return (earlier.event < loss.grant.0).then_some(earlier);
+            }
             let LossKind::Removed(by) = loss.kind else { return None };
             let earlier = Loss::of(self.run, self.last_grant(by, loss)?)?;
             (earlier.event < loss.event && earlier.kind != LossKind::Released).then_some(earlier)
@@ -220,6 +234,17 @@ impl<'r> Narrator<'r> {
         let mut chain = Vec::from_iter(chain.take(MOST_LOSSES));
         chain.reverse();
         chain
+    }
+
+    /// The lock that a program without a `locked` line has lost before one of its operations. Such
+    /// an operation names no grant.
+    fn undeclared_loss(&self, symptom: &Symptom) -> Option<Loss> {
+        let losses = symptom.parts.iter().filter_map(|part| {
+            let op = self.run.record.event(*part).note()?.operation()?;
+            let loss = Loss::of_last_attempt(self.run, op.section.client, *part)?;
+            (op.grant.is_none() && loss.event <= *part).then_some(loss)
+        });
+        losses.min_by_key(|loss| loss.event)
     }
 
     /// A client's latest grant of the same lock before somebody's loss.

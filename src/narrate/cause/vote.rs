@@ -12,11 +12,15 @@ const RECENT_ATTEMPTS: usize = 8;
 
 pub(super) struct Vote {
     pub request: EventId,
+    /// The event in which the client has all the answers that it counts.
+    pub decided: EventId,
     pub yes: usize,
     pub nodes: usize,
     pub took: Micros,
     /// The owner of each key that has refused it, with the nodes of those keys.
     pub refusals: Table<ProcId, Set<ProcId>>,
+    /// For each of those owners, the event that has set one of its keys.
+    pub keys: Table<ProcId, EventId>,
     /// The nodes that have neither set its key nor refused.
     pub unanswered: Set<ProcId>,
     /// The client's next request is a release.
@@ -51,15 +55,27 @@ impl Narrator<'_> {
         votes.into_iter().min_by_key(|vote| !vote.is_quorum())
     }
 
+    /// The event in which a node has stored the key that it has at a later event. A renewal keeps
+    /// the key's owner and value.
+    fn key_set(&self, id: EventId, lock: LockId) -> Option<EventId> {
+        let notes = self.notes_of(self.run.record.event(id).node, id);
+        let mut keys = notes.filter_map(|(id, note)| match note {
+            Testimony::Keep { lock: of_lock, of, .. } if *of_lock == lock => Some((id, *of)),
+            _ => None,
+        });
+        let (latest, key) = keys.next()?;
+        Some(keys.take_while(|(_, own)| *own == key).last().map_or(latest, |(id, _)| id))
+    }
+
     /// Counts the answers to the attempt that begins with `request`, up to the client's own
     /// decision. `None` for an attempt that is still under way.
     fn vote(&self, request: EventId, lock: LockId) -> Option<Vote> {
         let asked = self.run.record.event(request);
         let (mut yes, mut refusals) = (0, Table::<ProcId, Set<ProcId>>::new());
         let mut unanswered = Set::from_iter(self.run.names().of_kind(NodeKind::Service));
-        let nodes = unanswered.len();
+        let (nodes, mut keys) = (unanswered.len(), Table::new());
         let mut later = (0..).map(EventId).zip(self.events).skip(request.0 as usize + 1);
-        let counted = loop {
+        let decided = loop {
             let (id, event) = later.next()?;
             if event.note().and_then(Testimony::client) == Some(asked.node) {
                 unanswered.remove(&event.node);
@@ -71,20 +87,21 @@ impl Narrator<'_> {
                 Some(Testimony::Decline(_, client, Ask::Acquire)) if *client == asked.node => {
                     if let Some(owner) = self.kept_there(id, event.node, lock) {
                         refusals.entry(owner).or_default().insert(event.node);
+                        keys.extend(self.key_set(id, lock).map(|set| (owner, set)));
                     }
                 }
                 _ if event.node != asked.node => {}
                 // A client's own count leaves out the replies that came too late.
                 Some(Testimony::Count(_, _, ballot, ..)) => {
                     yes = ballot.counts()[0] as usize;
-                    break event.at;
+                    break id;
                 }
                 // The same count for a command that a program sends `on all`.
                 Some(Testimony::Own(count)) if count.span.is_some() => {
                     yes = count.value? as usize;
-                    break event.at;
+                    break id;
                 }
-                Some(Testimony::Answer(_, Ask::Acquire, _)) => break event.at,
+                Some(Testimony::Answer(_, Ask::Acquire, _)) => break id,
                 _ => {}
             }
         };
@@ -97,7 +114,9 @@ impl Narrator<'_> {
             yes,
             nodes,
             unanswered,
-            took: counted.since(asked.at),
+            decided,
+            keys,
+            took: self.run.record.event(decided).at.since(asked.at),
             refusals,
             is_given_back: next_request == Some(Ask::Release),
         })

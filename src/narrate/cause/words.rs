@@ -9,6 +9,7 @@ use lockscope_core::systems::AdminCommand;
 
 use super::faults::{Strike, StrikeKind};
 use super::loss::{Loss, LossKind, between};
+use super::request::program_line;
 use super::trace::Cause;
 use crate::format::{and, quoted, span, stopped, times};
 use crate::narrator::Narrator;
@@ -35,6 +36,9 @@ impl Narrator<'_> {
                 (Some(fault), LossKind::Expired) => {
                     let whose = if is_holders { "its".into() } else { self.whose(loss.client) };
                     *fault += &format!(", and {}", self.expiry(loss, &whose));
+                    if self.has_cut_ttl(loss) {
+                        *fault += &self.source_of_ttl(loss);
+                    }
                 }
                 _ => said.push(self.loss_in_words(loss)),
             }
@@ -57,8 +61,11 @@ impl Narrator<'_> {
             Mechanism::Grant | Mechanism::Record => (wording.lock, String::new()),
         };
         let held = format!("{whose} {noun}{so}");
+        let own_line = || self.line_behind(loss.event, loss.client);
         match loss.kind {
-            LossKind::Expired => self.expiry(loss, &whose) + &self.meanwhile(loss),
+            LossKind::Expired => {
+                self.expiry(loss, &whose) + &self.source_of_ttl(loss) + &self.meanwhile(loss)
+            }
             LossKind::Forgotten(ref servers) => {
                 let is_back = |own: &ProcId| self.restart(*own, loss.grant.0).is_some();
                 let how = if servers.iter().all(is_back) { "restarted" } else { "crashed" };
@@ -71,11 +78,24 @@ impl Narrator<'_> {
                 format!("{} evicted {held}", self.name(server))
             }
             LossKind::Evicted(_) => format!("An administrator deleted {held}"),
-            LossKind::Removed(by) => self.removal(loss, by, &held),
-            LossKind::Released => format!("{who} released {lock} before its work had taken effect"),
-            LossKind::StrayRelease => {
-                format!("One of {whose} own release requests freed {lock} while {who} was using it")
+            LossKind::Removed(by) => self.removal(loss, by, &format!("{whose} {noun}")) + &so,
+            LossKind::Released | LossKind::StrayRelease
+                if is_overwrite(&self.run.record, loss.event) =>
+            {
+                format!("{who} overwrote its own {noun}{}", self.with(own_line()))
             }
+            LossKind::Released => {
+                let with = self.with(own_line());
+                format!("{who} released {lock}{with} before its work had taken effect")
+            }
+            LossKind::StrayRelease => match own_line() {
+                Some(line) => {
+                    format!("{whose} own {} freed {lock} while {who} was using it", self.cite(line))
+                }
+                None => format!(
+                    "One of {whose} own release requests freed {lock} while {who} was using it"
+                ),
+            },
             LossKind::SessionEnded => format!("{whose} session ended, which freed {lock}"),
             LossKind::LeftGroup => {
                 format!("{who} did not poll in time, so its library left the group")
@@ -101,9 +121,7 @@ impl Narrator<'_> {
         let when = match (loss.early_by(self.run), loss.ttl, renewal.note()) {
             (Some(by), ..) => format!(" {} early", span(by)),
             (_, None, _) => String::new(),
-            (_, Some(ttl), Some(&Testimony::Extend(.., by)))
-                if self.term(loss.grant).is_some_and(|first| ttl < first) =>
-            {
+            (_, Some(ttl), Some(&Testimony::Extend(.., by))) if self.has_cut_ttl(loss) => {
                 format!(" after {} renewal had cut the TTL to {}", self.whose(by), span(ttl))
             }
             (.., Some(Testimony::Extend(..))) => {
@@ -115,6 +133,21 @@ impl Narrator<'_> {
             Mechanism::Queue(entry) => format!("{lease} expired{when}, which deleted its {entry}"),
             _ => format!("{lease} expired{when}"),
         }
+    }
+
+    fn has_cut_ttl(&self, loss: &Loss) -> bool {
+        loss.renewed != loss.grant.0 && loss.ttl < self.term(loss.grant)
+    }
+
+    /// A further sentence on the line that has chosen the TTL. A library takes it from a setting.
+    fn source_of_ttl(&self, loss: &Loss) -> String {
+        let by = match self.run.record.event(loss.renewed).note() {
+            Some(&Testimony::Extend(.., by)) => by,
+            _ => loss.client,
+        };
+        let line = loss.ttl.and_then(|_| self.line_behind(loss.renewed, by));
+        let source = |line| format!(". The TTL came from {} {}", self.whose(by), self.cite(line));
+        line.filter(|line| self.is_typed(*line)).map(source).unwrap_or_default()
     }
 
     /// The TTL, unless the grant has lasted noticeably longer. Redis adds a millisecond.
@@ -130,24 +163,31 @@ impl Narrator<'_> {
             Some(belief) if belief.began > loss.event => {
                 format!(". Only then did {who} begin to use {lock}")
             }
-            _ if self.believes(loss.grant, loss.event) => {
-                format!(". {who} had not finished by then")
-            }
-            _ => String::new(),
+            Some(_) if !self.believes(loss.grant, loss.event) => String::new(),
+            belief => match (self.main_turn(loss.client, loss.event), belief) {
+                (Some(turn), _) => {
+                    format!(". {who} had not finished by then, and was at {}", self.cite(turn.line))
+                }
+                (None, Some(_)) => format!(". {who} had not finished by then"),
+                (None, None) => String::new(),
+            },
         }
     }
 
     fn removal(&self, loss: &Loss, by: ProcId, held: &str) -> String {
         let (other, lock) = (self.name(by), self.lock(loss.lock));
+        let with = self.with(self.line_behind(loss.event, by));
         let has_released = between(self.run, EventId(0), loss.event).any(|(_, event)| {
             event.node == by
                 && matches!(event.note(), Some(Testimony::Ask { ask: Ask::Release, .. }))
         });
         match self.last_grant(by, loss) {
-            _ if is_overwrite(&self.run.record, loss.event) => format!("{other} overwrote {held}"),
-            _ if !has_released => format!("{other} deleted {held}"),
-            Some(_) => format!("{} release deleted {held}", self.whose(by)),
-            None => format!("{other} had never held {lock}, but its release deleted {held}"),
+            _ if is_overwrite(&self.run.record, loss.event) => {
+                format!("{other} overwrote {held}{with}")
+            }
+            _ if !has_released => format!("{other} deleted {held}{with}"),
+            Some(_) => format!("{} release deleted {held}{with}", self.whose(by)),
+            None => format!("{other} had never held {lock}, but its release deleted {held}{with}"),
         }
     }
 
@@ -157,10 +197,16 @@ impl Narrator<'_> {
             Some(other) => format!(" while {} was the holder", self.name(other.client)),
             None => ", which was wrong".into(),
         };
-        let assumed = format!("{who} assumed that it had {lock}{fact}");
-        match self.last_to_leave(loss) {
-            Some(gone) => format!("{} entry had left the queue. {assumed}", self.whose(gone)),
-            None => assumed,
+        let test = self.decision(loss.client, loss.grant.0).unwrap_or_default();
+        let assumed = format!("{who} assumed that it had {lock}{fact}.{test}");
+        let assumed = assumed.trim_end_matches('.').to_string();
+        let Some(gone) = self.last_to_leave(loss) else { return assumed };
+        let mut earlier = between(self.run, EventId(0), loss.event);
+        let (whose, entry, session) =
+            (self.whose(gone), self.entry(), self.run.names().wording.untimed_grant);
+        match earlier.any(|(id, _)| self.expired_waiters(id).contains(&gone)) {
+            true => format!("{whose} {session} had expired, which deleted its {entry}. {assumed}"),
+            false => format!("{whose} entry had left the queue. {assumed}"),
         }
     }
 
@@ -289,10 +335,14 @@ impl Narrator<'_> {
             _ if self.is_answer(id) => "reply",
             _ => "message",
         };
-        format!(
-            "{} {what} to {}",
-            self.whose(record.message(id).from),
-            self.name(record.message(id).to)
-        )
+        let (from, to) = (record.message(id).from, record.message(id).to);
+        // A program that types its commands has many requests, and “request” would not tell which.
+        let line = program_line(self.run, record.sending(id));
+        match line.filter(|line| self.is_typed(*line)) {
+            Some(line) => {
+                format!("{} request {} to {}", self.whose(from), self.cite(line), self.name(to))
+            }
+            None => format!("{} {what} to {}", self.whose(from), self.name(to)),
+        }
     }
 }

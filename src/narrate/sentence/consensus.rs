@@ -33,7 +33,14 @@ impl Narrator<'_> {
                 let number = change(self.run.names(), number.0);
                 format!("{me} commits change {number} because {logged} logged it.")
             }
-            Testimony::Line(lock, seats) => self.line(*lock, seats),
+            Testimony::Line(lock, seats) => {
+                let session = self.run.names().wording.untimed_grant;
+                let deleted = self.expired_waiters(id).into_iter().map(|client| {
+                    let (whose, entry) = (self.whose(client), self.entry());
+                    format!("{me} deletes {whose} {entry} because its {session} has expired. ")
+                });
+                deleted.collect::<String>() + &self.line(*lock, seats)
+            }
             Testimony::Watched { lock, watcher, of } => {
                 let who = self.name(*watcher);
                 let what = match of {

@@ -18,6 +18,17 @@ impl Narrator<'_> {
         }
     }
 
+    /// Whether an event sends a `SET`, or one of its relatives, that a program has typed.
+    pub fn sends_own_set(&self, id: EventId) -> bool {
+        let event = self.run.record.event(id);
+        let verbs = ["SET", "SETEX", "PSETEX", "GETSET"];
+        let full = event
+            .message()
+            .and_then(|sent| self.run.record.message(sent).body.in_full(&self.run.names().locks));
+        let verb = full.as_deref().and_then(|full| full.split(' ').next());
+        verb.is_some_and(|verb| verbs.contains(&verb) && self.has_verb(event.node, verb))
+    }
+
     /// `“granted” reply (token 41)`, or the message in full if the system can print it.
     fn written(&self, msg: MsgId) -> String {
         let (body, names) = (&self.run.record.message(msg).body, self.run.names());

@@ -18,7 +18,7 @@ use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::Outcome;
 use lockscope_core::sim::{EventId, ProcId};
-pub use own_event::fill;
+pub use own_event::{fill, fill_at};
 pub use program::overflowed;
 
 use crate::articles::sentence_case;
@@ -83,6 +83,10 @@ impl Narrator<'_> {
             Testimony::Answer(_, Ask::Watch, Outcome::Ok) if self.has_verb(node, "exists") => {
                 format!("{me} now watches that {}.", self.entry())
             }
+            // Only the server knows whether such a command keeps the value, and so renews the lock.
+            Testimony::Ask { lock, ask: Ask::Renew, .. } if self.sends_own_set(id) => {
+                self.in_full(id, format!("{me} asks to set the key of {} again.", self.lock(*lock)))
+            }
             Testimony::Ask { lock, ask, first, .. } => {
                 let asked = self.ask(&me, *lock, *ask, *first);
                 self.in_full(id, asked)
@@ -108,7 +112,9 @@ impl Narrator<'_> {
                 let noun = self.run.names().wording.lock;
                 close(&me, section.number, *why, noun, || self.went_down(node, id))
             }
-            Testimony::Own(own) => fill(self.run, node, own, own.spec.says),
+            Testimony::Own(own) => {
+                fill_at(self.run, (node, Some(self.run.record.event(id).at)), own, own.spec.says)
+            }
             _ => self.at_resource(id, &me, note),
         }
     }

@@ -2,13 +2,24 @@
 
 use lockscope_core::judge::OwnEvent;
 use lockscope_core::run::Run;
-use lockscope_core::sim::ProcId;
+use lockscope_core::sim::{Micros, ProcId};
 
 use crate::format::{fill_template, one_line, span};
 use crate::narrator::Narrator;
+use crate::values::{column_assignment, reported_value};
 
 /// Replaces the placeholders in a sentence or label of `event`, which `node` reported.
 pub fn fill(run: &Run, node: ProcId, event: &OwnEvent, template: &str) -> String {
+    fill_at(run, (node, None), event, template)
+}
+
+/// Like [`fill`]. With the event's time, a row's values are in the terms of the lesson.
+pub fn fill_at(
+    run: &Run,
+    (node, at): (ProcId, Option<Micros>),
+    event: &OwnEvent,
+    template: &str,
+) -> String {
     let narrator = Narrator::of(run);
     let field = |name: &str| {
         Some(match name {
@@ -17,12 +28,17 @@ pub fn fill(run: &Run, node: ProcId, event: &OwnEvent, template: &str) -> String
             "other" => narrator.name(event.other?),
             "lock" => narrator.lock(event.lock?),
             "token" => narrator.figure(event.token?),
-            "value" => event.value?.to_string(),
+            "value" => reported_value(run, event, at.unwrap_or_default())?,
             "text" => one_line(event.text.as_ref()?),
             "detail" => {
                 let columns = event.detail.iter().flat_map(|detail| detail.iter());
-                let values: Vec<_> =
-                    columns.map(|(name, value)| format!("{name} = {value}")).collect();
+                let values =
+                    Vec::from_iter(columns.map(
+                        |(name, value)| match event.text.as_deref().zip(at) {
+                            Some((table, at)) => column_assignment(run, (table, name), *value, at),
+                            None => format!("{name} = {value}"),
+                        },
+                    ));
                 if values.is_empty() { String::new() } else { format!(" ({})", values.join(", ")) }
             }
             "span" => span(event.span?),

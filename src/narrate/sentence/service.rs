@@ -126,6 +126,9 @@ impl Narrator<'_> {
                 span(t)
             ),
             Some(t) => format!("{me} renews {whose} lease for {}{for_whom}.", span(t)),
+            None if self.term(grant).is_some() => {
+                format!("{me} now has {whose} key without a TTL{for_whom}.")
+            }
             None => format!("{me} accepts {whose} renewal{for_whom}."),
         }
     }
@@ -143,6 +146,9 @@ impl Narrator<'_> {
             TruthEnd::SessionEnded | TruthEnd::TransactionEnded => {
                 let scope = if why == TruthEnd::SessionEnded { "session" } else { "transaction" };
                 return self.frees(id, lock, client, &format!("{who}'s {scope} has ended"));
+            }
+            TruthEnd::Released if event::is_overwrite(&self.run.record, id) => {
+                return format!("{who} has overwritten its own key{token} with a new value.");
             }
             TruthEnd::Released => {
                 return self.frees(id, lock, client, &format!("{who} has released it"));

@@ -90,6 +90,9 @@ impl Narrator<'_> {
         let old = before.map_or_else(|| "the last holder".into(), |client| self.name(client));
         let over = ended.map(|why| match why {
             TruthEnd::Expired(_) => format!("{old}'s {key} expires on {me}."),
+            TruthEnd::Released | TruthEnd::Removed(_) if of.is_some() => {
+                format!("{me} overwrites {old}'s {key}.")
+            }
             TruthEnd::Released
             | TruthEnd::SessionEnded
             | TruthEnd::TransactionEnded

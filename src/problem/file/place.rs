@@ -35,6 +35,29 @@ impl Flaw {
     }
 }
 
+/// A key in a solution that names no role. Serde takes any key there for a program, so it would only
+/// report what that key's own table then lacks.
+pub(super) fn stray_in_solution(text: &str) -> Option<Located> {
+    let root = DeTable::parse(text).ok()?.into_inner();
+    let tables = |key: &str| {
+        let items = root.get(key).and_then(|list| list.get_ref().as_array());
+        items
+            .into_iter()
+            .flat_map(|items| items.iter())
+            .filter_map(|item| item.get_ref().as_table())
+    };
+    let roles = tables("role").map(|role| role.get("name")?.get_ref().as_str());
+    let mut known = roles.collect::<Option<Vec<_>>>().filter(|roles| !roles.is_empty())?;
+    known.extend(["title", "report", "par"]);
+    let mut keys = tables("right").chain(tables("wrong")).flat_map(DeTable::keys);
+    let key = keys.find(|key| !known.contains(&key.get_ref().as_ref()))?;
+    let (name, place) = (key.get_ref(), SourcePosition::of_byte(text, key.span().start));
+    Some(Located {
+        place,
+        message: format!("found the key `{name}`{}", instead(name, "keys here", known)),
+    })
+}
+
 /// Where the value at this path begins, or else the nearest value around it.
 pub(super) fn offset(text: &str, path: &str) -> usize {
     let root = DeValue::Table(DeTable::parse_recoverable(text).0.into_inner());

@@ -1,12 +1,14 @@
 //! Reads a problem file, and gives each error its line.
 
 use lockscope_core::sim::meant;
-use lockscope_lesson::{Located, SourcePosition, scenario_without_clients};
+use lockscope_lesson::{
+    FileKind, Located, SourcePosition, input, plain_toml, read_toml, scenario_without_clients,
+};
 
 use super::assemble::problem;
 use super::example::Example;
 use super::form::Form;
-use super::place::{Flaw, in_program, offset};
+use super::place::{Flaw, in_program, offset, stray_in_solution};
 use super::trial::trial;
 use crate::attempt::RoleMistake;
 use crate::model::Problem;
@@ -27,14 +29,22 @@ impl ProblemFile {
     /// # Errors
     /// The errors with their lines.
     pub fn read(name: &str, bytes: &[u8]) -> Result<ProblemFile, Vec<Located>> {
-        let (text, scenario) = scenario_without_clients(bytes)?;
-        let form: Form = toml::from_str(&text).map_err(|error| {
-            let place = SourcePosition::of_byte(&text, error.span().map_or(0, |span| span.start));
-            let message = error
-                .message()
-                .replace("unknown field", "found the key")
-                .replace("missing field", "expected the key");
-            vec![Located { place, message }]
+        if let Some(message) = FileKind::of(name, bytes).refusal(&[FileKind::Problem], "a problem")
+        {
+            return Err(vec![Located { place: SourcePosition { line: 1, column: 1 }, message }]);
+        }
+        let (text, scenario) = scenario_without_clients(bytes).map_err(|mut errors| {
+            // A key that has slipped out of the scenario, or a misspelt `[scenario]`, is the cause.
+            let text = plain_toml(&input::text(bytes).unwrap_or_default());
+            let stray = read_toml::<Form>(&text).err();
+            errors.extend(stray.filter(|error| error.message.starts_with("found the key")));
+            errors.sort();
+            errors.dedup_by_key(|error| error.place);
+            errors
+        })?;
+        let form: Form = read_toml(&text).map_err(|error| {
+            let is_stray = error.message.starts_with("found the key");
+            vec![stray_in_solution(&text).filter(|_| !is_stray).unwrap_or(error)]
         })?;
         let located = |flaw: Flaw| vec![flaw.located(&text)];
         let problem = problem(name, &form, &scenario).map_err(located)?;

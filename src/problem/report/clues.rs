@@ -8,7 +8,7 @@ use lockscope_core::systems::Op;
 use lockscope_editor::{MarkKind, mentions};
 use lockscope_narrate::account::{Account, Moment};
 use lockscope_narrate::adversary::capital;
-use lockscope_narrate::{Explanation, Request, missed_release, why_unfinished};
+use lockscope_narrate::{Explanation, missed_release, why_unfinished};
 use lockscope_narrate::{Harm, Ledger, Loss, LossKind, amount, losses_behind, span};
 
 use super::scene::{Scene, is_calling};
@@ -67,18 +67,12 @@ impl Scene<'_> {
         Some(self.with_line(explanation))
     }
 
-    /// Adds the line of the request that an explanation is about, and marks it.
-    fn with_line(&mut self, Explanation { words, request }: Explanation) -> String {
-        let words = words.replace('\'', "’").replace(['“', '”'], "`");
-        let line = request.and_then(|Request { client, event }| {
-            let is_sending = self.run.record.event(event).node == client;
-            let sent = if is_sending { event } else { self.request_behind(event, client)?.sent };
-            Some(self.mark(client, self.line_of(sent)?, MarkKind::Client, " sends this request"))
-        });
-        match line {
-            Some(line) => format!("{} ({line}).", words.trim_end_matches('.')),
-            None => words,
+    /// Marks the line that an explanation names.
+    fn with_line(&mut self, Explanation { words, line }: Explanation) -> String {
+        if let Some(line) = line {
+            self.mark(line.client, line.index, MarkKind::Client, " runs this line");
         }
+        words.replace("'s ", "’s ").replace("s' ", "s’ ").replace(['“', '”'], "`")
     }
 
     /// Why a client that does not end is rejected again and again.

@@ -6,8 +6,7 @@ use lockscope_core::sim::{EventId, ProcId, Table};
 use lockscope_editor::MarkKind;
 use lockscope_narrate::account::{Account, Moment};
 use lockscope_narrate::adversary::capital;
-use lockscope_narrate::span;
-use lockscope_narrate::{Loss, LossKind};
+use lockscope_narrate::{Loss, LossKind, request_behind, span};
 
 use super::scene::Scene;
 
@@ -91,7 +90,7 @@ impl<'a> Scene<'a> {
 
     /// Why another client's request could take a holder's keys.
     fn foreign_unlock(&mut self, loss: &Loss, other: ProcId) -> Option<String> {
-        let request = self.request_behind(loss.event, other)?;
+        let request = request_behind(self.run, loss.event, other)?;
         let line = self.mark(
             other,
             self.line_of(request.sent)?,

@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Ask, Reason, Testimony};
 use lockscope_core::sim::{EventId, Language, MessageInfo, Outcome, ProcId, What, statements};
-use lockscope_core::systems::{Body, Registry};
+use lockscope_core::systems::Body;
 use lockscope_editor::MarkKind;
 use lockscope_narrate::adversary::{capital, request_of};
 use lockscope_narrate::span;
@@ -106,7 +106,7 @@ impl Scene<'_> {
             return request.body.name.ends_with("IFEQ");
         }
         let Some(line) = self.line_of(request.sent) else { return false };
-        let system = Registry::standard().find(&self.run.compiled.scenario.system);
+        let system = self.run.system();
         system.is_some_and(|system| system.script_checks_owner(&self.script(request.from, line)))
     }
 
@@ -120,7 +120,7 @@ impl Scene<'_> {
     }
 
     fn tests_a_number(&self, client: ProcId, line: usize) -> bool {
-        let system = Registry::standard().find(&self.run.compiled.scenario.system);
+        let system = self.run.system();
         system.is_some_and(|system| system.script_tests_a_number(&self.script(client, line)))
     }
 }

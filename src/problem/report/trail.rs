@@ -5,7 +5,7 @@ use lockscope_core::judge::{Ask, OwnEvent, Testimony};
 use lockscope_core::sim::{Event, EventId, Outcome, ProcId, Set, Table, What};
 use lockscope_editor::mentions;
 use lockscope_narrate::adversary::{and, capital};
-use lockscope_narrate::{amount, span};
+use lockscope_narrate::{amount, request_behind, span};
 
 use super::scene::Scene;
 
@@ -123,7 +123,7 @@ impl Scene<'_> {
         if matches!(deed.sort, Sort::Fate | Sort::Rollback | Sort::End) {
             return None;
         }
-        self.line_of(self.request_behind(deed.event, deed.client)?.sent)
+        self.line_of(request_behind(self.run, deed.event, deed.client)?.sent)
     }
 
     /// Whether a client has acted as the holder since it last asked for the lock.

@@ -213,7 +213,7 @@ pub fn figures(from: &Folder, folder: &str) -> Result<Vec<FigureSource>, String>
 
 fn parse<T: DeserializeOwned>(folder: &Folder, name: &str) -> Result<T, String> {
     let text = folder.text(name)?.unwrap_or_default();
-    toml::from_str(&text).map_err(|error| format!("{}: {error}", folder.shown(name)))
+    lockscope_lesson::read_toml(&text).map_err(|error| folder.blame(name, &error.to_string()))
 }
 
 pub fn scenarios(folder: &Folder) -> Result<Vec<Lesson>, String> {

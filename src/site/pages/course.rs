@@ -158,7 +158,7 @@ impl Course {
     /// Parses the text of a course file.
     pub fn parse(text: &str) -> Result<Course, String> {
         let course: Course =
-            toml::from_str(&lesson::plain_toml(text)).map_err(|error| error.to_string())?;
+            lesson::read_toml(&lesson::plain_toml(text)).map_err(|error| error.to_string())?;
         let is_known =
             |url: &str| ["https://", "http://", "mailto:"].iter().any(|s| url.starts_with(s));
         if let Some(OwnLink { url, .. }) = course.links.iter().find(|link| !is_known(&link.url)) {

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockscope_lesson::quiz::QUIZ;
-use lockscope_lesson::{Lesson, misconception, plain_toml};
+use lockscope_lesson::{FileKind, Lesson, Located, misconception, plain_toml, read_toml};
 use serde_json::json;
 
-use super::file::{Idea, Mistake, QuizFile};
+use super::file::{Idea, Mistake, QuizFile, Template};
 use super::instance::{Instance, empty_round, instances, newest_edition_of};
 use crate::files::Files;
 use crate::folder::{Folder, QUIZ_FILE};
@@ -39,16 +39,43 @@ impl Bank {
     /// # Errors
     /// The first mistake of each template, with its line.
     pub fn of_folder(folder: &Folder, built_in: &Folder) -> Result<Option<Bank>, String> {
-        if source_of(folder)?.is_none() {
-            return Ok(None);
-        }
+        source_of(folder)?
+            .map(|_| Bank::of_file(folder, QUIZ_FILE, built_in, &mut Vec::new()))
+            .transpose()
+    }
+
+    /// Whether a folder has a quiz, even one that cannot be read.
+    pub fn is_in(folder: &Folder) -> bool {
+        source_of(folder) != Ok(None)
+    }
+
+    /// Like [`Bank::of_folder`], for a quiz of any name.
+    ///
+    /// # Errors
+    /// The first mistake of each template, with its line.
+    pub fn of_file(
+        folder: &Folder,
+        name: &str,
+        built_in: &Folder,
+        warnings: &mut Vec<String>,
+    ) -> Result<Bank, String> {
+        let own = folder.text_of_kind(name, FileKind::Quiz)?;
+        // A wrong key need not wait for the lessons, which take seconds.
+        read_toml::<QuizFile>(&own).map_err(|error| folder.blame(name, &error.to_string()))?;
         let folders = if index_page::course(folder)?.built_in_lessons {
             vec![folder, built_in]
         } else {
             vec![folder]
         };
-        let (lessons, _) = lessons::gather(&folders, &mut Vec::new())?;
-        Bank::read(&folders, &lessons, &mut Vec::new()).map(Some)
+        let (lessons, ..) = lessons::gather(&folders, &mut Vec::new())?;
+        let mut bank = Bank::default();
+        if let Some(source) =
+            folders.get(1).map(|built_in| source_of(built_in)).transpose()?.flatten()
+        {
+            bank.add_file(&source, &lessons, &mut Vec::new());
+        }
+        bank.add_own_file(&own, &folder.shown(name), &lessons, warnings)?;
+        Ok(bank)
     }
 
     /// Reads the quiz of each folder. A mistake in the first is an error, and one in a later folder
@@ -62,19 +89,14 @@ impl Bank {
         let mut bank = Bank::default();
         for (index, folder) in folders.iter().enumerate().rev() {
             let Some(source) = source_of(folder)? else { continue };
-            let (place, mistakes) = (folder.shown(QUIZ_FILE), bank.add_file(&source, lessons));
-            if mistakes.is_empty() {
-                continue;
-            }
+            let place = folder.shown(QUIZ_FILE);
             if index == 0 {
-                return Err(Vec::from_iter(
-                    mistakes.iter().map(|mistake| format!("{place}:{}", mistake.located(&source))),
-                )
-                .join("\n"));
+                bank.add_own_file(&source, &place, lessons, warnings)?;
+            } else if !bank.add_file(&source, lessons, &mut Vec::new()).is_empty() {
+                warnings.push(format!(
+                    "The site leaves out some of {place}, because one of your ids hides what it needs."
+                ));
             }
-            warnings.push(format!(
-                "The site leaves out some of {place}, because one of your ids hides what it needs."
-            ));
         }
         if !bank.templates.is_empty() && lessons.iter().any(|lesson| lesson.id == QUIZ) {
             warnings.push(format!("A lesson has the id `{QUIZ}`, so the site has no quiz."));
@@ -83,17 +105,49 @@ impl Bank {
         Ok(bank)
     }
 
+    /// Adds the author's file. `place` is its name in messages.
+    fn add_own_file(
+        &mut self,
+        source: &str,
+        place: &str,
+        lessons: &[Lesson],
+        warnings: &mut Vec<String>,
+    ) -> Result<(), String> {
+        let mut doubts = Vec::new();
+        let mistakes = self.add_file(source, lessons, &mut doubts);
+        let located = |mistake: &Located| format!("{place}:{mistake}");
+        warnings.extend(doubts.iter().map(located));
+        if mistakes.is_empty() {
+            Ok(())
+        } else {
+            Err(Vec::from_iter(mistakes.iter().map(located)).join("\n"))
+        }
+    }
+
     /// Adds what is sound, and returns the mistakes of the rest.
-    fn add_file(&mut self, source: &str, lessons: &[Lesson]) -> Vec<Mistake> {
-        let file: QuizFile = match toml::from_str(source) {
+    fn add_file(
+        &mut self,
+        source: &str,
+        lessons: &[Lesson],
+        doubts: &mut Vec<Located>,
+    ) -> Vec<Located> {
+        let file: QuizFile = match read_toml(source) {
             Ok(file) => file,
-            Err(error) => {
-                return vec![Mistake {
-                    at: error.span().map_or(0, |span| span.start),
-                    message: error.message().into(),
-                }];
-            }
+            Err(error) => return vec![error],
         };
+        doubts.extend(
+            file.templates
+                .iter()
+                .flat_map(Template::single_braces)
+                .map(|doubt| doubt.located(source)),
+        );
+        self.add_templates(&file, lessons)
+            .into_iter()
+            .map(|mistake| mistake.located(source))
+            .collect()
+    }
+
+    fn add_templates(&mut self, file: &QuizFile, lessons: &[Lesson]) -> Vec<Mistake> {
         let mut mistakes = Vec::new();
         for (id, idea) in &file.ideas {
             match check_idea(id, idea, lessons) {
@@ -208,13 +262,15 @@ fn mean(values: impl ExactSizeIterator<Item = f64>) -> f64 {
     values.sum::<f64>() / count as f64
 }
 
-/// The text of a folder's quiz, if it has one. A folder may be older than the quiz, and have a file
-/// of that name for another purpose.
+/// The text of a folder's quiz, if it has one.
 fn source_of(folder: &Folder) -> Result<Option<String>, String> {
-    Ok(folder
-        .text(QUIZ_FILE)?
-        .filter(|text| text.contains("[template"))
-        .map(|text| plain_toml(&text)))
+    Ok(folder.text(QUIZ_FILE)?.filter(|text| is_meant(text)).map(|text| plain_toml(&text)))
+}
+
+/// Whether a file looks like a quiz. A folder from an earlier release may have an unrelated file
+/// with the same name.
+pub(crate) fn is_meant(text: &str) -> bool {
+    text.contains("[template")
 }
 
 /// Checks that an idea's lesson and part exist, and that it has a belief of its own or a built-in

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lockscope_core::sim::Table;
-use lockscope_lesson::SourcePosition;
+use lockscope_lesson::{Located, SourcePosition};
 use serde::Deserialize;
 use toml::Spanned;
 
@@ -21,9 +21,8 @@ impl Mistake {
         Mistake { at: text.span().start, message: message.into() }
     }
 
-    /// `LINE:COLUMN: MESSAGE`.
-    pub fn located(&self, source: &str) -> String {
-        format!("{}: {}", SourcePosition::of_byte(source, self.at), self.message)
+    pub fn located(self, source: &str) -> Located {
+        Located { place: SourcePosition::of_byte(source, self.at), message: self.message }
     }
 }
 
@@ -89,6 +88,21 @@ pub struct Template {
 }
 
 impl Template {
+    /// The texts that have a value's name in single braces, which a learner would see as written.
+    pub fn single_braces(&self) -> Vec<Mistake> {
+        let of_answers = self.answers.iter().flat_map(|one| [Some(&one.text), one.why.as_ref()]);
+        let texts = of_answers.chain([Some(&self.question), self.title.as_ref()]).flatten();
+        let doubt = |text: &Text| {
+            let rest = text.get_ref().replace("{{", "").replace("}}", "");
+            let name = self.values.keys().find(|name| rest.contains(&format!("{{{name}}}")))?;
+            let message = format!(
+                "found `{{{name}}}`, which stays as it is; write `{{{{{name}}}}}` for the value"
+            );
+            Some(Mistake::of(text, message))
+        };
+        texts.filter_map(doubt).collect()
+    }
+
     /// How the template's run differs from the lesson's.
     pub fn change(&self) -> Change {
         Change {

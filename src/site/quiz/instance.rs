@@ -13,6 +13,7 @@ use serde::Serialize;
 
 use super::file::{Change, Choice, Mistake, Template, Text};
 use super::numbers::Numbers;
+use crate::folder::BUILT_IN_HINT;
 
 const HOOK: &str = "Each question is about a run that no lesson shows. Watch it, predict what follows, and see the simulator decide. Allow a minute for each.";
 const SAY: &str = "That was the last question.";
@@ -69,7 +70,9 @@ pub fn empty_round() -> Lesson {
 pub fn newest_edition_of<'l>(lessons: &'l [Lesson], id: &Text) -> Result<&'l Lesson, Mistake> {
     let found =
         lessons.iter().find(|lesson| lesson.id == *id.get_ref() && lesson.newest_edition.is_none());
-    found.ok_or_else(|| Mistake::of(id, format!("there is no lesson `{}`", id.get_ref())))
+    found.ok_or_else(|| {
+        Mistake::of(id, format!("there is no lesson `{}`. {BUILT_IN_HINT}", id.get_ref()))
+    })
 }
 
 /// All instances of a template. `is_idea` knows the ids of the ideas.
@@ -232,7 +235,8 @@ impl Maker<'_> {
         Ok(question.rsplit(". ").next().unwrap_or_default().into())
     }
 
-    /// The ideas that these numbers catch. Each must be the idea of a wrong answer.
+    /// The misconceptions that lead to a wrong result with these numbers. The question must offer an
+    /// answer for each.
     fn caught_ideas(&self, question: &Predict) -> Result<Vec<String>, Mistake> {
         let mut caught = Vec::new();
         for (idea, condition) in &self.template.catches {

@@ -32,6 +32,11 @@ pub fn handle(noun: &str, length: Option<Micros>) -> String {
     }
 }
 
+/// The button that opens the band.
+pub fn change_length(noun: &str) -> String {
+    format!("Change the length of the {noun}")
+}
+
 pub fn without_later_presses(noun: &str) -> String {
     format!("The band ignores what you did after the {noun}.")
 }

@@ -43,7 +43,7 @@ async fn task(item: &Item) -> Result<Task, String> {
             Ok(Task::Problem(lessons::problem(&page_id(id)).await?.problem.into()))
         }
         Item::Exercise(id, edition, level) => {
-            let lesson = lessons::fetch(id, Some(*edition)).await?;
+            let (lesson, _) = lessons::fetch(id, Some(*edition)).await?;
             lessons::load_systems(&lesson).await?;
             Task::exercise(lesson, *edition, *level).ok_or_else(missing)
         }

@@ -13,11 +13,11 @@ use lockscope_state::strings;
 use super::site;
 use super::transfer::text_of;
 
-/// Fetches the wanted edition. Returns the newest if none is wanted, or if the site lacks that one.
+/// Fetches the wanted edition, and its packed text. Returns the newest if none is wanted, or if the site lacks that one.
 ///
 /// # Errors
 /// Tells the learner why the lesson did not arrive.
-pub async fn fetch(id: &str, wanted: Option<u32>) -> Result<Lesson, String> {
+pub async fn fetch(id: &str, wanted: Option<u32>) -> Result<(Lesson, String), String> {
     let Some(wanted) = wanted else { return packed(id, id).await };
     let earlier = lesson::earlier_stem(id, wanted);
     if site::is_built(&earlier) {
@@ -25,18 +25,20 @@ pub async fn fetch(id: &str, wanted: Option<u32>) -> Result<Lesson, String> {
     }
     let newest = packed(id, id).await?;
     // The build does not list editions that somebody added to the site by hand.
-    if wanted < newest.edition
-        && let Ok(lesson) = packed(id, &earlier).await
+    if wanted < newest.0.edition
+        && let Ok((lesson, text)) = packed(id, &earlier).await
     {
-        return Ok(Lesson { newest_edition: Some(newest.edition), ..lesson });
+        return Ok((Lesson { newest_edition: Some(newest.0.edition), ..lesson }, text));
     }
     Ok(newest)
 }
 
-async fn packed(id: &str, stem: &str) -> Result<Lesson, String> {
+async fn packed(id: &str, stem: &str) -> Result<(Lesson, String), String> {
     let text = text_of(site::fetch_lesson(stem)).await;
     let text = text.map_err(|why| strings::not_loaded(&strings::lesson(id), &why))?;
-    lesson::unpack(&text).map_err(|why| strings::not_readable(&strings::lesson(id), &why))
+    let lesson =
+        lesson::unpack(&text).map_err(|why| strings::not_readable(&strings::lesson(id), &why))?;
+    Ok((lesson, text))
 }
 
 /// Fetches the problem of the page with this id, and its system.

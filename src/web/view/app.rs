@@ -9,12 +9,13 @@
 
 use std::rc::Rc;
 
+use lockscope_cluster::load_story_terms;
 use lockscope_lesson::Lesson;
 use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_playground::Linked;
 use lockscope_state::address::Route;
 use lockscope_state::layout::Layout;
-use lockscope_state::own_file::OwnFile;
+use lockscope_state::own_file::{OwnFile, packed_lesson};
 use lockscope_state::race::OpenRace;
 use lockscope_state::{Destination, State, strings};
 use web_sys::Element;
@@ -213,8 +214,10 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     if let Some(kind) = browser::built("data-kind").filter(|_| !place.own_file) {
         return (chunk().await?.other_page)(&kind, id.into()).await.map_err(Failure::Broken);
     }
-    let (mut lesson, file) = load(id, place).await?;
+    let (mut lesson, packed, file) = load(id, place).await?;
     lessons::load_systems(&lesson).await.map_err(Failure::Broken)?;
+    let terms = load_story_terms(&packed).await;
+    let terms = terms.map_err(|_| Failure::Broken(strings::SYSTEM_NOT_LOADED.into()))?;
     tab_memory::follow_path(&mut lesson);
     if OpenRace::is_meant(&lesson, place) {
         return Ok((chunk().await?.race_page)(&lesson, place));
@@ -228,9 +231,9 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
         browser::settings().workbench && !is_given && browser::has_layout(Layout::Wide);
     let place = Destination { workbench: place.workbench || remembered, ..place.clone() };
     let needs_workbench = place.needs_workbench() || id == SANDBOX;
-    let open = if needs_workbench { chunk().await?.open } else { State::open_without_workbench };
-    let mut state =
-        open(lesson, &place).map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
+    let open = if needs_workbench { chunk().await?.open } else { State::open_story_with_terms };
+    let mut state = open(lesson, terms, &place)
+        .map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);
     let story = story_chunk::load().await;
     // A failed download is tried again when there is something to save.
@@ -245,20 +248,20 @@ async fn chunk() -> Result<&'static WorkbenchChunk, Failure> {
     chunk.ok_or_else(|| Failure::Broken(strings::WORKBENCH_NOT_LOADED.into()))
 }
 
-/// The lesson that a link names, from this tab's files or from the site.
-async fn load(id: &str, place: &Destination) -> Result<(Lesson, Option<OwnFile>), Failure> {
+/// The lesson that a link names, from this tab's files or from the site, and its packed text.
+async fn load(id: &str, place: &Destination) -> Result<(Lesson, String, Option<OwnFile>), Failure> {
     if place.own_file {
-        let read = own_file::recall(id).and_then(|reply| OwnFile::from_reply(&reply));
-        let Some((file, Some(lesson))) = read else {
+        let reply = own_file::recall(id).unwrap_or_default();
+        let Some((file, Some(lesson))) = OwnFile::from_reply(&reply) else {
             return Err(Failure::NeedsFile(chunk().await?.ask_for_file));
         };
-        return Ok((lesson, Some(file)));
+        return Ok((lesson, packed_lesson(&reply).unwrap_or_default(), Some(file)));
     }
-    let lesson = lessons::fetch(id, place.edition).await.map_err(Failure::Broken)?;
+    let (lesson, packed) = lessons::fetch(id, place.edition).await.map_err(Failure::Broken)?;
     match place.edition.filter(|wanted| *wanted != lesson.edition) {
         Some(wanted) => {
             Err(Failure::NoEdition(strings::no_edition(&lesson.title, wanted, lesson.edition)))
         }
-        None => Ok((lesson, None)),
+        None => Ok((lesson, packed, None)),
     }
 }

@@ -5,14 +5,14 @@ use std::cell::Cell;
 use lockscope_state::action::PageAction;
 use lockscope_state::layout::Layout;
 use lockscope_state::{Action, TimingChange, strings};
-use wasm_bindgen_futures::spawn_local;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 use super::translation::translatable;
 use super::workbench_chunk::Download;
-use crate::browser;
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::dispatch::{Dispatcher, Message, Shared, StateProps};
+use crate::browser::{self, site};
 
 /// The entry point of the chunk.
 pub struct TimingChunk {
@@ -39,7 +39,10 @@ pub fn TimingPicture(props: &TimingProps) -> Html {
     use_effect_with(*has_failed, move |has_failed| {
         if let Some(download) = DOWNLOAD.get().filter(|_| !has_failed && LOADED.get().is_none()) {
             spawn_local(async move {
-                LOADED.set(download().await);
+                let style = JsFuture::from(site::load_workbench_style());
+                let chunk = download().await;
+                let has_style = style.await.is_ok();
+                LOADED.set(chunk.filter(|_| has_style));
                 fail.set(LOADED.get().is_none());
                 redraw.force_update();
             });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { DIST, serveDist } from "../lib.mjs";
+import { DIST, sample, serveDist } from "../lib.mjs";
 import { startDriver } from "./driver.mjs";
 
 /**
@@ -22,6 +22,9 @@ const serveSite = (missing) => serveDist({
     return false;
   },
 });
+
+/** Firefox and WebKit take turns at these tests, from the one at the index `first`. In the full run, each takes all. */
+export const everyOther = (tests, first) => Object.fromEntries(sample(Object.entries(tests), 2, first));
 
 /**
  * Declares the tests. Each also fails when the page logs an error, throws, or asks for a file that the site lacks.

@@ -93,7 +93,7 @@ fn a_flawed_lease_row_is_blamed() {
 
 #[test]
 fn the_page_lists_harm_before_outages_and_says_what_causes_those() {
-    let takes = "loop; SET lock me NX PX 100000; if ok break; sleep 1s; end";
+    let takes = "loop; SET lock me NX PX 7200000; if ok break; sleep 1s; end";
     let mut asked = brief(&on_redis(2, takes, "DEL lock"), "kill,restart", 1, "harm");
     asked.targets[0].goals.push("stall".into());
     let search = searched(&asked);

@@ -101,8 +101,10 @@ fn the_core_has_no_float_no_wall_clock_and_no_hash_order() {
 
 #[test]
 fn only_its_own_folders_name_a_system() {
-    // Links abbreviate some settings, and that list can only grow.
-    let own = ["src/core/systems/", "src/conformance/", "src/core/run/edit_codec.rs"];
+    // Links abbreviate some settings, and that list can only grow. The library has released the
+    // paths of some systems.
+    let own =
+        ["src/core/systems/", "src/conformance/", "src/core/run/edit_codec.rs", "src/released.rs"];
     let mut found = Vec::new();
     for source in sources_outside(&own) {
         for name in Registry::standard().iter().map(|system| system.name()) {
@@ -205,7 +207,9 @@ fn only_the_sites_storage_reaches_the_browsers() {
 
 #[test]
 fn token_order_and_the_storages_check_are_asked_by_type() {
-    for source in sources_outside(&["src/core/systems/", "src/core/search/exhaustive.rs"]) {
+    for source in
+        sources_outside(&["src/core/systems/", "src/core/search/exhaustive.rs", "src/released.rs"])
+    {
         assert_eq!(source.mentions(&["is_unordered", "UNORDERED"]), None, "{}", source.file);
         let has_key = source.strings.iter().any(|text| text == "resource.check");
         assert!(!has_key, "{}: ask `Run::check_at`", source.file);

@@ -15,7 +15,7 @@ fn the_small_lesson_is_fine_before_it_is_spoilt() {
 #[test]
 fn what_is_no_lesson_at_all_is_said_at_its_first_place() {
     for (text, said) in [
-        (&b""[..], "1:1: found an empty file, expected a line `+++`"),
+        (&b""[..], "1:1: found an empty file, expected a lesson or a scenario"),
         (b"# Hello\n", "1:1: found `# Hello`, expected a line `+++`"),
         (b"+++\nid = \"x\"\n", "3:1: the file ends here, expected a line `+++`"),
         ("+++\nx = \"\u{e9}\u{e9}".as_bytes(), "2:8: the file ends here"),

@@ -3,8 +3,10 @@
 mod attack;
 mod check;
 mod commands;
+mod file_kinds;
 mod grade;
 mod mistakes;
+mod mutated_keys;
 mod own_lessons;
 mod serve;
 

@@ -78,6 +78,7 @@ fn requests_are_drawn_or_counted(run: &Run, picture: &Picture, name: &str) {
         let is_request = names.node(message.from).kind == NodeKind::Client
             && !names.deployment.beats().contains(&message.body.name)
             && !lockscope_diagram::is_first_connect(run, id)
+            && !reads_an_inbox_to_write_it(run, id)
             && (message.body.request != 0 || record.event(message.sent).note().is_some());
         // A request to all nodes is one arrow.
         let has_twin = names.deployment.is_independent() && places.contains(&place(message.sent));
@@ -85,6 +86,20 @@ fn requests_are_drawn_or_counted(run: &Run, picture: &Picture, name: &str) {
             !is_request || shown.contains(&message.sent) || has_twin,
             "{name}: {id:?} {message:?}"
         );
+    }
+}
+
+/// A client reads and raises an inbox's count to send an email, and the picture shows only the email.
+fn reads_an_inbox_to_write_it(run: &Run, id: MsgId) -> bool {
+    let (record, message) = (&run.record, run.record.message(id));
+    let later = record.messages[id.0 as usize..].iter().filter(|other| other.from == message.from);
+    let mut notes = later.map(|other| record.event(other.sent).note());
+    match (notes.next().flatten(), notes.next().flatten()) {
+        (Some(Testimony::Read(read)), Some(Testimony::Write(write, _))) => {
+            let home = run.names().homes[usize::from(read.cell.0)];
+            read.cell == write.cell && lockscope_diagram::is_inbox(run, home)
+        }
+        _ => false,
     }
 }
 

@@ -166,6 +166,8 @@ struct Text {
 
 #[derive(Default)]
 struct Seen {
+    /// The client that each class of a colour stands for.
+    owners_of_hues: BTreeMap<String, ProcId>,
     rectangles: Vec<Rectangle>,
     texts: Vec<Text>,
 }
@@ -177,7 +179,7 @@ impl Seen {
             |name| Some((get(name)?.strip_suffix('%')?.parse::<f64>().ok()? * 10.0).round() as u64);
         let pixels = |name| get(name).unwrap().parse::<i32>().unwrap();
         let class = get("class").cloned().unwrap_or_default();
-        owner = class.strip_prefix("hue-").map(|hue| ProcId(hue.parse().unwrap())).or(owner);
+        owner = self.owners_of_hues.get(&class).copied().or(owner);
         x = permille("x").or(x);
         match (element.tag, permille("x").zip(permille("width"))) {
             ("rect", Some((left, width))) => {
@@ -228,7 +230,11 @@ fn compare(run: &Run, seen: &Seen, x: u64, replay: &Replay, met: &mut Met) {
         }
     } else {
         let locks = BTreeSet::from_iter(replay.holders.values().map(|holder| holder.0));
-        let lanes = names.locks.iter().map(|name| seen.lane(name)).chain([seen.lane("Lock")]);
+        let lanes = names
+            .locks
+            .iter()
+            .map(|name| seen.lane(name))
+            .chain(["Lock", "Leader"].map(|name| seen.lane(name)));
         let drawn = BTreeSet::from_iter(lanes.flatten().flat_map(|lane| seen.owners(x, lane, 12)));
         assert_eq!(
             drawn,
@@ -297,7 +303,9 @@ fn bars_and_values_agree_with_a_replay_of_the_events() {
             shows_tokens: false,
             room: lockscope_diagram::timing::Room::Ample,
         };
-        let mut seen = Seen::default();
+        let hue = |client| (lockscope_diagram::hue_class(&run, client).into(), client);
+        let owners_of_hues = run.names().of_kind(NodeKind::Client).map(hue).collect();
+        let mut seen = Seen { owners_of_hues, ..Seen::default() };
         let diagram = timing::draw(&[&run], 0, &options).remove(0);
         diagram.elements.iter().for_each(|element| seen.read(element, None, None));
         let changes = BTreeSet::from_iter(

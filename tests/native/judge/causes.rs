@@ -98,7 +98,7 @@ fn a_watch_on_a_missing_entry_never_fires() {
     says(
         &case.set("lock.await", "wait"),
         "No progress",
-        &["had already gone when “exists lock-0” arrived"],
+        &["had already gone when “exists lock-0” (line 6) arrived"],
     );
 }
 
@@ -122,7 +122,7 @@ fn a_forgotten_entry_is_the_cause_of_the_whole_wait() {
 #[test]
 fn an_overwrite_is_no_deletion() {
     let case = two("redis", "SET lock 1 NX; work 3s", "1s", "SET lock 2; work 1s");
-    says(&case, "Near miss", &["Client B overwrote Client A's lock."]);
+    says(&case, "Near miss", &["Client B overwrote Client A's lock with “SET lock 2” (line 1)."]);
     assert!(!lockscope::narrate::log(&case.run()).contains("without being asked"));
 }
 
@@ -134,7 +134,9 @@ fn the_wrongful_takeover_is_named_before_the_rightful_one() {
     says(
         &case,
         "Near miss",
-        &["Client C had never held the lock, but its release deleted Client B's lock."],
+        &[
+            "Client C had never held the lock, but its release deleted Client B's lock with “DEL lock”",
+        ],
     );
 }
 
@@ -143,7 +145,11 @@ fn a_waiter_that_keeps_a_dead_holders_key_alive_is_named() {
     let waits = "loop; SET lock 2 NX PX 5000; if ok break; PEXPIRE lock 5000; sleep 1s; end";
     let case =
         two("redis", "SET lock 1 NX PX 5000; work 9s", "2s", waits).edits("at 1s kill client-a");
-    says(&case, "No progress", &["Client B renews it for Client A, which keeps it from expiring."]);
+    says(
+        &case,
+        "No progress",
+        &["Client B renews it for Client A with “PEXPIRE lock 5000” (line 4)"],
+    );
 }
 
 #[test]

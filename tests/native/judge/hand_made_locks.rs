@@ -42,7 +42,9 @@ fn a_flawed_row_is_told_with_its_two_holders_and_the_lost_data() {
     let verdict = headline(&case.edits("pause client-a before write#1 for 10s").run());
     assert!(verdict.word.starts_with("Lost update"), "{}", verdict.word);
     assert!(
-        verdict.rest.contains("two holders at once") && !verdict.rest.contains("guard"),
+        verdict.rest.contains("two holders at once")
+            && verdict.rest.contains("Sweeper deleted row 1")
+            && verdict.rest.ends_with("which Client A never read."),
         "{}",
         verdict.rest
     );

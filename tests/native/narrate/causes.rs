@@ -133,18 +133,18 @@ fn the_verdict_begins_with_how_the_lock_was_lost() {
         ),
         (
             tellers("work 12s", "sleep 1s"),
-            "Client A's lease expired after 10 s. Client A had not finished by then.",
+            "Client A's lease expired after 10 s. The TTL came from Client A's “SET lock 7 NX PX 10000” (line 2). Client A had not finished by then, and was at “work 12s” (line 8).",
         ),
         (
             tellers("work 3s", "DEL lock"),
-            "Client B had never held the lock, but its release deleted Client A's lock.",
+            "Client B had never held the lock, but its release deleted Client A's lock with “",
         ),
         (
             counters("redis", DEPOSIT, "1s")
                 .client("client-c", "12s", DEPOSIT)
                 .set("lock.release", "del")
                 .edits("delay client-a>redis-a#2 by 8500ms"),
-            "Client A's release request to Redis was delayed by 8.5 s, and Client A's lease expired after 10 s. Client A's release deleted Client B's lock.",
+            "Client A's release request to Redis was delayed by 8.5 s, and Client A's lease expired after 10 s. Client A's release deleted Client B's lock with “release” (line 7).",
         ),
         (
             counters("redlock", DEPOSIT, "1s").edits(

@@ -48,7 +48,7 @@ fn the_log_names_what_a_call_finds() {
     let large = alone("zookeeper", "let n = 4294967296; exists lock/n; exists lock/n watch");
     check_log(
         &large,
-        &["znode 4294967296", "lock-4294967296 does not exist"],
+        &["znode 4294967296", "no znode has the name lock-4294967296"],
         &["znode -1", "lock--"],
     );
     let node_zero = alone("redlock", "let node = 0; SET lock 1 NX PX 5000 on node");

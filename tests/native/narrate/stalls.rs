@@ -3,79 +3,8 @@
 use lockscope::narrate::headline;
 use lockscope::run::NodeKind;
 
+use super::lock_designs::{KEY, LOCKS, Lock, QUORUM, ROW, ZNODES, two_clients};
 use crate::support::{Case, Draws, seeds};
-
-/// A way to take a lock and to give it back.
-#[derive(Clone, Copy, Debug)]
-struct Lock {
-    system: &'static str,
-    takes: &'static str,
-    frees: &'static str,
-}
-
-const fn library(system: &'static str) -> Lock {
-    Lock { system, takes: "loop; acquire; if ok break; sleep RETRY; end", frees: "release" }
-}
-
-const KEY: Lock = Lock {
-    system: "redis",
-    takes: "let id = random(); loop; SET lock id NX; if ok break; sleep RETRY; end; LOCKED",
-    frees: "DELEX lock IFEQ id",
-};
-const QUORUM: Lock = Lock {
-    system: "redlock",
-    takes: "loop; let id = random(); SET lock id NX PX 900000 on all as votes; if votes >= 3 break; \
-            DELEX lock IFEQ id on all; sleep RETRY; end; LOCKED",
-    frees: "DELEX lock IFEQ id on all",
-};
-const ZNODES: Lock = Lock {
-    system: "zookeeper",
-    takes: "loop; create lock ephemeral sequential as mine; until ok; loop; getChildren lock; \
-            if not ok continue; pick highest below mine as ahead; if refused break; \
-            exists lock/ahead watch; if ok; await; end; end; LOCKED",
-    frees: "delete lock/mine",
-};
-const ROW: Lock = Lock {
-    system: "postgres",
-    takes: "loop; insert into guard set id = 1; if ok break; sleep RETRY; end; locked in guard",
-    frees: "unlocked; delete from guard",
-};
-const LOCKS: [Lock; 12] = [
-    library("lease"),
-    library("redis"),
-    library("redlock"),
-    library("zookeeper"),
-    library("etcd"),
-    library("postgres"),
-    library("kubernetes"),
-    library("dynamodb"),
-    KEY,
-    QUORUM,
-    ZNODES,
-    ROW,
-];
-
-/// A is done after a few seconds, unless its program is changed. B comes after 8 s.
-fn two_clients(lock: Lock, draws: &mut Draws, change: impl Fn(String) -> String) -> Case {
-    let mut case = Case::new(&[("x", 0)]).system(lock.system).seed(draws.seed);
-    case = match lock.system {
-        "lease" => case.set("lease.ttl", "15m"),
-        "redis" | "redlock" => case.set("lock.ttl", "15m").set("redis.version", "redis-8.4"),
-        "postgres" => {
-            case.scenario.tables.insert("guard".into(), Vec::new());
-            case.set("postgres.cells", "outside")
-        }
-        _ => case,
-    };
-    let program = format!("{}; read x; work 1s; write x = x + 1; {}", lock.takes, lock.frees)
-        .replace("RETRY", &format!("{}ms", 100 + draws.up_to(3_000)))
-        .replace("LOCKED", draws.pick(&["locked", "sleep 1ms"]));
-    let start = format!("{}ms", 8_000 + draws.up_to(2_000));
-    let program = change(program);
-    case.until(&format!("{}ms", 70_000 + draws.up_to(20_000)))
-        .client("client-a", "10ms", &program)
-        .client("client-b", &start, &program)
-}
 
 /// What is wrong with the verdict. Each demand lists its wordings, parted by `|`.
 fn flaw(case: &Case, demands: &[&str]) -> Option<String> {
@@ -107,7 +36,8 @@ fn servers(case: &Case) -> Vec<String> {
         .collect()
 }
 
-const BEHIND_A: &str = "Client A holds|Client A (|Client A's key|Client A keeps it";
+const BEHIND_A: &str =
+    "Client A holds|Client A (|Client A's key|Client A keeps it|Client A inserted row";
 
 #[test]
 fn a_holder_that_hangs_is_named() {
@@ -177,7 +107,7 @@ fn a_slip_in_a_hand_written_lock_is_named() {
         ),
         (ZNODES, "if refused break", "await", "", "has set no watch"),
         (ZNODES, "", "", "drop zk-a>client-a#2", "was lost&its own earlier"),
-        (ROW, "", "", dies, "Client A was the last to take it&crashed"),
+        (ROW, "", "", dies, "Client A inserted row 1&crashed"),
         (KEY, "SET lock id NX;", "GET lock; if ok continue; SET lock id NX;", dies, "has no TTL"),
         (
             KEY,

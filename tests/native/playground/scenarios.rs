@@ -180,7 +180,7 @@ fn a_teacher_adds_the_scenario_of_the_manual_and_each_mistake_in_it_is_named() {
         ("lease expires.", "lease, of which it has so far been sure, now expires.", "12 words"),
         ("at = \"expire", "at = \"read", "expected an event after the beat"),
         ("title = \"The", "# ", "expected a `tab` and a `title`"),
-        ("press =", "pres =", "unknown field `pres`"),
+        ("press =", "pres =", "found the key `pres`"),
         ("name =", "joins = [\"soon\"]\nname =", "`joins` is wrong"),
     ] {
         let error = with(&own.replace(from, to)).expect_err(to);

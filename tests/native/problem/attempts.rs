@@ -206,9 +206,13 @@ fn a_lock_that_stays_is_told_with_the_ttl_that_it_has() {
     fails(
         4,
         &renews("SET lock me XX"),
-        "never expires, because Teller A has set it again without a TTL (line 8)",
+        "never expires, because Teller A has removed its TTL with `SET lock me XX` (line 8",
     );
-    fails(4, &renews("PEXPIRE lock 900000"), "it gets a TTL of 900 s for the last time");
+    fails(
+        4,
+        &renews("PEXPIRE lock 900000"),
+        "gave it a TTL of 900 s with `PEXPIRE lock 900000` (line 8",
+    );
 }
 
 #[test]

@@ -40,11 +40,11 @@ fn an_unlock_counts_by_the_keys_that_it_deletes() {
     fails(
         14,
         &changed(&[[LAST_UNLOCK, "WORK; DELEX lock IFEQ me on all"]]),
-        "another value (line 12)",
+        "(line 12) frees nothing",
     );
     let waits_for_expiry =
         ["id on all; sleep random(500ms, 1500ms)", "0 on all; sleep random(6s, 7s)"];
-    fails(14, &changed(&[waits_for_expiry]), "another value (line 6)");
+    fails(14, &changed(&[waits_for_expiry]), "(line 6) frees nothing");
 }
 
 #[test]

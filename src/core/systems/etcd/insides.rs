@@ -1,6 +1,5 @@
 //! What the cluster draws inside an etcd server: its revision, and leases with their keys and watches.
 
-use super::labels::lease_name;
 use super::lessor::seconds;
 use super::protocol::LeaseId;
 use super::state::Server;
@@ -15,7 +14,7 @@ impl Server {
             // Only the leader knows when a lease expires.
             let expiry = memory.lessor.as_ref().and_then(|lessor| lessor.expiry(*id));
             Session {
-                id: lease_name(*id),
+                id: String::new(),
                 client: memory.owners.get(id).copied(),
                 state: "",
                 timer: expiry

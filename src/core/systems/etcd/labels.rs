@@ -13,6 +13,14 @@ pub(super) fn label(body: &Body, _: Option<&Testimony>, _: &[String]) -> Option<
     }
 }
 
+/// The lease that a reply grants or renews.
+pub(super) fn granted_lease(reply: &Body) -> Option<String> {
+    match reply.get()? {
+        Packet::Reply(Reply { response: Response::Lease { id, .. }, .. }) => Some(lease_name(*id)),
+        _ => None,
+    }
+}
+
 fn call(request: &Request) -> Option<Label> {
     Some(match request {
         Request::Op(op @ Op::Range(range)) if matches!(range.keys, Keys::Prefix(_)) => {
@@ -76,9 +84,7 @@ fn has_key(response: &Response) -> bool {
     matches!(response, Response::Range { kvs, .. } if !kvs.is_empty())
 }
 
-/// `#5` for `a00005`, and `#b5` for `b00005`. An id begins with the letter of the server that made it.
-pub(super) fn lease_name(id: LeaseId) -> String {
-    let digits = format!("{id:x}");
-    let (server, count) = digits.split_at(1);
-    format!("#{}{}", server.trim_start_matches('a'), count.trim_start_matches('0'))
+/// A lease's id as `etcdctl` prints it, which is also the name of its lock key.
+fn lease_name(id: LeaseId) -> String {
+    format!("{id:x}")
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::client::EtcdClient;
 use super::events::EVENTS;
-use super::labels::label;
+use super::labels::{granted_lease, label};
 use super::protocol::KEEPALIVE;
 use super::rules::RULES;
 use super::settings::{Config, SETTINGS, Version};
@@ -15,8 +15,8 @@ use crate::systems::label::Labeller;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
 use crate::systems::steps::Step;
 use crate::systems::{
-    AdminCommand, Deployment, Example, Group, LockClient, Rules, ServerSpec, Setting, Settings,
-    System, Wording,
+    AdminCommand, Body, Deployment, Example, Group, LockClient, Rules, ServerSpec, Setting,
+    Settings, System, Wording,
 };
 
 /// A cluster of etcd servers, as nodes `etcd-a` to `etcd-e`.
@@ -80,6 +80,10 @@ impl System for Etcd {
 
     fn labeller(&self) -> Labeller {
         label
+    }
+
+    fn opaque_id(&self, reply: &Body) -> Option<String> {
+        granted_lease(reply)
     }
 
     fn settings(&self) -> &'static [Setting] {

@@ -155,7 +155,7 @@ pub(super) const READ_COLUMN: EventSpec = EventSpec {
     about: "A client reads `value` from a returned row.",
     weight: Step,
     says: "{node} reads {text} = {value} from the returned row.",
-    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "reads {text} {value}"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "reads {text}: {value}"),
 };
 
 pub(super) const INSERT: EventSpec = EventSpec {

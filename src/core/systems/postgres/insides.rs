@@ -1,13 +1,17 @@
 //! What the cluster draws inside the server: sessions with their advisory locks, and who waits for which row.
 
-use super::engine::{Isolation, LockTag, Row, Scope, SessionId, TableId, TransactionStatus};
+use super::engine::{
+    AdvisoryKey, Isolation, LockTag, Row, Scope, SessionId, TableId, TransactionStatus,
+};
 use super::facts::SHOWN_ROWS;
 use super::protocol::Command;
 use super::rows::int;
+use super::settings::advisory_key;
 use super::state::{Alarm, Role, Server};
-use crate::judge::{Report, RowChange, Testimony};
+use crate::judge::row_history::committed_changes;
+use crate::judge::{LockId, Testimony};
 use crate::sim::insides::{Insides, LockWait, RowNote, Session, SessionLock, Timer};
-use crate::sim::{Clocks, ConnId, Event, Micros, ProcId, sort_by_key};
+use crate::sim::{Clocks, Event, Micros, sort_by_key};
 use crate::systems::Settings;
 
 impl Server {
@@ -52,6 +56,15 @@ impl Server {
         if keeps_snapshot { "repeatable read" } else { "read committed" }.into()
     }
 
+    /// A lock's advisory key, if the scenario has chosen it. Otherwise the number means nothing.
+    fn chosen_key(&self, lock: LockId) -> String {
+        match advisory_key(&self.settings, lock) {
+            AdvisoryKey::Single(key) if key == i64::from(lock.0) + 1 => String::new(),
+            AdvisoryKey::Single(key) => format!("key {key}"),
+            AdvisoryKey::Pair(class, key) => format!("key ({class}, {key})"),
+        }
+    }
+
     fn shown_session(&self, id: SessionId, now: Micros, clocks: &Clocks) -> Session {
         let user = self.user_of(id).map(|index| &self.connections[index]);
         let state = match self.db.status(id).unwrap_or_default() {
@@ -68,7 +81,7 @@ impl Server {
                 client: holder.client,
                 noun: "advisory lock",
                 name: String::new(),
-                detail: String::new(),
+                detail: self.chosen_key(holder.hold.lock),
                 tie: match holder.hold.scope {
                     Scope::Session => "held by the session",
                     Scope::Transaction => "ends with the transaction",
@@ -113,13 +126,6 @@ impl Server {
     }
 }
 
-/// A change of a row, from the event that reports it.
-struct Change<'e> {
-    row: &'e RowChange,
-    client: Option<ProcId>,
-    transaction: Option<ConnId>,
-}
-
 /// Adds to each committed row who has written it, and which values it had before.
 pub(super) fn add_row_history(
     settings: &Settings,
@@ -129,41 +135,16 @@ pub(super) fn add_row_history(
     let changes = committed_changes(past);
     for note in notes.iter_mut().filter(|note| note.settled.is_some()) {
         let (Some(table), id) = (note.table, note.id) else { continue };
-        let mut versions = changes.iter().rev().filter(|change| {
-            usize::from(change.row.write.query.table) == table && change.row.id == id
-        });
+        let mut versions =
+            changes.iter().rev().filter(|change| (change.table, change.id) == (table, id));
         // A standby may lack the newest change.
-        let Some(newest) = versions.find(|change| change.row.values == note.settled) else {
+        let Some(newest) = versions.find(|change| change.values == note.settled.as_deref()) else {
             continue;
         };
         note.writer = newest.client;
         note.before = match versions.next() {
-            Some(older) => older.row.values.clone(),
+            Some(older) => older.values.map(Vec::from),
             None => settings.stored().tables[table].rows.iter().find(|row| row[0] == id).cloned(),
         };
     }
-}
-
-/// The changes of rows that are committed after these events, in the order of their commits.
-fn committed_changes(past: &[Event<Testimony>]) -> Vec<Change<'_>> {
-    let (mut open, mut committed) = (Vec::new(), Vec::new());
-    for event in past {
-        let Some(Testimony::Own(reported)) = event.note() else { continue };
-        match reported.report.as_ref().map(|sealed| &*sealed.0) {
-            Some(Report::Changes(row, transaction)) => {
-                let list = if transaction.is_some() { &mut open } else { &mut committed };
-                list.push(Change { row, client: reported.client, transaction: *transaction });
-            }
-            Some(Report::Commits(ended, _)) => {
-                committed.extend(open.extract_if(.., |change| change.transaction == Some(*ended)));
-            }
-            Some(Report::RollsBack(ended, _)) => {
-                open.retain(|change| change.transaction != Some(*ended))
-            }
-            // A failover has undone commits, so the earlier events no longer tell a row's past.
-            Some(Report::Loses(..)) => return Vec::new(),
-            _ => {}
-        }
-    }
-    committed
 }

@@ -1,5 +1,6 @@
 //! PostgreSQL's statements and replies, as the pictures name them.
 
+use super::engine::SqlState;
 use super::protocol::{Command, Packet, Reply, Request, Response};
 use crate::judge::Testimony;
 use crate::systems::Body;
@@ -35,6 +36,7 @@ pub(super) fn label(body: &Body, note: Option<&Testimony>, locks: &[String]) -> 
 fn result(reply: &Reply) -> Option<Label> {
     let words = match reply {
         Reply::Done => "OK",
+        Reply::Error(SqlState::SERIALIZATION_FAILURE) => "serialization failure",
         Reply::NoRow => "0 rows",
         Reply::Row(_, 1) => "1 row",
         Reply::Row(_, count) => &format!("{count} rows"),

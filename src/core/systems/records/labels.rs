@@ -9,9 +9,10 @@ pub(super) fn label(body: &Body, _: Option<&Testimony>, locks: &[String]) -> Opt
     if let Some(request @ (Request::Get(lock) | Request::Write(lock, _))) = body.get() {
         let condition = match request {
             Request::Get(_) => String::new(),
-            Request::Write(_, write) => match write.expected[0] {
-                Some(version) => format!("if version {version}"),
-                None => "if absent".into(),
+            Request::Write(_, write) => match write.expected {
+                [Some(old), Some(new)] if old != new => format!("if version {old} or {new}"),
+                [Some(version), _] => format!("if version {version}"),
+                [None, _] => "if absent".into(),
             },
         };
         let name = if locks.len() > 1 { &locks[usize::from(lock.0)] } else { "" };

@@ -18,14 +18,24 @@ pub(super) fn label(body: &Body, note: Option<&Testimony>, locks: &[String]) -> 
             let gloss = match (script, call.args.first()) {
                 (Script::Release, Some(value)) => format!("delete{lock} if it is {value}"),
                 (Script::Extend, Some(value)) => format!("extend{lock} if it is {value}"),
+                (Script::AddHold, _) => format!("lock{lock}"),
+                (Script::ExtendHold, _) => format!("renew{lock}"),
+                (Script::DropHold, _) => format!("unlock{lock}"),
                 _ => format!("{}{lock}", script.name()),
             };
             Label::new("EVAL", &gloss)
         }
         Some(Packet::Answer(Reply::Number(number))) => Label::new("", &number.to_string()),
         Some(Packet::Answer(Reply::Bulk(text))) => Label::new("", &text.to_string()),
+        Some(Packet::Answer(Reply::Array(parts)))
+            if let [Reply::Bulk(what), _, Reply::Number(_)] = &parts[..]
+                && what.to_string().ends_with("subscribe") =>
+        {
+            Label::new("", &format!("{what}d"))
+        }
         Some(Packet::Answer(reply)) => Label::new("", reply.name()),
         Some(Packet::Ask(_)) => Label::new(body.in_full(locks).as_deref().unwrap_or(body.name), ""),
+        _ if body.name == "stream" => Label::new("", "replication"),
         _ if let Some(script) = typed_script(body) => script,
         _ => Label::new(&body.in_full(locks)?, ""),
     })

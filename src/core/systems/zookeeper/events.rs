@@ -18,6 +18,13 @@ pub(super) const NO_ZNODE: EventSpec = EventSpec {
     mark: None,
 };
 
+/// A library puts a GUID before the name, so only a listing tells the name of another's znode.
+pub(super) const NO_ZNODE_OF_GUESSED_NAME: EventSpec = EventSpec {
+    says: "{node} learns that no znode has the name {text} (NoNode). A znode with that number may \
+           have another prefix, which only “getChildren” would tell.",
+    ..NO_ZNODE
+};
+
 pub(super) const NEW_SESSION: EventSpec = EventSpec {
     kind: "new-session",
     about: "After its session has expired, a program’s calls go on in a new one.",

@@ -74,7 +74,7 @@ impl System for ZooKeeper {
     }
 
     fn token_meaning(&self) -> Option<&'static str> {
-        Some("the transaction that created the znode")
+        Some("the znode’s transaction, as (epoch, counter)")
     }
 
     fn rules(&self) -> &'static [Rules] {

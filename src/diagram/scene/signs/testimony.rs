@@ -89,11 +89,20 @@ pub(super) fn of_testimony(
         Testimony::Grant { .. } if findings.double.contains(&id) => {
             make(SignKind::Notice, Role::Danger, &[double_grant(run)])
         }
-        Testimony::Grant { asked: false, .. } => {
-            make(SignKind::Notice, Role::Stale, &["set again,", "unrequested"])
+        Testimony::Grant { asked: false, expires, .. } => {
+            make(SignKind::Notice, Role::Stale, unasked_grant(run, id, expires.is_some()))
         }
         Testimony::Doubt(_, why) => make(SignKind::Bare, Role::Ink, no_longer(run, id, *why)?),
         _ => of_votes(run, id, event, note).or_else(|| of_consensus(run, id, event, note)),
+    }
+}
+
+/// The words for a command that sets a lock's key without asking for the lock.
+fn unasked_grant(run: &Run, id: EventId, has_ttl: bool) -> &'static [&'static str] {
+    match event::is_overwrite(&run.record, EventId(id.0.saturating_sub(1))) {
+        true if has_ttl => &["new value"],
+        true => &["new value,", "no TTL"],
+        false => &["set again,", "unrequested"],
     }
 }
 
@@ -237,7 +246,7 @@ fn refusal(run: &Run, token: Option<Token>, why: Rejection, rightful: bool) -> [
     let token = token.map_or_else(|| "?".into(), figure);
     let reason = match why {
         _ if rightful && !run.has_ordered_tokens() => "current holder".into(),
-        _ if rightful => format!("holder's {token}"),
+        _ if rightful => format!("holder’s {token}"),
         Rejection::Lower(seen) => format!("{token} < {}", figure(seen)),
         Rejection::Again(_) => format!("{token} reused"),
         Rejection::Missing => "no token".into(),
@@ -300,6 +309,9 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
         TruthEnd::Expired(_) => format!("{name} expires"),
         TruthEnd::LeftGroup => "leaves the group".into(),
         TruthEnd::SessionEnded => "session ends".into(),
+        TruthEnd::Released if event::is_overwrite(&run.record, event) => {
+            format!("{name} overwritten")
+        }
         TruthEnd::Released | TruthEnd::TransactionEnded => format!("{name} released"),
         TruthEnd::Removed(by) if event::is_overwrite(&run.record, event) => {
             format!("{} overwrites {token}", narrate::short_name(run, by)).trim_end().into()

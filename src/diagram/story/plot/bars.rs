@@ -1,7 +1,8 @@
 //! The bars: what each client has or only thinks that it has, and whose the lock is at a server.
 
 use lockscope_core::internal::Mechanism;
-use lockscope_core::judge::{Mode, Testimony};
+use lockscope_core::judge::{Mode, Testimony, TruthEnd};
+use lockscope_core::run::event::is_overwrite;
 use lockscope_core::run::why::is_presumed;
 use lockscope_core::sim::{EventId, Set, Table};
 use lockscope_narrate::account::{Account, Hold, Tenure};
@@ -63,6 +64,9 @@ impl Plot<'_> {
             _ => None,
         };
         let words = match (bar.standing, believes, self.run.mechanism()) {
+            (Standing::Stale, None, _) if self.overwrites_itself(bar.event) => {
+                format!("{who} still uses its old value")
+            }
             (Standing::Stale, None, _) => format!("{who} still thinks it has {lock}"),
             // The note on its assumption says that already.
             (Standing::Stale, ..) if is_presumed(self.run, hold.grant.0) => return,
@@ -84,6 +88,13 @@ impl Plot<'_> {
         (note.node, note.at, note.role) = (bar.node, bar.from.at, role);
         note.strong = bar.standing == Standing::Holds;
         note.bearing = if note.strong { Bearing::Concludes } else { Bearing::Explains };
+    }
+
+    /// Whether a holder has ended its own grant by storing a new value in the lock's key.
+    fn overwrites_itself(&self, id: EventId) -> bool {
+        let record = &self.run.record;
+        matches!(record.event(id).note(), Some(Testimony::Free(_, TruthEnd::Released)))
+            && is_overwrite(record, id)
     }
 
     /// Adds work without a lock, and drops the bars that would say nothing.

@@ -64,7 +64,9 @@ impl Plot<'_> {
             (note.sign, note.words) = (SignKind::StaleAccepted, "stale write accepted".into());
             note.stress(self.role_of(id, Role::Stale));
         } else if asked.and_then(Testimony::operation) != Some(op) {
-            note.words = format!("{} = {}", run.names().cell(op.cell), write.value);
+            let shown = narrate::cell_value(run, op.cell, write.value, note.at);
+            let value = shown.unwrap_or_else(|| write.value.to_string());
+            note.words = format!("{} = {value}", narrate::cell_label(run, op.cell));
         }
         note
     }
@@ -75,12 +77,18 @@ impl Plot<'_> {
         let (here, role) = (run.record.event(id).node, self.role_of(id, Role::Danger));
         let told =
             self.ledger.harm(run, finding).map(|harm| harm.words(run, &|own| self.name(own)));
+        let rule = narrate::named_rule(run).filter(|rule| rule.broken_at == Some(id));
+        let rule = rule.map(|rule| format!("broken: {}", rule.name));
         let storage = || {
             let cell = run.compiled.setup.invariant.as_ref().and_then(|rule| rule.first_var());
             let home = cell.and_then(|cell| names.homes.get(cell).copied());
             home.or(names.of_kind(NodeKind::Resource).next()).or(names.database).unwrap_or(here)
         };
         let (rank, sign, node, words) = match finding {
+            // A lesson that names its rule has its own word for the harm, such as a double booking.
+            Finding::LostUpdate { .. } if told.is_none() && narrate::named_rule(run).is_some() => {
+                (0, SignKind::Corruption, here, "overwrites a change it never read")
+            }
             Finding::LostUpdate { .. } => {
                 (0, SignKind::Corruption, here, told.as_deref().unwrap_or("lost update"))
             }
@@ -93,7 +101,8 @@ impl Plot<'_> {
             }
             Finding::Duplicate { .. } => (3, SignKind::Duplicate, here, told.as_deref()?),
             Finding::InvariantBroken { .. } | Finding::FinalBroken { .. } => {
-                let breach = self.ledger.breaches.get(&id).map_or("wrong data", String::as_str);
+                let breach = rule.as_ref().or(self.ledger.breaches.get(&id));
+                let breach = breach.map_or("wrong data", String::as_str);
                 (4, SignKind::Corruption, storage(), breach)
             }
             Finding::Missed { .. } => (5, SignKind::Corruption, here, "missed work"),

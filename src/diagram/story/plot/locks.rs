@@ -90,7 +90,7 @@ impl Plot<'_> {
         }
         if let Some(long) = own.spec.mark.and_then(|mark| mark.long_label) {
             let template = long.replace('\n', " ") + "{detail}";
-            note.words = narrate::fill(self.run, note.node, own, &template);
+            note.words = narrate::fill_at(self.run, (note.node, Some(note.at)), own, &template);
         }
         self.name_node(note);
         if note.sign == SignKind::Expired && note.message.is_none() {

@@ -1,10 +1,11 @@
 //! Chooses the messages that get an arrow.
 
 use lockscope_core::judge::{Ask, Testimony};
-use lockscope_core::sim::MsgId;
+use lockscope_core::sim::{MsgId, Outcome};
 
 use super::draft::Plot;
-use crate::scene::message_words::is_first_connect;
+use crate::scene::inbox::is_email;
+use crate::scene::message_words::{is_first_connect, label};
 
 impl Plot<'_> {
     /// Whether a message is neither a reply nor a notification.
@@ -31,6 +32,7 @@ impl Plot<'_> {
             return self.shows(request) && !self.only_confirms_a_release(request, id);
         }
         if self.crowd
+            || self.only_counts_emails(id)
             || is_first_connect(self.run, id)
             || names.deployment.beats().contains(&message.body.name)
         {
@@ -42,6 +44,18 @@ impl Plot<'_> {
         message.body.request != 0 || record.event(message.sent).note().is_some()
     }
 
+    /// Whether a message reads an inbox's count only so that the client's next request can raise
+    /// it. No real sender does that. A read that keeps a client from sending does matter.
+    fn only_counts_emails(&self, id: MsgId) -> bool {
+        let (record, message) = (&self.run.record, self.run.record.message(id));
+        let Some(Testimony::Read(read)) = record.event(message.sent).note() else { return false };
+        let mut later = record.messages[id.0 as usize + 1..].iter();
+        let next = later.find(|next| next.from == message.from);
+        let note = next.and_then(|next| record.event(next.sent).note());
+        matches!(note, Some(Testimony::Write(write, _)) if write.cell == read.cell)
+            && is_email(self.run, read.cell)
+    }
+
     /// Whether a reply says no more than that a release has worked. The end of a bar already shows
     /// that.
     pub(super) fn only_confirms_a_release(&self, request: MsgId, reply: MsgId) -> bool {
@@ -50,6 +64,28 @@ impl Plot<'_> {
         let mut causes = record.event(record.sending(reply)).causes.iter();
         let frees = causes.any(|id| matches!(record.event(id).note(), Some(Testimony::Free(..))));
         matches!(asked, Some(Testimony::Ask { ask: Ask::Release, .. }))
-            && (frees || self.run.names().deployment.is_independent())
+            && (frees || self.run.names().deployment.is_independent() && !self.fails(request))
+    }
+
+    /// Whether a client soon learns that its release has been refused.
+    fn fails(&self, release: MsgId) -> bool {
+        let (client, sent) = (self.run.record.message(release).from, self.sent(release));
+        let later = self.run.record.events[sent.event.0 as usize..].iter();
+        let mut soon =
+            later.take_while(|event| event.at <= sent.at.plus(self.slow).plus(self.slow));
+        soon.any(|event| {
+            event.node == client
+                && matches!(
+                    event.note(),
+                    Some(Testimony::Answer(_, Ask::Release, Outcome::Refused))
+                )
+        })
+    }
+
+    /// Whether a message tells the time that a key has left. That number differs in each reply.
+    pub fn is_countdown(&self, reply: MsgId) -> bool {
+        let asked = self.pairs.request(reply).map(|request| label(self.run, request).0.code);
+        asked.is_some_and(|code| code.starts_with("TTL ") || code.starts_with("PTTL "))
+            && !label(self.run, reply).0.gloss.starts_with('-')
     }
 }

@@ -16,7 +16,9 @@ mod pairs;
 mod queue;
 mod repeats;
 mod row_lock;
+mod row_reports;
 mod rows;
+mod stall;
 mod statuses;
 mod told;
 
@@ -25,7 +27,6 @@ use lockscope_core::internal::commits;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, Set, Table, What, sort_by_key};
-use lockscope_core::systems::Registry;
 use lockscope_narrate::Ledger;
 use lockscope_narrate::account::{Account, Moment};
 use model::Bearing;
@@ -41,7 +42,7 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], horizon: Micros) -> Plot<
     let crowd = is_crowd(run);
     let mut plot = Plot {
         run,
-        system: Registry::standard().find(&run.compiled.scenario.system),
+        system: run.system(),
         told: told.iter().copied().filter(|id| (id.0 as usize) < run.record.events.len()).collect(),
         crowd,
         slow: slow(run),
@@ -79,6 +80,7 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], horizon: Micros) -> Plot<
     plot.faults();
     plot.told_events();
     plot.part_effects();
+    plot.tell_stall();
     sort_by_key(&mut plot.notes, |note| (note.at, note.event, note.bearing == Bearing::Explains));
     sort_by_key(&mut plot.bars, |bar| bar.from);
     // The last calls before the horizon need their replies.

@@ -266,7 +266,7 @@ impl Plot<'_> {
     }
 }
 
-/// Whether the session has outlasted a lost connection.
+/// The result `session lost` and its time, if a client has reconnected only to find its session expired.
 fn session_result(rows: &[Row], parts: &[Part]) -> Option<(String, Instant)> {
     let connect = parts.iter().position(|part| *part == Part::Connect)?;
     let over = parts.iter().position(|part| *part == Part::Session(Some(SessionState::Over)));

@@ -4,7 +4,6 @@ use lockscope_core::judge::{Seat, Testimony};
 use lockscope_core::sim::{EventId, MsgId, Table, What};
 
 use super::draft::Plot;
-use crate::scene::message_words::label;
 use crate::scene::names::session;
 use crate::scene::signs::SignKind;
 
@@ -61,10 +60,17 @@ impl Plot<'_> {
             entries.push(if path.starts_with('/') { short } else { path.to_string() });
         }
         let verb = if entries.len() > 1 { "are" } else { "is" };
-        let deleted = format!("{} {verb} deleted", entries.join(", "));
+        // An etcd key is named after its lease's id, which tells a learner nothing.
+        let is_etcd_key = entries.len() == 1 && entries[0].contains('/');
+        let what = if is_etcd_key {
+            format!("{}’s key", self.name(gone.client))
+        } else {
+            entries.join(", ")
+        };
+        let deleted = format!("{what} {verb} deleted");
         let request = self.request_of_commit(commit);
         if let Some(request) = request {
-            if !label(run, request).0.code.contains(&entries.concat()) {
+            if !run.label(request).is_some_and(|label| label.code.contains(&entries.concat())) {
                 self.want(Some(request));
                 self.say(change, &deleted).message = Some(request);
             }

@@ -1,10 +1,11 @@
 //! Folds the calls that a client has made before with the same result, such as polls and renewals.
 
 use lockscope_core::judge::{Ask, Testimony};
-use lockscope_core::sim::{Event, ProcId, What, sort};
+use lockscope_core::sim::{Event, EventId, ProcId, What, sort};
 
 use super::draft::Plot;
 use super::model::{Call, Content, FoldKind, Leg, Row};
+use super::row_reports::RowReports;
 use crate::scene::message_words::label;
 
 /// A client's calls since it last had news.
@@ -30,14 +31,16 @@ impl Plot<'_> {
             }
         }
         let mut routines = vec![Routine::default(); self.statuses.len()];
+        let reports = RowReports::of(&record.events);
         let mut events = (0..).zip(&record.events).peekable();
         // The fold that the last row is in begins here.
         let mut fold_start = 0;
         for (index, mut outline) in outlines.into_iter().enumerate() {
             let row = &self.rows[index];
             let repeats = if let Some(call) = row.call().filter(|_| row.origin.is_none()) {
-                while let Some((_, event)) = events.next_if(|(id, _)| *id < row.when.event.0) {
-                    if let Some(node) = has_news(event) {
+                while let Some((id, event)) = events.next_if(|(id, _)| *id < row.when.event.0) {
+                    if let Some(node) = has_news(event).filter(|_| !reports.is_no_news(EventId(id)))
+                    {
                         routines[usize::from(node.0)] = Routine::default();
                     }
                 }
@@ -47,6 +50,11 @@ impl Plot<'_> {
                 self.is_client(client)
                     && routines[usize::from(client.0)].record(outline.concat())
                     && !is_needed[index]
+            } else if let Content::Note(note) = row.content
+                && reports.repeated.contains(&self.notes[note].event)
+            {
+                // What a folded poll has returned folds with it.
+                fold_start < index && !self.notes[note].strong && !is_needed[index]
             } else {
                 row.origin.is_some_and(|origin| origin >= fold_start)
             };
@@ -94,9 +102,15 @@ impl Plot<'_> {
                 part.extend([message.from, message.to].map(|end| &*run.names().node(end).id));
             }
             // The reply to a `create` names a new znode, which later listings have.
-            if lock.is_none() || run.names().deployment.is_consensus() {
+            if self.is_countdown(*id) {
+                part.push('+');
+            } else if lock.is_none() || run.names().deployment.is_consensus() {
                 let words = label(run, *id).0;
-                part.extend([words.code, words.gloss]);
+                // A lease record's version rises with each renewal.
+                part.extend([
+                    &words.code,
+                    words.gloss.split("version ").next().unwrap_or_default(),
+                ]);
             } else if !self.pairs.is_broadcast(first) {
                 part.extend(label(run, *id).0.gloss.chars().filter(|c| c.is_alphabetic()));
             }

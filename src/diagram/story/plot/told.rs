@@ -10,6 +10,7 @@ use lockscope_narrate::account::is_suspension;
 
 use super::draft::Plot;
 use super::model::Bearing;
+use crate::scene::names::task_name;
 
 impl Plot<'_> {
     pub(super) fn told_events(&mut self) {
@@ -101,7 +102,10 @@ impl Plot<'_> {
                 "handler runs".into()
             }
             What::Handle(_) => "task starts".into(),
-            What::End(_) => "task ends".into(),
+            What::End(task) if task > 0 => {
+                format!("{} ends", task_name(self.run, event.node, task))
+            }
+            What::End(_) => "program ends".into(),
             _ => return None,
         })
     }

@@ -154,7 +154,8 @@ impl Advisor {
     /// # Errors
     /// The first mistake.
     pub fn parse(text: &str, lessons: &[Lesson]) -> Result<Advisor, String> {
-        let advisor: Advisor = toml::from_str(text).map_err(|error| error.to_string())?;
+        let advisor: Advisor =
+            lockscope_lesson::read_toml(text).map_err(|error| error.to_string())?;
         advisor.check_paths(0, false)?;
         for design in &advisor.designs {
             advisor

@@ -90,7 +90,8 @@ impl Interview {
     /// # Errors
     /// The first mistake.
     pub fn parse(text: &str, lessons: &[Lesson]) -> Result<Interview, String> {
-        let interview: Interview = toml::from_str(text).map_err(|error| error.to_string())?;
+        let interview: Interview =
+            lockscope_lesson::read_toml(text).map_err(|error| error.to_string())?;
         for (index, question) in interview.questions.iter().enumerate() {
             let wrong = |why: &str| format!("in the question `{}`: {why}", question.id);
             let lesson = lesson_named(lessons, &question.lesson).map_err(|why| wrong(&why))?;

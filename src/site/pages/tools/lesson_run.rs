@@ -9,7 +9,7 @@ pub fn lesson_named<'l>(lessons: &'l [Lesson], id: &str) -> Result<&'l Lesson, S
     lessons
         .iter()
         .find(|lesson| lesson.id == id)
-        .ok_or_else(|| format!("there is no lesson `{id}`"))
+        .ok_or_else(|| format!("there is no lesson `{id}`. {}", crate::folder::BUILT_IN_HINT))
 }
 
 /// A variant's run, and the link to its outcome from a page at the top of the site.

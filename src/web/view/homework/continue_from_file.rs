@@ -24,11 +24,19 @@ pub enum Owner {
 /// # Errors
 /// Tells the student why nothing was opened.
 pub async fn read(files: Vec<File>, assignment: &Assignment) -> Result<Submission, Html> {
-    let (good, bad): (Vec<_>, Vec<_>) = homework_files::read(files)
+    let (mut good, bad): (Vec<_>, Vec<_>) = homework_files::read(files)
         .await
         .into_iter()
         .map(|HandedIn { content, .. }| content)
         .partition(Result::is_ok);
+    // Saved work has the answers to each of its assignments.
+    let is_for_this = |file: &Result<Submission, String>| {
+        let named = file.as_ref().ok().and_then(|file| Assignment::read(&file.assignment).ok());
+        named.is_some_and(|named| named.overlaps(assignment))
+    };
+    if good.iter().any(is_for_this) {
+        good.retain(is_for_this);
+    }
     let refused = |why: &str| Html::from(format!("{} {why}", strings::NOT_OPENED));
     let file = match (&good[..], bad.first()) {
         ([Ok(file)], _) => file.clone(),

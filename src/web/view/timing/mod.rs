@@ -12,7 +12,7 @@ use lockscope_core::run::NodeKind;
 use lockscope_diagram::timing::{Lengths, Summary};
 use lockscope_state::caption_markup::caption_markup;
 use lockscope_state::strings::timing as strings;
-use lockscope_state::{Puzzle, State, TimedFault};
+use lockscope_state::{Puzzle, State, TimedFault, TimingChange};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -20,8 +20,9 @@ use self::handle::{Handle, use_drag, use_puzzle};
 use self::lengths::use_lengths;
 use self::plot::Plot;
 use self::size::use_size;
-use super::timing_chunk::{TimingChunk, TimingProps};
+use super::timing_chunk::{TimingChunk, TimingProps, open_timing};
 use super::translation::translatable;
+use crate::browser::dispatch::StateProps;
 use crate::browser::svg_nodes::node;
 
 /// The build moves all code that only this reaches into a file of its own.
@@ -35,20 +36,22 @@ fn Timing(TimingProps { page, nodes, animation }: &TimingProps) -> Html {
     let fault = state.timed_fault();
     let shared = use_lengths(state, fault.as_ref());
     let lengths = shared.as_ref().map(|shared| shared.borrow());
-    let handle = lengths.as_deref().zip(fault.as_ref());
+    let is_at_result = fault.as_ref().is_some_and(|fault| state.is_at_result_of(fault));
+    let is_told = state.tells_story_in_timing();
+    let handle = lengths.as_deref().zip(fault.as_ref()).filter(|_| !is_told);
     let handle = handle.map(|(lengths, fault)| Handle::of(page, lengths, fault));
     let drag = use_drag(handle.clone());
     use_puzzle(state, handle.clone());
 
-    let is_at_result = fault.as_ref().is_some_and(|fault| state.is_at_result_of(fault));
     // A scenario or a lesson has its own words for its own runs.
     let is_written = state.is_guided() || state.has_story() && state.shows_slide();
     let summary = lengths.as_deref().zip(fault.as_ref()).filter(|_| is_at_result && !is_written);
     let summary = summary.map(|(lengths, fault)| summary_of(state, lengths, fault));
     let host = nodes.summary.cast::<Element>();
-    let axis = lengths.as_ref().map(|lengths| lengths.axis);
+    let axis = lengths.as_ref().filter(|_| !is_told).map(|lengths| lengths.axis);
     let control = match handle.as_ref().zip(lengths.as_deref()) {
         Some((handle, lengths)) => handle.view(state, lengths, size.width),
+        None if is_told => change_button(page, lengths.as_deref().zip(fault.as_ref())),
         None if fault.is_some() => html! { <p class="timing-note">{ strings::TOO_LONG }</p> },
         None => html! { <p class="timing-note">{ strings::NO_FAULT }</p> },
     };
@@ -71,7 +74,7 @@ fn Timing(TimingProps { page, nodes, animation }: &TimingProps) -> Html {
                     onpointerup={drag.on_pointer.clone()}
                     onpointercancel={drag.on_pointer}
                 >
-                    <Plot {state} {animation} {axis} {size} is_whole={is_at_result || state.at_end()} />
+                    <Plot {state} {animation} {axis} {size} is_whole={is_at_result && !is_told || state.at_end()} />
                     { translatable(control) }
                 </div>
             }
@@ -79,6 +82,19 @@ fn Timing(TimingProps { page, nodes, animation }: &TimingProps) -> Html {
                 { create_portal(summary, host) }
             }
         </section>
+    }
+}
+
+/// The way from a lesson's picture to the band. A question that is still open has none.
+fn change_button(page: &StateProps, fault: Option<(&Lengths, &TimedFault)>) -> Html {
+    let Some((lengths, fault)) = fault.filter(|_| !page.state.covers_band()) else {
+        return Html::default();
+    };
+    let onclick = open_timing(&page.to, TimingChange::ShowEdit(fault.edit));
+    html! {
+        <button type="button" class="link timing-change" {onclick}>
+            { strings::change_length(lengths.noun()) }
+        </button>
     }
 }
 

@@ -25,10 +25,28 @@ pub(super) struct NamedCalls {
     pub listed_lock: Option<LockId>,
     /// What tells this session's znodes from all others, for `pick own`.
     pub guid: Option<String>,
-    /// The outcomes for `await` that no task has taken yet.
-    pub news: Vec<Outcome>,
-    /// The tasks that stand at `await`.
-    pub waiting: Vec<usize>,
+    /// What the watcher has heard, and no `await` has taken yet.
+    pub news: Vec<News>,
+    /// The tasks that stand at `await`, each with the local for the kind of event.
+    pub waiting: Vec<(usize, Option<usize>)>,
+}
+
+/// An event for a client's watcher.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum News {
+    WatchFired,
+    Disconnected,
+    SessionExpired,
+}
+
+impl News {
+    /// Sets the local of `await as`, and returns the outcome of that `await`.
+    pub fn tell(self, cx: &mut ClientCx, into: Option<usize>) -> Outcome {
+        if let Some(place) = into {
+            cx.set_local(place, (self == News::WatchFired).into());
+        }
+        if self == News::SessionExpired { Outcome::Lost } else { Outcome::Ok }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -78,12 +96,13 @@ impl NamedCalls {
     }
 
     /// Passes on what the watcher has heard. News that nobody waits for is kept for the next `await`.
-    pub fn notify(&mut self, cx: &mut ClientCx, outcome: Outcome) {
-        self.waiting.retain(|task| cx.waits(*task));
+    pub fn notify(&mut self, cx: &mut ClientCx, news: News) {
+        self.waiting.retain(|(task, _)| cx.waits(*task));
         if self.is_used && self.waiting.is_empty() {
-            self.news.push(outcome);
+            self.news.push(news);
         }
-        for task in std::mem::take(&mut self.waiting) {
+        for (task, into) in std::mem::take(&mut self.waiting) {
+            let outcome = news.tell(cx, into);
             cx.finish(task, outcome);
         }
     }

@@ -44,6 +44,21 @@ pub(super) struct PickOwn {
     pub into: usize,
 }
 
+/// An `await` that keeps the kind of its event.
+#[derive(Debug)]
+pub(super) struct AwaitAs {
+    pub into: usize,
+}
+
+pub(super) fn await_as(
+    s: &mut Scanner<'_>,
+    names: &mut LocalNames,
+    _: &mut Vocabulary,
+) -> Parsed<OwnOp> {
+    let into = names.local(local_name(s)?);
+    Ok(OwnOp { sets: vec![into], ..OwnOp::new(AwaitAs { into }) })
+}
+
 fn op(lock: LockId, kind: CallKind, into: Option<usize>) -> OwnOp {
     let acquires = matches!(kind, CallKind::Create { .. });
     let ends_section = acquires || matches!(kind, CallKind::Delete { .. });

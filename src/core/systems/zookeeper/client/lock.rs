@@ -4,8 +4,8 @@
 //! the client holds the lock. Otherwise it watches the predecessor and lists again when that znode
 //! is gone. Programs can run the same steps as `enter`, `list`, `watch` and `await`.
 
-use super::call_state::NamedCalls;
-use super::call_words::{Call, Pick, PickOwn};
+use super::call_state::{NamedCalls, News};
+use super::call_words::{AwaitAs, Call, Pick, PickOwn};
 use super::options::{ClientOptions, Doubting, Naming, Watching};
 use super::session::{Handle, SessionEvent};
 use super::state::{LockAttempt, LockInstruction, PendingRequest, QueueEntry, RequestPurpose};
@@ -238,7 +238,7 @@ impl ZooKeeperClient {
     /// Wakes the waiters on `path`, so that they check again. `None` means a lost connection and
     /// wakes all waiters.
     fn fired(&mut self, cx: &mut ClientCx, path: Option<&Path>) {
-        self.named.notify(cx, Outcome::Ok);
+        self.named.notify(cx, path.map_or(News::Disconnected, |_| News::WatchFired));
         for place in 0..self.places.len() {
             let place = &mut self.places[place];
             let lock = place.lock;
@@ -383,7 +383,7 @@ impl LockClient for ZooKeeperClient {
 
     fn step(&mut self, cx: &mut ClientCx, call: LockCall, step: LockStep) -> Flow {
         if step == LockStep::Await && self.named.is_used {
-            return self.await_news(cx, call.task);
+            return self.await_news(cx, call.task, None);
         }
         let lock = call.lock;
         let place = self.place(lock);
@@ -416,6 +416,8 @@ impl LockClient for ZooKeeperClient {
             return self.named.pick(cx, pick);
         } else if let Some(pick) = op.get::<PickOwn>() {
             return self.pick_own(cx, pick.into);
+        } else if let Some(&AwaitAs { into }) = op.get() {
+            return self.await_news(cx, task, Some(into));
         }
         match op.get() {
             Some(&Watch(lock, watching)) if self.place(lock).before.is_some() => {
@@ -492,7 +494,7 @@ impl LockClient for ZooKeeperClient {
     fn task_told(&self, body: &Body) -> Option<usize> {
         let Some(Packet::Event(_, path)) = body.get::<Packet>() else { return None };
         if self.named.is_used {
-            return self.named.waiting.first().copied();
+            return self.named.waiting.first().map(|(task, _)| *task);
         }
         let watches = |place: &&QueueEntry| place.watching.as_ref().is_some_and(|w| w.0 == *path);
         let lock = self.places.iter().find(watches)?.lock;

@@ -1,11 +1,13 @@
 //! Runs the calls that a program names. Each is sent once, and the program decides what follows.
 
-use super::call_state::{NO_NUMBER, OpenCall};
+use super::call_state::{NO_NUMBER, News, OpenCall};
 use super::call_words::{Call, CallKind, PREFIX};
 use super::lock::ZooKeeperClient;
 use crate::judge::{Ask, BeliefEnd, LockId, OwnEvent, Testimony};
 use crate::sim::{Expr, Flow, Outcome};
-use crate::systems::zookeeper::events::{LOOK, NEW_SESSION, NO_ZNODE, PARENT_STAYS};
+use crate::systems::zookeeper::events::{
+    LOOK, NEW_SESSION, NO_ZNODE, NO_ZNODE_OF_GUESSED_NAME, PARENT_STAYS,
+};
 use crate::systems::zookeeper::labels::znode;
 use crate::systems::zookeeper::observer::{COPY_OF_ZNODE, QueueObserver};
 use crate::systems::zookeeper::path::{Path, number_of};
@@ -14,11 +16,16 @@ use crate::systems::{ClientCx, asks};
 
 impl ZooKeeperClient {
     /// Waits for the watcher. Without a watch that can fire, that is for ever.
-    pub(super) fn await_news(&mut self, cx: &ClientCx, task: usize) -> Flow {
+    pub(super) fn await_news(
+        &mut self,
+        cx: &mut ClientCx,
+        task: usize,
+        into: Option<usize>,
+    ) -> Flow {
         if !self.named.news.is_empty() {
-            return Flow::Done(self.named.news.remove(0));
+            return Flow::Done(self.named.news.remove(0).tell(cx, into));
         }
-        self.named.waiting.push(task);
+        self.named.waiting.push((task, into));
         self.waiting(cx, "await", None)
     }
 
@@ -29,7 +36,7 @@ impl ZooKeeperClient {
         }
         // A znode of the old session is about to go, so `pick own` must not find it.
         self.named.guid = None;
-        self.named.notify(cx, Outcome::Lost);
+        self.named.notify(cx, News::SessionExpired);
     }
 
     /// What the names of this session's znodes begin with.
@@ -142,7 +149,10 @@ impl ZooKeeperClient {
             }
             (Request::Exists { path, .. }, Some(Reply::Error(_))) => {
                 let text = Some(znode(path.name()).into());
-                cx.note(Testimony::Own(OwnEvent { lock: Some(lock), text, ..NO_ZNODE.event() }));
+                let is_guess =
+                    self.named.listed_lock.is_none() && !self.named.created.contains(&path);
+                let spec = if is_guess { &NO_ZNODE_OF_GUESSED_NAME } else { &NO_ZNODE };
+                cx.note(Testimony::Own(OwnEvent { lock: Some(lock), text, ..spec.event() }));
             }
             (Request::Delete { .. }, Some(Reply::Done)) if self.options.deletes_parent => {
                 cx.note(Testimony::Own(PARENT_STAYS.event()));

@@ -1,6 +1,6 @@
 //! ZooKeeper's program words: its own calls, and the steps that choose what a waiter watches.
 
-use super::call_words::{create, data_call, delete, exists, get_children, pick};
+use super::call_words::{await_as, create, data_call, delete, exists, get_children, pick};
 use super::options::Watching;
 use crate::judge::LockId;
 use crate::sim::Outcome::{self, Closed, Refused};
@@ -47,7 +47,16 @@ pub(crate) const WORDS: &[OwnWord] = &[
         doc: Some(WordDoc {
             form: "exists [LOCK/]NUMBER [watch] [as LOCAL]",
             outcomes: &[Outcome::Ok, Refused, Closed],
-            about: "Looks for the znode with that number. Refused: there is none. The watch is set either way, and fires when that znode goes or comes.",
+            about: "Looks for the znode with that number. Unless the client has created or listed it, it assumes the name `lock-NUMBER`. Refused: there is none of that name. The watch is set either way, and fires when that znode goes or comes.",
+        }),
+    },
+    OwnWord {
+        keywords: &["await", "as"],
+        parse: await_as,
+        doc: Some(WordDoc {
+            form: "await as LOCAL",
+            outcomes: &[Outcome::Ok, Outcome::Lost],
+            about: "Like `await`, and tells the kind of event. The local is 1 if a watch has fired, and 0 if the connection or the session was lost.",
         }),
     },
     OwnWord {

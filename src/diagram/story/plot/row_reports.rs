@@ -1,0 +1,47 @@
+//! Finds the reports about a table's rows that tell a client nothing new, so that its polls can fold.
+
+use lockscope_core::judge::{OwnEvent, Testimony};
+use lockscope_core::sim::{Event, EventId, ProcId, Set};
+
+/// The kinds of event in which a client only learns what a row holds.
+const READS: [&str; 2] = ["select", "read-column"];
+
+pub(super) struct RowReports {
+    /// The reads that return the same as their client's last read of that kind.
+    pub repeated: Set<EventId>,
+    /// Each client's first read of each kind. It belongs to the first poll, and shows no change.
+    first: Set<EventId>,
+}
+
+impl RowReports {
+    pub fn of(events: &[Event<Testimony>]) -> RowReports {
+        let mut reports = RowReports { repeated: Set::new(), first: Set::new() };
+        let mut latest = Vec::<(ProcId, &OwnEvent)>::new();
+        for (id, event) in (0..).map(EventId).zip(events) {
+            let Some(Testimony::Own(read)) = event.note() else { continue };
+            if !READS.contains(&read.spec.kind) {
+                continue;
+            }
+            let client = read.client.unwrap_or(event.node);
+            let mut earlier = latest.iter_mut();
+            match earlier.find(|(other, last)| *other == client && last.spec.kind == read.spec.kind)
+            {
+                Some((_, last)) if says_the_same(last, read) => _ = reports.repeated.insert(id),
+                Some((_, last)) => *last = read,
+                None => {
+                    reports.first.insert(id);
+                    latest.push((client, read));
+                }
+            }
+        }
+        reports
+    }
+
+    pub fn is_no_news(&self, id: EventId) -> bool {
+        self.first.contains(&id) || self.repeated.contains(&id)
+    }
+}
+
+fn says_the_same(one: &OwnEvent, other: &OwnEvent) -> bool {
+    one.value == other.value && one.text == other.text && one.detail == other.detail
+}

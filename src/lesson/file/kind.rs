@@ -1,0 +1,221 @@
+//! Recognises what kind of file a command or a file input has been given.
+//!
+//! The content decides, because people rename files. It does so by the top-level keys, so that a
+//! file with mistakes is still recognised, and gets the errors of its own kind.
+
+use toml::de::{DeTable, DeValue};
+
+use super::punctuation::{Parts, plain};
+use crate::input;
+
+/// The kinds of file that Lockscope reads.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "`noun` describes each")]
+pub enum FileKind {
+    Lesson,
+    Scenario,
+    Playground,
+    Problem,
+    Course,
+    Terms,
+    Quiz,
+    Interview,
+    Advisor,
+    ExportedRun,
+    SavedWork,
+    Homework,
+    Transcript,
+    Archive,
+    Empty,
+    /// Anything else, such as a program. Its reader reports its own errors.
+    Unknown,
+}
+
+/// For each kind of TOML file: the top-level keys that are typical of it.
+const TYPICAL_KEYS: [(FileKind, &[&str]); 8] = [
+    (FileKind::Scenario, &["scenario", "variants", "id", "minutes", "hook", "say"]),
+    (FileKind::Playground, &["scenarios"]),
+    (FileKind::Problem, &["role", "goal", "data", "right", "wrong", "story", "hints", "adversary"]),
+    (
+        FileKind::Course,
+        &[
+            "built_in_lessons",
+            "groups",
+            "paths",
+            "lead",
+            "links",
+            "start",
+            "address",
+            "language",
+            "pictures",
+            "causes",
+            "software",
+            "search",
+        ],
+    ),
+    (FileKind::Terms, &["terms"]),
+    (FileKind::Quiz, &["templates", "ideas"]),
+    (FileKind::Interview, &["questions", "tonight", "sheet"]),
+    (FileKind::Advisor, &["questions", "jobs", "designs", "comparison", "limits", "sources"]),
+];
+
+/// The first key of each kind of JSON file, other than an exported run.
+const FIRST_KEYS: [(FileKind, &str); 3] = [
+    (FileKind::Homework, "{\"lockscope_homework\""),
+    (FileKind::SavedWork, "{\"lockscope\""),
+    (FileKind::Transcript, "{\"meta\""),
+];
+
+impl FileKind {
+    /// The kind of a file. Its name decides only where its content leaves a doubt.
+    pub fn of(name: &str, bytes: &[u8]) -> FileKind {
+        if let Some(kind) = FileKind::of_json(bytes) {
+            return kind;
+        } else if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06") {
+            return FileKind::Archive;
+        }
+        let Ok(text) = input::text(bytes) else { return FileKind::Unknown };
+        match Parts::of(&text) {
+            _ if text.trim().is_empty() => FileKind::Empty,
+            Parts::Both(..) | Parts::Unclosed(_) => FileKind::Lesson,
+            Parts::Unopened(_) => FileKind::Unknown,
+            Parts::Bare => FileKind::of_toml(FileKind::named(name), &plain(&text).0),
+        }
+    }
+
+    /// The kind of a file that begins as JSON does. The page's program asks only this, so that it
+    /// needs no TOML parser.
+    pub fn of_json(bytes: &[u8]) -> Option<FileKind> {
+        if !input::begins_as_json(bytes) {
+            return None;
+        } else if input::is_exported_run(bytes) {
+            return Some(FileKind::ExportedRun);
+        }
+        let signs =
+            bytes.iter().take(input::MOST_BYTES as usize).filter(|byte| byte.is_ascii_graphic());
+        let text = String::from_iter(signs.map(|byte| char::from(*byte)));
+        let by_start = FIRST_KEYS.iter().find(|(_, start)| text.starts_with(start));
+        // A tool may have sorted the keys.
+        let by_key = || {
+            FIRST_KEYS[..2].iter().find(|(_, start)| text.contains(&format!(",{}:", &start[1..])))
+        };
+        Some(by_start.or_else(by_key).map_or(FileKind::Unknown, |(kind, _)| *kind))
+    }
+
+    /// The kind that a name such as `terms.toml` or `my.terms.toml.txt` stands for.
+    pub fn named(name: &str) -> Option<FileKind> {
+        let name = name.to_lowercase();
+        let name = name.strip_suffix(".txt").unwrap_or(&name);
+        let has_name = |kind: &FileKind| {
+            let before = kind.file_name().and_then(|own| name.strip_suffix(own));
+            before.is_some_and(|before| !before.ends_with(char::is_alphanumeric))
+        };
+        TYPICAL_KEYS.iter().map(|(kind, _)| *kind).find(has_name)
+    }
+
+    fn of_toml(named: Option<FileKind>, text: &str) -> FileKind {
+        let (tree, errors) = DeTable::parse_recoverable(text);
+        let tree = tree.get_ref();
+        // A line of a program can look like a key, but not like a table.
+        let has = |key: &&&str| match tree.get(**key).map(toml::Spanned::get_ref) {
+            Some(DeValue::Table(_) | DeValue::Array(_)) => true,
+            value => value.is_some() && errors.is_empty(),
+        };
+        let scenario = tree.get("scenario").and_then(|value| value.get_ref().as_table());
+        let has_clients = scenario.is_some_and(|table| table.contains_key("clients"));
+        let score = |(kind, keys): &(FileKind, &[&str])| {
+            let typical = keys.iter().filter(has).count();
+            let is_named = named == Some(*kind);
+            let points = match kind {
+                FileKind::Scenario => typical + 2 * usize::from(has_clients),
+                // A playground may have all the keys of a scenario too.
+                FileKind::Playground if typical > 0 || is_named && scenario.is_some() => usize::MAX,
+                FileKind::Problem if typical > 0 => typical + usize::from(scenario.is_some()),
+                _ => typical,
+            };
+            (points, is_named)
+        };
+        // Among equals, the first one wins.
+        let best = TYPICAL_KEYS.iter().rev().max_by_key(|entry| score(entry));
+        best.filter(|entry| score(entry) > (0, false)).map_or(FileKind::Unknown, |(kind, _)| *kind)
+    }
+
+    /// The name under which a folder of lessons has the file, if there is only one of its kind.
+    pub const fn file_name(self) -> Option<&'static str> {
+        Some(match self {
+            FileKind::Playground => "playground.toml",
+            FileKind::Course => "course.toml",
+            FileKind::Terms => "terms.toml",
+            FileKind::Quiz => "quiz.toml",
+            FileKind::Interview => "interview.toml",
+            FileKind::Advisor => "advisor.toml",
+            _ => return None,
+        })
+    }
+
+    /// The kind in a sentence: `a quiz`.
+    pub const fn noun(self) -> &'static str {
+        match self {
+            FileKind::Lesson => "a lesson",
+            FileKind::Scenario => "a scenario",
+            FileKind::Playground => "scenarios for the start page",
+            FileKind::Problem => "a problem",
+            FileKind::Course => "a course file",
+            FileKind::Terms => "a list of terms",
+            FileKind::Quiz => "a quiz",
+            FileKind::Interview => "interview questions",
+            FileKind::Advisor => "an advisor's file",
+            FileKind::ExportedRun => "an exported run",
+            FileKind::SavedWork => "a learner's saved work",
+            FileKind::Homework => "a student's homework answers",
+            FileKind::Transcript => "a transcript of a real server",
+            FileKind::Archive => "a zip archive",
+            FileKind::Empty => "an empty file",
+            FileKind::Unknown => "a file of an unknown kind",
+        }
+    }
+
+    /// A sentence that says where a file of this kind belongs.
+    pub fn place(self) -> String {
+        if let Some(name) = self.file_name() {
+            return format!(
+                "It belongs in a folder of lessons, as `{name}`, and `lockscope check` checks it."
+            );
+        }
+        let place = match self {
+            FileKind::Lesson | FileKind::Scenario | FileKind::ExportedRun => {
+                "Run it with `lockscope run`, or use “Open a file…” in the workbench."
+            }
+            FileKind::Problem => {
+                "It belongs in `problems/` in a folder of lessons, and `lockscope attack` takes it."
+            }
+            FileKind::SavedWork => "Open it on the page “My work”.",
+            FileKind::Homework => {
+                "Open it on its assignment's page, with “Continue from my file”. A teacher grades \
+                 it there, or with `lockscope grade`."
+            }
+            FileKind::Transcript => "Replay it with `lockscope replay`.",
+            FileKind::Archive => "Unpack it first. Only grading reads archives.",
+            _ => "Save or download it again.",
+        };
+        place.into()
+    }
+
+    /// The message for a reader that takes only some kinds, unless this is one of them. `expected`
+    /// names what that reader takes.
+    pub fn refusal(self, taken: &[FileKind], expected: &str) -> Option<String> {
+        (self != FileKind::Unknown && !taken.contains(&self))
+            .then(|| format!("found {}, expected {expected}. {}", self.noun(), self.place()))
+    }
+}
+
+/// Whether a playground's text has only scenarios, and so adds them to another playground's tabs.
+pub fn has_only_scenarios(text: &str) -> bool {
+    let text = plain(text).0;
+    let tree = DeTable::parse_recoverable(&text).0.into_inner();
+    let scenario = tree.get("scenario").and_then(|value| value.get_ref().as_table());
+    let has_tabs = tree.contains_key("variants")
+        || scenario
+            .is_some_and(|table| table.contains_key("system") || table.contains_key("clients"));
+    Parts::of(&text) == Parts::Bare && !has_tabs
+}

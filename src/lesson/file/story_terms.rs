@@ -1,0 +1,187 @@
+//! Parses the tables that say in which terms a lesson's pictures show its runs.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lockscope_core::run::Scenario;
+use lockscope_core::sim::instead;
+use lockscope_narrate::{MessageTerms, SagaStep, Schedule, StoryTerms, ValueFormat, ValueTerms};
+use toml::de::{DeTable, DeValue};
+
+use super::source::Source;
+use super::toml_reader::{Fields, FrontMatterReader, TomlValue, short};
+use crate::model::Lesson;
+
+/// The keys of the front matter that this file reads.
+pub const KEYS: [&str; 5] = ["show", "rule", "saga", "schedule", "messages"];
+
+/// Reads the terms of a lesson whose other keys have been read. Offsets are relative to `base`.
+pub fn story_terms(
+    source: &mut Source<'_>,
+    tree: &DeTable<'_>,
+    base: usize,
+    lesson: &Lesson,
+) -> StoryTerms {
+    let scenarios = Vec::from_iter(lesson.variants.iter().map(|own| lesson.scenario_of(own)));
+    let mut reader = FrontMatterReader { source, base };
+    let values = tree.get("show").and_then(|value| reader.shown_values(value, &scenarios));
+    let rules = tree.get("rule").and_then(|value| reader.rules(value, &scenarios));
+    let saga = tree.get("saga").and_then(|value| reader.saga(value, &scenarios));
+    let schedule = tree.get("schedule").and_then(|value| reader.schedule(value, lesson));
+    let messages = tree.get("messages").and_then(|value| reader.message_terms(value));
+    StoryTerms {
+        saga: saga.unwrap_or_default(),
+        schedule,
+        messages: messages.unwrap_or_default(),
+        values: values.unwrap_or_default(),
+        rules: rules.unwrap_or_default(),
+        ..StoryTerms::default()
+    }
+}
+
+/// The cells of a scenario, and its columns as `TABLE.COLUMN`.
+fn data_names(scenario: &Scenario) -> Vec<String> {
+    let of_resources = scenario.resources.values().flat_map(|resource| resource.cells.keys());
+    let cells = scenario.cells.keys().chain(of_resources).cloned();
+    let columns = scenario.tables.iter().flat_map(|(table, columns)| {
+        let columns = columns.iter().map(String::as_str).chain(["id"]);
+        columns.map(move |column| format!("{table}.{column}"))
+    });
+    cells.chain(columns).collect()
+}
+
+impl FrontMatterReader<'_, '_> {
+    fn shown_values(
+        &mut self,
+        value: &TomlValue<'_>,
+        scenarios: &[Scenario],
+    ) -> Option<BTreeMap<String, ValueTerms>> {
+        let mut known = Vec::from_iter(scenarios.iter().flat_map(data_names));
+        known.sort();
+        known.dedup();
+        let mut values = BTreeMap::new();
+        for (name, at, value) in self.entries(value)? {
+            if known.contains(&name) {
+                values.extend(self.value_terms(value).map(|terms| (name, terms)));
+                continue;
+            }
+            let advice = match known.iter().find(|own| own.starts_with(&format!("{name}."))) {
+                Some(column) => {
+                    format!("; put a column's whole name in quotes, as in `\"{column}\"`")
+                }
+                None => instead(&name, "cells and columns", known.iter().map(String::as_str)),
+            };
+            self.wrong(
+                at,
+                format!("found `{}`, expected a cell or a column{advice}", short(&name)),
+            );
+        }
+        Some(values)
+    }
+
+    fn value_terms(&mut self, value: &TomlValue<'_>) -> Option<ValueTerms> {
+        if !matches!(value.get_ref(), DeValue::Table(_)) {
+            return Some(ValueTerms { label: None, format: Some(self.value_format(value)?) });
+        }
+        let mut fields = self.table(value, "an entry of `show`")?;
+        let label = self.optional(&mut fields, "label", Self::words);
+        let format = self.optional(&mut fields, "as", Self::value_format);
+        self.rest(fields);
+        Some(ValueTerms { label, format })
+    }
+
+    fn value_format(&mut self, value: &TomlValue<'_>) -> Option<ValueFormat> {
+        match value.get_ref().as_str() {
+            Some("money") => Some(ValueFormat::Money),
+            Some("countdown") => Some(ValueFormat::Countdown),
+            Some("client") => Some(ValueFormat::Client),
+            _ => {
+                let expected =
+                    "\"money\", \"countdown\", \"client\", or a list with a name for each value";
+                self.list(value, expected, |reader, name| reader.words(name))
+                    .map(ValueFormat::Names)
+            }
+        }
+    }
+
+    fn saga(&mut self, value: &TomlValue<'_>, scenarios: &[Scenario]) -> Option<Vec<SagaStep>> {
+        let mut cells = Vec::from_iter(scenarios.iter().flat_map(data_names));
+        cells.retain(|name| !name.contains('.'));
+        self.list(value, "a list of steps, each below `[[saga]]`", |reader, value| {
+            let mut fields = reader.table(value, "a step of a saga")?;
+            let name = reader.required(&mut fields, "step", Self::words);
+            let cell = reader.known_name(&mut fields, "writes", ("a cell", "cells"), &cells);
+            let undo = reader.optional(&mut fields, "undo", Self::words);
+            reader.rest(fields);
+            Some(SagaStep { name: name?, cell: cell?, undo })
+        })
+    }
+
+    fn schedule(&mut self, value: &TomlValue<'_>, lesson: &Lesson) -> Option<Schedule> {
+        let compiled = lesson.variants.iter().filter_map(|own| lesson.compile(&own.name, &[]).ok());
+        let jobs = Vec::from_iter(compiled.flat_map(|compiled| compiled.names.jobs.clone()));
+        let mut fields = self.table(value, "`schedule`")?;
+        let job =
+            self.known_name(&mut fields, "job", ("a job that a program names", "jobs"), &jobs);
+        let due = self.required(&mut fields, "due", Self::words);
+        self.rest(fields);
+        Some(Schedule { job: job?, due: due? })
+    }
+
+    fn message_terms(&mut self, value: &TomlValue<'_>) -> Option<MessageTerms> {
+        let mut fields = self.table(value, "`messages`")?;
+        let format = self.optional(&mut fields, "as", Self::value_format);
+        let keys = self.optional(&mut fields, "keys", |reader, value| {
+            let keys = reader.entries(value)?.into_iter().filter_map(|(key, _, messages)| {
+                let expected = "a list of the messages that have this key, such as `[10, 20]`";
+                Some((key, reader.list(messages, expected, |reader, one| reader.whole(one))?))
+            });
+            Some(keys.collect())
+        });
+        self.rest(fields);
+        Some(MessageTerms { format, keys: keys.unwrap_or_default() })
+    }
+
+    /// Reads a name that has to be one of the known ones.
+    fn known_name(
+        &mut self,
+        fields: &mut Fields<'_, '_>,
+        key: &'static str,
+        (one, several): (&str, &str),
+        known: &[String],
+    ) -> Option<String> {
+        let name = self.required(fields, key, Self::words)?;
+        if known.contains(&name) {
+            return Some(name);
+        }
+        let known = BTreeSet::from_iter(known.iter().map(String::as_str));
+        let advice = instead(&name, several, known.iter().copied());
+        self.wrong(
+            fields.get(key)?.span().start,
+            format!("found `{}`, expected {one}{advice}", short(&name)),
+        );
+        None
+    }
+
+    fn rules(
+        &mut self,
+        value: &TomlValue<'_>,
+        scenarios: &[Scenario],
+    ) -> Option<BTreeMap<String, String>> {
+        let stated = scenarios.iter().flat_map(|own| [&own.invariant, &own.final_condition]);
+        let stated = Vec::from_iter(stated.flatten());
+        let rules = self.list(value, "a list of rules, each below `[[rule]]`", |reader, value| {
+            let mut fields = reader.table(value, "a rule")?;
+            let name = reader.required(&mut fields, "name", Self::words);
+            let at = fields.get("holds").map(|holds| holds.span().start);
+            let holds = reader.required(&mut fields, "holds", Self::words);
+            reader.rest(fields);
+            if !stated.contains(&holds.as_ref()?) {
+                let expected = "expected the text of a scenario's `invariant` or `final`";
+                reader.wrong(at?, format!("found `{}`, {expected}", short(&holds?)));
+                return None;
+            }
+            holds.zip(name)
+        });
+        rules.map(BTreeMap::from_iter)
+    }
+}

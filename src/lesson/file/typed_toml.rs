@@ -1,0 +1,158 @@
+//! Reads a TOML file into a type that serde describes, and tells its author about a mistake in the
+//! words that the reader of lessons uses.
+
+use std::ops::Range;
+
+use lockscope_core::sim::instead;
+use serde::de::DeserializeOwned;
+use toml::Spanned;
+use toml::de::{DeTable, DeValue, Deserializer, Error};
+
+use super::source::{Located, Source};
+use super::toml_errors::syntax_errors;
+use super::toml_reader::short;
+use crate::position::SourcePosition;
+
+/// The search for an unknown key reads the file at most this many times more.
+const MOST_RETRIES: usize = 30;
+
+/// Reads a text from [`super::plain_toml`]. The spans in the result are bytes of that text.
+///
+/// # Errors
+/// The first unknown key, or else the first mistake.
+pub fn read_toml<T: DeserializeOwned>(text: &str) -> Result<T, Located> {
+    let (mut tree, errors) = DeTable::parse_recoverable(text);
+    let mut source = Source::new(text);
+    syntax_errors(&mut source, 0, &errors);
+    if let Some(first) = source.errors.into_iter().min() {
+        return Err(first);
+    }
+    let read = |tree: &Spanned<DeTable<'_>>| T::deserialize(Deserializer::from(tree.clone()));
+    let first = match read(&tree) {
+        Ok(value) => return Ok(value),
+        Err(error) => error,
+    };
+    // A misspelt or misplaced key also leaves another table incomplete, and serde may come to that
+    // table first. The key is the mistake to report, so this looks for it without that table.
+    let mut error = first.clone();
+    for _ in 0..MOST_RETRIES {
+        if is_unknown_key(&error) {
+            return Err(unknown_key(text, &error, &first));
+        }
+        let is_removed = error.span().is_some_and(|span| remove(tree.get_mut(), &span));
+        match read(&tree) {
+            Err(next) if is_removed => error = next,
+            _ => break,
+        }
+    }
+    Err(Located { place: place_of(text, &first), message: in_plain_words(text, &first) })
+}
+
+/// The keys at the top of a TOML text, each with its position.
+pub fn top_level_keys(text: &str) -> Vec<(String, SourcePosition)> {
+    let tree = DeTable::parse_recoverable(text).0.into_inner();
+    let keys = tree
+        .keys()
+        .map(|key| (short(key.get_ref()), SourcePosition::of_byte(text, key.span().start)));
+    let mut keys = Vec::from_iter(keys);
+    keys.sort_by_key(|(_, place)| *place);
+    keys
+}
+
+fn is_unknown_key(error: &Error) -> bool {
+    error.message().starts_with("unknown field `")
+}
+
+fn place_of(text: &str, error: &Error) -> SourcePosition {
+    SourcePosition::of_byte(text, error.span().map_or(0, |span| span.start))
+}
+
+/// The names in backticks in one of serde's messages.
+fn names(error: &Error) -> impl Iterator<Item = &str> {
+    error.message().split('`').skip(1).step_by(2)
+}
+
+/// Removes the innermost value with this span. Returns whether there is one.
+fn remove(table: &mut DeTable<'_>, span: &Range<usize>) -> bool {
+    if table.iter_mut().any(|(_, value)| remove_below(value.get_mut(), span)) {
+        return true;
+    }
+    let key = table.iter().find(|(_, value)| value.span() == *span).map(|(key, _)| key.clone());
+    key.is_some_and(|key| table.remove(&key).is_some())
+}
+
+fn remove_below(value: &mut DeValue<'_>, span: &Range<usize>) -> bool {
+    match value {
+        DeValue::Table(table) => remove(table, span),
+        DeValue::Array(items) => {
+            if items.as_mut().iter_mut().any(|item| remove_below(item.get_mut(), span)) {
+                return true;
+            }
+            let before = items.len();
+            *items = items.iter().filter(|item| item.span() != *span).cloned().collect();
+            items.len() < before
+        }
+        _ => false,
+    }
+}
+
+/// `first` is the error that serde has come to first, which may be the lack of this very key.
+fn unknown_key(text: &str, error: &Error, first: &Error) -> Located {
+    let mut known = names(error);
+    let key = short(known.next().unwrap_or_default());
+    let advice = if first.message() == format!("missing field `{key}`") {
+        format!(
+            " here, expected it in the table that begins in line {}",
+            place_of(text, first).line
+        )
+    } else {
+        instead(&key, "keys here", known)
+    };
+    Located { place: place_of(text, error), message: format!("found the key `{key}`{advice}") }
+}
+
+fn in_plain_words(text: &str, error: &Error) -> String {
+    let said = error.message();
+    let mut named = names(error);
+    if said.starts_with("missing field `") {
+        let key = named.next().unwrap_or_default();
+        return format!("expected the key `{key}` in this table");
+    } else if said.starts_with("unknown variant `") {
+        let word = short(named.next().unwrap_or_default());
+        return format!("found `{word}`{}", instead(&word, "choices", named));
+    }
+    let mismatch = said.strip_prefix("invalid type: ").or(said.strip_prefix("invalid value: "));
+    let Some((_, expected)) = mismatch.and_then(|rest| rest.rsplit_once(", expected ")) else {
+        return said.into();
+    };
+    let span = error.span().unwrap_or_default();
+    let (before, value) =
+        (&text[..span.start], short(text[span].lines().next().unwrap_or_default()));
+    let line = before.rsplit('\n').next().unwrap_or_default();
+    let key = line
+        .trim_end()
+        .strip_suffix('=')
+        .and_then(|rest| rest.trim_end().rsplit([' ', '{', ',']).next());
+    let written = |right: String| match key {
+        Some(key) => format!("`{key} = {right}`"),
+        None => format!("`{right}`"),
+    };
+    let is_header = line.trim().is_empty() && value.starts_with('[');
+    let name = value.trim_matches(['[', ']']);
+    let wanted = match expected {
+        "a sequence" if is_header => format!("`[[{name}]]`, because there can be several"),
+        "a sequence" if line.trim_start().starts_with('[') => {
+            format!("a line `[[{}{value}]]` before it", line.trim_start_matches(['[', ' ']))
+        }
+        "a sequence" => format!("a list in brackets: {}", written(format!("[{value}]"))),
+        "a string" => format!("one text in quotes, such as {}", written("\"…\"".into())),
+        "a boolean" => format!("{} or `false`, without quotes", written("true".into())),
+        _ if expected.starts_with(['i', 'u']) => {
+            let sign = if expected.starts_with('u') { " from 0" } else { "" };
+            format!("a whole number{sign} without quotes, such as {}", written("3".into()))
+        }
+        _ if is_header => format!("`[{name}]`, because there is only one"),
+        _ => format!("a table, such as {}", written("{ key = value }".into())),
+    };
+    format!("found `{value}`, expected {wanted}")
+}

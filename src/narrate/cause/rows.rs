@@ -1,0 +1,143 @@
+//! Follows a lock in a table back to the statement that has written its row. No server knows the
+//! holder of such a lock, so only the history of the table tells.
+
+use lockscope_core::internal::Turn;
+use lockscope_core::judge::{IntervalKind, OwnEvent, Testimony, WaitFor};
+use lockscope_core::sim::{EventId, ProcId, Set};
+
+use super::loss::between;
+use super::obstacle::{Obstacle, Waiter};
+use crate::narrator::Narrator;
+
+/// The ways to write `now()`.
+const TRANSACTION_TIME: [&str; 3] = ["now()", "current_timestamp", "transaction_timestamp()"];
+
+impl<'r> Narrator<'r> {
+    /// The database's reports up to an event, the latest first.
+    fn reports(&self, last: EventId) -> impl Iterator<Item = (EventId, &'r OwnEvent)> + use<'r> {
+        between(self.run, EventId(0), last).filter_map(|(id, event)| match event.note()? {
+            Testimony::Own(own) => Some((id, own)),
+            _ => None,
+        })
+    }
+
+    pub(super) fn report(&self, id: EventId) -> Option<&'r OwnEvent> {
+        self.reports(id).next().filter(|(at, _)| *at == id).map(|(_, own)| own)
+    }
+
+    /// The changes of rows up to an event that no rollback has undone, the latest first.
+    pub(super) fn row_changes(
+        &self,
+        last: EventId,
+    ) -> impl Iterator<Item = (EventId, &'r OwnEvent)> + use<'r> {
+        let (narrator, mut undone) = (*self, Set::new());
+        self.reports(last).filter(move |(id, own)| {
+            let Some(client) = own.client else { return false };
+            match own.spec.kind {
+                "rollback" | "discard" => undone.insert(client),
+                "commit" => undone.remove(&client),
+                _ => false,
+            };
+            let is_change = matches!(own.spec.kind, "insert" | "update" | "delete");
+            is_change && !(undone.contains(&client) && narrator.begin_before(client, *id).is_some())
+        })
+    }
+
+    /// The `BEGIN` of the transaction that a client has open at an event.
+    fn begin_before(&self, client: ProcId, id: EventId) -> Option<&'r Turn> {
+        let ends = |own: &OwnEvent| {
+            own.client == Some(client)
+                && matches!(own.spec.kind, "commit" | "rollback" | "disconnect")
+        };
+        let since = self.reports(id).find(|(_, own)| ends(own)).map_or(EventId(0), |(end, _)| end);
+        let mut turns = self.turns_of(client, id).take_while(|turn| turn.events.start >= since);
+        turns.find(|turn| {
+            let code = self.code(turn.line).to_lowercase();
+            code.starts_with("begin") || code.starts_with("start transaction")
+        })
+    }
+
+    pub(crate) fn has_open_transaction(&self, client: ProcId) -> bool {
+        self.last().is_some_and(|last| self.begin_before(client, last).is_some())
+    }
+
+    /// The number of the session that a pool has last given a client before an event.
+    pub(super) fn pooled_session(&self, client: ProcId, last: EventId) -> Option<i64> {
+        let mut reports = self.reports(last);
+        reports.find(|(_, own)| (own.client, own.spec.kind) == (Some(client), "assign"))?.1.value
+    }
+
+    /// What a client has last begun to wait for in the database.
+    pub(crate) fn wait_of(&self, client: ProcId) -> Option<WaitFor> {
+        self.reports(self.last()?).find_map(|(_, own)| own.wait_of(client))
+    }
+
+    /// The statement with which a client keeps the row that another one waits for.
+    pub(super) fn row_locking(&self, keeper: ProcId, last: EventId) -> Option<EventId> {
+        let own = self.reports(last).filter(|(_, own)| own.client == Some(keeper));
+        let open = own.take_while(|(_, own)| !matches!(own.spec.kind, "commit" | "rollback"));
+        let locks = ["insert", "update", "delete", "row-lock", "lock-row", "uncommitted"];
+        let taken = Vec::from_iter(open.filter(|(_, own)| locks.contains(&own.spec.kind)));
+        let (first, row) = taken.last()?;
+        // The log does not say which of several rows a statement waits for.
+        let is_same = |own: &OwnEvent| {
+            own.text == row.text && (own.value == row.value || own.detail.is_none())
+        };
+        taken.iter().all(|(_, own)| is_same(own)).then_some(*first)
+    }
+
+    /// If a client's last statement has failed on a table: that failure, and what has led to it.
+    pub(super) fn obstacles_in_table(&self, waiter: &Waiter) -> Vec<Obstacle<'r>> {
+        let &Waiter { client, last, .. } = waiter;
+        let results = ["select", "insert", "update", "delete", "no-row", "conflict", "not-sent"];
+        let is_clients = |id: EventId, own: &OwnEvent| {
+            own.client.unwrap_or(self.run.record.event(id).node) == client
+        };
+        let mut own = self
+            .reports(last)
+            .filter(|(id, own)| is_clients(*id, own) && results.contains(&own.spec.kind));
+        let has_failed = |own: &OwnEvent| matches!(own.spec.kind, "no-row" | "conflict");
+        // An attempt may first clear an expired row away, which is no failure if it finds none.
+        let attempt = Vec::from_iter(own.by_ref().take(2).take_while(|(_, own)| has_failed(own)));
+        let Some(&(failure, report)) =
+            attempt.iter().min_by_key(|(_, own)| own.spec.kind != "conflict")
+        else {
+            return Vec::new();
+        };
+        let mut found = vec![Obstacle::FailedStatement(failure)];
+        let frozen = attempt.iter().find_map(|(id, _)| self.frozen_since(client, *id));
+        found.extend(frozen.map(Obstacle::FrozenTime));
+        let Some(write) = self.blocking_write(report, failure) else { return found };
+        found.push(Obstacle::RowWrite(write));
+        if let Some(writer) = self.client(write).filter(|writer| *writer != client) {
+            let mut later = self.reports(last).take_while(|(id, _)| *id > write);
+            let missed = later.find(|(_, own)| {
+                (own.client, own.spec.kind, &own.text) == (Some(writer), "no-row", &report.text)
+            });
+            found.extend(missed.map(|(id, _)| Obstacle::FailedStatement(id)));
+            found.extend(self.inactivity(writer, write));
+        }
+        found
+    }
+
+    /// The `BEGIN` at whose time a failed statement's `now()` stands still.
+    fn frozen_since(&self, client: ProcId, failure: EventId) -> Option<&'r Turn> {
+        let code = self.code(self.line_behind(failure, client)?).to_lowercase();
+        let uses_now = TRANSACTION_TIME.iter().any(|name| code.contains(name));
+        self.begin_before(client, failure).filter(|_| uses_now)
+    }
+
+    /// The write that has put a table into the state in which a statement fails. A holder's later
+    /// writes only renew what its first one has established.
+    fn blocking_write(&self, failed: &OwnEvent, failure: EventId) -> Option<EventId> {
+        let changes = |last| self.row_changes(last).filter(|(_, own)| own.text == failed.text);
+        let (latest, change) = changes(failure).next()?;
+        let hold = self
+            .open_at(IntervalKind::Truth, latest)
+            .find(|truth| Some(truth.client) == change.client && self.run.is_unserved(truth.lock));
+        let taken = hold.filter(|_| change.spec.kind == "update").and_then(|hold| {
+            changes(hold.began).next().filter(|(_, own)| own.client == change.client)
+        });
+        Some(taken.map_or(latest, |(id, _)| id))
+    }
+}

@@ -1,0 +1,99 @@
+//! The log's lines for the commands that a program types, and for their replies. A command such as
+//! `TTL` changes nothing, so no other line would show it, although its reply can be the bug.
+
+use std::collections::BTreeMap;
+
+use lockscope_core::internal::{ProgramLine, turns};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, MsgId, ProcId, What};
+
+use super::articles::sentence_case;
+use super::format::{and, one_line};
+use super::narrator::Narrator;
+
+/// ZooKeeper's calls. Redis's commands and SQL statements are in capitals.
+const CALLS: [&str; 4] = ["create", "getChildren", "exists", "delete"];
+
+/// The first word of a line that is a typed command.
+fn command_of(line: &str) -> Option<&str> {
+    let word = line.split_whitespace().next()?;
+    (word.starts_with(char::is_uppercase) || CALLS.contains(&word)).then_some(word)
+}
+
+/// A sentence for each typed command that reports nothing else, and for each reply.
+pub(super) fn typed_commands(run: &Run) -> BTreeMap<EventId, String> {
+    let (narrator, mut lines) = (Narrator::of(run), BTreeMap::new());
+    let programs = &run.names().programs;
+    if programs.iter().flatten().flatten().all(|line| command_of(line).is_none()) {
+        return lines;
+    }
+    let replies = replies(run);
+    for turn in turns(run) {
+        let ProgramLine { client, written_in, index, .. } = turn.line;
+        let text = programs[usize::from(client.0)][written_in].get(index);
+        let Some(command) = text.and_then(|text| command_of(text)) else { continue };
+        let sent = (turn.events.start.0..turn.events.end.0).map(|id| run.record.event(EventId(id)));
+        let requests = Vec::from_iter(sent.filter_map(|event| match event.what {
+            What::Send(request, _) => Some(request),
+            _ => None,
+        }));
+        lines.extend(narrator.command_line(&requests));
+        let answers = requests.iter().filter_map(|request| replies.get(&key(run, *request)));
+        lines.extend(narrator.reply_lines(client, command.trim_end_matches(';'), answers.copied()));
+    }
+    lines.values_mut().for_each(|line| *line = sentence_case(run.names(), line));
+    lines
+}
+
+/// What a request has in common with its reply: the client, the server and the request's number.
+type Key = (ProcId, ProcId, u64);
+
+fn key(run: &Run, request: MsgId) -> Key {
+    let message = run.record.message(request);
+    (message.from, message.to, message.body.request)
+}
+
+fn replies(run: &Run) -> BTreeMap<Key, MsgId> {
+    let numbered = (0..).map(MsgId).zip(&run.record.messages);
+    let delivered = numbered.filter(|(_, own)| own.delivered.is_some() && own.body.request > 0);
+    delivered.map(|(id, own)| ((own.to, own.from, own.body.request), id)).collect()
+}
+
+impl Narrator<'_> {
+    fn command_line(&self, requests: &[MsgId]) -> Option<(EventId, String)> {
+        let record = &self.run.record;
+        let first = record.message(*requests.first()?);
+        let command = first.body.in_full(&self.run.names().locks)?;
+        let servers = Vec::from_iter(requests.iter().map(|id| self.name(record.message(*id).to)));
+        let line = format!("{} sends {command} to {}.", self.name(first.from), and(&servers));
+        record.event(first.sent).note().is_none().then_some((first.sent, line))
+    }
+
+    /// Equal replies that arrive together share a line.
+    fn reply_lines(
+        &self,
+        client: ProcId,
+        command: &str,
+        replies: impl Iterator<Item = MsgId>,
+    ) -> Vec<(EventId, String)> {
+        let mut groups: BTreeMap<_, (EventId, Vec<String>)> = BTreeMap::new();
+        for id in replies {
+            let reply = self.run.record.message(id);
+            let label =
+                || self.run.label(id).map(|label| format!("{} {}", label.code, label.gloss));
+            let text = reply.body.in_full(&self.run.names().locks).or_else(label);
+            let text = one_line(text.as_deref().unwrap_or(reply.body.name).trim());
+            let Some(arrival) = reply.delivered else { continue };
+            let group = groups.entry((self.run.record.event(arrival).at, text));
+            group.or_insert((arrival, Vec::new())).1.push(self.name(reply.from));
+        }
+        let who = self.name(client);
+        let lines = groups.into_iter().map(|((_, text), (arrival, servers))| {
+            (
+                arrival,
+                format!("{who} gets the reply to its {command} from {}: {text}.", and(&servers)),
+            )
+        });
+        lines.collect()
+    }
+}

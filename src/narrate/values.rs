@@ -1,0 +1,81 @@
+//! A run's data in the terms of its lesson, or else as names and numbers.
+
+use lockscope_core::internal::presentation;
+use lockscope_core::judge::{CellId, Finding, OwnEvent};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros};
+
+/// What a cell is called.
+pub fn cell_label(run: &Run, cell: CellId) -> &str {
+    let name = run.names().cell(cell);
+    presentation(run).and_then(|terms| terms.label(name)).unwrap_or(name)
+}
+
+/// Whether a lesson has its own word for a cell.
+pub fn has_label(run: &Run, cell: CellId) -> bool {
+    cell_label(run, cell) != run.names().cell(cell)
+}
+
+/// A cell's value, if its lesson shows it as more than a number.
+pub fn cell_value(run: &Run, cell: CellId, value: i64, now: Micros) -> Option<String> {
+    presentation(run)?.value(run, run.names().cell(cell), value, now)
+}
+
+/// A cell's value in the terms of its lesson, or else as a number.
+pub fn shown_value(run: &Run, cell: CellId, value: i64, now: Micros) -> String {
+    cell_value(run, cell, value, now).unwrap_or_else(|| value.to_string())
+}
+
+/// The value that a system's own event reports, in the terms of its lesson or else as a number.
+pub fn reported_value(run: &Run, event: &OwnEvent, now: Micros) -> Option<String> {
+    let shown = presentation(run).and_then(|terms| terms.reported_value(run, event, now));
+    shown.or(event.value.map(|value| value.to_string()))
+}
+
+/// What a table's column is called.
+pub fn column_label<'r>(run: &'r Run, table: &str, column: &'r str) -> &'r str {
+    presentation(run).and_then(|terms| terms.label(&format!("{table}.{column}"))).unwrap_or(column)
+}
+
+/// A value of a table's column.
+pub fn column_value(run: &Run, (table, column): (&str, &str), value: i64, now: Micros) -> String {
+    let name = format!("{table}.{column}");
+    let shown = presentation(run).and_then(|terms| terms.value(run, &name, value, now));
+    shown.unwrap_or_else(|| value.to_string())
+}
+
+/// `sold = 1`, or `sold: yes` in a lesson's own terms.
+pub fn column_assignment(run: &Run, column: (&str, &str), value: i64, now: Micros) -> String {
+    let (label, shown) =
+        (column_label(run, column.0, column.1), column_value(run, column, value, now));
+    if shown == value.to_string() {
+        format!("{label} = {shown}")
+    } else {
+        format!("{label}: {shown}")
+    }
+}
+
+/// A rule that a lesson has named.
+#[derive(Clone, Copy, Debug)]
+pub struct NamedRule<'r> {
+    /// Its name: `Each seat is paid for once`.
+    pub name: &'r str,
+    /// It is the scenario's `final` condition, so it may be false until the run ends.
+    pub is_final: bool,
+    /// The event at which the judge finds it broken.
+    pub broken_at: Option<EventId>,
+}
+
+/// The run's invariant, or else its final condition, if the lesson has named it.
+pub fn named_rule(run: &Run) -> Option<NamedRule<'_>> {
+    let (terms, scenario) = (presentation(run)?, &run.compiled.scenario);
+    let named = |condition: &Option<String>| terms.rule(condition.as_ref()?);
+    let invariant = named(&scenario.invariant);
+    let (name, is_final) =
+        (invariant.or_else(|| named(&scenario.final_condition))?, invariant.is_none());
+    let breach = run.judgement.findings.iter().find(|finding| match finding {
+        Finding::InvariantBroken { .. } => !is_final,
+        finding => is_final && matches!(finding, Finding::FinalBroken { .. }),
+    });
+    Some(NamedRule { name, is_final, broken_at: breach.map(Finding::event) })
+}

@@ -1,0 +1,117 @@
+//! Small cases of public incidents: what their verdicts, logs and pictures must say, and must not.
+
+use std::process::Command;
+
+/// Runs the program on a file of `incidents/`, and returns what it prints.
+fn output(command: &str, name: &str, flags: &[&str]) -> String {
+    let file = format!("{}/tests/native/narrate/incidents/{name}.toml", env!("CARGO_MANIFEST_DIR"));
+    let mut program = Command::new(env!("CARGO_BIN_EXE_lockscope"));
+    let output = program.args([command, &file]).args(flags).output().expect("the program runs");
+    String::from_utf8_lossy(&output.stdout).into()
+}
+
+#[track_caller]
+fn assert_says(text: &str, says: &[&str], never: &[&str]) {
+    let missing = Vec::from_iter(says.iter().filter(|words| !text.contains(**words)));
+    let wrong = Vec::from_iter(never.iter().filter(|words| text.contains(**words)));
+    assert!(missing.is_empty() && wrong.is_empty(), "lacks {missing:?}, has {wrong:?}:\n{text}");
+}
+
+#[track_caller]
+fn assert_log(name: &str, says: &[&str], never: &[&str]) {
+    assert_says(&output("run", name, &["--format", "log"]), says, never);
+}
+
+fn picture(name: &str) -> String {
+    output("run", name, &["--format", "story-svg"])
+}
+
+#[test]
+fn waiting_for_a_dead_holders_lease_is_no_attack() {
+    let flags = ["--goal", "any", "--faults", "crash:clients"];
+    assert_says(&output("search", "restart-is-no-outage", &flags), &["No attack"], &["stalled"]);
+}
+
+#[test]
+fn a_client_that_its_own_key_keeps_out_is_no_deadlock() {
+    let says = ["Packer kept retrying", "with “SETEX lock 90 5” (line 1)"];
+    assert_log("each-other", &says, &["each other"]);
+}
+
+#[test]
+fn a_client_without_a_connection_does_not_find_the_lock_taken() {
+    assert_log(
+        "free-lock-called-taken",
+        &["“BEGIN” (line 1)", "no connection"],
+        &["taken", "took"],
+    );
+}
+
+#[test]
+fn a_candidate_hangs_on_its_lost_request() {
+    assert_log("candidate-hangs", &["its “get” request", "No timeout"], &["becomes free"]);
+}
+
+#[test]
+fn an_overwrite_is_no_release_and_no_renewal() {
+    let says = ["has overwritten its own key", "with “SET lock 3 on all” (line 2)"];
+    let never = ["has released it", "asks to renew", "without being asked"];
+    assert_log("overwrite-called-release", &says, &never);
+    assert_says(
+        &picture("overwrite-called-release"),
+        &["no TTL", "not using it"],
+        &["unrequested"],
+    );
+}
+
+#[test]
+fn a_verdict_explains_a_frozen_now() {
+    assert_log("frozen-now", &["matches no row", "“BEGIN” (line 1)", "“now()” still gives"], &[]);
+}
+
+#[test]
+fn a_waiters_expired_session_is_in_the_log_and_in_the_verdict() {
+    let says = ["deletes Picker's znode because its session has expired", "session expired at"];
+    assert_log("waiter-expired", &says, &[]);
+}
+
+#[test]
+fn a_release_by_another_task_names_that_task() {
+    assert_log("other-task-releases", &["“release” (line 3, in the task “cleanup”)"], &[]);
+}
+
+#[test]
+fn missed_work_keeps_the_causes_of_its_stall() {
+    let says = ["cut Packer off", "cut Picker off", "Packer and Picker stopped leading"];
+    assert_log("missed-work-omits-the-cuts", &says, &[]);
+}
+
+#[test]
+fn the_log_shows_each_poll_with_its_reply_and_the_picture_folds_them() {
+    let says = ["sends EXISTS lock", "sends TTL lock", "reply to its TTL from Redis: 89"];
+    assert_log("ttl-polls", &says, &[]);
+    assert_says(&picture("ttl-polls"), &["counting down"], &[">60<"]);
+}
+
+#[test]
+fn a_picture_shows_how_long_a_stall_lasts() {
+    assert_says(&picture("frozen-now"), &["no progress for 25"], &[]);
+    assert_says(&picture("waiter-expired"), &["no progress for 49"], &[]);
+}
+
+#[test]
+fn a_picture_explains_an_unused_lock_and_names_each_lease_after_its_client() {
+    let says = ["has the lock, but is not using it", "with lease Picker"];
+    assert_says(&picture("waiter-works-without-a-lock"), &says, &["#b1<", "b00001<"]);
+}
+
+#[test]
+fn await_as_tells_a_lost_connection_from_a_deletion() {
+    assert_log("await-on-disconnect", &["stock = 2"], &[]);
+    assert_log("await-as-on-disconnect", &["stock = 0", "stock = 1"], &[]);
+}
+
+#[test]
+fn exists_says_that_it_has_guessed_the_name() {
+    assert_log("exists-without-a-listing", &["may have another prefix"], &["does not exist"]);
+}
