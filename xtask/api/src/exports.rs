@@ -32,7 +32,7 @@ fn below<'c>(
     };
     let mut found = Vec::new();
     for member in crates.members(module, &content.items) {
-        let hidden = hidden || is_hidden(member);
+        let hidden = hidden || is_hidden(member) && !is_on_the_front_page(member);
         let (name, at, item) = match &member.inner {
             ItemEnum::Use(import) => {
                 let target = import.id.and_then(|id| crates.definition(module.beside(id)));
@@ -47,11 +47,18 @@ fn below<'c>(
             }
             _ => (name(member), module.beside(member.id), member),
         };
-        let (path, hidden) = (format!("{prefix}{name}"), hidden || is_hidden(item));
+        let path = format!("{prefix}{name}");
+        let hidden = hidden || is_hidden(item) && !is_on_the_front_page(item);
         found.extend(below(crates, at, &format!("{path}::"), hidden)?);
         found.push(Export { path, at, item, hidden });
     }
     Ok(found)
+}
+
+/// `src/lib.rs` hides most released paths from rustdoc, only to keep its pages short. They are still
+/// promised, so a new public method of one of their types must not go unnoticed.
+fn is_on_the_front_page(item: &Item) -> bool {
+    item.span.as_ref().is_some_and(|span| span.filename.ends_with("src/lib.rs"))
 }
 
 /// The name of a type that programs reach only through a field or a signature.
