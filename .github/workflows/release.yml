@@ -25,6 +25,8 @@ jobs:
   test:
     needs: version
     uses: ./.github/workflows/test.yml
+    with:
+      full: true
 
   package:
     needs: version

@@ -42,7 +42,7 @@ cargo xtask COMMAND
   package [--site]        Write the files of a release to target/packages/: the site as a zip and
                           as an npm package, and, without --site, the program for this machine
                           and the crates.
-  test [--all|--rest|--full|--only STAGE]
+  test [--all|--rest|--full|--only STAGE,...]
                           Run the everyday stages. They need Rust and Node.js, and fetch
                           a Chromium if there is none.
                           --all adds the rest, which also needs Firefox and WebKitGTK;

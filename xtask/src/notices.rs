@@ -14,17 +14,24 @@ use crate::workspace::{cargo, root, run, run_lines, shown};
 /// The file's name in a site and in a zip.
 pub const NAME: &str = "third-party-notices.txt";
 /// Those of the page and of the released programs.
-const TARGETS: [&str; 5] = [
+const TARGETS: [&str; 6] = [
     "wasm32-unknown-unknown",
     "x86_64-unknown-linux-gnu",
     "aarch64-unknown-linux-gnu",
     "aarch64-apple-darwin",
+    "x86_64-apple-darwin",
     "x86_64-pc-windows-msvc",
 ];
-/// In `xtask/notices/template.hbs`, this begins a crate's line, and a tab comes before its manifest's path.
+/// In `xtask/notices/template.hbs`, this begins a crate's line. Its manifest's path and its authors
+/// follow, each after a tab.
 const CRATE: &str = "  crate ";
 /// There, this line begins the section of a licence.
 const RULE: &str = "==============================================================================";
+/// cargo-about uses a licence's standard text, with this placeholder, if it does not recognise a crate's own.
+const NO_HOLDERS: &str = "<year> <copyright holders>";
+/// The Apache licence asks for such a file too, and cargo-about does not collect it.
+const NOTICE_FILES: [&str; 4] = ["NOTICE", "NOTICE.txt", "NOTICE.TXT", "NOTICE.md"];
+const LICENCE_FILES: [&str; 4] = ["LICENSE-MIT", "license-mit", "LICENSE", "LICENSE.txt"];
 
 pub fn path() -> PathBuf {
     root().join("static").join(NAME)
@@ -51,14 +58,27 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     // The workspace also has macros and build tools, of which nothing is shipped.
     for section in lines.chunk_by(|_, next| next != RULE) {
         let mut kept = String::new();
+        let lacks_holders = section.iter().any(|line| line.contains(NO_HOLDERS));
         for line in section {
-            match line.strip_prefix(CRATE).and_then(|entry| entry.split_once('\t')) {
-                Some((name, manifest)) if shipped.contains(name) => {
+            let fields = line.strip_prefix(CRATE).map(|entry| Vec::from_iter(entry.split('\t')));
+            match fields.as_deref() {
+                Some(&[name, manifest, authors]) if shipped.contains(name) => {
                     kept += &format!("{CRATE}{name}\n");
-                    let notice = notice_beside(Path::new(manifest));
-                    appendix.extend(notice.map(|notice| {
-                        format!("{RULE}\nThe NOTICE of {name}\n\n{}\n", notice.trim())
-                    }));
+                    let mut append = |title: &str, text: &str| {
+                        appendix
+                            .insert(format!("{RULE}\nThe {title} of {name}\n\n{}\n", text.trim()))
+                    };
+                    if let Some(notice) = file_beside(manifest, &NOTICE_FILES) {
+                        append("NOTICE", &notice);
+                    }
+                    match file_beside(manifest, &LICENCE_FILES) {
+                        _ if !lacks_holders => {}
+                        Some(licence) => {
+                            append("licence", &licence);
+                            kept += "    by the holders that its own licence names, at the end of this file\n";
+                        }
+                        None => kept += &format!("    by {}\n", credit(name, authors)),
+                    }
                 }
                 Some(_) => {}
                 None => kept += &format!("{}\n", line.trim_end()),
@@ -68,15 +88,21 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
         text.extend((is_preface || kept.contains(CRATE)).then_some(kept));
     }
     text.extend(appendix);
-    // A crate without a licence file gets the licence's standard text.
-    let text = text.replace("<year> <copyright holders>", "the authors of these crates");
+    let text = text.replace(NO_HOLDERS, "the authors who are named above");
     Ok(fs::write(path(), text).map_err(about(&path()))?)
 }
 
-/// The Apache licence asks for this file too, and cargo-about does not collect it.
-fn notice_beside(manifest: &Path) -> Option<String> {
-    let names = ["NOTICE", "NOTICE.txt", "NOTICE.TXT", "NOTICE.md"];
-    names.iter().find_map(|name| fs::read_to_string(manifest.with_file_name(name)).ok())
+/// The text of the first of these files that a crate has.
+fn file_beside(manifest: &str, names: &[&str]) -> Option<String> {
+    names.iter().find_map(|name| fs::read_to_string(Path::new(manifest).with_file_name(name)).ok())
+}
+
+/// The authors that a crate's manifest lists, which may be none.
+fn credit(name: &str, authors: &str) -> String {
+    match authors.trim_end_matches([';', ' ']) {
+        "" => format!("the contributors to {name}"),
+        listed => listed.into(),
+    }
 }
 
 /// Fails unless the notices name exactly the shipped crates, in their versions.

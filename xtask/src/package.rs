@@ -14,6 +14,8 @@ const LICENCE: &str = env!("CARGO_PKG_LICENSE");
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// `build.rs` and the key `include` in `Cargo.toml` name it too.
 const PACKAGED_BUNDLE: &str = ".cargo/packaged.bundle";
+/// crates.io refuses a larger package. The main crate, with the compiled page, has about half of it.
+const MOST_CRATE_BYTES: usize = 10 * 1024 * 1024;
 const SITE_README: &str = include_str!("../site-readme.txt");
 const PROGRAM_README: &str = include_str!("../program-readme.txt");
 /// Without it, the Windows program needs a library that comes with Visual Studio, and not with Windows.
@@ -80,6 +82,12 @@ fn write_crates(out: &Path) -> Result<(), String> {
     packaged?;
     let mut crates = read_folder(&target.join("package"))?;
     crates.retain(|name, _| name.ends_with(".crate") && !name.contains('/'));
+    if let Some((name, bytes)) = crates.iter().find(|(_, bytes)| bytes.len() > MOST_CRATE_BYTES) {
+        let size = bytes.len();
+        return Err(format!(
+            "{name} has {size} bytes, but crates.io takes at most {MOST_CRATE_BYTES}."
+        ));
+    }
     write_folder(&out.join("crates"), &crates)
 }
 

@@ -52,20 +52,23 @@ fn full_run() -> Result<(), Failure> {
 }
 
 fn chosen(arguments: &[String]) -> Result<Vec<&'static Stage>, Failure> {
-    let mut all = EVERYDAY.iter().chain(REST);
+    let all = EVERYDAY.iter().chain(REST);
     match Vec::from_iter(arguments.iter().flat_map(|word| word.splitn(2, '=')))[..] {
         [] => Ok(EVERYDAY.iter().collect()),
         ["--rest"] => Ok(REST.iter().collect()),
         ["--all"] => Ok(all.collect()),
-        // Released versions ran these as stages of their own.
-        ["--only", "unit" | "doctests"] => Ok(all.filter(|stage| stage.name == "native").collect()),
-        ["--only", name] => match all.find(|stage| stage.name == name) {
-            Some(stage) => Ok(vec![stage]),
-            None => Err(Failure::Usage(format!("there is no stage \"{name}\"."))),
-        },
-        _ => {
-            Err(Failure::Usage("test takes --all, --rest, --full, or --only and one stage.".into()))
+        ["--only", list] => {
+            // Released versions ran `unit` and `doctests` as stages of their own.
+            let renamed = |name| if matches!(name, "unit" | "doctests") { "native" } else { name };
+            let names = Vec::from_iter(list.split(',').map(renamed));
+            match names.iter().find(|name| all.clone().all(|stage| stage.name != **name)) {
+                Some(name) => Err(Failure::Usage(format!("there is no stage \"{name}\"."))),
+                None => Ok(all.filter(|stage| names.contains(&stage.name)).collect()),
+            }
         }
+        _ => Err(Failure::Usage(
+            "test takes --all, --rest, --full, or --only and a list of stages.".into(),
+        )),
     }
 }
 
@@ -114,9 +117,21 @@ mod tests {
     fn a_stage_can_be_chosen_by_name() {
         assert_eq!(names(&["--only", "native"]).unwrap(), ["native"]);
         assert_eq!(names(&["--only=build"]).unwrap(), ["build"]);
-        for wrong in [&["--only", "all"][..], &["fast"], &["--all", "--rest"]] {
+        assert_eq!(names(&["--only", "browser,build"]).unwrap(), ["build", "browser"]);
+        for wrong in [&["--only", "build,all"][..], &["fast"], &["--all", "--rest"]] {
             assert!(matches!(names(wrong), Err(Failure::Usage(_))), "{wrong:?}");
         }
+    }
+
+    #[test]
+    fn the_workflow_runs_each_stage_once() {
+        let workflow = include_str!("../../.github/workflows/test.yml");
+        let lists = workflow.lines().filter_map(|line| line.trim().strip_prefix("stages: "));
+        let mut listed = Vec::from_iter(lists.flat_map(|list| list.split(',')));
+        let mut all = names(&["--all"]).unwrap();
+        listed.sort_unstable();
+        all.sort_unstable();
+        assert_eq!(listed, all);
     }
 
     /// A mistyped name would hold nothing back, and a circle would wait for ever.

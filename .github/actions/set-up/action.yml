@@ -1,6 +1,11 @@
 name: Set up
 description: Provides Node.js and Rust, and keeps the compiled dependencies between runs.
 
+inputs:
+  cache-key:
+    description: Keeps apart the caches of a matrix's jobs, which compile different things.
+    default: ""
+
 runs:
   using: composite
   steps:
@@ -11,7 +16,9 @@ runs:
     # Installs the toolchain of rust-toolchain.toml.
     - run: rustup toolchain install
       shell: bash
-    # It comes before the cache, whose `cargo metadata` would mend a stale Cargo.lock in silence.
+    # It comes before the cache, whose `cargo metadata` would silently update a stale Cargo.lock.
     - run: cargo fetch --locked
       shell: bash
     - uses: Swatinem/rust-cache@v2
+      with:
+        key: ${{ inputs.cache-key }}

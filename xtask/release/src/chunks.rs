@@ -40,10 +40,7 @@ pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Er
         .map_err(|error| format!("the page could not be split: {error:#}."))?;
     let mut loader = fs::read_to_string(folder.join(LOADER))?;
     for (call, replacement) in REPLACED_CALLS {
-        if !loader.contains(call) {
-            return Err(format!("the splitter's script no longer contains `{call}`.").into());
-        }
-        loader = loader.replace(call, replacement);
+        loader = patched(&loader, call, replacement)?;
     }
     fs::write(folder.join(LOADER), loader)?;
     let line = |(name, stems): (String, Vec<String>)| {
@@ -52,6 +49,16 @@ pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Er
     let mut lines = Vec::from_iter(split.prefetch_map.into_iter().map(line));
     lines.sort();
     Ok(fs::write(folder.join(LIST), lines.join("\n"))?)
+}
+
+/// Replaces a text in the splitter's script. A new splitter may no longer write that text, and the
+/// page would then fail only in the browser.
+fn patched(script: &str, text: &str, replacement: &str) -> Result<String, String> {
+    if script.contains(text) {
+        Ok(script.replace(text, replacement))
+    } else {
+        Err(format!("the splitter's script no longer contains `{text}`."))
+    }
 }
 
 /// The names of a folder's modules, in order.
@@ -82,7 +89,7 @@ pub fn pack_small(folder: &Path) -> Result<(), Box<dyn Error>> {
         let (bytes, pack) = (fs::read(folder.join(&name))?, pack_of(&name));
         if bytes.len() < SMALL_BYTES[pack] {
             fs::remove_file(folder.join(&name))?;
-            loader = loader.replace(&format!("./{name}"), &format!("./{}#{name}", PACKS[pack]));
+            loader = patched(&loader, &format!("./{name}"), &format!("./{}#{name}", PACKS[pack]))?;
             packs[pack].section(&CustomSection { name: name.into(), data: bytes.into() });
         }
     }
