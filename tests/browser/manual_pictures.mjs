@@ -38,13 +38,6 @@ await picture("stage", "", async (tab) => {
   return tab.locator("#playground");
 });
 
-await picture("recipe", "", async (tab) => {
-  await plays(tab);
-  await button(tab, /^ZooKeeper/).click();
-  await says(tab, "each watch only");
-  return tab.locator("#playground");
-});
-
 await picture("redlock", "", async (tab) => {
   await plays(tab);
   await button(tab, /^Redlock$/).click();
@@ -53,7 +46,7 @@ await picture("redlock", "", async (tab) => {
   return tab.locator("#playground");
 });
 
-await picture("lesson", "lessons/lease-expiration.html#edition=3&part=add-check", async (tab) => {
+await picture("lesson", "lessons/lease-expiration.html#part=add-check", async (tab) => {
   await tab.getByRole("heading", { name: "deposit is gone" }).waitFor(SLOW);
 });
 
