@@ -1,4 +1,4 @@
-//! The words for one moment: what has come of the last fault, and who holds the lock.
+//! The caption for one moment: the outcome of the last fault, and who holds the lock.
 //!
 //! A remark's words hold until the next remark. Whatever can change without one, such as who has
 //! the lock, is read from the account here.
@@ -13,7 +13,7 @@ use crate::remarks::{Remark, capital, listed};
 
 /// After this many further grants, a remark is out of date.
 const GRANTS_UNTIL_OLD: usize = 2;
-/// After one further grant, it is out of date once it is this long ago.
+/// A remark this old is already out of date after one further grant.
 const TIME_UNTIL_OLD: Micros = Micros::from_secs(5);
 
 /// What has happened, and how things stand.
@@ -32,7 +32,7 @@ impl Caption {
         Caption { tone: remark.tone, title: remark.title.clone(), text: remark.text.clone() }
     }
 
-    /// The caption with one more sentence, which may be empty.
+    /// Appends a sentence, which may be empty. If the caption has no title, it becomes the title.
     #[must_use]
     pub fn and(self, sentence: &str) -> Caption {
         if self.title.is_empty() {
@@ -45,12 +45,13 @@ impl Caption {
 /// The parts from which a page puts its caption together.
 #[derive(Clone, Debug)]
 pub struct Situation {
-    /// What has come of the last fault: a loss or rejection, servers that cannot decide, or else
-    /// the latest consequence.
+    /// The outcome of the last fault. In order of priority: a loss or rejection, an outage of the
+    /// lock servers, or the latest remark on a consequence.
     pub outcome: Option<Caption>,
-    /// The remark on that fault itself, unless it is out of date. It is `None` after any other action.
+    /// The remark that describes the fault itself. `None` if that remark is out of date, or if the
+    /// last action was not a fault.
     pub fault: Option<Caption>,
-    /// Who holds the lock. It is empty in a run without locks.
+    /// A sentence that says who holds the lock. Empty in a run without locks.
     pub holders: String,
     /// The lock is about to change hands, so `holders` will not last long enough to be read.
     pub is_handover: bool,
@@ -59,7 +60,7 @@ pub struct Situation {
 }
 
 impl Situation {
-    /// The situation at the account's moment. Only remarks from the event `since` on count.
+    /// The situation at the account's moment. Remarks before the event `since` are ignored.
     pub(crate) fn of(account: &Account, remarks: &[Remark], since: u32) -> Situation {
         let (run, now) = (account.run(), account.moment());
         let is_recent = |remark: &&Remark| since <= remark.event && Some(remark.event) <= now.event;
@@ -68,7 +69,8 @@ impl Situation {
         let consequence = current().find(|remark| !restates_a_fault(run, remark));
         let outage = || outage(account).filter(|_| may_cause_outage(run, since));
         let outcome = damage(account, &recent).or_else(outage).or(consequence.map(Caption::of));
-        // Several faults may share an instant, and the learner's last one need not be the last event.
+        // Several faults may happen at the same time, so find the learner's last one by its event
+        // instead of taking the latest.
         let mut faults = current().filter(|remark| restates_a_fault(run, remark));
         let fault = faults.find(|remark| since == 0 || remark.event == since).map(|remark| {
             let is_on_server = is_server(run, remark.event) && remark.text.is_empty();
@@ -90,7 +92,8 @@ impl Situation {
         Situation { outcome, fault, holders, is_handover, has_stale_holder }
     }
 
-    /// The caption for a page that does not know who has caused the faults.
+    /// The default caption: the outcome, or else the fault, followed by who holds the lock. It does
+    /// not say who caused the fault.
     pub(crate) fn caption(self) -> Caption {
         let tone = if self.has_stale_holder { Tone::Near } else { Tone::Calm };
         let blank = Caption { tone, title: String::new(), text: String::new() };
@@ -98,7 +101,7 @@ impl Situation {
     }
 }
 
-/// Whether a remark tells a fault or its end, and not what follows from it.
+/// Whether a remark describes the start or end of a fault, rather than a consequence.
 pub(crate) fn restates_a_fault(run: &Run, remark: &Remark) -> bool {
     let event = EventId(remark.event);
     let is_fault =
@@ -106,12 +109,13 @@ pub(crate) fn restates_a_fault(run: &Run, remark: &Remark) -> bool {
     !remark.is_outcome && is_fault
 }
 
+/// Whether an event happened on a server of the lock service.
 fn is_server(run: &Run, event: u32) -> bool {
     run.names().node(run.record.event(EventId(event)).node).kind == NodeKind::Service
 }
 
-/// Whether an outage of the servers can be the outcome of the fault at this event. After any other
-/// fault, it is old news.
+/// Whether the fault at this event could have caused an outage: it hits a lock server, or cuts or
+/// heals a link to one. Always true for event 0, which means "since the start of the run".
 fn may_cause_outage(run: &Run, event: u32) -> bool {
     let Some(fault) = run.record.events.get(event as usize) else { return false };
     let serves = |node| run.names().node(node).kind == NodeKind::Service;
@@ -122,6 +126,7 @@ fn may_cause_outage(run: &Run, event: u32) -> bool {
     event == 0 || serves(fault.node) || links.any(|ends| ends.into_iter().any(serves))
 }
 
+/// Whether the lock has been granted often enough since `event` that a remark on it is out of date.
 fn is_old(account: &Account, event: u32) -> bool {
     let since = &account.run().record.events[event as usize..account.moment().count()];
     let grants = since[1..].iter().filter(|e| matches!(e.note(), Some(Testimony::Believe(..))));
@@ -129,8 +134,8 @@ fn is_old(account: &Account, event: u32) -> bool {
     grants.count() >= if is_long_ago { 1 } else { GRANTS_UNTIL_OLD }
 }
 
-/// The latest loss or rejection among these remarks. It stays in the caption, but once the run has
-/// moved on, it loses its colour and its explanation.
+/// The caption for the latest loss or rejection among these remarks, which also mentions an earlier
+/// one of the other kind. Once out of date, a single remark keeps only its title, in a calm tone.
 fn damage(account: &Account, remarks: &[&Remark]) -> Option<Caption> {
     let is_rejection = |remark: &Remark| {
         let note = account.run().record.event(EventId(remark.event)).note();
@@ -162,7 +167,8 @@ fn can_grant(account: &Account) -> bool {
     is_up && account.quorum().is_none_or(|quorum| quorum.is_up())
 }
 
-/// What keeps the servers from deciding.
+/// A caption that explains why the servers cannot serve some or all clients: too few are up, they
+/// have no leader, or clients are cut off. `None` if there is no outage to report.
 fn outage(account: &Account) -> Option<Caption> {
     let quorum = account.quorum()?;
     let name = |client| name_in_sentence(account.run(), client);
@@ -187,7 +193,8 @@ fn outage(account: &Account) -> Option<Caption> {
     Some(Caption { tone: Tone::Calm, title: capital(&title), text: text.into() })
 }
 
-/// Names a server in its restart delay, or says that those which are up can still decide.
+/// A sentence to follow a server's fault. It names a server that is in its restart delay, or says
+/// that enough servers are still up for a quorum.
 fn state_of_servers(account: &Account) -> Option<String> {
     let mut servers = account.run().names().of_kind(NodeKind::Service);
     if let Some(silent) = servers.find(|server| account.silent_until(*server).is_some()) {
@@ -201,6 +208,7 @@ fn state_of_servers(account: &Account) -> Option<String> {
     Some(format!("{}, so clients can still reach a quorum.", count_up(account)?))
 }
 
+/// Text such as `2 of 3 servers are up`. `None` if the lock service has no quorum system.
 fn count_up(account: &Account) -> Option<String> {
     let quorum = account.quorum()?;
     let is = if quorum.up == 1 { "is" } else { "are" };

@@ -198,7 +198,7 @@ impl Cluster {
             .as_ref()
     }
 
-    /// What has come of the last fault, and who holds the lock at a moment.
+    /// The caption at a moment: the outcome of the last fault, and who holds the lock.
     pub fn caption(&self, moment: Moment) -> Caption {
         let is_fault = |remark: &&Remark| {
             Some(remark.event) <= moment.event && restates_a_fault(&self.run, remark)
@@ -207,17 +207,19 @@ impl Cluster {
         self.situation(moment, since).caption()
     }
 
-    /// The parts of a caption. Only what has happened from the event `since` on is an outcome.
+    /// The parts of the caption at a moment. Remarks before the event `since` are ignored.
     pub fn situation(&self, moment: Moment, since: u32) -> Situation {
         Situation::of(&Account::at(&self.run, moment), self.remarks(), since)
     }
 
-    /// The fault of the edit with this index, if a button causes such a fault.
+    /// Describes the fault of the edit with this index. `None` unless a button can cause that kind
+    /// of fault.
     pub fn fault_words(&self, edit: usize) -> Option<FaultWords> {
         fault_words::of_edit(&self.run, &self.tiers, edit)
     }
 
-    /// The line under a lesson's pictures, for as long as the run has no verdict. It may be empty.
+    /// The status line shown under a lesson's pictures until the run has a verdict. It may be
+    /// empty.
     pub fn status(&self, moment: Moment) -> String {
         // A client that only thinks it has the lock matters more than the cost of waiting.
         if self.tiers.is_crowd

@@ -31,7 +31,8 @@ impl RowFault {
         }
     }
 
-    /// The same fault in another run of the same programs, if that has its message too.
+    /// Maps this fault to the message with the same name in another run of the same programs.
+    /// `None` if that run has no such message.
     pub fn in_other_run(self, run: &Run, other: &Run) -> Option<RowFault> {
         let (id, fault): (MsgId, fn(MsgId) -> RowFault) = match self {
             RowFault::PauseBeforeCall(id) => (id, RowFault::PauseBeforeCall),
@@ -44,8 +45,9 @@ impl RowFault {
         message_named(other, &name).map(fault)
     }
 
-    /// For a pause after a reply: the pause before the call that the client sends in that same
-    /// instant, if it sends one. Otherwise that call would leave before the pause begins.
+    /// Turns a pause after a reply into a pause before the client's next call, if the client sends
+    /// one in the same instant. Otherwise the call would leave before the pause begins. Any other
+    /// fault is returned unchanged.
     #[must_use]
     pub fn before_next_call(self, run: &Run) -> RowFault {
         let RowFault::PauseAfterReply(_) = self else { return self };
@@ -83,7 +85,7 @@ impl RowFault {
     }
 }
 
-/// The message with this name in an edit, such as `storage>client-a#1`.
+/// Finds a message by the name that edits use for it, such as `storage>client-a#1`.
 #[doc(hidden)]
 pub fn message_named(run: &Run, name: &str) -> Option<MsgId> {
     let index = run.record.messages.iter().position(|sent| run.names().message(sent) == name)?;

@@ -1,4 +1,5 @@
-//! The shapes that only some systems have: queues, groups of servers, votes, sessions, tables, timers and sagas.
+//! The shapes that only some systems have: queues, groups of servers, votes, sessions, tables,
+//! timers and sagas.
 //!
 //! The first lesson needs none of them. So in the page of a release they are a chunk, which loads with
 //! the first system that is one. The rest of this package reaches them only through [`Shapes`].
@@ -36,10 +37,11 @@ fn download() -> Result<&'static Shapes, wasm_split_helpers::SplitLoaderError> {
     Ok(&SHAPES)
 }
 
-/// The terms in a packed lesson, if it has any. Their code comes with the shapes.
+/// Unpacks a packed lesson's [`StoryTerms`], if it has any. The code for this is in the shapes'
+/// chunk, which is loaded first.
 ///
 /// # Errors
-/// That chunk did not arrive.
+/// The chunk could not be downloaded.
 pub async fn load_story_terms(packed: &str) -> Result<Option<Rc<dyn Presentation>>, NotLoaded> {
     if !packed.contains(StoryTerms::KEY) {
         return Ok(None);

@@ -8,7 +8,7 @@ use lockscope_narrate::{self as narrate, name_in_sentence};
 use crate::remarks::capital;
 use crate::scene::Scene;
 
-/// The sentence on who holds which lock. `None` before the first grant.
+/// A sentence that says who holds which lock. `None` before the first grant.
 pub(crate) fn of_locks(run: &Run, moment: Moment) -> Option<String> {
     let last = EventId(moment.event?);
     let words = of_two_locks(run, moment).unwrap_or_else(|| narrate::holders(run, last, moment.at));

@@ -81,7 +81,7 @@ impl Tiers {
         {
             services.clear();
         }
-        // The services of a saga are peers, so they stand side by side below its steps.
+        // The services of a saga are peers, so they share one row below its steps.
         let has_saga = presentation(run).is_some_and(|terms| terms.has_saga());
         if has_saga && gateways.is_empty() {
             services.append(&mut data);

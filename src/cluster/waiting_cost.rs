@@ -7,14 +7,15 @@ use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Moment, past_holds};
 
 const SHORTEST_AXIS: Micros = Micros::from_secs(15);
+/// The number of bars in the chart of refusals.
 const INTERVALS: u64 = 240;
 
-/// The refused requests of a crowd over time, beside the periods in which a lock was held.
+/// Chart data: many clients' refused requests over time, and the periods in which a lock was held.
 #[derive(Debug)]
 pub struct Load {
     /// The length of the time axis.
     pub span: Micros,
-    /// The refusals in each of its equal intervals.
+    /// The number of refusals in each of the equal intervals of the axis.
     pub refusals: Vec<u32>,
     /// The lock, the start and the end of each grant.
     pub holds: Vec<(LockId, Micros, Micros)>,
@@ -53,7 +54,8 @@ impl WaitingCost {
         Some(format!("It took {} to make {grants}.", self.count(moment)?))
     }
 
-    /// When requests were refused, up to a moment. `None` for clients that wait in a queue.
+    /// The chart data up to a moment. `None` if the run has no refusals, or if its clients wait for
+    /// notifications.
     pub fn load(&self, run: &Run, moment: Moment) -> Option<Load> {
         if self.refusals.is_empty() || !self.notifications.is_empty() {
             return None;

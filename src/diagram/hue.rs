@@ -30,11 +30,13 @@ pub(crate) fn client_hue(run: &Run, client: ProcId) -> &'static str {
     counted_from(first, client)
 }
 
+/// Whether a node is client A, with a label such as `A` or `Client A`.
 fn is_a(kind: NodeKind, label: &str) -> bool {
     kind == NodeKind::Client && (label == "A" || label.ends_with(" A"))
 }
 
-/// Client A has the first hue in every lesson, even if another client comes before it.
+/// A client's hue class, counted from client A's node index. This gives A the first hue in every
+/// lesson, even if another client comes before it.
 fn counted_from(client_a: Option<usize>, client: ProcId) -> &'static str {
     HUES[(usize::from(client.0) + MOST_HUES - client_a.unwrap_or(0)) % MOST_HUES]
 }

@@ -5,7 +5,7 @@
 //! export therefore draw the same thing. [`still`] renders a crop of the picture at one moment.
 //!
 //! [`layout_story`] returns a calmer picture of the same run. `story/` chooses and places its marks.
-//! [`timing`] draws a run with time to the right.
+//! [`timing`] draws a run on a horizontal time axis.
 //!
 //! A mark of the full picture passes through three folders. Files with the same name
 //! handle the same marks.

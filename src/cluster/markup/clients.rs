@@ -122,7 +122,8 @@ impl Painter<'_> {
         let class = ["hand ", when(is_invited, "is-invited ")].concat();
         let content = vec![sentence("", press.verb)];
         let mut buttons = vec![self.node_button(&class, (node, name), &press, content)];
-        // *Crash* is in the menu. A second button would push the token off the card.
+        // Add a second button only if the run is waiting for that action, because it can push the
+        // token off the card. *Crash* is otherwise in the menu.
         if let Some(Press { act, verb }) = self.asked_press(node).filter(|own| own.act != press.act)
         {
             let (stop, label) = (format!("second {}", node.0), format!("{verb} {name}"));

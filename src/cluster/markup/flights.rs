@@ -63,7 +63,8 @@ impl Painter<'_> {
             });
             let has_label =
                 own.has_label && !is_under_deed && !shown.iter().any(|other| other.covers(own));
-            // Two dots in one place are unreadable, and a label says more than a dot under it.
+            // Overlapping messages are unreadable, so skip a dot that is close to a higher-ranked
+            // message. Labelled messages rank first, then older ones.
             let hides = |other: &Shown| {
                 let is_near = (own.place[0] - other.place[0]).abs() < WHOLE / 12
                     && (own.place[1] - other.place[1]).abs() < WHOLE / 3;

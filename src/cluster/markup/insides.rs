@@ -32,7 +32,8 @@ impl ShapePainters {
 }
 
 impl Painter<'_> {
-    /// A server's queues, then its tables, then its sessions, then the lesson's rule and a lost quorum.
+    /// A server's contents, in order: queues, tables, sessions, the lesson's rule, and a warning if
+    /// the quorum is lost.
     fn insides(&self, server: &Server) -> Vec<Element> {
         let empty = if server.is_out_of_reach { DOWN } else { "empty queue" };
         let queues = server.queues.iter().map(|(lock, entries)| self.queue(*lock, entries, empty));

@@ -1,4 +1,5 @@
-//! A crowd's refused requests over time. Retries that come in bursts look different from spread ones.
+//! A chart of many clients' refused requests over time. It shows whether their retries come in
+//! bursts or are spread out.
 
 use std::fmt::Write;
 
@@ -12,7 +13,8 @@ use crate::waiting_cost::Load;
 /// The height of each strip, in the units of its drawing.
 const HEIGHT: u32 = 100;
 
-/// A bar has its full height when as many requests are refused as there are clients.
+/// Draws two strips on one time axis: refusals per interval, and the periods in which a lock was
+/// held. A bar reaches full height at one refusal per client.
 pub(super) fn load(load: &Load, clients: usize) -> Element {
     let (width, full) = (load.refusals.len() as u64, clients.max(1) as u32);
     let mut bars = String::new();
@@ -40,6 +42,6 @@ pub(super) fn load(load: &Load, clients: usize) -> Element {
         strip("load-holds", 10 * width, holds),
         tag("p", "load-axis", axis),
     ];
-    // The count beside it tells a screen reader the same.
+    // Hidden from screen readers, which get the count of refusals beside the chart.
     tag("div", "load", parts).with("aria-hidden", "true")
 }

@@ -94,7 +94,8 @@ impl Painter<'_> {
         tag("div", &class, [tag("div", "key-line", line), bar])
     }
 
-    /// A partition's messages. The committed offset stands between those that are done and the others.
+    /// Draws a partition's messages, with the committed offset between the processed ones and the
+    /// rest.
     pub fn messages(&self, partition: &Partition) -> Element {
         let done =
             partition.committed.saturating_sub(partition.first).min(partition.messages.len());

@@ -19,7 +19,7 @@ impl Painter<'_> {
             let aside = tag("span", "node-aside", [words("", &lowest), up]);
             return aside.holding(self.crash_menu(server));
         }
-        // The smaller side of a partition comes first, and scissors part it from the rest.
+        // The minority side of a partition comes first, separated from the rest by a scissors icon.
         let (minority, others): (Vec<_>, Vec<_>) =
             members.iter().partition(|member| is_cut_off(member));
         let has_sides =
@@ -34,7 +34,8 @@ impl Painter<'_> {
         tag("div", "members", cards)
     }
 
-    /// The other lock services have *Crash* on each server. Here the button has to ask which one.
+    /// The *Crash…* button of a collapsed server group. The servers have no cards of their own
+    /// then, so the button opens a menu to choose one.
     fn crash_menu(&self, server: &Server) -> Option<Element> {
         let (node, name) = (server.node, format!("Crash… a server of {}", server.name));
         let stop = format!("second {}", node.0);
@@ -52,7 +53,7 @@ impl Painter<'_> {
         })
     }
 
-    /// `healthy` is the word for a server without a fault.
+    /// Draws the card of one server in a group. `healthy` is its status text if it has no fault.
     fn member(&self, member: &Member, healthy: &str) -> Element {
         let Member { node, leads, lacks_quorum, condition } = member;
         let (node, names) = (*node, self.run.names());
@@ -61,7 +62,7 @@ impl Painter<'_> {
         let mut faults = self.faults(node, condition);
         faults.splice(..0, condition.is_down.then(|| DOWN.into()));
         faults.extend(lacks_quorum.then(|| "no quorum".into()));
-        // The words and the gap beside a minority say more than a list of its cut links.
+        // A server without a quorum is already labelled as such, so omit its list of cut links.
         let apart = self.apart(condition).filter(|_| !lacks_quorum);
         let is_apart = is_cut_off(member);
         if is_apart {
@@ -97,7 +98,7 @@ fn is_cut_off(member: &Member) -> bool {
     member.lacks_quorum && !member.condition.apart.is_empty()
 }
 
-/// Says so if servers are running, but none of them can reach a quorum.
+/// A "No quorum" warning, if some servers are running but none of them can reach a quorum.
 pub(super) fn lost_quorum(server: &Server) -> Option<Element> {
     let mut running = server.members.iter().filter(|member| !member.condition.is_down).peekable();
     let is_lost = running.peek().is_some() && running.all(|member| member.lacks_quorum);

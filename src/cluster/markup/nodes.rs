@@ -170,7 +170,7 @@ impl Painter<'_> {
         let state =
             tag("div", "node-state", [tag("div", "node-body", body), tag("p", "node-foot", foot)]);
         let state = state.with("id", format!("node-{}", node.0));
-        // A paused client stays the most conspicuous thing on the stage.
+        // Never dim a paused node, even if the current beat is about other nodes.
         let recedes = condition.halt.is_none()
             && self.tiers.nodes(node).into_iter().all(|own| self.options.recedes(own));
         let node_box = tag(

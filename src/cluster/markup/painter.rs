@@ -34,11 +34,13 @@ pub struct Options {
     pub random_values: bool,
     /// A client does not show its own deadline, because the words have yet to explain it.
     pub hides_deadlines: bool,
-    /// The nodes of a quorum do not show their random values, because nothing speaks of them now.
+    /// Hides the random lock values on a quorum's servers, for use while the lesson's text does not
+    /// mention them.
     pub hides_values: bool,
-    /// A client shows its validity time without the sum that gives it, for the same reason.
+    /// Shows a client's validity time without its calculation (TTL − time spent − drift).
     pub hides_sums: bool,
-    /// A beat is about these nodes, and the others recede. Without any, nothing recedes.
+    /// The nodes that the current beat of the lesson is about. All other nodes are dimmed, unless
+    /// this list is empty.
     pub subjects: Vec<ProcId>,
     /// Which buttons there are.
     pub controls: Controls,
@@ -69,7 +71,7 @@ pub struct Options {
 }
 
 impl Options {
-    /// Whether a beat is on screen that is not about this node.
+    /// Whether to dim this node because the current beat is about other nodes.
     pub(super) fn recedes(&self, node: ProcId) -> bool {
         !self.subjects.is_empty() && !self.subjects.contains(&node)
     }

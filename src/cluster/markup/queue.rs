@@ -15,7 +15,7 @@ const ARC: &str = "M0 20C1 -6 19 -6 20 20";
 const HEAD: &str = "M3 5h14l-7 14z";
 /// A line from the bottom of that square to its top.
 const UPRIGHT: &str = "M10 20V4";
-/// Beside a longer name, an entry has no room for the word `lowest`.
+/// An entry with a longer name than this has no room for the label `lowest`.
 const LONGEST_NAME_WITH_RANK: usize = 12;
 
 /// The places of a queue, from left to right.

@@ -1,4 +1,4 @@
-//! A saga as a chain: its steps from left to right, and their compensations on the way back.
+//! Draws a saga: its steps from left to right, each with its compensation below it.
 
 use lockscope_diagram::{Element, tag};
 
@@ -17,6 +17,7 @@ pub(super) fn saga(links: &[SagaLink]) -> Element {
             count => ("is-done", done(count)),
         };
         let step = card(class, &format!("{}. {}", index + 1, link.name), &state);
+        // A later step has failed, and this one has not been fully compensated yet.
         let is_owed = failed > Some(index) && link.undone < link.done;
         let has_undo_before = links[..index].iter().any(|earlier| earlier.undo.is_some());
         let below = match &link.undo {
@@ -30,6 +31,7 @@ pub(super) fn saga(links: &[SagaLink]) -> Element {
     tag("ol", "saga", steps).with("aria-label", "The steps of the saga")
 }
 
+/// The card of a step's compensation. `is_owed` means that it is needed but not complete.
 fn compensation(link: &SagaLink, name: &str, is_owed: bool) -> Element {
     let (class, state) = match link.undone {
         0 if is_owed => ("is-owed", "still owed".into()),

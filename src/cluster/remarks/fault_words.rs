@@ -1,4 +1,4 @@
-//! Describes a fault in the words of the button that causes it.
+//! Describes a fault with the same verb as the button that causes it.
 
 use lockscope_core::run::{Edit, EditTarget, Run};
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
@@ -12,7 +12,7 @@ use crate::tiers::Tiers;
 /// A verb in the past tense and its object, such as `cut off` and `A and B`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FaultWords {
-    /// The same form serves as the participle.
+    /// The verb. It is also used as the past participle: `You paused A`, `A was paused`.
     pub verb: &'static str,
     /// The node, link or message.
     pub object: String,
@@ -24,7 +24,7 @@ impl FaultWords {
         FaultWords { verb, object, is_plural: false }
     }
 
-    /// `You cut off A.`
+    /// A sentence addressed to the learner, such as `You cut off A.`
     pub fn by_learner(&self) -> String {
         match self.verb {
             LOST => format!("You made the network lose {}.", self.object),
@@ -32,7 +32,7 @@ impl FaultWords {
         }
     }
 
-    /// `A was cut off.`
+    /// A sentence in the passive voice, such as `A was cut off.`
     pub(crate) fn passive(&self) -> String {
         let was = if self.is_plural { "were" } else { "was" };
         capital(&format!("{} {was} {}.", self.object, self.verb))
@@ -41,12 +41,13 @@ impl FaultWords {
 
 const LOST: &str = "lost";
 
-/// The words for the edit with this index. `None` for a fault that no button causes, and for an
-/// edit that only sets the scene.
+/// Describes the edit with this index. `None` if it never took effect, if no button causes that
+/// kind of fault, or if it is only setup (see [`only_sets_the_scene`]).
 pub(crate) fn of_edit(run: &Run, tiers: &Tiers, index: usize) -> Option<FaultWords> {
     let (edit, began) = (&run.compiled.edits[index], run.edit_events[index]?);
     let node = || Some(name_in_sentence(run, run.names().find(edit.target.node())?));
     let message = || Some(message_name(run, run.record.event(began).message()?));
+    // A crash with an immediate restart is two consecutive edits with the same target and time.
     let is_reboot = || {
         let before = index.checked_sub(1).map(|before| &run.compiled.edits[before]);
         before.is_some_and(|before| (&before.target, before.at()) == (&edit.target, edit.at()))
@@ -65,8 +66,8 @@ pub(crate) fn of_edit(run: &Run, tiers: &Tiers, index: usize) -> Option<FaultWor
     })
 }
 
-/// Whether an edit only varies a message's travel time, or puts a client that joins now on one
-/// side of a partition. Nobody has asked for such a fault.
+/// Whether an edit is setup rather than a fault to report: it only varies a message's latency, or
+/// puts a newly started client on one side of a partition.
 pub(crate) fn only_sets_the_scene(run: &Run, edit: &Edit) -> bool {
     let EditTarget::Links(ways) = &edit.target else { return narrate::is_latency(run, edit) };
     let joiner = ways.pairs().first().and_then(|(one, _)| run.compiled.scenario.clients.get(*one));
@@ -74,6 +75,8 @@ pub(crate) fn only_sets_the_scene(run: &Run, edit: &Edit) -> bool {
     edit.fault.word == "cut" && start.is_some() && start == edit.at()
 }
 
+/// Describes a `cut` or `heal` edit. A single link is named by its two ends, and a partition by its
+/// smaller side.
 fn of_links(run: &Run, tiers: &Tiers, edit: &Edit, began: EventId) -> Option<FaultWords> {
     let EditTarget::Links(ways) = &edit.target else { return None };
     let find = |(one, other)| Some((run.names().find(one)?, run.names().find(other)?));
@@ -99,7 +102,7 @@ fn of_links(run: &Run, tiers: &Tiers, edit: &Edit, began: EventId) -> Option<Fau
     })
 }
 
-/// The names of these nodes. A whole group of servers has one name.
+/// The names of these nodes. If they include a whole server group, the group is named once instead.
 fn places(run: &Run, tiers: &Tiers, nodes: &[ProcId]) -> Vec<String> {
     let has_group = tiers.group.iter().all(|member| nodes.contains(member));
     let mut names = Vec::from_iter(nodes.iter().map(|node| match has_group {
@@ -110,7 +113,7 @@ fn places(run: &Run, tiers: &Tiers, nodes: &[ProcId]) -> Vec<String> {
     names
 }
 
-/// `A’s write to the storage`, or `a message from Redis 1 to A`.
+/// Names a message, as in `A’s write to the storage` or `a message from Redis 1 to A`.
 fn message_name(run: &Run, id: MsgId) -> String {
     let message = run.record.message(id);
     let [from, to] = [message.from, message.to].map(|node| name_in_sentence(run, node));

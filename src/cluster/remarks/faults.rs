@@ -12,7 +12,7 @@ impl Teller<'_> {
         let (who, noun, client) = (self.name(node), self.noun(), *self.account.node(node));
         let text = match client.progress {
             _ if !self.is_client(node) => "It answers no message.",
-            // With the release, it has given that read up.
+            // The client has released the lock, so no write will follow that read.
             Progress::HasRead if client.has_released() => "",
             Progress::HasRead => "It has sent its read, but not its write.",
             Progress::MayWriteMore => "It has already sent a write.",
@@ -100,7 +100,7 @@ impl Teller<'_> {
         }
     }
 
-    /// Tells a fault that has no remark of its own, at its first event.
+    /// Adds a generic remark at the first event of a fault that has no dedicated method.
     pub fn other_fault(&mut self) {
         let (run, event) = (self.run, self.run.record.event(self.id));
         let Some(index) = run.edit_events.iter().position(|began| *began == Some(self.id)) else {
@@ -119,7 +119,8 @@ impl Teller<'_> {
         self.say(Tone::Calm, title, String::new());
     }
 
-    /// A cut with a length ends without an edit.
+    /// Adds a remark when the last cut link heals. A cut with a duration ends by itself, so there
+    /// is no `heal` edit to describe.
     fn end_of_cut(&mut self) {
         let event = self.run.record.event(self.id);
         let is_told = |remark: &Remark| self.run.record.event(EventId(remark.event)).at == event.at;

@@ -29,7 +29,8 @@ impl Reading<'_> {
         clients
     }
 
-    /// A notification that a server has sent does not reach a client that is paused or cut off.
+    /// Whether a server's notification can reach a client: it is not paused, reconnecting or cut
+    /// off.
     fn can_be_notified(&self, client: ProcId) -> bool {
         let mut servers = self.run.names().of_kind(NodeKind::Service);
         let state = self.account.node(client);
@@ -138,7 +139,8 @@ impl Reading<'_> {
             && !self.stops_in_this_instant(node)
     }
 
-    /// A program that stops when it loses the lock does so an event after its library has told it.
+    /// Whether the client ends a task or leaves its critical section later in this same instant. A
+    /// program that stops on losing the lock does so one event after its library reports the loss.
     fn stops_in_this_instant(&self, node: ProcId) -> bool {
         let later = self.run.record.events[self.moment.count()..].iter();
         later.take_while(|event| event.at == self.moment.at).any(|event| {

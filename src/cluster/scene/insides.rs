@@ -71,7 +71,7 @@ impl Reading<'_> {
         }
     }
 
-    /// The lesson's named rule stands with the first server that has data.
+    /// Sets the state of the lesson's named rule, which is shown on the first server that has data.
     fn read_rule(&self, server: &mut Server) {
         let is_here = |_: &_| self.tiers.data_places().first() == Some(&server.node);
         let Some(rule) = named_rule(self.run).filter(is_here) else { return };

@@ -32,7 +32,7 @@ pub struct Scene {
     pub sides: Sides,
     /// What waiting has cost so far, where many clients wait: `10 notifications`.
     pub cost: Option<String>,
-    /// When a crowd's requests were refused.
+    /// The chart of refused requests, in a run with many clients.
     pub load: Option<Load>,
     /// The steps of the lesson's saga.
     pub saga: Vec<SagaLink>,
@@ -126,7 +126,7 @@ pub struct Server {
     pub check: Option<(String, bool)>,
     /// Harm that no wrong value shows: `job “receipt” never done`.
     pub harm: Option<String>,
-    /// The rule that the lesson has named, if it stands here.
+    /// The name and state of the lesson's rule, if it is shown on this server.
     pub rule: Option<(String, RuleState)>,
     /// That harm needs a repair. Work that was only repeated does not.
     pub is_damaged: bool,
@@ -134,10 +134,10 @@ pub struct Server {
     pub writes: Vec<Write>,
 }
 
-/// How a named rule stands.
+/// The state of a lesson's named rule at one moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RuleState {
-    /// It is about the end of the run, which has not come yet.
+    /// The rule applies to the end of the run, and has not been checked yet.
     Pending,
     /// Nothing has broken it.
     Holds,
@@ -163,7 +163,7 @@ pub struct Member {
     pub node: ProcId,
     /// It is the leader.
     pub leads: bool,
-    /// It runs, but reaches too few running servers for a quorum.
+    /// It is running, but cannot reach enough running servers for a quorum.
     pub lacks_quorum: bool,
     /// Its faults.
     pub condition: Condition,

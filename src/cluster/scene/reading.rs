@@ -22,7 +22,7 @@ pub(super) const ROLLBACK: &str = "rollback";
 
 /// What reads the shapes of `shapes.rs`.
 pub(crate) struct ShapeReaders {
-    /// Adds what belongs to no single node.
+    /// Adds the parts that belong to no single node: the saga and the chart of refusals.
     pub(super) scene: fn(&Reading, &mut Scene, &WaitingCost),
     pub(super) rule: fn(&Reading, &mut Server),
     /// Adds the servers of a group, and returns the one that knows most.

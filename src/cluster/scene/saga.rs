@@ -18,8 +18,8 @@ impl Reading<'_> {
         steps.filter_map(|step| self.saga_link(step)).collect()
     }
 
-    /// A step's first write changes its cell in one direction. A write in the other direction is
-    /// its compensation.
+    /// Counts how often a step was done and compensated so far. The first write to its cell sets
+    /// the forward direction (up or down), and a write in the opposite direction is a compensation.
     fn saga_link(&self, step: &SagaStep) -> Option<SagaLink> {
         let index = self.run.names().cells.iter().position(|name| *name == step.cell)?;
         let cell = CellId(index as u16);
@@ -45,7 +45,8 @@ impl Reading<'_> {
         Some(link)
     }
 
-    /// Whether a program can write a cell again, and so has a compensation.
+    /// Whether some client's program has two or more writes to this cell. The second is taken to be
+    /// a compensation.
     fn has_second_write(&self, cell: CellId) -> bool {
         self.run.names().of_kind(NodeKind::Client).any(|client| {
             let lines = program::lines(self.run, client);

@@ -62,7 +62,7 @@ impl Reading<'_> {
             server.writes = self.writes(node);
         }
         server.inbox = self.tiers.inboxes.contains(&node).then(|| self.senders(node));
-        // The named rule says what is wrong, in the story's words.
+        // A broken named rule already describes the harm, so do not add a generic description.
         let rule = narrate::named_rule(self.run);
         let is_told =
             rule.is_some_and(|rule| rule.broken_at.is_some_and(|at| self.moment.has_seen(at)));

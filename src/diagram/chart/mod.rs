@@ -166,11 +166,13 @@ impl Chart<'_> {
         values.filter_map(|(value, number)| Some((self.x(*number), summary(value)?))).collect()
     }
 
-    /// A single line is black.
+    /// The colour role of the lines: a hue for each if there are several, and plain ink for a
+    /// single one.
     fn role(&self) -> Role {
         if self.lines.len() > 1 { Role::Hold } else { Role::Ink }
     }
 
+    /// Groups marks under the hue class of the line with this index.
     fn in_colour(&self, index: usize, marks: &[Primitive]) -> Element {
         let group = Element::new("g").with("class", HUES[index % HUES.len()]);
         group.holding(marks.iter().map(Primitive::element))

@@ -48,7 +48,8 @@ pub fn styled(style: Style, shape: &Shape, role: Role) -> Vec<Primitive> {
     }
 }
 
-/// An arrow with two heads, and a chevron between its two parts.
+/// Draws a folded row's two-headed arrow, with a circled chevron in a gap. `left` and `right` are
+/// the x ranges of the parts on each side of the gap.
 fn fold(left: (i32, i32), right: (i32, i32), y: i32, role: Role) -> Vec<Primitive> {
     let half = |from, to| {
         let track = [from, to].map(|x| Point { x, y });

@@ -5,7 +5,8 @@ use std::ops::Range;
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_narrate::account::Moment;
 
-/// A place in the order of a run. Many events share a time, and an expiry may have no event at its time.
+/// A position in the order of a run. It needs both fields, because many events share a time and an
+/// expiry may have no event at its time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct Instant {
     pub at: Micros,
@@ -15,7 +16,7 @@ pub(crate) struct Instant {
 impl Instant {
     pub const START: Instant = Instant { at: Micros::ZERO, event: EventId(0) };
 
-    /// After all events of a time.
+    /// The instant after all events at this time.
     pub fn end_of(at: Micros) -> Instant {
         Instant { at, event: EventId(u32::MAX) }
     }
@@ -28,7 +29,8 @@ impl Instant {
         Instant { at: self.at.plus(Micros(1)), ..self }
     }
 
-    /// Whether it has come by a time at which the `pending` events have yet to happen.
+    /// Whether this instant has been reached at time `at`, where the `pending` events of that time
+    /// have not happened yet.
     pub fn has_come(self, at: Micros, pending: &Range<u32>) -> bool {
         self.at < at || self.at == at && !pending.contains(&self.event.0)
     }

@@ -12,7 +12,7 @@ pub(crate) struct Key {
     pub lock: LockId,
     pub client: ProcId,
     pub set: EventId,
-    /// When it expires, with the event that has last changed that time.
+    /// The expiry time, with the event that last set it.
     pub expires: Option<Instant>,
 }
 
@@ -21,8 +21,9 @@ pub(crate) struct Key {
 pub(crate) struct LiveKeys(Vec<Key>);
 
 impl LiveKeys {
-    /// Removes and returns the keys whose TTL has run out before `now`. No event reports the expiry
-    /// of a key that nobody asks for.
+    /// Removes and returns the keys whose TTL ran out before `now`. This is needed because no event
+    /// reports the expiry of a key that nobody asks for. A key stays if its server was out of
+    /// service.
     pub fn expire(
         &mut self,
         now: Instant,
@@ -31,7 +32,7 @@ impl LiveKeys {
         let (mut expired, mut unnoticed) = (Vec::new(), Vec::new());
         for key in self.0.extract_if(.., |key| key.expires.is_some_and(|end| end < now)) {
             if is_out_of_service(key.server, key.expires.unwrap_or(now)) {
-                // The server may have forgotten it long ago. It reports the loss when it is back.
+                // The server may have lost the key earlier, and reports that when it is back.
                 unnoticed.push(Key { expires: None, ..key });
             } else {
                 expired.push(key);

@@ -53,8 +53,8 @@ pub(crate) fn label(run: &Run, id: MsgId) -> (Label, Option<Token>) {
     (Label::new("", words), token)
 }
 
-/// Replaces each id that tells a learner nothing with its owner's name: `lock/a00001` becomes
-/// `lock/A`, and the key of A's next lease `lock/A#2`.
+/// Replaces each opaque id with its owner's name: `lock/a00001` becomes `lock/A`, and the key of
+/// A's next lease becomes `lock/A#2`.
 fn with_owners(run: &Run, text: String) -> String {
     // Most systems have no such ids, and the cluster labels its messages in every frame.
     if run.opaque_ids().is_empty() {
@@ -84,6 +84,7 @@ fn answers(run: &Run, reply: MsgId, request_name: &str) -> bool {
     request.is_some_and(|request| request.body.name == request_name)
 }
 
+/// What the sender reported in the event that caused this reply.
 fn cause(run: &Run, reply: MsgId) -> Option<&Testimony> {
     let cause = run.record.event(run.record.sending(reply)).causes.iter().next()?;
     run.record.event(cause).note()

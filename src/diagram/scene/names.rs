@@ -5,8 +5,8 @@ use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_narrate as narrate;
 
-/// `write 90`, or `write x = 90` where there are several cells, or where only a lesson's label
-/// says what the number is.
+/// Formats an access as `write 90`. It names the cell, as in `write x = 90`, if there are several
+/// cells, or if the lesson gives the cell a label but no value format.
 pub(crate) fn value(run: &Run, verb: &str, cell: CellId, value: i64) -> String {
     let has_format = narrate::cell_value(run, cell, value, Micros::ZERO).is_some();
     let value = narrate::shown_value(run, cell, value, Micros::ZERO);

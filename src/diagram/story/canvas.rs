@@ -16,7 +16,7 @@ use crate::text_width::line_height;
 
 /// Half the width of a client's bar.
 const HALF_BAR: i32 = 5;
-/// The distance from the picture's right edge to a label that stands across the lanes.
+/// The distance from the picture's right edge to a label that spans the lanes.
 pub(super) const EDGE: i32 = 40;
 /// The distances from each gutter to the lifelines on its left and right. Bars, signs and late
 /// messages lie between.

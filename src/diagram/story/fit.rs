@@ -8,7 +8,7 @@ use super::plot::model::Row;
 /// No row takes less height, even if the two gutters take turns.
 const LEAST_ROW: i32 = 12;
 
-/// A moment at which time waits.
+/// A moment at which playback pauses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StoryStop {
     /// The last event that has happened.
@@ -26,12 +26,12 @@ pub(super) struct Extent {
     pub close_gap: i32,
 }
 
-/// The spacing of the rows up to a stop. `height` measures a trial layout. Rows that do not fit
-/// even without gaps scroll away at the top.
+/// Chooses the spacing of the rows up to a stop, so that they fit its height. `height` measures a
+/// trial layout. Rows that do not fit even without gaps scroll away at the top.
 pub(super) fn fit(plot: &Plot, stop: StoryStop, height: &dyn Fn(Extent) -> i32) -> Extent {
     let now = plot.instant(stop.event);
     let rows = plot.rows.partition_point(|row| row.opens <= now);
-    // A fold is placed as a whole, also if the stop lies within it.
+    // A fold is placed as a whole, even if the stop lies within it.
     let rest = plot.rows[rows.saturating_sub(1)..].chunk_by(Row::folds_with).next();
     let rows = rows + rest.filter(|_| rows > 0).map_or(0, |fold| fold.len() - 1);
     let lines = plot.rows[..rows].chunk_by(Row::folds_with).count() as i32;

@@ -1,5 +1,5 @@
-//! Places a row that stands for several. It looks like a call, but its arrow has two heads and a
-//! chevron, and a press opens it.
+//! Places a fold: one row that replaces several. It looks like a call, but its arrow has two heads
+//! and a chevron, and a click expands it.
 
 use lockscope_core::judge::Ask;
 use lockscope_core::sim::EventId;
@@ -57,7 +57,8 @@ impl Canvas<'_> {
         self.folds.push(Fold { rows: folded, area, count: rows.len(), names: names.collect() });
     }
 
-    /// Writes each summary in the place of the one before it, and returns the room that all need.
+    /// Writes all summaries at the same position, each visible until the next one appears. Returns
+    /// the area that covers them all.
     fn write_summaries(&mut self, summaries: &[Summary], shown: EventId, side: usize) -> Placed {
         let apart = self.folds.last().map_or(0, |fold| fold.area.top + PITCH);
         let place = |words| self.place(words, side, apart.max(self.line - 2), Point::default());
@@ -67,7 +68,7 @@ impl Canvas<'_> {
             (room.area, room.is_across) = (area, places.iter().any(|own| own.is_across));
         }
         for (index, mut own) in places.into_iter().enumerate() {
-            // The words stand on the arrow, also while they need fewer lines than they will.
+            // Align each summary's bottom with the arrow, even if others have more lines.
             own.area.top += room.area.bottom - own.area.bottom;
             own.area.bottom = room.area.bottom;
             let written = self.picture.marks.len();
@@ -78,7 +79,7 @@ impl Canvas<'_> {
         room
     }
 
-    /// Draws the arrow across a gutter, and returns its two ends.
+    /// Draws the fold's arrow across a gutter, and returns the x coordinates of its two ends.
     fn fold_arrow(&mut self, rows: &[Row], words: &Placed, (shown, y): (EventId, i32)) -> [i32; 2] {
         let (record, gutter) = (&self.plot.run.record, self.gutters[words.side]);
         let calls = rows.iter().filter_map(Row::call);
@@ -89,14 +90,15 @@ impl Canvas<'_> {
         let right = lanes.iter().copied().filter(|x| *x > gutter.right).min();
         let left = left.map_or(gutter.left - AT_LANE, |x| x + AT_LANE);
         let right = right.map_or(gutter.right, |x| x - AT_LANE);
-        // After the words, the sign touches no letter.
+        // Put the chevron to the right of the label if possible, so that they do not overlap.
         let sign = (words.area.right + 2).min(right - 2 * SIGN).min(gutter.right).max(gutter.left);
         let across = vec![(left, sign), (sign + SIGN, right)];
         self.put(shown, Role::Hold, rows[0].when.at, Shape::Fold { across, y });
         [left, right]
     }
 
-    /// Lets the fold's marks stand for its calls. An attempt at a quorum keeps its votes.
+    /// Maps the events of the folded calls to the fold's own marks, and ends the lines of delayed
+    /// messages there. An acquire that is not a repeat still shows each server's vote.
     fn share_fold(&mut self, rows: &[Row], shown: EventId, y: i32) {
         let plot = self.plot;
         for row in rows {

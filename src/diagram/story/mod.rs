@@ -2,8 +2,8 @@
 //!
 //! `plot/` chooses the rows, and words the notes. `lanes` sets the columns, and `rows` stacks the
 //! rows from the top. `calls` and `notes` place one row each, and `spans` adds the bars at the
-//! heights of `levels`. `folds` places a row that stands for several, with its words from
-//! `summaries`. `fit` moves rows together at a stop, and `texts` has the rows in words.
+//! heights of `levels`. `folds` places a row that replaces several, with its label from
+//! `summaries`. `fit` moves rows together at a stop, and `texts` describes the rows as text.
 
 mod arrows;
 mod calls;
@@ -58,7 +58,7 @@ pub struct StoryView {
     pub horizon: Micros,
     /// The last stop. Earlier rows move together if they would not fit.
     pub stop: Option<StoryStop>,
-    /// The events that the words are about now. Their operations show each call.
+    /// The events that the current caption is about. Their operations are not folded.
     pub subjects: Vec<EventId>,
     /// No operation is folded.
     pub shows_all_calls: bool,
@@ -104,7 +104,8 @@ pub fn layout_story_view(
     (picture, StoryRows { texts, completions, ..rows })
 }
 
-/// Folds the finished operations, and opens what the words or the learner ask for.
+/// Folds the finished operations, except those that the caption is about, and expands the folds
+/// that the learner has opened.
 fn fold(plot: &mut Plot, view: &StoryView) {
     let operations = if view.shows_all_calls { Vec::new() } else { plot.operations() };
     for operation in operations {

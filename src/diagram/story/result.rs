@@ -17,7 +17,7 @@ const MOST_PASSED: i32 = 30;
 /// The rows of a diagram: as text, and with their places.
 #[derive(Clone, Default, Debug)]
 pub struct StoryRows {
-    /// All rows in words. A fold has one text.
+    /// The text of each row. A fold has one text for all its rows.
     pub texts: Vec<RowText>,
     /// The folds, from the top down.
     pub folds: Vec<Fold>,
@@ -70,7 +70,7 @@ pub struct FoldedRows {
     pub(super) end: Instant,
 }
 
-/// A row that stands for several.
+/// One row that replaces several until the learner expands it.
 #[derive(Clone, Debug)]
 pub struct Fold {
     /// Pass these to the next layout, to open the fold.
@@ -114,14 +114,14 @@ impl StoryRows {
         edge
     }
 
-    /// How many rows lie above a height. A fold counts as one.
+    /// How many rows begin above `y`. A fold counts as one.
     pub fn count_above(&self, y: i32) -> usize {
         let above = &self.tops[..self.tops.partition_point(|top| *top < y)];
         let hidden = |fold: &Fold| if fold.area.top < y { fold.count - 1 } else { 0 };
         above.len().saturating_sub(self.folds.iter().map(hidden).sum())
     }
 
-    /// The top of the first row that is not over before an event.
+    /// The y coordinate of the top of the first row that completes at or after `event`.
     pub fn top_from(&self, event: EventId) -> Option<i32> {
         let row = self.completions.iter().position(|completion| *completion >= event)?;
         Some(self.areas[row].map_or(self.tops[row] + ROW_PADDING, |area| area.top))
@@ -152,13 +152,13 @@ impl Fold {
         self.rows.first.event
     }
 
-    /// Whether it stands for an operation, and this event belongs to one of that operation's calls.
+    /// Whether this fold is an operation, and `event` lies between its first call and its last row.
     pub fn has_call(&self, event: EventId) -> bool {
         let FoldKind::Operation(begins) = self.rows.kind else { return false };
         (begins..=self.rows.last.event).contains(&event)
     }
 
-    /// Whether it stands for repeated calls, and overlaps the events from `from` to `to`.
+    /// Whether this is a fold of repeated calls that overlaps the events from `from` to `to`.
     pub fn repeats_during(&self, from: EventId, to: EventId) -> bool {
         let FoldedRows { kind, first, last, .. } = self.rows;
         kind == FoldKind::Repeat && first.event <= to && from <= last.event

@@ -51,7 +51,7 @@ impl Canvas<'_> {
         }
     }
 
-    /// The left edges of the bands of those pauses that last while a row happens.
+    /// The left edge of the band of each pause that overlaps this row in time.
     pub(super) fn bands_beside(&self, row: &Row) -> impl Iterator<Item = i32> {
         let pauses = self.plot.spans.pauses.iter();
         let pauses = pauses.filter(|pause| pause.from <= row.when.at && row.opens.at <= pause.to);

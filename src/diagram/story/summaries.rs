@@ -1,4 +1,4 @@
-//! What a folded row says: who has done what, and with which result.
+//! The labels of folded rows: which client did what, and with which result.
 
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::sim::{MsgId, ProcId, Set};
@@ -11,15 +11,16 @@ use super::wording::GIVES;
 use crate::palette::Role;
 use crate::scene::message_words::message_words;
 
-/// More kinds of repeated calls than this share one line.
+/// If a fold has more kinds of repeated calls than this, they are all counted on one line.
 const MOST_LINES: usize = 3;
 /// A longer reply would not fit beside its call.
 const LONGEST_RESULT: usize = 20;
-/// The result of repeated calls whose replies cannot be named. Each repeats a row further up.
+/// The result shown if the replies are too long or too varied to quote. The same call and its reply
+/// appear in an earlier row.
 const AS_BEFORE: &str = "as before";
 const ATTEMPT: &str = "attempt";
 
-/// A folded row's label from an instant on. It replaces the one before it.
+/// A folded row's label, shown from the instant `from` until the next summary replaces it.
 pub(super) struct Summary {
     pub from: Instant,
     pub words: Vec<Piece>,
@@ -33,7 +34,7 @@ struct Tally {
     count: u32,
 }
 
-/// The labels of the rows of one fold, in the order of time. The first has no result yet.
+/// The successive labels of one fold, in time order. The first has no result yet.
 pub(super) fn summaries(plot: &Plot, rows: &[Row]) -> Vec<Summary> {
     let Some(FoldKind::Operation(begins)) = rows[0].fold else { return of_repeats(plot, rows) };
     let Some(operation) = plot.folded.get(&begins) else { return Vec::new() };
@@ -44,6 +45,7 @@ pub(super) fn summaries(plot: &Plot, rows: &[Row]) -> Vec<Summary> {
     ]
 }
 
+/// The pieces of one line of a label: `head → result`.
 fn line(head: &str, result: &str, role: Role) -> [Piece; 3] {
     [
         Piece::new(head, Font::Plain, role),
@@ -52,7 +54,8 @@ fn line(head: &str, result: &str, role: Role) -> [Piece; 3] {
     ]
 }
 
-/// Counts the calls as they end, as in `B: 10 attempts → refused`.
+/// The labels of a fold of repeated calls, such as `B: 10 attempts → refused`. There is a new label
+/// each time a call ends, so the count rises during playback.
 fn of_repeats(plot: &Plot, rows: &[Row]) -> Vec<Summary> {
     let (mut tallies, mut summaries) = (Vec::<Tally>::new(), Vec::<Summary>::new());
     for row in rows.iter().filter(|row| row.origin.is_none()) {
@@ -83,6 +86,7 @@ fn of_repeats(plot: &Plot, rows: &[Row]) -> Vec<Summary> {
     summaries
 }
 
+/// Formats the tallies as one line each, or as a single total if there are too many.
 fn lines(plot: &Plot, tallies: &[Tally]) -> Vec<Piece> {
     let clients = Set::from_iter(tallies.iter().flat_map(|tally| tally.clients.iter()).copied());
     let role = if clients.len() == 1 { Role::Hold } else { Role::Ink };
@@ -105,6 +109,7 @@ fn lines(plot: &Plot, tallies: &[Tally]) -> Vec<Piece> {
     tallies.iter().enumerate().flat_map(line_of).collect()
 }
 
+/// The lock operation that a request asks for, such as acquire or renew. `None` for other messages.
 pub(super) fn ask_of(plot: &Plot, request: MsgId) -> Option<Ask> {
     match plot.run.record.event(plot.run.record.sending(request)).note()? {
         Testimony::Ask { ask, .. } => Some(*ask),
@@ -112,6 +117,7 @@ pub(super) fn ask_of(plot: &Plot, request: MsgId) -> Option<Ask> {
     }
 }
 
+/// What a label calls this request: `attempt`, `renewal`, or the name of its command.
 fn noun(plot: &Plot, request: MsgId) -> String {
     match ask_of(plot, request) {
         Some(Ask::Acquire | Ask::Enter) => ATTEMPT.into(),
@@ -120,7 +126,8 @@ fn noun(plot: &Plot, request: MsgId) -> String {
     }
 }
 
-/// What has come of a repeated call, and when its last prompt reply has left.
+/// The result of a repeated call, such as `refused` or `OK`, and when its last reply was sent.
+/// Replies sent later than a slow round trip are ignored.
 fn result(plot: &Plot, request: MsgId) -> (String, Instant) {
     let (record, sent) = (&plot.run.record, plot.sent(request));
     let replies = plot.pairs.broadcast(request).filter_map(|twin| plot.pairs.reply(twin));
@@ -130,7 +137,7 @@ fn result(plot: &Plot, request: MsgId) -> (String, Instant) {
         return ("no reply".into(), sent);
     };
     let is_refusal = |reply: &&MsgId| {
-        // What the server has reported since the message before this one.
+        // Look for a refusal among the events between the previous message event and this reply.
         let before = record.events[..record.sending(**reply).0 as usize].iter().rev();
         let mut notes = before.take_while(|event| event.message().is_none());
         notes.any(|event| {

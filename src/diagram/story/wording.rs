@@ -226,7 +226,7 @@ impl Wording<'_> {
             && let sum = self.plot.ledger.sum(op, write)
             && sum != write.value.to_string()
         {
-            // The result's sign is no part of the sum, but its currency is.
+            // Keep the currency symbol before the sum, but drop the result's minus sign.
             let (words, signs) = start.split_at(start.rfind(' ').map_or(0, |space| space + 1));
             label.gloss = format!("{words}{}{sum}", signs.replace(['-', '−'], ""));
         }

@@ -1,4 +1,5 @@
-//! The outcome band on the stage. It may be incomplete, and covered where the learner has not dragged.
+//! The outcome band: a strip that shows how the run ends for each length of a fault. Lengths may
+//! still be waiting to be simulated, or be covered until the learner drags the handle to them.
 
 use lockscope_core::sim::Micros;
 use lockscope_narrate as narrate;
@@ -10,24 +11,24 @@ use crate::paint::html::{tag, text_tag};
 use crate::paint::primitives::Element;
 
 const LABEL_SIZE: i32 = 13;
-/// The room that a cell needs besides its words.
+/// The horizontal padding that a cell needs around its label, in pixels.
 const AROUND_LABEL: i32 = 6;
 
-/// What the band shows for some lengths.
+/// What the band shows for a range of fault lengths.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CellContent<'l> {
     /// Those runs have not been simulated yet.
     Pending,
-    /// The learner has to find out.
+    /// The outcome is hidden until the learner tries these lengths.
     Covered,
     /// How those runs end.
     Known(&'l Outcome),
 }
 
-/// Consecutive lengths that look the same.
+/// A range of fault lengths with the same content.
 #[derive(Clone, Copy, Debug)]
 pub struct Cell<'l> {
-    /// The shortest of them.
+    /// The shortest length in the range.
     pub from: Micros,
     /// The shortest length of the next cell.
     pub to: Micros,
@@ -36,7 +37,8 @@ pub struct Cell<'l> {
 }
 
 impl Lengths {
-    /// The band's cells. Bit `n` of `uncovered` stands for the lengths from `n` steps up to one step more.
+    /// The band's cells, from left to right. Bit `n` of `uncovered` reveals the lengths from `n` to
+    /// `n + 1` steps.
     pub fn cells(&self, uncovered: u64) -> Vec<Cell<'_>> {
         let mut starts = Vec::new();
         for position in 0..=self.steps {

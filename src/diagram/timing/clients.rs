@@ -24,7 +24,8 @@ impl Drawing<'_> {
         }
         let mut refused = Vec::new();
         for incident in &facts.incidents {
-            // A waiting client fails again and again, and its first count stands for all of them.
+            // A waiting client misses the majority repeatedly. Draw only its first failed attempt
+            // that got any votes.
             if let IncidentKind::Counts { yes, of, .. } = incident.kind
                 && 2 * yes <= of
             {
@@ -37,6 +38,8 @@ impl Drawing<'_> {
         }
     }
 
+    /// Draws the bar of a period in which a client acts as the holder. A stale one is hatched and
+    /// labelled.
     fn belief(&mut self, belief: &Belief) {
         let Some(strip) = self.lanes.client(belief.client) else { return };
         let Some(extent) = self.extent(belief.span, strip) else { return };
@@ -58,6 +61,7 @@ impl Drawing<'_> {
         self.label((Topic::Stale, belief.client), extent.left, wording, &[below, above]);
     }
 
+    /// Draws a period in which a client is paused, down, waiting, or working without a lock.
     fn stop(&mut self, stop: &Stop) {
         let Some(strip) = self.lanes.client(stop.node) else { return };
         let Some(extent) = self.extent(stop.span, strip) else { return };
@@ -96,8 +100,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// Says how long a holder had worked if only a pause has kept it from writing. Work and pause
-    /// together are what must fit into the lock's time.
+    /// Labels the time that a holder worked before a pause, if it writes as soon as the pause ends.
+    /// The work and the pause together must fit into the lock's TTL.
     fn work_before(&mut self, pause: &Stop, strip: Strip) {
         let (facts, client) = (self.facts, pause.node);
         let writes_at_once = facts.accesses.iter().any(|access| {
@@ -116,7 +120,8 @@ impl Drawing<'_> {
         self.label((Topic::Work, client), extent.centre(), wording, &[Spot::centred(above(strip))]);
     }
 
-    /// A labelled box above a stretch of a client's bar, or around it where the lanes are close.
+    /// Draws a labelled box above part of a client's bar. If the lanes are too close for that,
+    /// draws an unlabelled box around the bar.
     fn block(&mut self, client: ProcId, bar: Extent, class: &str, texts: Vec<String>) {
         let has_headroom = self.lanes.has_headroom(bar.top);
         let extent = if has_headroom {
@@ -131,6 +136,8 @@ impl Drawing<'_> {
         }
     }
 
+    /// Draws the symbol and label of an incident on a client's lane, such as a check or a vote
+    /// count.
     fn incident(&mut self, &Incident { node, at, kind }: &Incident) {
         let (Some(strip), Some(x)) = (self.lanes.client(node), self.x(at)) else { return };
         let (topic, wording) = match kind {
@@ -185,33 +192,35 @@ impl Drawing<'_> {
         })
     }
 
-    /// The diamond where a client looks at its clock.
+    /// Draws the diamond that marks where a client checks its clock.
     fn check_mark(&mut self, x: Permille, strip: Strip) {
         let diamond = path("f-ink s-ground", "M0-7 7 0 0 7-7 0z").with("stroke-width", 1.5);
         self.symbol(x, strip.middle(), 7, vec![diamond]);
     }
 }
 
-/// The middle of the row of labels above a client's bar.
+/// The y coordinate of the middle of the label row above a client's bar.
 fn above(strip: Strip) -> i32 {
     strip.top - 4 - ROW / 2
 }
 
-/// The middle of the first row of labels below a client's bar.
+/// The y coordinate of the middle of the first label row below a client's bar.
 pub(super) fn below(strip: Strip) -> i32 {
     strip.bottom + 3 + ROW / 2
 }
 
-/// A duration without the few milliseconds that the network adds to it.
+/// Formats a duration rounded to 50 ms, which hides the few milliseconds of network latency.
 pub(super) fn rounded(length: Micros) -> String {
     rounded_to(length, 50_000)
 }
 
-/// A duration that has to match the length on the handle, or add up to it.
+/// Formats a duration rounded to 10 ms, for one that must match or add up to the length shown on
+/// the drag handle.
 pub(super) fn in_hundredths(length: Micros) -> String {
     rounded_to(length, 10_000)
 }
 
+/// Formats a duration rounded to `unit` microseconds, or to 1 ms if it is under 200 ms.
 fn rounded_to(length: Micros, unit: u64) -> String {
     let unit = if length.0 < 200_000 { 1_000 } else { unit };
     narrate::span(Micros((length.0 + unit / 2) / unit * unit))

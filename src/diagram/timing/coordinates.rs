@@ -1,4 +1,4 @@
-//! The lanes and the periods of time by which the timing diagram places its facts.
+//! The coordinates of the timing diagram: lanes and periods of time.
 
 use lockscope_core::judge::{CellId, LockId};
 use lockscope_core::sim::{Micros, ProcId};
@@ -20,6 +20,7 @@ pub(super) enum Lane {
     Node(ProcId),
     /// A value in the storage.
     Cell(CellId),
-    /// One of the lanes that only a lesson about time has.
+    /// An extra lane that a lesson adds, such as the TTL left. The index is into
+    /// `StoryFacts::lanes`.
     Story(usize),
 }

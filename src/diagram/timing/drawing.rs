@@ -15,7 +15,7 @@ use super::story_facts::Look;
 use crate::hue::client_hue;
 use crate::paint::primitives::Element;
 
-/// A crowded run gets only this many labels of one topic for each node.
+/// The limit on labels per topic and node. Labels inside bars are exempt.
 const MOST_LABELS: usize = 24;
 /// A growing bar has its label beside it until it is this many pixels long.
 const ROOM_FOR_A_LABEL: i32 = 60;
@@ -35,7 +35,8 @@ impl TimeAxis {
         TimeAxis { start: Micros::ZERO, end }
     }
 
-    /// An axis for a whole run, which leaves room for the storage's last value.
+    /// An axis for a whole run. It extends 20% past the last change, to leave room for the
+    /// storage's last value.
     pub(super) fn beyond(last_change: Micros) -> TimeAxis {
         TimeAxis::until(Micros((last_change.0 + last_change.0 / 5).max(1_000)))
     }
@@ -71,7 +72,7 @@ pub(super) enum Stroke {
     Dotted,
 }
 
-/// A box with its sides on the time axis.
+/// A box whose left and right are positions on the time axis, and whose top and bottom are pixels.
 #[derive(Clone, Copy)]
 pub(super) struct Extent {
     pub left: Permille,
@@ -85,7 +86,7 @@ impl Extent {
         (self.left + self.right) / 2
     }
 
-    /// The rectangle. It stays visible however short its period is.
+    /// The box as an SVG `rect`. It has a minimum width, so a very short period stays visible.
     pub fn rect(self, class: &str) -> Element {
         let rect = Element::new("rect").with("class", class).with("x", percent(self.left));
         rect.with("y", self.top)
@@ -95,7 +96,8 @@ impl Extent {
     }
 }
 
-/// One diagram in the making. The files of locks, clients and storage add their parts.
+/// A diagram under construction. `locks.rs`, `clients.rs`, `storage.rs` and `story_lanes.rs` add
+/// their parts to it.
 pub(super) struct Drawing<'r> {
     pub run: &'r Run,
     pub facts: &'r Facts,
@@ -103,11 +105,12 @@ pub(super) struct Drawing<'r> {
     pub axis: TimeAxis,
     /// The shortest length of the axis, in pixels.
     pub width: i32,
-    /// The time up to which the run is drawn, unless all of it is.
+    /// The time up to which the run is drawn. `None` draws all of it.
     pub now: Option<Micros>,
     /// Whether the lock's lane shows tokens.
     pub shows_tokens: bool,
-    /// A card has labels only in and above its bars.
+    /// Whether this is the small diagram of a lesson's card, which has labels only in and above its
+    /// bars.
     pub is_card: bool,
     pub layers: [Vec<Element>; 6],
     pub wanted: Wanted,
@@ -137,7 +140,8 @@ impl Drawing<'_> {
         Some(Extent { left, right, top: strip.top, bottom: strip.bottom })
     }
 
-    /// Like [`Drawing::extent`], for a state that outlasts the run unless something ends it.
+    /// Like [`Drawing::extent`], but a period that is still open at the end of the run extends to
+    /// the right edge.
     pub fn lasting_extent(&self, span: Span, strip: Strip) -> Option<Extent> {
         let to = if span.to < self.facts.end { span.to } else { self.axis.end };
         self.extent(Span { to, ..span }, strip)
@@ -164,7 +168,8 @@ impl Drawing<'_> {
         self.wanted.obstacles.push(Obstacle::Box { left: x, right: x, top, bottom, reach: radius });
     }
 
-    /// A vertical line, which labels try not to cross unless it is a faint, dotted guide.
+    /// Returns a vertical line for the caller to add. Unless it is dotted, it is also registered as
+    /// an obstacle that labels try not to cross.
     pub fn upright(
         &mut self,
         x: Permille,
@@ -184,7 +189,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// Asks for a label. `wording` has its texts, and `spots` its possible places.
+    /// Requests a label, which is placed later if there is room. `wording` has its alternative
+    /// texts, and `spots` its possible places, best first.
     pub fn label(&mut self, about: (Topic, ProcId), x: Permille, wording: Wording, spots: &[Spot]) {
         let (topic, node) = about;
         let count = self.counts.entry(about).or_default();
@@ -207,7 +213,8 @@ impl Drawing<'_> {
         });
     }
 
-    /// Asks for the label of a bar that shows a lane's state.
+    /// Requests the label of a bar that shows a lane's state. It goes inside the bar, or to its
+    /// right while the bar is still growing and too short.
     pub fn label_state(&mut self, bar: Extent, look: Look, texts: Vec<String>) {
         let owner = if let Look::Owned(client) = look { client } else { ProcId(0) };
         let is_growing = self.now.is_some_and(|now| self.axis.position(now) == bar.right);
@@ -224,14 +231,14 @@ impl Drawing<'_> {
         self.label_inside(owner, bar, Wording::bold(class, texts));
     }
 
-    /// Asks for a label in the middle of a box.
+    /// Requests a label in the middle of a box.
     pub fn label_inside(&mut self, node: ProcId, extent: Extent, wording: Wording) {
         let spot = Spot::centred((extent.top + extent.bottom) / 2);
         self.label((Topic::InBar, node), extent.centre(), wording.within(extent), &[spot]);
     }
 }
 
-/// The texts of a label, longest first, and their look.
+/// The alternative texts of a label, longest first, and their style.
 pub(super) struct Wording {
     texts: Vec<String>,
     class: &'static str,
@@ -256,12 +263,12 @@ impl Wording {
         Wording { is_bold: true, ..Wording::plain(class, texts) }
     }
 
-    /// Only a text that is narrower than this box may be used.
+    /// Restricts the label to the texts that are narrower than this box.
     pub fn within(self, extent: Extent) -> Wording {
         Wording { room: Some(extent.right - extent.left), ..self }
     }
 
-    /// Takes a client's colour for the role `hold`.
+    /// Makes the label's `hold` classes, such as `f-hold`, use this client's colour.
     pub fn in_hue(self, client: ProcId) -> Wording {
         Wording { client: Some(client), ..self }
     }

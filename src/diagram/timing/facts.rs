@@ -15,7 +15,8 @@ use crate::scene::keys::{Key, LiveKeys};
 use crate::scene::model::Stretch;
 use crate::scene::spans::LaneSpans;
 
-/// A period in which the lock service, or one server of a majority lock, records a client as the holder.
+/// A period in which the lock service, or one server of a majority lock, records a client as the
+/// holder.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Hold {
     /// The lock's lane, or the server's.
@@ -133,7 +134,7 @@ pub(super) enum IncidentKind {
 }
 
 impl IncidentKind {
-    /// Whether it is a fault that is done to the run.
+    /// Whether it is an injected fault, rather than something that the system does.
     pub fn is_fault(self) -> bool {
         matches!(self, IncidentKind::ClockJumps | IncidentKind::CutOff | IncidentKind::Crashes)
     }
@@ -207,7 +208,7 @@ impl Facts {
         }
     }
 
-    /// What is known at a time. Periods that are still going on end there.
+    /// The facts up to `now`. Later ones are dropped, and periods in progress are cut off at `now`.
     pub fn until(&self, now: Micros) -> Facts {
         fn clipped<T: Copy>(all: &[T], now: Micros, span: fn(&mut T) -> &mut Span) -> Vec<T> {
             let known = all.iter().copied().filter_map(|mut fact| {
@@ -245,6 +246,7 @@ impl Facts {
     }
 }
 
+/// Whether this event ends a grant before the time that the lock service had promised.
 fn breaks_a_promise(run: &Run, end_of_lock: EventId) -> bool {
     let Some(Testimony::Free(ended, _)) = run.record.event(end_of_lock).note() else {
         return false;
@@ -265,7 +267,7 @@ fn holds(run: &Run) -> Vec<Hold> {
     holds.collect()
 }
 
-/// The keys on the servers of a majority lock.
+/// The periods in which each server of a majority lock stores a client's key.
 fn keys(run: &Run, downs: &[Stretch]) -> Vec<Hold> {
     let is_down = |server, when: Instant| {
         downs.iter().any(|down| down.node == server && (down.from..down.to).contains(&when.at))
@@ -342,6 +344,8 @@ fn accesses(run: &Run) -> Vec<Access> {
     accesses.collect()
 }
 
+/// The periods in which each cell has one value, with the correct value where the stored one is
+/// wrong.
 fn values(run: &Run) -> Vec<Value> {
     let ledger = Ledger::of(run);
     let since = |from| Span { from, to: run.end };
@@ -400,7 +404,8 @@ fn incidents(run: &Run) -> Vec<Incident> {
     incidents
 }
 
-/// The locks that end without a release, and the deadline that the first holder has beaten.
+/// The incidents for locks that expire or end early. If the first holder releases in time and
+/// nothing is renewed, this also marks when its lock would have expired.
 fn ends_of_locks(run: &Run) -> Vec<Incident> {
     let is_renewed = || {
         run.record.events.iter().any(|event| matches!(event.note(), Some(Testimony::Extend(..))))

@@ -9,7 +9,8 @@ use super::coordinates::Span;
 use super::story_facts::{Look, Note, StoryFacts};
 
 impl StoryFacts {
-    /// A job takes effect with the first accepted write after a program names it.
+    /// Adds a lane that shows how often a scheduled job has run. A job that writes counts at the
+    /// first accepted write of its section, and any other job counts at once.
     pub(super) fn add_job(&mut self, run: &Run, Schedule { job, due }: &Schedule) {
         let Some(number) = run.names().jobs.iter().position(|own| own == job) else { return };
         let lane = self.add_lane(job, false);

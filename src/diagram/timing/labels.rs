@@ -16,7 +16,8 @@ use crate::text_width::width;
 /// A position on the time axis, in thousandths of its length.
 pub(super) type Permille = i32;
 
-/// The costs of a place, in the units of [`LabelSpace::crossings`].
+/// The penalties for an omitted label, a shorter text and a less preferred spot, in the units of
+/// [`LabelSpace::crossings`].
 const LEFT_OUT: i32 = 150;
 const SHORTER_TEXT: i32 = 10;
 const LATER_SPOT: i32 = 2;
@@ -49,7 +50,7 @@ pub fn text_width(text: &str, size: i32, is_bold: bool) -> i32 {
     width(text, size, is_bold, false)
 }
 
-/// What a label is about. Labels get their places in this order.
+/// What a label is about. Labels are placed in this order, so earlier topics have priority.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Topic {
     InBar,
@@ -106,7 +107,7 @@ impl Spot {
         Spot { anchor: Anchor::Middle, dx: 0, y }
     }
 
-    /// The spots to the left and to the right of something that is `reach` pixels wide on each side.
+    /// The spots to the left and right of something that extends `reach` pixels to each side.
     pub fn beside(y: i32, reach: i32) -> [Spot; 2] {
         let dx = reach + CLEARANCE;
         [Spot { anchor: Anchor::End, dx: -dx, y }, Spot { anchor: Anchor::Start, dx, y }]
@@ -190,7 +191,8 @@ pub(super) fn place(
     places
 }
 
-/// The places that labels have had in earlier frames, at each width.
+/// The places chosen for labels in earlier frames, at each width. Reusing them keeps labels from
+/// jumping.
 #[derive(Default, Debug)]
 pub struct LabelPlaces(Table<(i32, LabelId), Choice>);
 
@@ -286,7 +288,8 @@ impl Space {
             let is_clear = !label.id.is_minor() || self.taken.crossings(&area) == 0;
             (has_room && is_free && is_clear).then_some((Placed { spot, text }, area))
         });
-        // The storage's lane shows a read's value too, so that need not cover an arrow.
+        // For a read, prefer the text that crosses the fewest lines. The storage's lane shows the
+        // value anyway.
         if label.id.topic == Topic::Read {
             return fitting.min_by_key(|(_, area)| self.taken.crossings(area));
         }

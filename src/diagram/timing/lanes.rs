@@ -40,7 +40,7 @@ pub(super) struct Lanes {
     /// A client's strip is as high as its bar.
     pub clients: Vec<Strip>,
     pub cells: Vec<Strip>,
-    /// The lanes that only a lesson about time has, above and below the clients.
+    /// The extra lanes that a lesson adds above and below the clients. See `story_facts.rs`.
     pub story: Vec<Strip>,
     /// The lower edge of the last lane.
     pub bottom: i32,
@@ -132,7 +132,8 @@ impl Stack {
     }
 }
 
-/// The locks that anybody holds. If clients ask in vain, an empty lane shows that.
+/// A lane for each lock that is ever held. If clients ask but nobody gets a lock, there is one
+/// empty lane.
 fn locks(run: &Run, facts: &Facts) -> impl Iterator<Item = Lane> {
     let mut notes = run.record.events.iter().filter_map(|event| event.note());
     let is_wanted = notes.any(|note| matches!(note, Testimony::Ask { ask: Ask::Acquire, .. }));
@@ -149,11 +150,11 @@ fn clients(run: &Run) -> impl Iterator<Item = Lane> {
     run.names().of_kind(NodeKind::Client).map(Lane::Node)
 }
 
-/// The cells that anybody uses. A run's only cell has a lane in any case, so that the picture keeps
-/// its shape when no client gets that far.
+/// A lane for each cell that is accessed. A run's only cell always has a lane, so that the layout
+/// stays the same when no client reaches the storage.
 fn cells(run: &Run, facts: &Facts) -> impl Iterator<Item = Lane> {
     let count = run.compiled.setup.cells.len();
-    // That a job has never written its cell can be a lesson's point.
+    // Also show a cell that is wrong because a job never wrote it, which can be a lesson's point.
     let is_missed = |cell: CellId| {
         !facts.story.lanes.is_empty()
             && facts.values.iter().any(|value| value.cell == cell && value.expected.is_some())

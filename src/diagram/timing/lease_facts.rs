@@ -8,10 +8,12 @@ use lockscope_narrate::{self as narrate, NamedSteps};
 use super::coordinates::{Lane, Span};
 use super::story_facts::{Countdown, Note, Request, StoryFacts};
 
+/// A successful renewal this soon after a grant is not drawn.
 const JUST_GRANTED: Micros = Micros::from_millis(250);
 
 impl StoryFacts {
-    /// The time that is left on the run's only lock, and its renewals.
+    /// Adds the "TTL left" lane with its renewals, if the run has exactly one lock and it is not a
+    /// majority lock.
     pub(super) fn add_lease(&mut self, run: &Run) {
         if run.names().locks.len() != 1 || run.names().deployment.is_independent() {
             return;
@@ -49,8 +51,8 @@ fn deadlines(run: &Run, grant: Grant) -> impl Iterator<Item = (Micros, Option<Mi
     })
 }
 
-/// The call that has taken the first lock, if the first step of its program quotes it: `lock()`.
-/// A library may decide by the call's arguments whether it renews.
+/// A note such as `A calls lock()` at the first grant, if the name of the holder's first step
+/// quotes a call. It matters because the call's arguments can decide whether a library renews.
 fn first_call(run: &Run) -> Option<Note> {
     let mut truths = run.judgement.intervals.iter();
     let first = truths.find(|own| own.kind == IntervalKind::Truth)?;
@@ -98,7 +100,7 @@ fn renewals(run: &Run, lane: Lane) -> Vec<Request> {
         },
     );
     let mut all = Vec::from_iter(decided.chain(lost));
-    // Some libraries renew as soon as they have the lock, which changes nothing that one could see.
+    // Some libraries renew as soon as they have the lock. That has no visible effect, so omit it.
     let grants = Vec::from_iter(
         run.judgement.intervals.iter().filter(|own| own.kind == IntervalKind::Truth),
     );

@@ -1,4 +1,5 @@
-//! Tries the lengths of one fault, a run at a time, so that a page can fill a band between frames.
+//! Simulates a scenario with different lengths of one fault. It does one run per call, so that the
+//! page can fill the outcome band between frames.
 
 use lockscope_core::judge::{IntervalKind, Testimony};
 use lockscope_core::run::{Compiled, EditNumber, NodeKind, Run};
@@ -7,19 +8,22 @@ use lockscope_core::sim::{Micros, ProcId};
 use super::drawing::TimeAxis;
 use super::outcome::{Outcome, OutcomeKind};
 
-/// The handle moves by the first of these milliseconds that needs at most [`MOST_STEPS`].
+/// The possible step sizes of the drag handle, in milliseconds. The smallest one that covers the
+/// range in at most [`MOST_STEPS`] is used.
 const STEPS: [u64; 9] = [50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 20_000];
 const MOST_STEPS: u64 = 40;
 /// The shortest length, and the precision of the shortest harmful one.
 const MILLISECOND: Micros = Micros::from_millis(1);
 /// Other boundaries are found to this fraction of a step, which is less than a pixel or two.
 const PARTS_OF_A_STEP: u64 = 16;
-/// The range of a fault that never hands the lock to another client.
+/// The range of lengths to offer if the client does not lose the lock, however long the fault
+/// lasts.
 const USUAL_RANGE: Micros = Micros::from_secs(15);
 const SHORTEST_RANGE: Micros = Micros::from_secs(2);
-/// A write that comes later than this after the fault belongs to the client's next turn.
+/// A write that comes more than this long after the fault ends belongs to the client's next turn.
 const LONGEST_REST: Micros = Micros::from_secs(8);
-/// A write that follows the end of a fault within this of the same time moves in step with it.
+/// If the delay from the fault's end to the client's write varies by at most this much between a
+/// short and a long fault, the write is considered to move with the fault's length.
 const JITTER: Micros = Micros::from_millis(100);
 /// The axis shows at least this much of the time before the fault.
 const LEAD: Micros = Micros::from_secs(5);
@@ -42,14 +46,16 @@ pub struct Lengths {
     pub client: ProcId,
     /// When the fault begins.
     pub origin: Micros,
-    /// The place of the length 0 on the axis. If the client's write moves with the length, the band
-    /// lies under that write, so that each boundary is under the event that causes it.
+    /// The time on the axis that corresponds to length 0. If the client's write moves with the
+    /// length, the band is aligned with that write, so that each boundary is under the event that
+    /// causes it.
     pub band_start: Micros,
-    /// Whether it does. Otherwise the band lies under the end of the fault.
+    /// Whether the client's write moves with the length. If not, the band is aligned with the end
+    /// of the fault.
     pub moves_write: bool,
     /// The distance between two positions of the handle.
     pub step: Micros,
-    /// The number of those positions. The first one is at one step.
+    /// The number of positions of the handle. The first is at a length of one step.
     pub steps: u64,
     /// An axis that has room for every length, and for the write that follows it.
     pub axis: TimeAxis,
@@ -58,7 +64,8 @@ pub struct Lengths {
 }
 
 impl Lengths {
-    /// Chooses the range for the edit with this index. `None` if that fault never begins, or has no length.
+    /// Chooses the range of lengths, the step and the axis for the edit with this index. `None` if
+    /// that fault never begins, has no length, or needs too many steps.
     pub fn of(compiled: Compiled, edit: usize) -> Option<Lengths> {
         let (given, until) = (compiled.edits.get(edit)?.lasts?, compiled.plan.until);
         let endless = run_with(&compiled, edit, until);
@@ -79,7 +86,8 @@ impl Lengths {
             rest_after(MILLISECOND).is_some_and(|early| early.0.abs_diff(rest.0) <= JITTER.0)
         });
         let rest = rest.unwrap_or_default();
-        // Nothing changes once the client's write arrives after that of the next holder.
+        // The outcome stops changing once the client's write arrives after the next holder's, so
+        // the range ends 40% beyond that length.
         let range = overtaken.map_or(USUAL_RANGE, |length| Micros(length.since(rest).0 * 7 / 5));
         let range = if given < until { range.max(given) } else { range };
         let range = range.min(until.since(origin)).max(SHORTEST_RANGE);
@@ -109,7 +117,8 @@ impl Lengths {
         })
     }
 
-    /// Whether these are the lengths of an edit of this scenario, and the edit's own one is among them.
+    /// Whether these results can be reused for `other`: it differs at most in this edit's length,
+    /// and that length is in range or lasts to the end of the run.
     pub fn fits(&self, other: &Compiled, edit: usize) -> bool {
         let without_length = |compiled: &Compiled| {
             let mut edits = compiled.edits.clone();
@@ -166,8 +175,9 @@ impl Lengths {
         self.trials.iter().position(|trial| trial.outcome.kind == OutcomeKind::Harm)
     }
 
-    /// The handle's positions come first. Bisecting between two that differ then finds their
-    /// boundary, and also an outcome that is too narrow for a position of its own.
+    /// The next length to simulate, or `None` when done. The handle's positions come first. Then it
+    /// bisects between neighbours with different outcomes, which finds their boundary and can
+    /// reveal an outcome narrower than one step.
     fn next_length(&self) -> Option<Micros> {
         let count = self.trials.len() as u64;
         if count <= self.steps {
@@ -192,14 +202,16 @@ fn run_with(compiled: &Compiled, edit: usize, length: Micros) -> Run {
     Run::of(changed)
 }
 
-/// The time of another client's first write after this client has lost the lock.
+/// The time of another client's first write after this client loses the lock, or the time of the
+/// loss if there is no such write. `None` if its hold never ends.
 fn overtaking_write(run: &Run, client: ProcId, origin: Micros) -> Option<Micros> {
     let mut holds = run.judgement.intervals.iter().filter(|hold| hold.kind == IntervalKind::Truth);
     let lost = holds.find(|hold| hold.client == client && hold.to > origin && !hold.open)?.to;
     Some(first_write(run, lost, |by| by != client).unwrap_or(lost))
 }
 
-/// When the storage first decides on a write of one of these clients, from a time on.
+/// The first time, at or after `from`, that the storage accepts or rejects a write from a client
+/// that `is_writer` selects.
 pub(super) fn first_write(
     run: &Run,
     from: Micros,

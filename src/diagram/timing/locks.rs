@@ -12,7 +12,7 @@ use super::labels::{Permille, Spot, Topic};
 use super::lanes::{ROW, Strip};
 use super::story_facts::Look;
 
-/// Shared holders get thinner bars, down to this fraction of the lane.
+/// Simultaneous holders split a lane into at most this many thinner bars.
 const MOST_LEVELS: usize = 6;
 const SHORT_BAR: Permille = 12;
 /// Half the width of a fault's symbol on the narrowest axis.
@@ -51,7 +51,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// Covers a lane while its only server is down, and returns those boxes.
+    /// Draws a "down" box over a lane for each period in which its only server is down, and returns
+    /// the boxes.
     fn outages(&mut self, strip: Strip) -> Vec<Extent> {
         let servers = Vec::from_iter(self.run.names().of_kind(NodeKind::Service));
         let ((Lane::Node(server), _) | (Lane::Lock(_), &[server])) = (strip.lane, &servers[..])
@@ -68,7 +69,8 @@ impl Drawing<'_> {
         boxes
     }
 
-    /// The longer part of a bar on either side of each fault, whose line may cross the bar.
+    /// Narrows a bar to its longer side of each fault, so that the fault's symbol does not cover
+    /// the bar's label.
     fn beside_faults(&self, bar: Extent) -> Extent {
         let faults = self.facts.incidents.iter().filter(|incident| incident.kind.is_fault());
         faults.filter_map(|fault| self.x(fault.at)).fold(bar, |bar, x| {
@@ -85,6 +87,7 @@ impl Drawing<'_> {
         self.run.system().and_then(System::holder_noun).is_some()
     }
 
+    /// The alternative labels of a holder's bar, longest first.
     fn holder_texts(&self, hold: &Hold) -> Vec<String> {
         let (name, noun) = (self.name(hold.client), self.run.names().wording.lock);
         let token = hold.token.filter(|_| self.shows_tokens);
@@ -136,7 +139,8 @@ impl Drawing<'_> {
             };
             self.symbol(x, y, 7, vec![face, path("f-none s-ink", sign).with("stroke-width", 1.5)]);
         } else {
-            // A deadline that was met concerns nobody but the holder.
+            // The line of a deadline that was met ends at the holder's lane. Others cross all
+            // clients.
             let holder = self.lanes.client(node).filter(|_| kind == IncidentKind::WouldExpire);
             let bottom =
                 holder.or(self.lanes.clients.last().copied()).map_or(label_bottom, Strip::middle);
@@ -163,7 +167,7 @@ impl Drawing<'_> {
     }
 }
 
-/// Gives each hold the first level of its lane that is free at its start.
+/// Assigns each hold a level (a row within its lane): the first that is free when the hold starts.
 fn levels(holds: &[&Hold]) -> Vec<usize> {
     let mut busy_until = [Micros::ZERO; MOST_LEVELS];
     let mut order = Vec::from_iter(0..holds.len());

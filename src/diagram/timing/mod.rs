@@ -1,4 +1,4 @@
-//! The timing diagram: a run with time to the right and to scale.
+//! The timing diagram: a run drawn to scale on a horizontal time axis.
 //!
 //! It shows who holds the lock, who only thinks so, and what the storage contains. Lock traffic is
 //! left to the sequence diagram.
@@ -8,7 +8,8 @@
 //! | what the diagram takes from a run | `facts.rs` |
 //! | the lanes and their heights | `lanes.rs` |
 //! | how a fact looks, and its label | `locks.rs`, `clients.rs`, `storage.rs` |
-//! | the further lanes of a lesson about time | `story_facts.rs` and the other `*_facts.rs`; `story_lanes.rs` draws them |
+//! | a lesson's extra lanes | `story_facts.rs` and the other `*_facts.rs` |
+//! | how those lanes look | `story_lanes.rs` |
 //! | where a label goes | `labels.rs` |
 //! | the outcomes of a band, and their names | `outcome.rs` |
 //! | which lengths of a fault the stage tries | `lengths.rs` |

@@ -13,7 +13,7 @@ pub enum OutcomeKind {
     Safe,
     /// A client noticed by its own clock that its lock had run out, and did not write.
     Caught,
-    /// The lock failed to protect the data, which is right all the same.
+    /// The lock failed to protect the data, but the data is correct anyway.
     Lucky,
     /// The storage rejected a write.
     Rejected,
@@ -42,7 +42,7 @@ impl OutcomeKind {
 pub struct Outcome {
     /// The category.
     pub kind: OutcomeKind,
-    /// The few words on the band, such as `A’s $10 lost`.
+    /// The short label on the band, such as `A’s $10 lost`.
     pub label: String,
 }
 
@@ -93,7 +93,8 @@ impl Outcome {
     }
 }
 
-/// Names the sum that the run's only lost update has erased, as in `A’s $10`.
+/// The owner and amount that a lost update erased, as in `A’s $10`. `None` unless the run has
+/// exactly one lost update.
 pub(super) fn lost_sum(run: &Run) -> Option<String> {
     let findings = run.judgement.findings.iter();
     let losses = Vec::from_iter(findings.filter(|one| matches!(one, Finding::LostUpdate { .. })));

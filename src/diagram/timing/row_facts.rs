@@ -20,11 +20,13 @@ struct HeldTable<'r> {
     columns: Vec<&'r str>,
     owner: usize,
     expiry: usize,
-    /// The first column with a name for each value, such as `sold`. Setting it ends the hold.
+    /// The first column whose values have names, such as `sold`. A nonzero value ends the hold.
     flag: Option<usize>,
 }
 
 impl<'r> HeldTable<'r> {
+    /// Finds the columns by their formats in the lesson's terms. `None` unless the table has both
+    /// an owner and an expiry column.
     fn of(run: &'r Run, terms: &StoryTerms, index: usize) -> Option<HeldTable<'r>> {
         let table = &run.compiled.settings.stored().tables[index];
         let (name, columns) =
@@ -58,12 +60,15 @@ impl<'r> HeldTable<'r> {
         narrate::client_with_id(self.run, row[self.owner]).map_or(Look::Plain, Look::Owned)
     }
 
+    /// Whether the row's flag is set, such as for a seat that is sold.
     fn is_settled(&self, row: &[i64]) -> bool {
         self.flag.is_some_and(|flag| row[flag] != 0)
     }
 }
 
 impl StoryFacts {
+    /// Adds lanes for the first rows of each table with an owner and an expiry time: one for the
+    /// row's holds, and one for its flag if it has one.
     pub(super) fn add_rows(&mut self, run: &Run, terms: &StoryTerms) {
         let changes = committed_changes(&run.record.events);
         let mut requests = Vec::new();
@@ -80,7 +85,8 @@ impl StoryFacts {
                 }
                 let lane = self.add_lane(&format!("{}{number}", table.label(table.expiry)), true);
                 requests.extend(self.add_holds(&table, lane, &own));
-                // A statement that matches nothing names no row.
+                // A statement that matches nothing has no row id, so it can only be given a lane if
+                // the table has a single row.
                 if is_alone {
                     requests.extend(unmatched(run, table.name, lane));
                 }

@@ -19,6 +19,7 @@ use crate::paint::primitives::Element;
 use crate::picture::Anchor;
 use crate::text_width::fit;
 
+/// The length of the axis when a long run is shown one page at a time.
 const PAGE: Micros = Micros::from_secs(20);
 const MOST_HOLDS_ON_A_PAGE: usize = 4;
 const MOST_TICKS: u64 = 6;
@@ -44,7 +45,7 @@ pub struct Options<'o> {
 pub enum Room {
     /// As high as all labels need.
     Ample,
-    /// With one row of labels between two lanes, for a low stage.
+    /// With one row of labels between two lanes, for a stage with little height.
     Tight,
     /// As small as a card of this height, without an axis and with few labels.
     Card(i32),
@@ -55,7 +56,7 @@ pub enum Room {
 pub struct Diagram {
     /// The height, in pixels.
     pub height: i32,
-    /// The content of an `svg` element that is as wide as the time axis and lets its content overflow.
+    /// The children of an `svg` element that is as wide as the time axis and allows overflow.
     pub elements: Vec<Element>,
 }
 
@@ -79,8 +80,8 @@ impl LiveRun {
         LiveRun { facts: Facts::of(&run), run }
     }
 
-    /// Draws the run up to a time, or else all of it. The next frames are not known, so a label
-    /// stays where it has been for as long as it fits there.
+    /// Draws the run up to `now`, or all of it for `None`. Future frames are unknown, so a label
+    /// keeps its place from `earlier` for as long as it fits there.
     pub fn draw(
         &self,
         now: Option<Micros>,
@@ -91,8 +92,9 @@ impl LiveRun {
         with_labels(vec![frame], 0, options, earlier).remove(0)
     }
 
-    /// An axis for a run without a fault to drag. A long run is shown a page at a time, unless it is
-    /// a lesson's and has few holders.
+    /// The axis for a run without a fault to drag. A long run is split into pages, and this returns
+    /// the page that contains `now`. A run with a lesson's extra lanes and few holds is never
+    /// split.
     pub fn axis_around(&self, now: Micros) -> TimeAxis {
         let last_change = self.facts.last_change();
         let is_told =
@@ -105,6 +107,7 @@ impl LiveRun {
     }
 }
 
+/// Places the requested labels of all frames together, and adds them to each frame's diagram.
 fn with_labels(
     frames: Vec<(Diagram, Wanted)>,
     main: usize,
@@ -124,7 +127,8 @@ fn with_labels(
     diagrams
 }
 
-/// The lanes are those of the whole run, so that the picture keeps its shape while time passes.
+/// Draws a diagram's shapes up to `now`, and returns it with the labels that still need placing.
+/// The lanes are those of the whole run, so that the layout does not change during playback.
 fn without_labels(
     run: &Run,
     facts: &Facts,
@@ -163,7 +167,8 @@ fn without_labels(
     (Diagram { height, elements: drawing.layers.concat() }, drawing.wanted)
 }
 
-/// A label in each set that has room for it. Sets that place it alike share one element.
+/// Renders a label once for each label set that has room for it. Adjacent sets with the same
+/// placement share one element.
 fn label_group<'s>(
     label: &Label,
     places: impl Iterator<Item = (&'s LabelSet, Option<Placed>)>,
@@ -192,6 +197,7 @@ fn badge(text: &str, spot: Spot, size: i32) -> Element {
     rect.with("x", -width / 2).with("y", spot.y - ROW / 2).with("width", width).with("height", ROW)
 }
 
+/// An SVG `text` element, vertically centred on a spot.
 fn words(text: &str, spot: Spot, size: i32, class: &str) -> Element {
     let baseline = spot.y + size * 3 / 8 + 1;
     let element = text_tag("text", class, narrate::isolated(text)).with("font-size", size);

@@ -14,7 +14,7 @@ use super::story_facts::Look;
 use crate::paint::html::tag;
 use crate::paint::primitives::Element;
 
-/// A write that is under way for less than this part of the axis is a straight arrow.
+/// A write that is in flight for less than this fraction of the axis is drawn as a straight arrow.
 const SHORTEST_FLIGHT: Permille = 8;
 const REJECTION_RADIUS: i32 = 8;
 
@@ -29,7 +29,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// Whether a read is so close to its write that a lesson's picture is clearer with one arrow.
+    /// Whether to omit a read because its write follows so closely that one arrow is clearer. This
+    /// applies only to diagrams with a lesson's extra lanes.
     fn is_part_of_a_write(&self, read: &Access) -> bool {
         let is_its_write = |write: &Access| {
             (write.client, write.cell, write.kind) == (read.client, read.cell, AccessKind::Write)
@@ -60,7 +61,7 @@ impl Drawing<'_> {
         self.state_bar(extent, look, texts);
     }
 
-    /// A cell's value in the terms of its lesson, or else as an amount.
+    /// Formats a cell's value with the lesson's format for it, or else as an amount.
     fn shown(&self, cell: CellId, value: i64, at: Micros) -> String {
         narrate::cell_value(self.run, cell, value, at)
             .unwrap_or_else(|| narrate::amount(self.run, value))
@@ -92,8 +93,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// Whether a client reads again because it has had to start over. The storage's lane shows
-    /// the value, and one more label would only crowd the rejection.
+    /// Whether this is a successful read by a client that was rejected earlier. It is drawn faint
+    /// and unlabelled: the storage's lane shows the value, and a label would clutter the rejection.
     fn is_repeated_read(&self, read: &Access) -> bool {
         let mut earlier = self.facts.accesses.iter().take_while(|access| access.at < read.at);
         read.kind == AccessKind::Read
@@ -101,11 +102,13 @@ impl Drawing<'_> {
             && earlier.any(|access| access.client == read.client && access.rejection.is_some())
     }
 
-    /// Asks for a request's token as a badge on its arrow, and for its value beside the arrow.
+    /// Requests the labels of an access: its token as a badge on the arrow, and its value beside
+    /// it.
     fn access_labels(&mut self, access: &Access, x: Permille, client: Strip, cell: Strip) {
         let mut rows = self.rows_between(client, cell);
         if let Some(token) = access.token {
-            // The first row is for the value. On a lower one, that would float away from its arrow.
+            // Reserve the first row for the value, which would look detached from its arrow lower
+            // down.
             let lower = rows.split_off(rows.len().min(1));
             let spots = Vec::from_iter(lower.into_iter().map(Spot::centred));
             let token = narrate::figure(self.run.names(), token);
@@ -114,7 +117,8 @@ impl Drawing<'_> {
         }
         let spots = Vec::from_iter(rows.into_iter().flat_map(|y| {
             let [left, right] = Spot::beside(y, 0);
-            // A read usually comes just before a write, so their labels keep apart.
+            // A read usually comes just before a write, so prefer the left for it and the right for
+            // others.
             if access.kind == AccessKind::Read { [left, right] } else { [right, left] }
         }));
         let verb = match access.kind {
@@ -171,7 +175,7 @@ impl Drawing<'_> {
         y - 1
     }
 
-    /// The middles of the rows of labels between a client's bar and the storage, from the top.
+    /// The y coordinates of the label rows between a client's bar and the storage, from the top.
     fn rows_between(&self, client: Strip, cell: Strip) -> Vec<i32> {
         let lower = self.lanes.clients.iter().filter(|strip| strip.top >= client.top);
         let rows = lower.flat_map(|strip| [below(*strip), below(*strip) + ROW + 1]);

@@ -1,5 +1,5 @@
-//! Collects the lanes that only a lesson about time has: the time left on a lease, a row's hold and
-//! a scheduled job. The lesson's terms say which of them matter, and the run says what they show.
+//! Collects the extra lanes of a lesson that opens on the timing diagram: the time left on a lease,
+//! a row's hold and a scheduled job. The lesson's terms select the lanes, and the run fills them.
 
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Micros, ProcId};
@@ -11,7 +11,7 @@ use super::coordinates::{Lane, Span};
 #[derive(Clone, Debug)]
 pub(super) struct StoryLane {
     pub name: String,
-    /// Whether it stands with the lock above the clients, or with the data below them.
+    /// Whether it is drawn above the clients with the lock, rather than below them with the data.
     pub is_above: bool,
 }
 
@@ -34,7 +34,7 @@ pub(super) struct Period {
     pub look: Look,
 }
 
-/// A period in which the time that is left on a lease only falls.
+/// A period in which a lease counts down to one deadline. A renewal starts a new one.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Countdown {
     pub lane: Lane,
@@ -50,7 +50,7 @@ pub(super) struct Request {
     pub client: ProcId,
     pub at: Micros,
     pub has_failed: bool,
-    /// Its label, longest wording first. Of equal requests, only the first has one.
+    /// Its label, longest wording first. Empty if it would repeat the client's previous label.
     pub texts: Vec<String>,
 }
 
@@ -60,14 +60,14 @@ impl Request {
     }
 }
 
-/// A moment that is named above the lanes.
+/// A moment that gets a label above the lanes.
 #[derive(Clone, Debug)]
 pub(super) struct Note {
     pub at: Micros,
     pub texts: Vec<String>,
 }
 
-/// The lanes of a lesson about time, and what they show.
+/// A lesson's extra lanes, and what they show.
 #[derive(Clone, Default, Debug)]
 pub(super) struct StoryFacts {
     /// [`Lane::Story`] has an index into these.
@@ -94,7 +94,7 @@ impl StoryFacts {
         facts
     }
 
-    /// What is known at a time.
+    /// The facts up to `now`. Later ones are dropped, and periods in progress are cut off at `now`.
     pub fn until(&self, now: Micros) -> StoryFacts {
         let mut known = self.clone();
         let clip = |span: &mut Span| {
@@ -113,7 +113,7 @@ impl StoryFacts {
         Lane::Story(self.lanes.len() - 1)
     }
 
-    /// Begins a period, which ends the lane's last one.
+    /// Adds a period to a lane, and cuts off the lane's previous period where the new one starts.
     pub fn begin(&mut self, lane: Lane, span: Span, texts: Vec<String>, look: Look) {
         if let Some(last) = self.periods.iter_mut().rfind(|period| period.lane == lane) {
             last.span.to = last.span.to.min(span.from);
@@ -121,6 +121,7 @@ impl StoryFacts {
         self.periods.push(Period { lane, span, texts, look });
     }
 
+    /// Adds a request, without its label if that repeats the same client's previous label.
     pub fn add_request(&mut self, mut request: Request) {
         let mut earlier = self.requests.iter().rev().filter(|own| own.client == request.client);
         let last_label = earlier.find(|own| !own.texts.is_empty()).map(|own| &own.texts);

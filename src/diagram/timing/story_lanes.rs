@@ -1,4 +1,4 @@
-//! Draws the lanes that only a lesson about time has.
+//! Draws a lesson's extra lanes, which `story_facts.rs` collects.
 
 use lockscope_core::sim::{Micros, ProcId};
 
@@ -34,7 +34,8 @@ impl Drawing<'_> {
         self.state_bar(extent, period.look, period.texts.clone());
     }
 
-    /// A falling line, which rises again at each renewal.
+    /// Draws the time left on a lease as a falling line. If it continues `before` after a renewal,
+    /// it first jumps up from that countdown's level.
     fn countdown(&mut self, countdown: &Countdown, before: Option<&Countdown>) {
         let &Countdown { lane, client, span, deadline } = countdown;
         let Some(strip) = self.lanes.find(lane) else { return };
@@ -73,7 +74,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// An arrow from a client up to a lane, or a cross above the client if the request has failed.
+    /// Draws an arrow from a client up to a lane, or a cross above the client if the request
+    /// failed.
     fn request(&mut self, &Request { lane, client, at, has_failed, ref texts }: &Request) {
         let (Some(bar), Some(target)) = (self.lanes.client(client), self.lanes.find(lane)) else {
             return;
@@ -112,7 +114,7 @@ impl Drawing<'_> {
         self.label((Topic::EndOfLock, ProcId(u16::MAX)), x, wording, &spots);
     }
 
-    /// The bar of a lane's state, with its label.
+    /// Draws the bar of a lane's state, and requests its label.
     pub(super) fn state_bar(&mut self, extent: Extent, look: Look, texts: Vec<String>) {
         let bar = |class| extent.rect(class).with("stroke-width", 2);
         match look {

@@ -11,7 +11,7 @@ use super::clients::in_hundredths;
 use super::lengths::{Lengths, first_write};
 use super::outcome::{Outcome, OutcomeKind, lost_sum};
 
-/// At the shortest harmful length, the write misses the read by less than this.
+/// A write that arrives at most this long after the next holder's read has only just missed it.
 const JUST_AFTER: Micros = Micros::from_millis(5);
 
 /// How a whole run ends.
@@ -21,7 +21,7 @@ pub struct Summary {
     pub tone: Tone,
     /// The result.
     pub title: String,
-    /// Its reason. It is empty where the reason is not one of the simple ones.
+    /// The explanation. Empty if the run matches none of the simple explanations in this file.
     pub text: String,
 }
 
@@ -33,7 +33,7 @@ struct Write {
 }
 
 impl Lengths {
-    /// Describes a run in which this fault has any length.
+    /// Summarises a run of this scenario, whatever length the fault has in it.
     pub fn summary(&self, run: &Run) -> Summary {
         let (tone, title, text) = match Outcome::of(run).kind {
             OutcomeKind::Harm => {
@@ -60,7 +60,7 @@ impl Lengths {
         Summary { tone, title, text: text.unwrap_or_default() }
     }
 
-    /// Describes the run with the shortest harmful length, and explains where that length comes from.
+    /// Summarises the run with the shortest harmful length, and explains why it is that length.
     pub fn summary_of_boundary(&self, run: &Run, length: Micros) -> Summary {
         let Summary { tone, title, text } = self.summary(run);
         let lead =
@@ -69,8 +69,8 @@ impl Lengths {
         Summary { tone, title: format!("{lead} {title}"), text }
     }
 
-    /// Explains, as a sum of durations, why a fault of this length is the shortest that loses an update.
-    /// `None` unless the faulty client's write arrives just after the next holder has read.
+    /// Explains, as a sum of durations, why a fault of this length is the shortest that loses an
+    /// update. `None` unless the faulty client's write arrives just after the next holder has read.
     fn why_this_long(&self, run: &Run, length: Micros) -> Option<String> {
         let (last, lost) = lost_update(run)?;
         let read = time(run, read_before(run, &last, lost.event)?);
@@ -94,7 +94,7 @@ impl Lengths {
         })
     }
 
-    /// The lock that the client holds as the fault begins.
+    /// The interval in which the client holds the lock when the fault begins.
     fn hold<'r>(&self, run: &'r Run) -> Option<&'r Interval> {
         run.judgement.intervals.iter().find(|hold| {
             (hold.kind, hold.client) == (IntervalKind::Truth, self.client)
@@ -109,6 +109,8 @@ impl Lengths {
             .then(|| format!("{name} still holds the lock when its write arrives."))
     }
 
+    /// Explains a harmless write that arrives after its client has lost the lock, but before
+    /// anybody else gets it. `None` in any other case.
     fn write_without_lock(&self, run: &Run) -> Option<String> {
         let lock_ends = self.hold(run)?.to;
         let write = first_write(run, self.origin, |by| by == self.client)?;
@@ -123,7 +125,7 @@ impl Lengths {
     }
 }
 
-/// The verdict as the line under a lesson's pictures has it.
+/// The verdict, worded as in the line under a lesson's pictures.
 fn verdict(run: &Run) -> String {
     let last = EventId(run.record.events.len().saturating_sub(1) as u32);
     let (_, line) =
@@ -146,7 +148,8 @@ fn why_lost(run: &Run) -> Option<String> {
     })
 }
 
-/// Explains a stale write that no other client's request comes before.
+/// Explains a harmless stale write: it arrives before another client accesses the cell, and that
+/// client then reads its value. `None` in any other case.
 fn why_lucky(run: &Run) -> Option<String> {
     let stale = run.judgement.findings.iter().find_map(|finding| match finding {
         Finding::StaleAccepted { event } => accepted(run, *event),
@@ -196,7 +199,8 @@ fn rejection(run: &Run) -> Option<(String, Option<String>)> {
     Some((format!("The storage rejects {client}’s {request}."), reason))
 }
 
-/// The write of the first lost update, and the other client's write that it replaces.
+/// The two writes of the first lost update: the overwriting one, then the lost one. `None` if both
+/// are from the same client.
 fn lost_update(run: &Run) -> Option<(Write, Write)> {
     let (last, lost) = run.judgement.findings.iter().find_map(|finding| match finding {
         Finding::LostUpdate { event, lost } => accepted(run, *event).zip(accepted(run, *lost)),
@@ -210,7 +214,7 @@ fn accepted(run: &Run, event: EventId) -> Option<Write> {
     Some(Write { op: *op, event, value: write.value })
 }
 
-/// The last read before an event on which a write can be based.
+/// The last read of `write`'s cell in the same critical section, before the event `before`.
 fn read_before(run: &Run, write: &Write, before: EventId) -> Option<EventId> {
     let index = run.record.events[..before.0 as usize].iter().rposition(|event| {
         matches!(event.note(), Some(Testimony::Serve(op, ..))
@@ -227,6 +231,7 @@ fn name(run: &Run, client: ProcId) -> String {
     narrate::short_name(run, client)
 }
 
+/// Formats a duration for a sentence: rounded to 10 ms, with a non-breaking space.
 fn about(length: Micros) -> String {
     unbroken(in_hundredths(length))
 }

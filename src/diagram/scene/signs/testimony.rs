@@ -97,7 +97,7 @@ pub(super) fn of_testimony(
     }
 }
 
-/// The words for a command that sets a lock's key without asking for the lock.
+/// The label for a command that sets a lock's key without asking for the lock.
 fn unasked_grant(run: &Run, id: EventId, has_ttl: bool) -> &'static [&'static str] {
     match event::is_overwrite(&run.record, EventId(id.0.saturating_sub(1))) {
         true if has_ttl => &["new value"],

@@ -43,7 +43,8 @@ impl Plot<'_> {
         }
     }
 
-    /// Leaves only the sum of each lost update. On the page, the caption describes the loss.
+    /// Shortens the note on each lost update to the lost amount, such as `−$10`. On the page, the
+    /// caption explains the loss.
     pub fn shorten_losses(&mut self) {
         let run = self.run;
         for finding in &run.judgement.findings {
@@ -85,7 +86,8 @@ impl Plot<'_> {
             home.or(names.of_kind(NodeKind::Resource).next()).or(names.database).unwrap_or(here)
         };
         let (rank, sign, node, words) = match finding {
-            // A lesson that names its rule has its own word for the harm, such as a double booking.
+            // A lesson with a named rule has its own term for the harm, such as "double booking",
+            // so avoid "lost update".
             Finding::LostUpdate { .. } if told.is_none() && narrate::named_rule(run).is_some() => {
                 (0, SignKind::Corruption, here, "overwrites a change it never read")
             }

@@ -34,7 +34,7 @@ pub(crate) struct Plot<'r> {
     /// The messages that a fault or the words concern. They are neither left out nor folded.
     pub wanted: Set<MsgId>,
     pub rows: Vec<Row>,
-    /// The operations that the page may fold, by the event with which each begins.
+    /// The operations that the page may fold, keyed by their first event.
     pub folded: Table<EventId, Operation>,
     /// The messages that do not arrive on the row on which they leave.
     pub split: Set<MsgId>,

@@ -44,8 +44,9 @@ impl Plot<'_> {
         message.body.request != 0 || record.event(message.sent).note().is_some()
     }
 
-    /// Whether a message reads an inbox's count only so that the client's next request can raise
-    /// it. No real sender does that. A read that keeps a client from sending does matter.
+    /// Whether a message reads an inbox's counter just before the client's write that increments
+    /// it. That is only how sending an email is simulated, so it gets no arrow. A read with no
+    /// write after it is still shown.
     fn only_counts_emails(&self, id: MsgId) -> bool {
         let (record, message) = (&self.run.record, self.run.record.message(id));
         let Some(Testimony::Read(read)) = record.event(message.sent).note() else { return false };
@@ -82,7 +83,8 @@ impl Plot<'_> {
         })
     }
 
-    /// Whether a message tells the time that a key has left. That number differs in each reply.
+    /// Whether a reply to `TTL` or `PTTL` gives a key's remaining time, which differs in each
+    /// reply. A negative reply is a status code instead.
     pub fn is_countdown(&self, reply: MsgId) -> bool {
         let asked = self.pairs.request(reply).map(|request| label(self.run, request).0.code);
         asked.is_some_and(|code| code.starts_with("TTL ") || code.starts_with("PTTL "))

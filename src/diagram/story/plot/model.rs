@@ -179,15 +179,16 @@ impl Row {
     }
 }
 
-/// Some rows that one row can replace, such as `B: acquire → lock-1, waits for lock-0`.
+/// Adjacent rows that can be folded into one, such as `B: acquire → lock-1, waits for lock-0`.
 pub(crate) struct Operation {
     pub rows: Range<usize>,
     pub client: ProcId,
     /// `acquire`, `notified` or `reconnect`.
     pub name: &'static str,
-    /// It names the znodes and keys that the calls leave behind, so that later rows still follow.
+    /// The text after the arrow. It names the znodes and keys that the calls create, because later
+    /// rows refer to them.
     pub result: String,
-    /// The sending of the first call.
+    /// The event in which the first call is sent.
     pub begins: EventId,
     /// When the result is certain.
     pub known: Instant,

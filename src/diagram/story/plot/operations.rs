@@ -32,7 +32,7 @@ enum Part {
 }
 
 impl Part {
-    /// The name of the operation that begins with this part.
+    /// The name of the operation that begins with this part. `None` if it cannot begin one.
     fn opens(self) -> Option<&'static str> {
         match self {
             Part::Call(Ask::Acquire) => Some("acquire"),
@@ -64,10 +64,10 @@ impl Part {
 }
 
 impl Plot<'_> {
-    /// All finished operations of more than one row, from the top.
+    /// All finished operations that have more than one row, in row order.
     pub fn operations(&self) -> Vec<Operation> {
         let parts = Vec::from_iter(self.rows.iter().map(|row| self.part_of(row)));
-        // The last row that continues each row's call.
+        // For the first row of each call, the index of the call's last row.
         let mut reach = Vec::from_iter(0..self.rows.len());
         for (index, row) in self.rows.iter().enumerate() {
             reach[row.origin.unwrap_or(index)] = index;
@@ -75,6 +75,7 @@ impl Plot<'_> {
         let (mut operations, mut start) = (Vec::new(), 0);
         while start < self.rows.len() {
             let end = self.end_of_operation(&parts, start);
+            // A call must not be partly inside and partly outside the fold.
             let is_closed = (start..end).all(|row| {
                 reach[row] < end && self.rows[row].origin.is_none_or(|origin| origin >= start)
             });
@@ -87,6 +88,8 @@ impl Plot<'_> {
         operations
     }
 
+    /// The index after the last row of the operation that begins at `start`. It is `start + 1` if
+    /// no operation begins there.
     fn end_of_operation(&self, parts: &[Option<(ProcId, Part)>], start: usize) -> usize {
         let opening = parts[start].filter(|(_, part)| part.opens().is_some());
         let Some((client, mut previous)) = opening else { return start + 1 };
@@ -106,7 +109,7 @@ impl Plot<'_> {
         self.rows.len()
     }
 
-    /// A row's client, and its part in an operation. `None` for a row that must stay in sight.
+    /// A row's client, and its part in an operation. `None` for a row that must not be folded.
     fn part_of(&self, row: &Row) -> Option<(ProcId, Part)> {
         match &row.content {
             Content::Call(call) => self.part_of_call(call),
@@ -115,9 +118,12 @@ impl Plot<'_> {
         }
     }
 
+    /// Like `part_of`, for a call. A call is not folded if it is split across rows, was answered by
+    /// a lagging server, or has an effect worth showing.
     fn part_of_call(&self, call: &Call) -> Option<(ProcId, Part)> {
         let (record, first) = (&self.run.record, self.pairs.call(call.messages[0]));
-        // A lesson puts plain words under the calls that it mentions. Other effects are news.
+        // An emphasised or labelled effect prevents folding, unless it has its label only because
+        // the lesson mentions it.
         let is_news = |note: &usize| {
             let note = &self.notes[*note];
             note.strong || !note.words.is_empty() && !self.told.contains(&note.event)
@@ -157,7 +163,8 @@ impl Plot<'_> {
         (note.bearing != Bearing::Explains).then_some((note.node, part))
     }
 
-    /// `None` unless these rows reach a result.
+    /// Builds the operation for these rows. `None` if they reach no result that can be summarised,
+    /// or if the client uses no lock library.
     fn operation(&self, rows: Range<usize>, parts: &[Option<(ProcId, Part)>]) -> Option<Operation> {
         let (client, opening) = parts[0].filter(|(client, _)| self.uses_a_library(*client))?;
         let parts = Vec::from_iter(parts.iter().flatten().map(|(_, part)| *part));
@@ -173,19 +180,22 @@ impl Plot<'_> {
         Some(Operation { rows, client, name: opening.opens()?, result, begins, known })
     }
 
-    /// A program that makes its own calls keeps their rows, because its author has to debug them.
+    /// Whether a client's program acquires the lock through a library. A program that makes its own
+    /// calls is not folded into operations, because its author has to debug those calls.
     fn uses_a_library(&self, client: ProcId) -> bool {
         let tasks = &self.run.compiled.plan.procs[usize::from(client.0)].tasks;
         let mut lines = tasks.iter().flat_map(|task| &task.lines);
         lines.any(|line| matches!(line.instr, Instr::Call(Op::Acquire { .. })))
     }
 
+    /// Text such as `holds the lock` or `shares the lock`.
     fn holds(&self, mode: Mode) -> String {
         let verb = if mode == Mode::Shared { "shares" } else { "holds" };
         format!("{verb} the {}", self.run.names().wording.lock)
     }
 
-    /// `lock-0, holds the lock`, or `waits for lock-1`.
+    /// The result of an operation on a queue lock, and when it is known. Examples:
+    /// `lock-0, holds the lock` and `waits for lock-1`.
     fn queue_result(
         &self,
         client: ProcId,
@@ -206,7 +216,8 @@ impl Plot<'_> {
         is_name.then(|| (format!("{entry}, {state}"), known))
     }
 
-    /// What a client waits for, if this call has set its watch.
+    /// A result such as `waits for lock-0`, and when it is known. `None` unless this call sets a
+    /// watch.
     fn wait_result(&self, client: ProcId, call: &Call) -> Option<(String, Instant)> {
         let (request, reply) = (call.messages[0], *call.replies.first()?);
         let [asked, answered] = [request, reply].map(|id| self.sent(id));
@@ -227,7 +238,9 @@ impl Plot<'_> {
         code.split_once(' ').map(|(_, argument)| argument.into())
     }
 
-    /// `5 of 5, holds the lock`, or `refused, 2 of 5`. A failed attempt must leave no key behind.
+    /// The result of an attempt on a majority lock, such as `5 of 5, holds the lock` or
+    /// `refused, 2 of 5`, and when it is known. `None` if that would hide something: a majority
+    /// that came too late, or stored keys that do not match the result.
     fn vote_result(
         &self,
         client: ProcId,
@@ -250,7 +263,7 @@ impl Plot<'_> {
         Some((result, known))
     }
 
-    /// The servers that have stored a key of this client since `from`, and still have it at `until`.
+    /// The servers that stored a key of this client since `from`, and still have it at `until`.
     fn keys_left(&self, client: ProcId, from: Instant, until: Micros) -> Set<ProcId> {
         let (events, mut servers) = (&self.run.record.events[from.event.0 as usize..], Set::new());
         for event in events.iter().take_while(|event| event.at <= until) {
@@ -266,7 +279,7 @@ impl Plot<'_> {
     }
 }
 
-/// The result `session lost` and its time, if a client has reconnected only to find its session expired.
+/// The result `session lost` and its time, if a client reconnects and finds its session expired.
 fn session_result(rows: &[Row], parts: &[Part]) -> Option<(String, Instant)> {
     let connect = parts.iter().position(|part| *part == Part::Connect)?;
     let over = parts.iter().position(|part| *part == Part::Session(Some(SessionState::Over)));

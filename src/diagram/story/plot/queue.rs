@@ -60,7 +60,7 @@ impl Plot<'_> {
             entries.push(if path.starts_with('/') { short } else { path.to_string() });
         }
         let verb = if entries.len() > 1 { "are" } else { "is" };
-        // An etcd key is named after its lease's id, which tells a learner nothing.
+        // An etcd key is named after its lease's id, which means nothing to a learner.
         let is_etcd_key = entries.len() == 1 && entries[0].contains('/');
         let what = if is_etcd_key {
             format!("{}’s key", self.name(gone.client))

@@ -53,7 +53,7 @@ impl Plot<'_> {
             } else if let Content::Note(note) = row.content
                 && reports.repeated.contains(&self.notes[note].event)
             {
-                // What a folded poll has returned folds with it.
+                // The note on a folded poll's unchanged result is folded too.
                 fold_start < index && !self.notes[note].strong && !is_needed[index]
             } else {
                 row.origin.is_some_and(|origin| origin >= fold_start)
@@ -106,7 +106,7 @@ impl Plot<'_> {
                 part.push('+');
             } else if lock.is_none() || run.names().deployment.is_consensus() {
                 let words = label(run, *id).0;
-                // A lease record's version rises with each renewal.
+                // Ignore a lease record's version, which rises with each renewal.
                 part.extend([
                     &words.code,
                     words.gloss.split("version ").next().unwrap_or_default(),

@@ -1,15 +1,15 @@
-//! Finds the reports about a table's rows that tell a client nothing new, so that its polls can fold.
+//! Finds the reads of table rows that return nothing new, so that a client's polls can be folded.
 
 use lockscope_core::judge::{OwnEvent, Testimony};
 use lockscope_core::sim::{Event, EventId, ProcId, Set};
 
-/// The kinds of event in which a client only learns what a row holds.
+/// The kinds of event in which a client only reads a row.
 const READS: [&str; 2] = ["select", "read-column"];
 
 pub(super) struct RowReports {
     /// The reads that return the same as their client's last read of that kind.
     pub repeated: Set<EventId>,
-    /// Each client's first read of each kind. It belongs to the first poll, and shows no change.
+    /// Each client's first read of each kind. With nothing to compare it to, it is not a change.
     first: Set<EventId>,
 }
 
@@ -37,6 +37,7 @@ impl RowReports {
         reports
     }
 
+    /// Whether an event is a read that shows no change: a client's first, or the same as its last.
     pub fn is_no_news(&self, id: EventId) -> bool {
         self.first.contains(&id) || self.repeated.contains(&id)
     }

@@ -1,5 +1,5 @@
-//! The last row of a run that ends in a stall. Without it, the picture would end at the last message,
-//! and would not show how long nothing has got done.
+//! The last row of a run that ends in a stall. Without it, the diagram would end at the last
+//! message and would not show how long the stall lasts.
 
 use lockscope_core::judge::{Stall, Testimony};
 use lockscope_core::sim::{EventId, Micros};
@@ -9,6 +9,7 @@ use super::draft::Plot;
 use crate::palette::Role;
 
 impl Plot<'_> {
+    /// If a client is stalled, adds a final note with the time since the last write or job.
     pub(super) fn tell_stall(&mut self) {
         let (run, events) = (self.run, &self.run.record.events);
         let mut stalled = run.judgement.stalled.iter();
@@ -20,7 +21,7 @@ impl Plot<'_> {
             note => matches!(note, Some(Testimony::Accept(..) | Testimony::Job { .. })),
         });
         let since = work.map_or(Micros::ZERO, |event| event.at);
-        // Whole seconds are enough, and a shorter gap is no news.
+        // Round down to whole seconds. A gap under five seconds is not worth a row.
         let length = Micros::from_secs(run.end.since(since).0 / 1_000_000);
         if length >= Micros::from_secs(5) {
             let words = format!("no progress for {}\nuntil the run ends", span(length));
