@@ -16,7 +16,7 @@ use crate::work::Work;
 /// No fault outlasts a longer TTL by default, because the others would poll for too long.
 const LONGEST_TTL: Micros = Micros::from_secs(600);
 
-/// To wait for a longer lease is an outage.
+/// The longest lease that a stall check waits out. A longer wait counts as an outage.
 const LONGEST_RECOVERY: Micros = Micros::from_secs(3_600);
 
 pub(crate) struct Arena {
@@ -204,13 +204,14 @@ impl Arena {
         if !is_whole || referee.is_cut_short && !strikes.is_empty() {
             return None;
         }
+        // In these cases a longer run would change nothing, or could meet a goal without any fault.
         let is_over = world.is_dry() || world.unfinished().is_empty() || !self.gives_overtime;
         let stall_lasts = || is_over || self.stalls_past_the_leases(&strikes);
         self.goals.hit(&self.compiled, (&world, referee), &strikes, stall_lasts)
     }
 
-    /// Whether a client is still stalled once each fault has had the time to let a lease run out.
-    /// To wait for a dead holder's lease is how such a lock recovers.
+    /// Repeats the run with one extra TTL per fault, and returns whether a client is still stalled.
+    /// Waiting for a dead holder's lease to expire is normal recovery, and not a stall.
     fn stalls_past_the_leases(&self, strikes: &[Strike]) -> bool {
         let leases = Micros(self.ttl.min(LONGEST_RECOVERY).0 * strikes.len().max(1) as u64);
         let Fork { mut world, mut referee, .. } = self.with(&self.start(), strikes);

@@ -71,7 +71,7 @@ pub fn conditions_of(goal: &str, compiled: &Compiled) -> Vec<String> {
 #[derive(Clone, Copy)]
 enum Variable {
     Verdict(fn(&Verdict) -> u64),
-    /// The clients that the verdict calls stalled, and that more time does not help.
+    /// The number of stalled clients. It counts as 0 if they recover in a longer run.
     Stall,
     /// An index into the verdict's figures, followed by the metrics.
     Figure(usize),
@@ -155,7 +155,8 @@ impl Goals {
     }
 
     /// The first condition that is true at the end of a run with these faults. `stall_lasts` needs
-    /// a further run, so it is asked only if a stall decides.
+    /// a second simulation, so it is called only if that condition uses `stall` and a client is
+    /// stalled.
     pub fn hit(
         &self,
         compiled: &Compiled,
@@ -217,7 +218,8 @@ impl Goals {
     }
 }
 
-/// A client that has only just begun to wait is not stalled, unless nothing can happen any more.
+/// Counts the stalled clients. One that has only just begun to wait (`Stall::Waits`) counts only if
+/// the run is stuck: some client is unfinished, and no event is pending.
 fn stalled(judgement: &Judgement, world: &World<Locks>) -> usize {
     let is_stuck = world.is_dry() && !world.unfinished().is_empty();
     judgement.stalled.iter().filter(|(_, how)| *how != Stall::Waits || is_stuck).count()
@@ -325,7 +327,8 @@ pub(crate) struct Referee {
 }
 
 impl Referee {
-    /// Whether a client is stalled at the end of the run. A run that is cut short cannot deny it.
+    /// Whether a client is stalled at the end of the run. Also true if the run hit a simulator
+    /// limit, because such a run cannot show that the client recovers.
     pub fn finds_stall(self, compiled: &Compiled, world: &World<Locks>) -> bool {
         self.has_met_limit || stalled(&compiled.finish(self.judge, world), world) > 0
     }

@@ -103,7 +103,8 @@ impl CheckTotals {
         }
     }
 
-    /// Checks a course file, terms or a tool's file. Returns whether it has passed.
+    /// Checks a course, terms, interview or advisor file, and reports its errors. Returns whether
+    /// it passed.
     fn arrangement(&mut self, kind: FileKind, folder: &Folder, name: &str) -> bool {
         let errors = check_file(kind, folder, name, &built_in::lessons()).err();
         errors.iter().for_each(|errors| self.fail(errors));
@@ -148,7 +149,8 @@ impl CheckTotals {
         for errors in [read_course(&folder).err(), read_terms(&folder).err()].iter().flatten() {
             self.fail(errors);
         }
-        // These would only repeat the errors of the lessons that they stand on.
+        // The quiz, interview and advisor refer to lessons, so they would only repeat the errors of
+        // an unreadable one.
         if !self.unreadable {
             self.files_about_lessons(&folder, &mut found.others);
         }
@@ -179,12 +181,13 @@ impl CheckTotals {
         }
     }
 
-    /// Checks a folder's quiz and its tools, and takes their files off the list of the others.
+    /// Checks a folder's quiz, interview and advisor files. A checked interview or advisor file is
+    /// removed from `others`, the list of files that were not checked.
     fn files_about_lessons(&mut self, folder: &Folder, others: &mut Vec<String>) {
         if Bank::is_in(folder) {
             self.quiz(folder, QUIZ_FILE);
         }
-        // A build reads the tools' files itself.
+        // `attacks` is off during a site build, which reads these two files itself.
         for kind in [FileKind::Interview, FileKind::Advisor] {
             if let Some(name) = kind.file_name().and_then(|name| folder.spelling(name))
                 && self.attacks

@@ -72,7 +72,7 @@ fn assignment(argument: &str) -> Result<(Assignment, String), String> {
     } else {
         let text = input::bytes(argument).and_then(|bytes| {
             let text = input::text(&bytes).map_err(|e| e.message);
-            // A student's file has the link too.
+            // Accept any kind of file that contains the link, such as a student's submission.
             let has_link = text.as_ref().is_ok_and(|text| Assignment::read(text).is_ok());
             let refusal = FileKind::of(argument, &bytes).refusal(&[], "the assignment's link");
             refusal.filter(|_| !has_link).map_or(text, Err)

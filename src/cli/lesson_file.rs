@@ -26,18 +26,19 @@ pub fn runnable(file: &str) -> Result<(Lesson, StoryTerms), Vec<String>> {
     Ok((draft.runnable().map_err(|errors| located(file, &errors))?, terms))
 }
 
-/// A file's content. A pipe can be read only once, so its reader must tell its kind.
+/// The bytes of a regular file. `None` for a pipe, which can be read only once and so must be left
+/// for the code that parses it.
 fn content(file: &str) -> Option<Vec<u8>> {
     Path::new(file).is_file().then(|| input::bytes(file).ok())?
 }
 
-/// The kind of a file on disk.
+/// Detects the kind of a file on disk. `Unknown` for a pipe or an unreadable file.
 pub fn kind_of(file: &str) -> FileKind {
     content(file).map_or(FileKind::Unknown, |bytes| FileKind::of(file, &bytes))
 }
 
-/// The scenarios that a file adds to the start page, each as a variant. The first one is also the
-/// default variant. `None` for any other file.
+/// Loads a playground file that has only `[[scenarios]]` as a lesson, with one variant for each
+/// scenario. The first scenario is the default variant. `None` for any other file.
 fn added_scenarios(file: &str) -> Option<Result<Lesson, Vec<String>>> {
     let bytes = content(file).filter(|bytes| FileKind::of(file, bytes) == FileKind::Playground)?;
     let text = input::text(&bytes).ok().filter(|text| has_only_scenarios(text))?;

@@ -89,7 +89,7 @@ fn workflow(downloads: Option<&str>) -> String {
     WORKFLOW.replacen("PROGRAM: \"\"", &format!("PROGRAM: \"{}\"", zip.unwrap_or_default()), 1)
 }
 
-/// The template of a file that arranges the folder's site.
+/// The template for a site's TOML file, such as `quiz.toml`, chosen by the file's name.
 fn template_named(path: &Path) -> Result<&'static str, String> {
     let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
     match FileKind::named(&name).filter(|kind| kind.file_name() == Some(&name)) {

@@ -60,7 +60,7 @@ pub fn command(options: &Options) -> Result<Report, Report> {
     }
     let compiled = lesson.compile(&args.variant, &args.edits);
     let run = Run::of(compiled.map_err(|errors| args.refused(&lesson, &errors))?);
-    // JSON is for programs, which want the names and numbers.
+    // JSON is read by programs, so it keeps the raw names and numbers.
     if let Some(terms) = terms.shared().filter(|_| options.format != Some(Format::Json)) {
         present(&run, &terms);
     }

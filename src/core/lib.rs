@@ -29,17 +29,19 @@ pub mod internal {
         &run.commits
     }
 
-    /// The program lines that have had an effect, in their order. The first call replays the run.
+    /// Each call, `work`, `sleep` and `stop` that the clients executed, in order. The first call of
+    /// this function replays the run.
     pub fn turns(run: &crate::run::Run) -> &[Turn] {
         run.turns()
     }
 
-    /// The terms in which a run's lesson shows its data, if it has any.
+    /// The labels and value formats that the run's lesson defines, if any.
     pub fn presentation(run: &crate::run::Run) -> Option<&std::rc::Rc<dyn Presentation>> {
         run.presentation.get()
     }
 
-    /// Gives a run its lesson's terms. Do so before anything is drawn of it.
+    /// Attaches a lesson's labels and value formats to a run. Call it before drawing or narrating
+    /// the run. Later calls have no effect.
     pub fn present(run: &crate::run::Run, terms: &std::rc::Rc<dyn Presentation>) {
         run.presentation.get_or_init(|| terms.clone());
     }

@@ -1,5 +1,5 @@
-//! A debate in brief: one row for each reply, with the claims that it answers and what the runs
-//! show. The article and the debate's lesson both end on it.
+//! The summary table of a debate: one row per reply, with the claims that it answers and what the
+//! runs show. It appears at the end of both the article and the debate's lesson.
 
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_lesson::{DebatePoint, Lesson, PointRun};
@@ -10,11 +10,11 @@ const RUNS: &str = "What the runs show";
 
 /// A row of the table.
 pub struct Exchange<'l> {
-    /// The claims. One that has two replies is in the earlier row.
+    /// The claims that the reply answers. A claim with two replies appears only in the earlier row.
     pub claims: Vec<&'l DebatePoint>,
     /// The reply to them.
     pub reply: &'l DebatePoint,
-    /// The clearest run of the first claim, and that of the reply if it is another.
+    /// The first run of the first claim, then the reply's first run if it is a different variant.
     pub runs: Vec<&'l PointRun>,
 }
 
@@ -35,7 +35,7 @@ pub fn exchanges(lesson: &Lesson) -> Vec<Exchange<'_>> {
     rows
 }
 
-/// The table. `link` gives what ends a row's last cell.
+/// Builds the table. `link` returns the element that goes at the end of a row's last cell.
 pub fn claims_table(lesson: &Lesson, link: &dyn Fn(&Exchange<'_>) -> Element) -> Element {
     let (mut rows, mut headings) = (Vec::new(), [String::new(), String::new(), RUNS.into()]);
     for row in exchanges(lesson) {

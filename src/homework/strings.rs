@@ -322,6 +322,7 @@ pub const NO_HOMEWORK: &str =
 pub const WORK_WITHOUT_ANSWERS: &str = "The file is a learner’s saved work, and has no downloaded answers. \
     Open it on the page “My work”, and then press “Download my answers” on the assignment’s page.";
 
+/// The error for a Lockscope file that is not homework. It says where that file belongs.
 pub fn other_kind(kind: lockscope_lesson::FileKind) -> String {
     format!("The file has {}, and no homework. {}", kind.noun(), kind.place().replace('`', ""))
 }

@@ -9,7 +9,8 @@ use crate::strings;
 
 /// The key of the format's version. It also tells this file from other JSON.
 const MARK: &str = "lockscope_homework";
-/// In saved work, the keys of the last downloads begin with this.
+/// In a saved-work file, each assignment's last downloaded answers are stored under a key with this
+/// prefix.
 const DOWNLOADED: &str = "lockscope.draft.homework.downloaded.";
 const VERSION: u64 = 1;
 const LONGEST_PATH: usize = 300;
@@ -89,8 +90,8 @@ impl Submission {
     }
 }
 
-/// The answers in a file, or why it has none. A learner's saved work has the last download of each
-/// assignment.
+/// Reads the submissions in a file, or an error that says why it has none. A homework file has one.
+/// A saved-work file has one for each assignment whose answers the learner downloaded.
 pub(crate) fn submissions(name: &str, bytes: &[u8]) -> Vec<Result<Submission, String>> {
     match FileKind::of(name, bytes) {
         FileKind::SavedWork => downloads(bytes),
@@ -99,6 +100,7 @@ pub(crate) fn submissions(name: &str, bytes: &[u8]) -> Vec<Result<Submission, St
     }
 }
 
+/// Extracts the downloaded answers from a saved-work file. Returns one error if there are none.
 fn downloads(saved_work: &[u8]) -> Vec<Result<Submission, String>> {
     let json = input::text(saved_work)
         .ok()

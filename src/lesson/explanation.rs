@@ -1,4 +1,4 @@
-//! Finds the words that a lesson has for a run that a learner has made.
+//! Finds a lesson's explanation for a run that a learner produced.
 
 use lockscope_core::run::Run;
 
@@ -7,10 +7,11 @@ use super::model::Lesson;
 use super::position::SourceText;
 use super::variant::Variant;
 
-/// The first variant whose `shows` is true of `run`, which began as the variant with the index `start`.
+/// The first variant whose `shows` text also describes `run`. `start` is the index of the variant
+/// that the learner started from.
 ///
-/// A variant's assertions prove its `shows`. So that text also describes any other run of the same
-/// scene that passes all of them.
+/// A variant's assertions prove its `shows` text. So the text is also true of any other run that
+/// has the same setup, apart from edits, and passes all those assertions.
 pub fn explanation<'l>(lesson: &'l Lesson, start: usize, run: &Run) -> Option<&'l Variant> {
     let passes = |line: &SourceText| {
         Assertion::parse(&line.text, run.names()).is_ok_and(|claim| claim.test(run).is_ok())

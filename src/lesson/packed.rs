@@ -14,7 +14,7 @@ pub fn pack(lesson: &Lesson) -> String {
     serde_json::to_string(lesson).unwrap_or_default()
 }
 
-/// Like [`pack`], with the terms of its pictures as one more key.
+/// Like [`pack`], but adds `terms` under the key `story_terms`, unless they are empty.
 pub fn pack_with_terms(lesson: &Lesson, terms: &StoryTerms) -> String {
     #[derive(Serialize)]
     struct Packed<'p> {

@@ -76,7 +76,8 @@ impl Narrator<'_> {
     }
 
     fn undeclared_table(&self) -> Option<String> {
-        // An author who has named the rule knows what the tables are.
+        // Skip this hint if the lesson names its rule, since its author knows what the tables are
+        // for.
         if named_rule(self.run).is_some() {
             return None;
         }

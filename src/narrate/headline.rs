@@ -99,6 +99,7 @@ impl Narrator<'_> {
         sentence_case(self.run.names(), &paragraph(&said))
     }
 
+    /// `That breaks the rule “…”.`, if the lesson names a rule and the run has broken it by now.
     fn broken_rule(&self) -> Option<String> {
         let rule = named_rule(self.run)?;
         let is_broken = rule.broken_at.is_some_and(|at| Some(at) <= self.last());

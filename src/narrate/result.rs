@@ -66,7 +66,8 @@ impl Ending {
         self.severity().tone()
     }
 
-    /// Whether the explanation also tells a stall. One that follows damaged data is beside the point.
+    /// Whether the explanation of this ending also describes a stall, if there is one. After data
+    /// is damaged, a stall is not worth mentioning.
     pub(super) const fn tells_stall(self) -> bool {
         matches!(
             self,

@@ -34,7 +34,7 @@ pub fn verdict_line(
     let narrator = Narrator { events, ..Narrator::of(run) };
     let word = headline.word.trim_end_matches('.');
 
-    // The lesson's own name for what has gone wrong says more than the judge's.
+    // The lesson's name for the broken rule is more specific than the judge's generic result.
     if let Some(rule) = named_rule(run).filter(|rule| rule.broken_at.is_some_and(|at| at <= last)) {
         return (ending.tone(), format!("Rule broken: {}", one_line(rule.name)));
     }
@@ -193,7 +193,8 @@ impl Narrator<'_> {
             self.findings_so_far().any(|f| matches!(f, Finding::DoubleGrant { .. }));
         let ranked = self.findings_so_far().filter_map(|finding| match finding {
             Finding::StaleAccepted { .. } => Some((0, "stale write accepted")),
-            // The lock service is at fault in one case, and only the client's belief in the other.
+            // An overlap is the lock service's fault if it granted the lock twice. Otherwise a
+            // client only believed that it still held the lock.
             Finding::Overlap { .. } if is_granted_twice => Some((1, "lock granted twice")),
             Finding::Overlap { .. } => Some((1, "a former holder kept working")),
             Finding::DoubleGrant { .. } => Some((2, "lock taken too early")),

@@ -35,11 +35,13 @@ impl Narrator<'_> {
         })
     }
 
-    /// Names only the clients in the cycle. The judge also calls those deadlocked that wait behind it.
+    /// Describes a deadlock, naming only the clients in the wait-for cycle. The judge also marks
+    /// clients as deadlocked that merely wait for one of those.
     fn deadlock(&self) -> Option<String> {
         let mut deadlocked = self.judged.stalled.iter().filter(|own| own.1 == Stall::Deadlocked);
         let mut cycle = deadlocked.find_map(|(client, _)| self.cycle_behind(*client))?;
-        // A client at a full pool waits for every session, and not only for its own.
+        // A client that waits for a full pool waits for all its sessions, so include every blocked
+        // client that has a transaction open.
         if cycle.len() == 1 && self.wait_of(cycle[0]) == Some(WaitFor::Pool) {
             cycle = Vec::from_iter(self.judged.blockers.iter().map(|(client, _)| *client));
             cycle.retain(|client| self.has_open_transaction(*client));
@@ -47,7 +49,8 @@ impl Narrator<'_> {
         sort(&mut cycle);
         let who = and(&Vec::from_iter(cycle.iter().map(|client| self.name(*client))));
         Some(match cycle[..] {
-            // Such a client does not wait. Its request was only under way when the run ended.
+            // A client whose program does its own retries is not blocked. Its request just happened
+            // to be in flight when the run ended.
             [one]
                 if self.run.names().single_try(one).is_some()
                     && self.judged.blockers.is_empty() =>

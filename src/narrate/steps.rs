@@ -43,7 +43,7 @@ impl Algorithm {
     pub fn step_of(&self, account: &Account, client: ProcId) -> Option<usize> {
         let node = account.node(client);
         let activity = match node.activity? {
-            // Work before the first read is not yet the step that works on what was read.
+            // The `Work` step means working on data that was read. Before any read, show `Hold`.
             Activity::Work if node.progress == Progress::Nothing => Activity::Hold,
             activity => activity,
         };
@@ -70,7 +70,8 @@ impl Algorithm {
         let who = name_in_sentence(run, note.client().unwrap_or(event.node));
         let account = Account::at(run, Moment::of_event(run, id.0));
         let activity = account.node(event.node).activity;
-        // A call that cannot reach the lock service does not serve its purpose.
+        // Omit the step's purpose if the client is cut off from every server, since the call cannot
+        // achieve it.
         let mut servers = run.names().of_kind(NodeKind::Service).peekable();
         let is_cut_off =
             servers.peek().is_some() && servers.all(|server| account.is_apart(event.node, server));

@@ -1,7 +1,8 @@
-//! A lesson's own terms for its data: `Bob` in place of `owner = 2`, and the names of its rules.
+//! How a lesson displays its data, such as `Bob` instead of `owner = 2`, and what it calls its
+//! rules.
 //!
-//! `Lesson` is released and can get no new field. So these terms are a further key of the packed
-//! lesson, which earlier releases skip.
+//! `Lesson` is part of the released API and cannot get new fields. So these settings are stored
+//! under a separate key of the packed lesson, which earlier releases ignore.
 
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -16,21 +17,21 @@ use serde::{Deserialize, Serialize};
 use super::format::{amount, one_line, span};
 use super::short_names::short_name;
 
-/// What a lesson says about how its pictures show a run. `docs/story.md` has the keys.
+/// A lesson's display settings for its runs. `docs/story.md` documents the keys.
 #[derive(Clone, Default, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(default)]
 pub struct StoryTerms {
-    /// By the name of a cell, or by `TABLE.COLUMN`.
+    /// Labels and formats, keyed by a cell's name or by `TABLE.COLUMN`.
     pub values: BTreeMap<String, ValueTerms>,
-    /// The name of each condition.
+    /// Rule names, keyed by the text of the `invariant` or `final` condition.
     pub rules: BTreeMap<String, String>,
-    /// The ids of the parts that open on the timing diagram.
+    /// The ids of the lesson parts that start with the timing diagram shown.
     pub timing_parts: Vec<String>,
     /// The steps of a saga, in their order.
     pub saga: Vec<SagaStep>,
     /// The job that runs on a schedule.
     pub schedule: Option<Schedule>,
-    /// What the messages of a queue stand for.
+    /// How the messages of a queue are shown.
     pub messages: MessageTerms,
 }
 
@@ -58,9 +59,9 @@ pub struct Schedule {
 #[derive(Clone, Default, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(default)]
 pub struct MessageTerms {
-    /// What their numbers stand for.
+    /// The format of a message's value.
     pub format: Option<ValueFormat>,
-    /// The messages that have each key.
+    /// For each message key, the values of the messages that have it.
     pub keys: BTreeMap<String, Vec<i64>>,
 }
 
@@ -68,13 +69,13 @@ pub struct MessageTerms {
 #[derive(Clone, Default, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ValueTerms {
-    /// What it is called.
+    /// The label to show instead of its name.
     pub label: Option<String>,
-    /// What its numbers stand for.
+    /// The format of its values.
     pub format: Option<ValueFormat>,
 }
 
-/// What a number stands for.
+/// How to display a stored number.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ValueFormat {
@@ -82,13 +83,13 @@ pub enum ValueFormat {
     Money,
     /// A time in milliseconds, at which something expires.
     Countdown,
-    /// The client whose input `me` it is.
+    /// A client's id (its input `me`), shown as that client's name. 0 is shown as `nobody`.
     Client,
     /// A name for each value from 0 on.
     Names(Vec<String>),
 }
 
-/// A packed lesson, of which this reads one key.
+/// The one key of a packed lesson that this module deserialises.
 #[derive(Deserialize)]
 struct Packed {
     story_terms: Option<StoryTerms>,
@@ -103,7 +104,7 @@ impl StoryTerms {
         serde_json::from_str::<Packed>(text).ok()?.story_terms?.shared()
     }
 
-    /// The terms as runs take them. `None` if there are none.
+    /// Wraps the terms so that they can be attached to runs. `None` if they are empty.
     pub fn shared(self) -> Option<Rc<dyn Presentation>> {
         (self != StoryTerms::default()).then(|| Rc::new(self) as _)
     }
@@ -114,14 +115,15 @@ impl StoryTerms {
         terms.downcast_ref()
     }
 
-    /// A message of a queue: its key, if it has one, and its value.
+    /// The key, if any, and the formatted value of the queue message with this value.
     pub fn message(&self, run: &Run, value: i64, now: Micros) -> (Option<&str>, String) {
         let key = self.messages.keys.iter().find(|(_, values)| values.contains(&value));
         let shown = self.messages.format.as_ref().and_then(|own| own.apply(run, value, now));
         (key.map(|(key, _)| key.as_str()), shown.unwrap_or_else(|| value.to_string()))
     }
 
-    /// The terms of a cell or column, from an event that does not name the column's table.
+    /// Looks up a cell or column by its bare name, for events that omit the table. `None` unless
+    /// exactly one entry matches.
     fn without_table(&self, name: &str) -> Option<&ValueTerms> {
         let mut named = self.values.iter().filter(|(own, _)| own.rsplit('.').next() == Some(name));
         let (_, terms) = named.next()?;
@@ -130,6 +132,7 @@ impl StoryTerms {
 }
 
 impl ValueFormat {
+    /// Formats `value`. `None` if no client or name corresponds to it.
     fn apply(&self, run: &Run, value: i64, now: Micros) -> Option<String> {
         Some(match self {
             ValueFormat::Money => amount(run, value),
@@ -184,7 +187,8 @@ impl Presentation for StoryTerms {
     }
 }
 
-/// Whole seconds, rounded up, so that nothing reads `0 s` while it still lasts.
+/// Formats an expiry time as `7 s left` or `expired`, or as `none` if it is 0. Rounds up to whole
+/// seconds, so that it never shows `0 s left`.
 fn countdown(until_ms: i64, now: Micros) -> String {
     let until = Micros::from_millis(until_ms.clamp(0, i64::MAX / 1_000).cast_unsigned());
     match until.since(now).0.div_ceil(1_000_000) {

@@ -1,5 +1,6 @@
-//! The log's lines for the commands that a program types, and for their replies. A command such as
-//! `TTL` changes nothing, so no other line would show it, although its reply can be the bug.
+//! Log lines for the raw server commands in a program, and for their replies. A command such as
+//! `TTL` changes nothing, so the log would otherwise omit it, although its reply can reveal the
+//! bug.
 
 use std::collections::BTreeMap;
 
@@ -11,16 +12,17 @@ use super::articles::sentence_case;
 use super::format::{and, one_line};
 use super::narrator::Narrator;
 
-/// ZooKeeper's calls. Redis's commands and SQL statements are in capitals.
+/// ZooKeeper's raw calls. Redis commands and SQL statements are recognised by their capital letter.
 const CALLS: [&str; 4] = ["create", "getChildren", "exists", "delete"];
 
-/// The first word of a line that is a typed command.
+/// The first word of a program line, if the line is a raw server command.
 fn command_of(line: &str) -> Option<&str> {
     let word = line.split_whitespace().next()?;
     (word.starts_with(char::is_uppercase) || CALLS.contains(&word)).then_some(word)
 }
 
-/// A sentence for each typed command that reports nothing else, and for each reply.
+/// Log sentences by event: one for each raw command whose event has no note to describe it, and one
+/// for each group of equal replies.
 pub(super) fn typed_commands(run: &Run) -> BTreeMap<EventId, String> {
     let (narrator, mut lines) = (Narrator::of(run), BTreeMap::new());
     let programs = &run.names().programs;
@@ -53,6 +55,7 @@ fn key(run: &Run, request: MsgId) -> Key {
     (message.from, message.to, message.body.request)
 }
 
+/// Indexes the delivered messages so that looking up a request's [`key`] finds its reply.
 fn replies(run: &Run) -> BTreeMap<Key, MsgId> {
     let numbered = (0..).map(MsgId).zip(&run.record.messages);
     let delivered = numbered.filter(|(_, own)| own.delivered.is_some() && own.body.request > 0);
@@ -60,6 +63,8 @@ fn replies(run: &Run) -> BTreeMap<Key, MsgId> {
 }
 
 impl Narrator<'_> {
+    /// `A sends COMMAND to SERVERS.`, with the event of the first request. `None` if that event has
+    /// a note, which gets its own sentence.
     fn command_line(&self, requests: &[MsgId]) -> Option<(EventId, String)> {
         let record = &self.run.record;
         let first = record.message(*requests.first()?);
@@ -69,7 +74,8 @@ impl Narrator<'_> {
         record.event(first.sent).note().is_none().then_some((first.sent, line))
     }
 
-    /// Equal replies that arrive together share a line.
+    /// The log lines for a command's replies, each with its arrival event. Equal replies that
+    /// arrive at the same time share a line.
     fn reply_lines(
         &self,
         client: ProcId,

@@ -1,50 +1,51 @@
-//! A run's data in the terms of its lesson, or else as names and numbers.
+//! Formats a run's data with its lesson's labels and formats, falling back on raw names and
+//! numbers.
 
 use lockscope_core::internal::presentation;
 use lockscope_core::judge::{CellId, Finding, OwnEvent};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
 
-/// What a cell is called.
+/// The lesson's label for a cell, or else the cell's name.
 pub fn cell_label(run: &Run, cell: CellId) -> &str {
     let name = run.names().cell(cell);
     presentation(run).and_then(|terms| terms.label(name)).unwrap_or(name)
 }
 
-/// Whether a lesson has its own word for a cell.
+/// Whether the lesson gives a cell a label that differs from its name.
 pub fn has_label(run: &Run, cell: CellId) -> bool {
     cell_label(run, cell) != run.names().cell(cell)
 }
 
-/// A cell's value, if its lesson shows it as more than a number.
+/// A cell's value in the lesson's format. `None` if the lesson has no format for it.
 pub fn cell_value(run: &Run, cell: CellId, value: i64, now: Micros) -> Option<String> {
     presentation(run)?.value(run, run.names().cell(cell), value, now)
 }
 
-/// A cell's value in the terms of its lesson, or else as a number.
+/// A cell's value in the lesson's format, or else as a number.
 pub fn shown_value(run: &Run, cell: CellId, value: i64, now: Micros) -> String {
     cell_value(run, cell, value, now).unwrap_or_else(|| value.to_string())
 }
 
-/// The value that a system's own event reports, in the terms of its lesson or else as a number.
+/// The value in a system-specific event, in the lesson's format or else as a number.
 pub fn reported_value(run: &Run, event: &OwnEvent, now: Micros) -> Option<String> {
     let shown = presentation(run).and_then(|terms| terms.reported_value(run, event, now));
     shown.or(event.value.map(|value| value.to_string()))
 }
 
-/// What a table's column is called.
+/// The lesson's label for a column, or else the column's name.
 pub fn column_label<'r>(run: &'r Run, table: &str, column: &'r str) -> &'r str {
     presentation(run).and_then(|terms| terms.label(&format!("{table}.{column}"))).unwrap_or(column)
 }
 
-/// A value of a table's column.
+/// A column's value in the lesson's format, or else as a number.
 pub fn column_value(run: &Run, (table, column): (&str, &str), value: i64, now: Micros) -> String {
     let name = format!("{table}.{column}");
     let shown = presentation(run).and_then(|terms| terms.value(run, &name, value, now));
     shown.unwrap_or_else(|| value.to_string())
 }
 
-/// `sold = 1`, or `sold: yes` in a lesson's own terms.
+/// A column with its value: `sold = 1`, or `sold: yes` if the lesson formats the value.
 pub fn column_assignment(run: &Run, column: (&str, &str), value: i64, now: Micros) -> String {
     let (label, shown) =
         (column_label(run, column.0, column.1), column_value(run, column, value, now));
@@ -60,7 +61,7 @@ pub fn column_assignment(run: &Run, column: (&str, &str), value: i64, now: Micro
 pub struct NamedRule<'r> {
     /// Its name: `Each seat is paid for once`.
     pub name: &'r str,
-    /// It is the scenario's `final` condition, so it may be false until the run ends.
+    /// Whether the rule is the scenario's `final` condition, which only has to hold at the end.
     pub is_final: bool,
     /// The event at which the judge finds it broken.
     pub broken_at: Option<EventId>,

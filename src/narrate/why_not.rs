@@ -212,6 +212,7 @@ impl Narrator<'_> {
         let others = holders.iter().filter(|i| i.client != client);
         let who: Vec<String> = others
             .map(|i| match self.set_again(i, last) {
+                // The holder has set its key again, so the grant's token may be out of date.
                 Some(_) => self.name(i.client),
                 None => format!("{}{}", self.name(i.client), self.bracket(i.grant, last)),
             })
@@ -281,7 +282,8 @@ impl Narrator<'_> {
             (true, false) if holders.iter().all(has_session) => {
                 "becomes free when the holder's session ends".into()
             }
-            // The server keeps no time for a record. Only a client that polls it can take over.
+            // The server never expires a lock record. A polling client has to notice the expiry and
+            // take over.
             (true, true) if is_record => format!("stays taken until {TAKEOVER}"),
             (false, true) if is_record => {
                 format!("stays taken until {release}, or until {TAKEOVER}")
@@ -297,7 +299,7 @@ impl Narrator<'_> {
             (false, false) => format!("becomes free when {release}"),
         };
         let but = if is_down { format!(" but {is} down") } else { String::new() };
-        // Only the programs know when a lock in a table is free.
+        // Only the programs define when a lock in a table is free, so do not say how it ends.
         if self.run.is_unserved(holders[0].lock) {
             return format!("{} {hold} {name}{but}.", and(who));
         }

@@ -19,7 +19,7 @@ pub struct StageBeat {
     pub caption: Caption,
     /// Set if an author has timed it. All its events then take this long, or as long as the words need.
     pub millis: Option<u32>,
-    /// The nodes that it is about. The first one lights up.
+    /// The nodes that the beat is about. The first one is highlighted.
     pub subjects: Vec<ProcId>,
 }
 

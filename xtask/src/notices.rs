@@ -22,14 +22,15 @@ const TARGETS: [&str; 6] = [
     "x86_64-apple-darwin",
     "x86_64-pc-windows-msvc",
 ];
-/// In `xtask/notices/template.hbs`, this begins a crate's line. Its manifest's path and its authors
-/// follow, each after a tab.
+/// The prefix of a crate's line in `xtask/notices/template.hbs`. The crate's name, manifest path
+/// and authors follow, separated by tabs.
 const CRATE: &str = "  crate ";
 /// There, this line begins the section of a licence.
 const RULE: &str = "==============================================================================";
-/// cargo-about uses a licence's standard text, with this placeholder, if it does not recognise a crate's own.
+/// The placeholder in a licence's standard text, which cargo-about falls back on if it does not
+/// recognise a crate's licence file.
 const NO_HOLDERS: &str = "<year> <copyright holders>";
-/// The Apache licence asks for such a file too, and cargo-about does not collect it.
+/// The Apache licence requires shipping a crate's NOTICE file, and cargo-about does not collect it.
 const NOTICE_FILES: [&str; 4] = ["NOTICE", "NOTICE.txt", "NOTICE.TXT", "NOTICE.md"];
 const LICENCE_FILES: [&str; 4] = ["LICENSE-MIT", "license-mit", "LICENSE", "LICENSE.txt"];
 
@@ -92,12 +93,12 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     Ok(fs::write(path(), text).map_err(about(&path()))?)
 }
 
-/// The text of the first of these files that a crate has.
+/// Reads the first of the files `names` that exists next to a crate's manifest.
 fn file_beside(manifest: &str, names: &[&str]) -> Option<String> {
     names.iter().find_map(|name| fs::read_to_string(Path::new(manifest).with_file_name(name)).ok())
 }
 
-/// The authors that a crate's manifest lists, which may be none.
+/// The authors from a crate's manifest, or `the contributors to NAME` if it lists none.
 fn credit(name: &str, authors: &str) -> String {
     match authors.trim_end_matches([';', ' ']) {
         "" => format!("the contributors to {name}"),

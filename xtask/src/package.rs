@@ -14,7 +14,8 @@ const LICENCE: &str = env!("CARGO_PKG_LICENSE");
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// `build.rs` and the key `include` in `Cargo.toml` name it too.
 const PACKAGED_BUNDLE: &str = ".cargo/packaged.bundle";
-/// crates.io refuses a larger package. The main crate, with the compiled page, has about half of it.
+/// The size limit of crates.io. The main crate, which includes the compiled page, is about half
+/// that.
 const MOST_CRATE_BYTES: usize = 10 * 1024 * 1024;
 const SITE_README: &str = include_str!("../site-readme.txt");
 const PROGRAM_README: &str = include_str!("../program-readme.txt");

@@ -1,4 +1,4 @@
-//! The committed changes of a database's rows. No server remembers them, so they come from the events.
+//! Rebuilds the history of a database's rows from a run's events, because no server stores it.
 
 use super::{Report, Testimony};
 use crate::sim::{Event, Micros, ProcId};
@@ -18,7 +18,8 @@ pub struct CommittedChange<'e> {
     pub values: Option<&'e [i64]>,
 }
 
-/// The changes that are committed after these events, in the order of their commits.
+/// The row changes that were committed during `past`, in commit order. Empty if a failover lost any
+/// commits.
 pub fn committed_changes(past: &[Event<Testimony>]) -> Vec<CommittedChange<'_>> {
     let (mut open, mut committed) = (Vec::new(), Vec::new());
     for event in past {
@@ -45,7 +46,8 @@ pub fn committed_changes(past: &[Event<Testimony>]) -> Vec<CommittedChange<'_>> 
             Some(Report::RollsBack(ended, _)) => {
                 open.retain(|(transaction, _)| transaction != ended)
             }
-            // A failover has undone commits, so the earlier events no longer tell a row's past.
+            // A failover undid some commits, so the earlier events are no longer a reliable
+            // history.
             Some(Report::Loses(..)) => return Vec::new(),
             _ => {}
         }

@@ -301,10 +301,11 @@ pub fn is_declared(event: &Event<Testimony>) -> bool {
     matches!(event.note(), Some(Testimony::Grant { client, term: None, .. }) if *client == event.node)
 }
 
-/// Whether a request has ended a grant by putting a new value in its place.
+/// Whether event `id` ends a grant because a request overwrote the lock's key with a new value.
 #[doc(hidden)]
 pub fn is_overwrite(record: &Record<Locks>, id: EventId) -> bool {
     let Some(free) = record.events.get(id.0 as usize) else { return false };
+    // The note of a neighbouring event, if it happened on the same node at the same time.
     let beside = |index: u32| {
         let event = record.events.get(index as usize)?;
         event.note().filter(|_| (event.node, event.at) == (free.node, free.at))
@@ -314,7 +315,8 @@ pub fn is_overwrite(record: &Record<Locks>, id: EventId) -> bool {
         return false;
     };
     match (beside(id.0.wrapping_sub(1)), beside(id.0 + 1)) {
-        // One overwritten key can end a quorum without making a new one.
+        // With a quorum lock, overwriting one server's key can end a grant without a new grant
+        // following.
         (Some(Testimony::Keep { of: Some(_), ended: Some(_), .. }), _) => true,
         (_, Some(&Testimony::Grant { client, woken: false, asked, .. })) => {
             *why == TruthEnd::Removed(client) || *why == TruthEnd::Released && !asked

@@ -66,23 +66,27 @@ pub struct Run {
     maybe_locks: Vec<u16>,
 }
 
-/// A lesson's own terms for values and rules. They never change a run.
+/// How a lesson wants its data displayed: labels, value formats and rule names. It never affects
+/// the simulation.
 ///
-/// This is a trait so that the first lesson, which has no such terms, need not download their code.
+/// This is a trait so that the first lesson, which defines none of these, need not download the
+/// implementation.
 pub trait Presentation: std::fmt::Debug + std::any::Any {
-    /// What a cell or a column such as `seats.owner` is called, if not by its name.
+    /// The display label of a cell, or of a column such as `seats.owner`, if the lesson sets one.
     fn label(&self, name: &str) -> Option<&str>;
 
-    /// A value of that cell or column as of a time, if it is more than a number: `7 s left`.
+    /// Formats a value of the cell or column `name` at time `now`, for example as `7 s left`.
+    /// `None` if it is shown as a plain number.
     fn value(&self, run: &Run, name: &str, value: i64, now: Micros) -> Option<String>;
 
-    /// The name of the rule that a scenario's `invariant` or `final` states.
+    /// The lesson's name for a rule, given the text of the scenario's `invariant` or `final`.
     fn rule(&self, condition: &str) -> Option<&str>;
 
-    /// The value that a system's own event reports, such as a queue's message.
+    /// Formats the value in a system-specific event, such as a queue's message. `None` if the
+    /// lesson's formats do not apply to the event.
     fn reported_value(&self, run: &Run, event: &OwnEvent, now: Micros) -> Option<String>;
 
-    /// The ids of the parts that open on the timing diagram.
+    /// The ids of the lesson parts that start with the timing diagram shown.
     fn timing_parts(&self) -> &[String];
 
     /// Whether the lesson has named the steps of a saga.
@@ -309,7 +313,8 @@ impl Run {
         Some(label)
     }
 
-    /// The ids that the pictures replace with the name of their owner, such as those of etcd's leases.
+    /// Maps each opaque id in the run, such as an etcd lease id, to the client that received it.
+    /// Diagrams show that client's name instead of the id.
     #[doc(hidden)]
     pub fn opaque_ids(&self) -> &Table<String, OpaqueId> {
         self.opaque_ids.get_or_init(|| {

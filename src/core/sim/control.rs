@@ -69,7 +69,7 @@ impl<D: Domain> World<D> {
         self.kernel.queue.tidy_at = usize::MAX;
     }
 
-    /// Runs to the end, and returns the turns of all clients in their order.
+    /// Runs to the end with turn logging on, and returns all clients' turns in execution order.
     pub(crate) fn replay_turns(mut self) -> Vec<Turn> {
         self.kernel.turn_log = Some(Box::default());
         while self.step(&mut Discard) {}

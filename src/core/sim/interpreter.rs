@@ -61,7 +61,8 @@ impl<D: Domain> World<D> {
         self.limit(p, Limit::Steps, sink);
     }
 
-    /// Logs the instruction at `pc`, which has just caused the events from `first` on.
+    /// Adds the instruction at `pc`, which was just executed, to the turn log. `first` is the id of
+    /// the first event that it caused, if it caused any.
     #[cold]
     fn log_turn(&mut self, client: ProcId, task: usize, pc: Pc, first: EventId) {
         let kernel = &mut self.kernel;

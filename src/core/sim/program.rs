@@ -161,8 +161,8 @@ pub enum Trigger {
 }
 
 impl<Op> Task<Op> {
-    /// The task in whose text an instruction was written, and the index of its line there. `own` is
-    /// the index of this task.
+    /// Where the instruction at `pc` is in the source, as (task index, line index). `own` is this
+    /// task's index. A `spawn` block's lines are in the source of the enclosing task.
     pub(super) fn written_line(&self, own: usize, pc: Pc) -> Option<(usize, usize)> {
         let source = self.lines.get(pc)?.source;
         Some(match self.trigger {

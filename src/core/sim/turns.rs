@@ -1,5 +1,5 @@
-//! A log of the program lines that have had an effect, so that a verdict can name the line behind
-//! an event. A run does not keep this log. It is made on demand, by a replay.
+//! A log of the program lines that clients executed, so that a verdict can cite the line that
+//! caused an event. A normal run does not record it. It is built on demand by replaying the run.
 
 use std::ops::Range;
 
@@ -8,31 +8,31 @@ use super::process::Waiting;
 use super::program::Instr;
 use super::time::Micros;
 
-/// A written line of a client's program, and the task that has run it.
+/// A source line of a client's program, and the task that executed it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ProgramLine {
     /// The client.
     pub client: ProcId,
-    /// The task that has run the line.
+    /// The task that executed the line.
     pub task: usize,
-    /// The task in whose text the line is written. For a `spawn` block, that is the task around it.
+    /// The task whose source contains the line. For a `spawn` block, that is the enclosing task.
     pub written_in: usize,
-    /// The index of the line in that text.
+    /// The index of the line in that task's source, from 0.
     pub index: usize,
 }
 
 /// One execution of a call, a `work`, a `sleep` or a `stop`.
 #[derive(Clone, Debug)]
 pub struct Turn {
-    /// Its line.
+    /// The line that was executed.
     pub line: ProgramLine,
-    /// When it has begun.
+    /// When the execution began.
     pub at: Micros,
-    /// The events that it has caused at once. A library may cause more while the call waits.
+    /// The events that it caused immediately. A client library may cause more while the call waits.
     pub events: Range<EventId>,
-    /// What the call has then waited for.
+    /// What the call waited for, if it blocked.
     pub waiting: Option<Waiting>,
-    /// The last `if`, `until` or `break` that the task has run since its previous turn.
+    /// The last `if`, `until` or `break` that the task executed since its previous turn.
     pub test: Option<ProgramLine>,
 }
 
@@ -43,13 +43,15 @@ pub(super) struct TurnLog {
 }
 
 impl Turn {
+    /// Whether the turn neither caused an event nor waited.
     fn is_silent(&self) -> bool {
         self.events.is_empty() && self.waiting.is_none()
     }
 }
 
 impl TurnLog {
-    /// Logs the execution of an instruction, unless it only computes. The log fills in `turn.test`.
+    /// Logs a call, `work`, `sleep` or `stop`. A branch is only remembered, and becomes the `test`
+    /// of the next turn if that belongs to the same task. Other instructions are ignored.
     pub fn add<Op>(&mut self, instr: &Instr<Op>, mut turn: Turn) {
         let line = turn.line;
         match instr {
@@ -58,7 +60,8 @@ impl TurnLog {
                 let is_own =
                     |test: &ProgramLine| (test.client, test.task) == (line.client, line.task);
                 turn.test = self.test.take().filter(is_own);
-                // A loop of silent calls could otherwise make the log far longer than the record.
+                // Keep only the last of consecutive silent turns, or a loop of them could make the
+                // log far longer than the list of events.
                 self.turns.pop_if(|last| last.is_silent() && turn.is_silent());
                 self.turns.push(turn);
             }

@@ -17,12 +17,12 @@ pub struct Label {
     pub locals: Vec<i64>,
 }
 
-/// Who has received an id that tells a learner nothing.
+/// The owner of an id that means nothing to a learner, such as an etcd lease id.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct OpaqueId {
-    /// The client.
+    /// The client that received the id.
     pub owner: ProcId,
-    /// Its position among that client's ids, from 1.
+    /// 1 for the first id that this client received, 2 for the second, and so on.
     pub number: u32,
 }
 

@@ -53,8 +53,8 @@ pub trait System: Sync {
     fn labeller(&self) -> Labeller {
         |_, _, _| None
     }
-    /// The id that a reply hands out, if it tells a learner nothing, as that of an etcd lease.
-    /// The pictures show the name of the client that has received it instead.
+    /// The id in a reply, if it means nothing to a learner, such as an etcd lease id. Diagrams
+    /// replace it with the name of the client that received it.
     #[doc(hidden)]
     fn opaque_id(&self, _reply: &Body) -> Option<String> {
         None

@@ -57,7 +57,8 @@ impl FrontMatterReader<'_, '_> {
         if scenario.is_some() && table.contains_key("scenarios") {
             f.get("scenarios");
         }
-        // `story_terms.rs` reads these, because a `Lesson` has no place for them.
+        // Mark these keys as known. `story_terms.rs` reads them, since `Lesson` has no fields for
+        // them.
         for key in super::story_terms::KEYS {
             f.get(key);
         }

@@ -28,7 +28,7 @@ pub struct BeatDraft {
     pub mark_byte: usize,
     pub on_byte: usize,
     pub beside_byte: usize,
-    /// It opens on the timing diagram, which `PictureKind` cannot say.
+    /// The beat starts with the timing diagram shown. `PictureKind` has no variant for that.
     pub shows_timing: bool,
 }
 

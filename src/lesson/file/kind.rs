@@ -1,7 +1,7 @@
-//! Recognises what kind of file a command or a file input has been given.
+//! Detects the kind of a file that is passed to a command or opened on the page.
 //!
-//! The content decides, because people rename files. It does so by the top-level keys, so that a
-//! file with mistakes is still recognised, and gets the errors of its own kind.
+//! Detection goes by content, because people rename files. It looks mainly at the top-level keys,
+//! so a file with mistakes is still recognised and gets the error messages for its own kind.
 
 use toml::de::{DeTable, DeValue};
 
@@ -67,7 +67,7 @@ const FIRST_KEYS: [(FileKind, &str); 3] = [
 ];
 
 impl FileKind {
-    /// The kind of a file. Its name decides only where its content leaves a doubt.
+    /// Detects the kind of a file from its content. The name only breaks ties.
     pub fn of(name: &str, bytes: &[u8]) -> FileKind {
         if let Some(kind) = FileKind::of_json(bytes) {
             return kind;
@@ -83,19 +83,20 @@ impl FileKind {
         }
     }
 
-    /// The kind of a file that begins as JSON does. The page's program asks only this, so that it
-    /// needs no TOML parser.
+    /// Detects the kind of a JSON file. `None` if the file does not start like JSON. The web page
+    /// calls only this function, so that it needs no TOML parser.
     pub fn of_json(bytes: &[u8]) -> Option<FileKind> {
         if !input::begins_as_json(bytes) {
             return None;
         } else if input::is_exported_run(bytes) {
             return Some(FileKind::ExportedRun);
         }
+        // Keep only visible ASCII, so that whitespace and the encoding do not affect the match.
         let signs =
             bytes.iter().take(input::MOST_BYTES as usize).filter(|byte| byte.is_ascii_graphic());
         let text = String::from_iter(signs.map(|byte| char::from(*byte)));
         let by_start = FIRST_KEYS.iter().find(|(_, start)| text.starts_with(start));
-        // A tool may have sorted the keys.
+        // A tool may have sorted the keys, so also look for Lockscope's two keys further on.
         let by_key = || {
             FIRST_KEYS[..2].iter().find(|(_, start)| text.contains(&format!(",{}:", &start[1..])))
         };
@@ -113,10 +114,13 @@ impl FileKind {
         TYPICAL_KEYS.iter().map(|(kind, _)| *kind).find(has_name)
     }
 
+    /// Picks the kind with the most typical keys in `text`. `named` is the kind that the file's
+    /// name suggests, which breaks ties.
     fn of_toml(named: Option<FileKind>, text: &str) -> FileKind {
         let (tree, errors) = DeTable::parse_recoverable(text);
         let tree = tree.get_ref();
-        // A line of a program can look like a key, but not like a table.
+        // A program line such as `x = 1` is also valid TOML. So a plain value counts only if the
+        // whole text parses, while a table or an array always counts.
         let has = |key: &&&str| match tree.get(**key).map(toml::Spanned::get_ref) {
             Some(DeValue::Table(_) | DeValue::Array(_)) => true,
             value => value.is_some() && errors.is_empty(),
@@ -135,12 +139,12 @@ impl FileKind {
             };
             (points, is_named)
         };
-        // Among equals, the first one wins.
+        // `max_by_key` returns the last maximum, so reversing makes the first kind win a tie.
         let best = TYPICAL_KEYS.iter().rev().max_by_key(|entry| score(entry));
         best.filter(|entry| score(entry) > (0, false)).map_or(FileKind::Unknown, |(kind, _)| *kind)
     }
 
-    /// The name under which a folder of lessons has the file, if there is only one of its kind.
+    /// The fixed name of this kind of file in a lesson folder, such as `quiz.toml`, if it has one.
     pub const fn file_name(self) -> Option<&'static str> {
         Some(match self {
             FileKind::Playground => "playground.toml",
@@ -153,7 +157,7 @@ impl FileKind {
         })
     }
 
-    /// The kind in a sentence: `a quiz`.
+    /// A noun phrase for messages, such as `a quiz`.
     pub const fn noun(self) -> &'static str {
         match self {
             FileKind::Lesson => "a lesson",
@@ -201,15 +205,16 @@ impl FileKind {
         place.into()
     }
 
-    /// The message for a reader that takes only some kinds, unless this is one of them. `expected`
-    /// names what that reader takes.
+    /// The error message for a file of the wrong kind. `None` if this kind is in `taken` or is
+    /// `Unknown`. `expected` describes what the caller accepts, such as `a problem`.
     pub fn refusal(self, taken: &[FileKind], expected: &str) -> Option<String> {
         (self != FileKind::Unknown && !taken.contains(&self))
             .then(|| format!("found {}, expected {expected}. {}", self.noun(), self.place()))
     }
 }
 
-/// Whether a playground's text has only scenarios, and so adds them to another playground's tabs.
+/// Whether a playground file only adds scenarios to another playground. Such a file defines no tabs
+/// of its own: no `variants`, `scenario.system` or `scenario.clients`.
 pub fn has_only_scenarios(text: &str) -> bool {
     let text = plain(text).0;
     let tree = DeTable::parse_recoverable(&text).0.into_inner();

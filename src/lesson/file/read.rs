@@ -63,7 +63,7 @@ impl Draft {
         &self.surprises
     }
 
-    /// The terms in which the lesson's pictures show its data.
+    /// The labels, value formats and rule names that the lesson defines for its diagrams.
     #[doc(hidden)]
     pub fn story_terms(&self) -> &StoryTerms {
         &self.terms
@@ -171,7 +171,8 @@ impl Draft {
     }
 }
 
-/// The message for a file of another kind, whose errors as a lesson would only mislead.
+/// An error message if the file is of another kind, such as a quiz. Parsing it as a lesson would
+/// give misleading errors. A playground with its own tabs is accepted as a scenario.
 fn other_kind(name: &str, bytes: &[u8]) -> Option<String> {
     let kind = FileKind::of(name, bytes);
     let has_tabs = || input::text(bytes).is_ok_and(|text| !has_only_scenarios(&text));

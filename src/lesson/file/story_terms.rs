@@ -1,4 +1,4 @@
-//! Parses the tables that say in which terms a lesson's pictures show its runs.
+//! Parses the front matter that sets how a lesson's diagrams label and format its data.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,8 @@ use crate::model::Lesson;
 /// The keys of the front matter that this file reads.
 pub const KEYS: [&str; 5] = ["show", "rule", "saga", "schedule", "messages"];
 
-/// Reads the terms of a lesson whose other keys have been read. Offsets are relative to `base`.
+/// Parses the tables in [`KEYS`], and checks the names in them against the already parsed `lesson`.
+/// `base` is the byte offset of the front matter in the file.
 pub fn story_terms(
     source: &mut Source<'_>,
     tree: &DeTable<'_>,
@@ -38,7 +39,7 @@ pub fn story_terms(
     }
 }
 
-/// The cells of a scenario, and its columns as `TABLE.COLUMN`.
+/// The names of a scenario's cells, and of its columns as `TABLE.COLUMN`.
 fn data_names(scenario: &Scenario) -> Vec<String> {
     let of_resources = scenario.resources.values().flat_map(|resource| resource.cells.keys());
     let cells = scenario.cells.keys().chain(of_resources).cloned();
@@ -50,6 +51,7 @@ fn data_names(scenario: &Scenario) -> Vec<String> {
 }
 
 impl FrontMatterReader<'_, '_> {
+    /// Parses `show`, whose keys must be cells or columns of one of the scenarios.
     fn shown_values(
         &mut self,
         value: &TomlValue<'_>,
@@ -78,6 +80,7 @@ impl FrontMatterReader<'_, '_> {
         Some(values)
     }
 
+    /// Parses one entry of `show`: either a format alone, or `{ label, as }`.
     fn value_terms(&mut self, value: &TomlValue<'_>) -> Option<ValueTerms> {
         if !matches!(value.get_ref(), DeValue::Table(_)) {
             return Some(ValueTerms { label: None, format: Some(self.value_format(value)?) });
@@ -141,7 +144,8 @@ impl FrontMatterReader<'_, '_> {
         Some(MessageTerms { format, keys: keys.unwrap_or_default() })
     }
 
-    /// Reads a name that has to be one of the known ones.
+    /// Reads the required field `key`, and reports an error unless its value is in `known`. `one`
+    /// and `several` are the nouns for that error, such as `a cell` and `cells`.
     fn known_name(
         &mut self,
         fields: &mut Fields<'_, '_>,
@@ -162,6 +166,7 @@ impl FrontMatterReader<'_, '_> {
         None
     }
 
+    /// Parses `[[rule]]` into a map from each condition's text to its name.
     fn rules(
         &mut self,
         value: &TomlValue<'_>,

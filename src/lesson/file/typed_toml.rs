@@ -1,5 +1,5 @@
-//! Reads a TOML file into a type that serde describes, and tells its author about a mistake in the
-//! words that the reader of lessons uses.
+//! Deserialises a TOML file with serde, and rewrites serde's errors in the style of the lesson
+//! parser's: "found …, expected …".
 
 use std::ops::Range;
 
@@ -13,7 +13,7 @@ use super::toml_errors::syntax_errors;
 use super::toml_reader::short;
 use crate::position::SourcePosition;
 
-/// The search for an unknown key reads the file at most this many times more.
+/// How many times `read_toml` may deserialise again while it looks for an unknown key.
 const MOST_RETRIES: usize = 30;
 
 /// Reads a text from [`super::plain_toml`]. The spans in the result are bytes of that text.
@@ -32,8 +32,9 @@ pub fn read_toml<T: DeserializeOwned>(text: &str) -> Result<T, Located> {
         Ok(value) => return Ok(value),
         Err(error) => error,
     };
-    // A misspelt or misplaced key also leaves another table incomplete, and serde may come to that
-    // table first. The key is the mistake to report, so this looks for it without that table.
+    // A misspelt or misplaced key can leave another table incomplete, and serde may report that
+    // table first. The key is the more useful error, so remove each failing value and retry until
+    // an unknown key turns up.
     let mut error = first.clone();
     for _ in 0..MOST_RETRIES {
         if is_unknown_key(&error) {
@@ -81,6 +82,7 @@ fn remove(table: &mut DeTable<'_>, span: &Range<usize>) -> bool {
     key.is_some_and(|key| table.remove(&key).is_some())
 }
 
+/// Like `remove`, for the values nested in a table or an array.
 fn remove_below(value: &mut DeValue<'_>, span: &Range<usize>) -> bool {
     match value {
         DeValue::Table(table) => remove(table, span),
@@ -96,7 +98,8 @@ fn remove_below(value: &mut DeValue<'_>, span: &Range<usize>) -> bool {
     }
 }
 
-/// `first` is the error that serde has come to first, which may be the lack of this very key.
+/// Builds the message for the unknown key in `error`. `first` is serde's first error. If it says
+/// that the same key is missing elsewhere, the message points to the table where the key belongs.
 fn unknown_key(text: &str, error: &Error, first: &Error) -> Located {
     let mut known = names(error);
     let key = short(known.next().unwrap_or_default());
@@ -111,6 +114,8 @@ fn unknown_key(text: &str, error: &Error, first: &Error) -> Located {
     Located { place: place_of(text, error), message: format!("found the key `{key}`{advice}") }
 }
 
+/// Rewrites serde's message for a missing key, an unknown choice or a wrong type, with a hint on
+/// what to write instead. Other messages are returned unchanged.
 fn in_plain_words(text: &str, error: &Error) -> String {
     let said = error.message();
     let mut named = names(error);
@@ -147,6 +152,7 @@ fn in_plain_words(text: &str, error: &Error) -> String {
         "a sequence" => format!("a list in brackets: {}", written(format!("[{value}]"))),
         "a string" => format!("one text in quotes, such as {}", written("\"…\"".into())),
         "a boolean" => format!("{} or `false`, without quotes", written("true".into())),
+        // Serde names integer types as `i64`, `u32` and so on.
         _ if expected.starts_with(['i', 'u']) => {
             let sign = if expected.starts_with('u') { " from 0" } else { "" };
             format!("a whole number{sign} without quotes, such as {}", written("3".into()))

@@ -306,8 +306,8 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    /// Checks that a beat links to each variant that has `shows` or `at`, unless a goal or a task
-    /// can use those.
+    /// Checks that a beat links to each variant that has `shows` or `at`. A variant with the same
+    /// setup as a goal or a task needs no link, because it can explain a learner's attempt.
     fn linked(&mut self, lesson: &Lesson, variant: &Variant) {
         let key = match (&variant.shows, &variant.at) {
             (Some(_), _) => "shows",

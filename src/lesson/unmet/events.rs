@@ -86,7 +86,7 @@ fn phrase(run: &Run, event: &EventRef) -> (String, String) {
         verb += &format!(" for the {nth} time");
     }
     let name = narrate::with_article(&node.label);
-    // A server does these things itself: “the storage has yet to reject a request”.
+    // Use the active voice for a server: “the storage has yet to reject a request”.
     let active = [("be rejected", "reject"), ("be accepted", "accept")];
     let active = active.iter().find(|(passive, _)| verb.starts_with(passive));
     if let Some((passive, active)) = active.filter(|_| node.kind != NodeKind::Client) {

@@ -188,7 +188,7 @@ pub fn is_regained(run: &Run, grant: Grant, id: EventId) -> bool {
     earlier.next_back().is_some_and(|belief| belief.to < run.record.event(id).at)
 }
 
-/// The lock, the start and the end of each grant up to a time.
+/// (lock, start, end) for each grant that began by `now`. The end is capped at `now`.
 pub fn past_holds(run: &Run, now: Micros) -> Vec<(LockId, Micros, Micros)> {
     let all = run.judgement.intervals.iter();
     let truths = all.filter(|own| own.kind == IntervalKind::Truth && own.from <= now);

@@ -147,7 +147,7 @@ impl NodeState {
         *self = NodeState { process, write: self.write, written: self.written, ..Self::default() };
     }
 
-    /// Whether it has released its lock, and has not asked for it again.
+    /// Whether the client has released its lock, and has not asked for it again.
     pub fn has_released(&self) -> bool {
         self.let_go == Some(BeliefEnd::Released)
     }

@@ -1,5 +1,5 @@
-//! Explains harm that no lost lock explains: a client has worked without the lock, or with one that
-//! keeps nobody out.
+//! Explains harm in runs where no client lost its lock: a client worked without the lock, or with a
+//! lock that did not exclude the others.
 
 use lockscope_core::judge::{Ask, Finding, Interval, IntervalKind, Mode, Operation, Testimony};
 use lockscope_core::sim::{EventId, ProcId};
@@ -8,6 +8,8 @@ use super::trace::Cause;
 use crate::narrator::Narrator;
 
 impl Narrator<'_> {
+    /// Describes how a client misused the lock. `None` if a lost lock already explains the harm, or
+    /// if no misuse is found.
     pub(crate) fn misuse(&self, cause: &Cause) -> Option<String> {
         if !cause.losses.is_empty() || !self.uses_locks() {
             return None;
@@ -24,7 +26,8 @@ impl Narrator<'_> {
             .or_else(|| self.granted_twice(holds?))
     }
 
-    /// The holds of the last two clients that have had a lock at once, before the result shows.
+    /// The two holds in the last overlap up to the event that shows the result, the earlier hold
+    /// first.
     fn overlapping_holds(&self, cause: &Cause) -> Option<[&Interval; 2]> {
         let (overlap, lock) =
             self.judged.findings.iter().rev().find_map(|finding| match *finding {
@@ -37,7 +40,8 @@ impl Narrator<'_> {
         Vec::from_iter(holds).last_chunk().copied()
     }
 
-    /// A pooled session grants its lock to each client that gets that session.
+    /// Says that the second client got the lock while the first held it. Adds a sentence if a
+    /// connection pool gave both the same session, since they then share that session's locks.
     fn granted_twice(&self, [first, second]: [&Interval; 2]) -> Option<String> {
         let (who, holder) = (self.name(second.client), self.name(first.client));
         let (lock, cited) =
@@ -52,7 +56,7 @@ impl Narrator<'_> {
         ))
     }
 
-    /// The first read or write of an operation's critical section that ran without the lock.
+    /// Describes the first read or write in `op`'s critical section that ran without the lock.
     fn unlocked_access(&self, op: &Operation, last: EventId) -> Option<String> {
         let client = op.section.client;
         let accesses = self.notes_of(client, last).filter(|(id, note)| {
@@ -66,8 +70,9 @@ impl Narrator<'_> {
         Some(format!("{who} ran {cited} without {lock}.{test}"))
     }
 
-    /// A further sentence on the call and the test after which a client has stopped asking for the
-    /// lock, and has gone on.
+    /// Explains why a client went on after its last lock request before the event `before`. Returns
+    /// a sentence with a leading space: ` After CALL, CONDITION let it go on.` or
+    /// ` It went on after CALL without a test.`
     pub(super) fn decision(&self, client: ProcId, before: EventId) -> Option<String> {
         let mut notes = self.notes_of(client, before);
         let (asked, _) = notes
@@ -88,6 +93,7 @@ impl Narrator<'_> {
         None
     }
 
+    /// Says that the client of `op` held the lock only in shared mode at event `id`, if it did.
     fn shared_hold(&self, op: &Operation, id: EventId) -> Option<String> {
         let client = op.section.client;
         let hold = self.holders(op.lock, id).into_iter().find(|truth| truth.client == client)?;
@@ -101,8 +107,9 @@ impl Narrator<'_> {
             .then(|| format!("{who} took {lock}{with}, so other clients could share it."))
     }
 
-    /// A sentence on how two clients came to hold a lock that is a row of a table. It names the last
-    /// changes of that table before the second client got the lock.
+    /// Explains how two clients both came to hold a lock that is a table row. It cites the last two
+    /// changes to the table between the two acquisitions. If there were none, it says why the
+    /// second client went on.
     fn row_taken_twice(&self, [first, second]: [&Interval; 2]) -> Option<String> {
         let lock = Some(first.lock).filter(|lock| self.run.is_unserved(*lock))?;
         let (taken, row) = self

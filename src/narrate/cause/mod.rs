@@ -6,7 +6,7 @@
 //! | of a harm | `trace.rs` | `loss.rs`, `faults.rs` | `words.rs`, `misuse.rs` |
 //! | of a stall | `obstacle.rs` | `vote.rs`, `retention.rs`, `rows.rs` | `obstacle_words.rs` |
 //!
-//! Both chains end at a request, and `request.rs` finds the program line that has sent it.
+//! Both chains end at a request, and `request.rs` finds the program line that sent it.
 
 mod faults;
 mod loss;

@@ -13,7 +13,7 @@ use super::retention::Retention;
 use super::vote::Vote;
 use crate::narrator::Narrator;
 
-/// A request that has waited less may still run into its timeout.
+/// A client that has waited this long for a reply is assumed to have no timeout.
 const LONGEST_TIMEOUT: Micros = Micros::from_secs(10);
 
 /// One link in the answer to "Why does this client not go on?"
@@ -22,9 +22,9 @@ pub(super) enum Obstacle<'r> {
     Row(ProcId),
     /// This node is down, paused or cut off, or else the quorum behind it is.
     Silence(ProcId),
-    /// This request of its own, or the reply to it, has been lost, and no timeout ends the wait.
+    /// This request of the client, or its reply, was lost, and no timeout ends the wait.
     Unanswered(MsgId),
-    /// In this event, its session has expired and has taken its queue entry with it.
+    /// This event deleted the client's queue entry because its session expired.
     SessionExpired(EventId),
     /// It waits on the watch of this request, whose entry had already gone.
     VanishedEntry(EventId),
@@ -39,27 +39,27 @@ pub(super) enum Obstacle<'r> {
     Holder(&'r Interval),
     /// This grant has ended, but has taken too much of the run.
     LongHold(&'r Interval),
-    /// In this event, a request of this client has created the key, lease or entry that is in the way.
+    /// In this event, the given client's request created the blocking key, lease or queue entry.
     Origin(ProcId, EventId),
-    /// In this event, a statement has locked the row that is in the way.
+    /// In this event, a statement locked the row that the client waits for.
     RowLock(EventId),
-    /// In this event, a statement matches no row, or finds its key taken.
+    /// In this event, a statement matched no row, or hit a duplicate key.
     FailedStatement(EventId),
-    /// `now()` stands still since this `BEGIN`.
+    /// `now()` keeps returning the time of this `BEGIN`, because the transaction is still open.
     FrozenTime(&'r Turn),
-    /// In this event, a statement has written the row that makes others fail.
+    /// In this event, a statement wrote the row that makes the client's statement fail.
     RowWrite(EventId),
-    /// A client that has the lock is still in this turn, and has been for long.
+    /// The holder is still in this turn, which has taken at least half of its time with the lock.
     LongTurn(&'r Turn),
-    /// A client that has the lock has ended its program with this line.
+    /// The holder ended its program at this line.
     Stopped(ProgramLine),
-    /// After this test, a client has turned down a lock that it had got.
+    /// The client acquired the lock, but did not use it after evaluating this condition.
     Test(ProgramLine),
-    /// A client has the lock, but this test does not let it leave its loop.
+    /// The client holds the lock, but this condition keeps it in its loop.
     LoopTest(ProgramLine),
-    /// A client has the lock, and this call of it has failed so many times since.
+    /// Since the holder got the lock, its acquire call on this line was refused this many times.
     Failures(ProgramLine, usize),
-    /// In this event, the holder sets its key again, so that its value can be another one.
+    /// In this event, the holder set its key again, possibly to a different value.
     SetAgain(EventId),
     /// It has got the lock this many times in a row, and has not acted on it.
     UnusedGrants(usize),
@@ -140,7 +140,8 @@ impl<'r> Narrator<'r> {
         self.expired_session(waiter).into_iter().chain(nearest).collect()
     }
 
-    /// The obstacle if a client waits without a timeout for a request that has been lost.
+    /// `Unanswered` if the client's main task still waits for a request that was lost, or whose
+    /// reply was lost, and no timeout is expected to end the wait.
     fn lost_request(
         &self,
         &Waiter { client, last, ref world, .. }: &Waiter,
@@ -156,7 +157,8 @@ impl<'r> Narrator<'r> {
         (hangs && !has_gone_on && is_overdue).then_some(Obstacle::Unanswered(request))
     }
 
-    /// The expiry that has removed a waiter's queue entry, if the client has not made a new one.
+    /// `SessionExpired` if an expiry removed the waiter's queue entry since it last asked for the
+    /// lock.
     fn expired_session(&self, &Waiter { client, last, .. }: &Waiter) -> Option<Obstacle<'r>> {
         let mut since = between(self.run, EventId(0), last).take_while(|(_, event)| {
             let enters =
@@ -167,7 +169,7 @@ impl<'r> Narrator<'r> {
         Some(Obstacle::SessionExpired(id))
     }
 
-    /// The waiters whose queue entries an event deletes because their sessions have expired.
+    /// The waiting clients whose queue entries event `id` deletes because their sessions expired.
     pub(crate) fn expired_waiters(&self, id: EventId) -> Vec<ProcId> {
         let Some(Testimony::Line(lock, after)) = self.run.record.event(id).note() else {
             return Vec::new();
@@ -189,8 +191,8 @@ impl<'r> Narrator<'r> {
         gone.map(|seat| seat.client).filter(has_lapsed).collect()
     }
 
-    /// The event that has created what a grant rests on. In a queue, the entry can be much older
-    /// than the grant.
+    /// `Origin` with the event that created the key, lease or queue entry behind a grant. A queue
+    /// entry can be much older than its grant.
     fn origin(&self, truth: &Interval) -> Option<Obstacle<'r>> {
         let Mechanism::Queue(_) = self.run.mechanism() else {
             return Some(Obstacle::Origin(truth.client, truth.began));
@@ -208,8 +210,9 @@ impl<'r> Narrator<'r> {
         Some(Obstacle::Origin(truth.client, created))
     }
 
-    /// The line at which a client that has had the lock since an event has stopped, or has spent
-    /// most of that time.
+    /// Explains what `holder` has been doing since it got the lock in the event `since`: its
+    /// program ended, it spent at least half of that time in its current turn, or it keeps failing
+    /// to acquire.
     pub(super) fn inactivity(&self, holder: ProcId, since: EventId) -> Option<Obstacle<'r>> {
         let last = self.last()?;
         let at = |id| self.run.record.event(id).at;
@@ -224,7 +227,8 @@ impl<'r> Narrator<'r> {
         is_long.then_some(Obstacle::LongTurn(turn)).or_else(|| self.failures(holder, since))
     }
 
-    /// The request for a lock with which a client that has it keeps failing.
+    /// `Failures` for the line of the holder's latest refused acquire, if that line was refused
+    /// more than once after the event `since`.
     fn failures(&self, holder: ProcId, since: EventId) -> Option<Obstacle<'r>> {
         let notes = self.notes_of(holder, self.last()?).take_while(|(id, _)| *id > since);
         let refused =
@@ -235,7 +239,8 @@ impl<'r> Narrator<'r> {
         (count > 1).then_some(Obstacle::Failures(line, count))
     }
 
-    /// The test that could have ended the loop of a client that has got the lock meanwhile.
+    /// `LoopTest` for the last `until` or `break` condition that the holder evaluated after it got
+    /// the lock.
     fn loop_test(&self, truth: &Interval, last: EventId) -> Option<Obstacle<'r>> {
         let since =
             self.turns_of(truth.client, last).take_while(|turn| turn.events.start > truth.began);
@@ -246,7 +251,8 @@ impl<'r> Narrator<'r> {
         since.filter_map(|turn| turn.test).find(ends_loop).map(Obstacle::LoopTest)
     }
 
-    /// The holder's last `SET` of a key that it already had. A single Redis reports no new grant then.
+    /// The holder's last `SET` of a key that it already held. A single Redis server reports no new
+    /// grant for it.
     pub(crate) fn set_again(&self, truth: &Interval, last: EventId) -> Option<EventId> {
         let mut since = self.notes_of(truth.client, last).take_while(|(id, _)| *id > truth.began);
         let (id, _) = since.find(|(id, note)| {
@@ -255,7 +261,8 @@ impl<'r> Narrator<'r> {
         Some(id)
     }
 
-    /// The test after which a client has last asked again for a lock that it had just got.
+    /// `Test` for the condition that the client evaluated after its last successful acquire, if it
+    /// has not read or written since.
     fn turned_down(&self, &Waiter { client, last, .. }: &Waiter) -> Option<Obstacle<'r>> {
         let mut notes =
             self.notes_of(client, last).take_while(|(_, note)| note.operation().is_none());
@@ -451,7 +458,8 @@ impl<'r> Narrator<'r> {
         found
     }
 
-    /// Where a grant comes from, and why it lasts.
+    /// The obstacles that explain a grant: the request that created it, why it has not ended, and,
+    /// if it is still open, what its holder is doing.
     pub(super) fn why_held(&self, truth: &Interval) -> Vec<Obstacle<'r>> {
         let reasons = self.retention(truth).into_iter();
         let reasons = reasons.map(|why| Obstacle::Retention(truth.grant, why));

@@ -19,7 +19,7 @@ use crate::sentence::sentence;
 pub struct Explanation {
     /// One or more sentences.
     pub words: String,
-    /// The program line that the words name.
+    /// The program line that the text cites, if any.
     pub line: Option<ProgramLine>,
 }
 
@@ -62,7 +62,7 @@ impl Narrator<'_> {
             };
             next = self.keeper(&obstacles).filter(can_wait).and_then(|client| self.waiter(client));
         }
-        // Two clients in a chain can be kept out by the same grant.
+        // Drop repeated sentences. Two clients in the chain can be blocked by the same grant.
         let mut said = Vec::new();
         chain.retain(|step| {
             let is_new = !said.contains(&step.words);
@@ -72,7 +72,8 @@ impl Narrator<'_> {
         chain
     }
 
-    /// The client whose lock or row is among these obstacles.
+    /// The first client in `obstacles` that holds the lock, or that locked or wrote the blocking
+    /// row.
     fn keeper(&self, obstacles: &[Obstacle]) -> Option<ProcId> {
         obstacles.iter().find_map(|obstacle| match obstacle {
             Obstacle::Holder(truth) => Some(truth.client),
@@ -82,8 +83,9 @@ impl Narrator<'_> {
         })
     }
 
-    /// The clients that wait for each other, and keep this one waiting. It can be one client that
-    /// waits for itself.
+    /// Follows the wait-for chain from `client`, and returns the clients in the cycle that it
+    /// reaches, if any. The cycle need not include `client`, and can be one client waiting for
+    /// itself.
     pub(crate) fn cycle_behind(&self, client: ProcId) -> Option<Vec<ProcId>> {
         let mut chain = vec![client];
         loop {
@@ -95,7 +97,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// Where the grant of a holder that has stopped working comes from, and why it lasts.
+    /// Explains how `client` got the lock that it holds at the end, and why it still holds it.
     pub(crate) fn why_still_held(&self, client: ProcId) -> Option<String> {
         let truth =
             self.after(self.last()?).truths(self.run).find(|truth| truth.client == client)?;
@@ -112,7 +114,7 @@ impl Narrator<'_> {
         explained.collect()
     }
 
-    /// The line that has caused an obstacle, if a single one has.
+    /// The program line that caused an obstacle, if a single line did.
     fn line_of_obstacle(&self, waiter: &Waiter, obstacle: &Obstacle) -> Option<ProgramLine> {
         let &Waiter { client, last, .. } = waiter;
         let (client, event) = match *obstacle {
@@ -218,7 +220,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// The obstacles that say what one line has done. Without that line, they are not worth telling.
+    /// Describes an obstacle whose sentence is about one program line, such as
+    /// `A took the lock at 1 s with “acquire” (line 2).` `None` for the other obstacles.
     fn step_in_words(&self, obstacle: &Obstacle, line: ProgramLine) -> Option<String> {
         let (who, cited) = (self.name(line.client), self.cite(line));
         let did =
@@ -270,7 +273,7 @@ impl Narrator<'_> {
         moment(self.run.record.event(event).at)
     }
 
-    /// `inserted row 1 of “guard”`
+    /// Describes the row change in an event: `inserted row 1 into “guard”`.
     pub(super) fn row_change(&self, event: EventId) -> Option<String> {
         let change = self.report(event)?;
         let (row, table) = (change.value?, quoted(change.text.as_deref()?));
@@ -372,7 +375,7 @@ impl Narrator<'_> {
         if clauses.is_empty() { String::new() } else { format!(" {}.", and(&clauses)) }
     }
 
-    /// The last refusal of a client's request for the lock since a grant.
+    /// The last event that refused the waiter's acquire since the grant `truth` began.
     pub(super) fn refusal_since(&self, truth: &Interval, waiter: &Waiter) -> Option<EventId> {
         let mut since = between(self.run, truth.began, waiter.last);
         let (id, _) = since.find(|(_, event)| match event.note() {
@@ -382,8 +385,8 @@ impl Narrator<'_> {
         Some(id)
     }
 
-    /// Says how the grant `truth` is in a client's way, and what would end it. `retry` is the line
-    /// that the client's own grant refuses.
+    /// Says how the grant `truth` blocks a client, and what would end it. If the grant is the
+    /// client's own, `retry` cites the line of its refused retry.
     fn holder_in_words(
         &self,
         waiter: &Waiter,
@@ -411,7 +414,7 @@ impl Narrator<'_> {
         } else if has_given_up {
             return Some(format!("{who} gave up while {holder} held {lock}."));
         }
-        // While somebody keeps renewing a lease, nobody knows when it will expire.
+        // Give no expiry time for a lease that is still being renewed.
         let expiry = match self.why_unexpired(truth, self.last()?) {
             Some(Retention::RenewedByOther(_)) => {
                 let is_down = if world.is_down(truth.client) { " but is down" } else { "" };
@@ -474,7 +477,7 @@ impl Narrator<'_> {
                 let (by, at) = (self.name(renewal.by), self.time_of(renewal.event));
                 format!("At {at}, {by} gave it a TTL of {}{with}.", span(renewal.ttl?))
             }
-            // The validity time of a quorum is less than the keys' TTL.
+            // For a quorum lock this is the validity time, which is shorter than the keys' TTL.
             Retention::Ttl(ttl) if self.run.mechanism() == Mechanism::Quorum => {
                 format!("Its validity time is {}.", span(*ttl))
             }

@@ -11,15 +11,16 @@ use crate::adversary::request_of;
 use crate::format::quoted;
 use crate::narrator::Narrator;
 
-/// The events that tell how a statement on rows has ended. The first four also name its request.
+/// The kinds of event that report a SQL statement's result. The first four are also the names of
+/// the corresponding requests.
 const ROW_RESULTS: [&str; 7] =
     ["select", "insert", "update", "delete", "no-row", "conflict", "skip"];
 
-/// A verdict shortens a line with more characters.
+/// `cite` truncates code that has more characters than this.
 const LONGEST_CODE: usize = 64;
 
-/// The client's request that has led to an event. For an event at that client, it is the last
-/// request that the client has sent.
+/// The request of `client` that caused event `id`. For an event at the client itself, this is the
+/// last request that it sent.
 pub fn request_behind(run: &Run, id: EventId, client: ProcId) -> Option<&MessageInfo<Body>> {
     let (record, event) = (&run.record, run.record.event(id));
     let is_own = |message: &&MessageInfo<Body>| message.from == client;
@@ -40,7 +41,7 @@ pub fn request_behind(run: &Run, id: EventId, client: ProcId) -> Option<&Message
     match event.note() {
         Some(Testimony::Own(own)) if ROW_RESULTS.contains(&own.spec.kind) => {
             let verb = if own.spec.kind == "conflict" { "insert" } else { own.spec.kind };
-            // A connection that has been closed gets no reply.
+            // A closed connection gets no reply, so fall back on the last request of that name.
             let named = || requests.clone().find(|request| request.body.name == verb);
             answered_statement(run, id).filter(is_own).or_else(named).or_else(|| requests.next())
         }
@@ -50,8 +51,9 @@ pub fn request_behind(run: &Run, id: EventId, client: ProcId) -> Option<&Message
     }
 }
 
-/// A statement can wait for a row while its client sends others on a new connection. So the reply
-/// that follows its result tells the statement, and not the latest request.
+/// The SQL request that produced the event `result`, found through the reply that the server sends
+/// at the same instant. It need not be the client's latest request, because a statement can wait
+/// for a row while the client sends others on a new connection.
 fn answered_statement(run: &Run, result: EventId) -> Option<&MessageInfo<Body>> {
     let event = run.record.event(result);
     let at_once =
@@ -64,8 +66,8 @@ fn answered_statement(run: &Run, result: EventId) -> Option<&MessageInfo<Body>> 
     answered.find(|request| request.from == client && ROW_RESULTS.contains(&request.body.name))
 }
 
-/// The message that a server is handling in an event. After a pause, that need not be the last one
-/// that has arrived.
+/// The message that a server is handling in event `id`. After a pause, it may not be the last one
+/// that arrived.
 fn handled_message(run: &Run, id: EventId) -> Option<&MessageInfo<Body>> {
     let (record, node) = (&run.record, run.record.event(id).node);
     if run.names().node(node).kind == NodeKind::Client {
@@ -79,8 +81,8 @@ fn handled_message(run: &Run, id: EventId) -> Option<&MessageInfo<Body>> {
     })
 }
 
-/// The line that has caused an event at a client. `None` for what a library does by itself, such as
-/// a watchdog's renewal.
+/// The program line that caused an event at a client. `None` for what a client library does by
+/// itself, such as a watchdog's renewal.
 pub fn program_line(run: &Run, id: EventId) -> Option<ProgramLine> {
     let narrator = Narrator::of(run);
     let (id, client) = (first_attempt(run, id), run.record.event(id).node);
@@ -88,7 +90,7 @@ pub fn program_line(run: &Run, id: EventId) -> Option<ProgramLine> {
     if let Some(turn) = earlier.clone().next().filter(|turn| turn.events.contains(&id)) {
         return Some(turn.line);
     }
-    // Otherwise a library has caused it, for a call that is still waiting.
+    // Otherwise the client library may have caused it on behalf of a call that is still waiting.
     let tasks = 0..run.names().tasks.get(usize::from(client.0))?.len();
     let event = run.record.event(id);
     let asks = match event.note() {
@@ -103,12 +105,14 @@ pub fn program_line(run: &Run, id: EventId) -> Option<ProgramLine> {
             && narrator.is_under_way(turn, id)
     };
     let latest = tasks.filter_map(|task| earlier.clone().find(|turn| turn.line.task == task));
+    // If several tasks are waiting, prefer the call whose verb matches the event.
     let has_other_verb =
         |turn: &&Turn| turn.waiting.map(|own| own.verb) != Some(event::kind(event));
     latest.filter(fits).min_by_key(has_other_verb).map(|turn| turn.line)
 }
 
-/// A library may retry a release long after the program has moved on.
+/// If event `id` is a retry of a release, returns the first attempt, and otherwise `id`. A library
+/// may retry long after the program has left the line that asked for the release.
 fn first_attempt(run: &Run, id: EventId) -> EventId {
     let event = run.record.event(id);
     let Some(&Testimony::Ask { lock, ask, first: false, .. }) = event.note() else { return id };
@@ -118,7 +122,7 @@ fn first_attempt(run: &Run, id: EventId) -> EventId {
 }
 
 impl<'r> Narrator<'r> {
-    /// A client's turns that have begun by an event, the latest first.
+    /// A client's turns that began at or before the event `last`, the latest first.
     pub(super) fn turns_of(
         &self,
         client: ProcId,
@@ -129,7 +133,8 @@ impl<'r> Narrator<'r> {
         begun.iter().rev().filter(move |turn| turn.line.client == client)
     }
 
-    /// Whether the task of its latest turn has neither ended nor crashed before an event.
+    /// Whether the task that began `turn` is still running at event `id`: neither it nor the main
+    /// task has ended, and the client has not crashed.
     fn is_under_way(&self, turn: &Turn, id: EventId) -> bool {
         let mut since = between(self.run, turn.events.start, id);
         !since.any(|(_, event)| {
@@ -146,15 +151,15 @@ impl<'r> Narrator<'r> {
         self.last_main_turn(client, id).filter(|turn| self.is_under_way(turn, id))
     }
 
-    /// The latest turn of a client's main task. One such as `await` can follow the event without
-    /// causing another.
+    /// The latest turn of a client's main task at event `id`. This includes a turn that began right
+    /// after `id` and caused no event, such as an `await`.
     pub(super) fn last_main_turn(&self, client: ProcId, id: EventId) -> Option<&'r Turn> {
         let mut turns = self.turns_of(client, EventId(id.0 + 1));
         turns
             .find(|turn| turn.line.task == 0 && (turn.events.start <= id || turn.events.is_empty()))
     }
 
-    /// The line of a client that has led to an event, at that client or at a server.
+    /// The line of `client`'s program that caused event `id`, at that client or at a server.
     pub(crate) fn line_behind(&self, id: EventId, client: ProcId) -> Option<ProgramLine> {
         if self.run.record.event(id).node == client {
             return program_line(self.run, id);
@@ -166,14 +171,15 @@ impl<'r> Narrator<'r> {
         )
     }
 
-    /// The test with which a client has judged the reply that arrives in an event.
+    /// The condition that a client evaluated between event `id`, where a reply arrives, and its
+    /// next turn.
     pub(super) fn test_after(&self, id: EventId) -> Option<ProgramLine> {
         let (all, client) = (turns(self.run), self.run.record.event(id).node);
         let later = &all[all.partition_point(|turn| turn.events.start <= id)..];
         later.iter().find(|turn| turn.line.client == client)?.test
     }
 
-    /// A line's statement on one line, without its comments.
+    /// The source of the statements at `line`, joined into one line and without comments.
     pub(super) fn code(&self, line: ProgramLine) -> String {
         let text = &self.run.names().programs[usize::from(line.client.0)][line.written_in];
         let all = statements(text);
@@ -181,12 +187,14 @@ impl<'r> Narrator<'r> {
         Vec::from_iter(on_line.flat_map(|statement| statement.code.split_whitespace())).join(" ")
     }
 
-    /// Whether a line is a command for the server, and not a call of a library.
+    /// Whether a line is a raw server command, such as `SET` or `UPDATE`, rather than a library
+    /// call.
     pub(super) fn is_typed(&self, line: ProgramLine) -> bool {
         self.code(line).starts_with(char::is_uppercase)
     }
 
-    /// `“DEL lock” (line 3)`, and its task if that is not the main one.
+    /// Quotes a line for a verdict: `“DEL lock” (line 3)`. Also names its task, unless that is the
+    /// main task.
     pub(crate) fn cite(&self, line: ProgramLine) -> String {
         let mut code = self.code(line);
         if let Some((end, _)) = code.char_indices().nth(LONGEST_CODE) {

@@ -23,18 +23,18 @@ pub(super) enum Retention {
     RenewedByOther(Renewal),
     /// Its holder's program has ended without a release.
     NeverReleased,
-    /// Its holder has acquired it again with this request, and has released only one hold.
+    /// Its holder acquired it again in this event, and has released it less often than acquired.
     OuterHoldLeft(EventId),
     RenewedByHolder(Renewal),
     TtlRemoved(Renewal),
-    /// Its last renewal is another client's, or has given it a longer TTL than its grant.
+    /// Its last renewal came from another client, or set a longer TTL than the original one.
     TtlRaised(Renewal),
     Ttl(Micros),
 }
 
 impl Narrator<'_> {
-    /// Why the holder has not freed a grant, and why it has not expired. `truth` is the time for
-    /// which the servers have a client as the holder.
+    /// The reasons why a grant still exists: why its holder has not released it, then why it has
+    /// not expired. `truth` is the interval in which the servers consider the client the holder.
     pub(super) fn retention(&self, truth: &Interval) -> Vec<Retention> {
         let Some(last) = self.last() else { return Vec::new() };
         if self.outlives_session(truth, last) {
@@ -48,7 +48,8 @@ impl Narrator<'_> {
         of_holder.into_iter().chain(self.why_unexpired(truth, last)).collect()
     }
 
-    /// The first reason that applies, from a program's mistakes down to a plain TTL.
+    /// Why a grant has not expired by the event `last`. Returns the first reason that applies,
+    /// checking for mistakes in a program before falling back on the plain TTL.
     pub(super) fn why_unexpired(&self, truth: &Interval, last: EventId) -> Option<Retention> {
         let holder = truth.client;
         let renewals =
@@ -60,7 +61,8 @@ impl Narrator<'_> {
                     _ => None,
                 }
             }));
-        // Whoever renews a lock once has only set its TTL.
+        // It takes two renewals by others to count as keeping the lock alive. One only sets the
+        // TTL.
         let mut foreign =
             renewals.iter().filter(|renewal| renewal.by != holder && renewal.ttl.is_some());
         if let Some((latest, _)) = foreign.next().zip(foreign.next()) {
@@ -82,13 +84,13 @@ impl Narrator<'_> {
         }
     }
 
-    /// Whether a later request has taken away the TTL that a grant had.
+    /// Whether a later request removed the grant's TTL.
     pub(crate) fn has_lost_ttl(&self, truth: &Interval, last: EventId) -> bool {
         matches!(self.why_unexpired(truth, last), Some(Retention::TtlRemoved(_)))
     }
 
-    /// The last `acquire` of a holder that has released a reentrant lock, but less often than it
-    /// has acquired it.
+    /// The holder's last successful `acquire` of a reentrant lock, if it has released the lock at
+    /// least once, but less often than it acquired it.
     fn inner_acquire(&self, truth: &Interval, last: EventId) -> Option<EventId> {
         let [acquires, releases] = [Ask::Acquire, Ask::Release].map(|ask| {
             let since = self.notes_of(truth.client, last).take_while(|(id, _)| *id > truth.began);

@@ -1,5 +1,5 @@
-//! Follows a lock in a table back to the statement that has written its row. No server knows the
-//! holder of such a lock, so only the history of the table tells.
+//! Traces a lock that is stored in a table back to the statement that wrote its row. No server
+//! tracks the holder of such a lock, so it has to be worked out from the table's history.
 
 use lockscope_core::internal::Turn;
 use lockscope_core::judge::{IntervalKind, OwnEvent, Testimony, WaitFor};
@@ -9,11 +9,11 @@ use super::loss::between;
 use super::obstacle::{Obstacle, Waiter};
 use crate::narrator::Narrator;
 
-/// The ways to write `now()`.
+/// SQL expressions that return the start time of the current transaction.
 const TRANSACTION_TIME: [&str; 3] = ["now()", "current_timestamp", "transaction_timestamp()"];
 
 impl<'r> Narrator<'r> {
-    /// The database's reports up to an event, the latest first.
+    /// The system-specific events, such as SQL results, up to the event `last`, the latest first.
     fn reports(&self, last: EventId) -> impl Iterator<Item = (EventId, &'r OwnEvent)> + use<'r> {
         between(self.run, EventId(0), last).filter_map(|(id, event)| match event.note()? {
             Testimony::Own(own) => Some((id, own)),
@@ -21,15 +21,18 @@ impl<'r> Narrator<'r> {
         })
     }
 
+    /// The system-specific report in event `id`, if it has one.
     pub(super) fn report(&self, id: EventId) -> Option<&'r OwnEvent> {
         self.reports(id).next().filter(|(at, _)| *at == id).map(|(_, own)| own)
     }
 
-    /// The changes of rows up to an event that no rollback has undone, the latest first.
+    /// The inserts, updates and deletes up to the event `last` that were not rolled back, the
+    /// latest first.
     pub(super) fn row_changes(
         &self,
         last: EventId,
     ) -> impl Iterator<Item = (EventId, &'r OwnEvent)> + use<'r> {
+        // Going backwards, `undone` has the clients whose current transaction was rolled back.
         let (narrator, mut undone) = (*self, Set::new());
         self.reports(last).filter(move |(id, own)| {
             let Some(client) = own.client else { return false };
@@ -61,32 +64,35 @@ impl<'r> Narrator<'r> {
         self.last().is_some_and(|last| self.begin_before(client, last).is_some())
     }
 
-    /// The number of the session that a pool has last given a client before an event.
+    /// The number of the session that the pool last assigned to a client, up to the event `last`.
     pub(super) fn pooled_session(&self, client: ProcId, last: EventId) -> Option<i64> {
         let mut reports = self.reports(last);
         reports.find(|(_, own)| (own.client, own.spec.kind) == (Some(client), "assign"))?.1.value
     }
 
-    /// What a client has last begun to wait for in the database.
+    /// What a client's most recent wait in the database was for, such as a row or the pool.
     pub(crate) fn wait_of(&self, client: ProcId) -> Option<WaitFor> {
         self.reports(self.last()?).find_map(|(_, own)| own.wait_of(client))
     }
 
-    /// The statement with which a client keeps the row that another one waits for.
+    /// The event in which `keeper`'s open transaction first locked the row that another client
+    /// waits for. `None` if it locked no row or several.
     pub(super) fn row_locking(&self, keeper: ProcId, last: EventId) -> Option<EventId> {
         let own = self.reports(last).filter(|(_, own)| own.client == Some(keeper));
         let open = own.take_while(|(_, own)| !matches!(own.spec.kind, "commit" | "rollback"));
         let locks = ["insert", "update", "delete", "row-lock", "lock-row", "uncommitted"];
         let taken = Vec::from_iter(open.filter(|(_, own)| locks.contains(&own.spec.kind)));
         let (first, row) = taken.last()?;
-        // The log does not say which of several rows a statement waits for.
+        // The events do not say which row a statement waits for, so answer only if there is just
+        // one.
         let is_same = |own: &OwnEvent| {
             own.text == row.text && (own.value == row.value || own.detail.is_none())
         };
         taken.iter().all(|(_, own)| is_same(own)).then_some(*first)
     }
 
-    /// If a client's last statement has failed on a table: that failure, and what has led to it.
+    /// If the waiter's last SQL statement matched no row or hit a duplicate key, returns that
+    /// failure followed by its causes. Otherwise the list is empty.
     pub(super) fn obstacles_in_table(&self, waiter: &Waiter) -> Vec<Obstacle<'r>> {
         let &Waiter { client, last, .. } = waiter;
         let results = ["select", "insert", "update", "delete", "no-row", "conflict", "not-sent"];
@@ -97,7 +103,8 @@ impl<'r> Narrator<'r> {
             .reports(last)
             .filter(|(id, own)| is_clients(*id, own) && results.contains(&own.spec.kind));
         let has_failed = |own: &OwnEvent| matches!(own.spec.kind, "no-row" | "conflict");
-        // An attempt may first clear an expired row away, which is no failure if it finds none.
+        // An attempt can be two statements: delete an expired row, then insert. A delete that
+        // matches no row is normal, so prefer the conflict.
         let attempt = Vec::from_iter(own.by_ref().take(2).take_while(|(_, own)| has_failed(own)));
         let Some(&(failure, report)) =
             attempt.iter().min_by_key(|(_, own)| own.spec.kind != "conflict")
@@ -120,15 +127,17 @@ impl<'r> Narrator<'r> {
         found
     }
 
-    /// The `BEGIN` at whose time a failed statement's `now()` stands still.
+    /// If the failed statement uses `now()` inside a transaction, returns the `BEGIN` that fixed
+    /// the value of `now()`.
     fn frozen_since(&self, client: ProcId, failure: EventId) -> Option<&'r Turn> {
         let code = self.code(self.line_behind(failure, client)?).to_lowercase();
         let uses_now = TRANSACTION_TIME.iter().any(|name| code.contains(name));
         self.begin_before(client, failure).filter(|_| uses_now)
     }
 
-    /// The write that has put a table into the state in which a statement fails. A holder's later
-    /// writes only renew what its first one has established.
+    /// The write that made a statement fail, taken to be the last change to its table. If that is
+    /// an update by the lock's holder, it is only a renewal, so this returns the write that took
+    /// the lock.
     fn blocking_write(&self, failed: &OwnEvent, failure: EventId) -> Option<EventId> {
         let changes = |last| self.row_changes(last).filter(|(_, own)| own.text == failed.text);
         let (latest, change) = changes(failure).next()?;

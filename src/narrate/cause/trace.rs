@@ -24,7 +24,7 @@ pub(crate) struct Cause<'r> {
     pub(super) strikes: Vec<Strike<'r>>,
     /// The event that shows the result. What comes later is no part of its cause.
     pub(super) until: Option<EventId>,
-    /// The events that take part in the result, such as a write and the one that it has erased.
+    /// The events involved in the result, such as a write and the earlier write that it overwrote.
     pub(super) parts: Vec<EventId>,
 }
 
@@ -100,7 +100,8 @@ impl<'r> Narrator<'r> {
         if strikes.is_empty() && !is_explained {
             strikes = self.needed(&all, &symptom, finding);
         } else if is_explained && self.run.mechanism() == Mechanism::Quorum {
-            // One node's restart ends a quorum only if something else has kept that quorum small.
+            // One node's restart breaks a quorum only if the client had few votes to begin with. So
+            // also look for the message faults and partitions that cost it votes.
             let mut others = all.clone();
             others.retain(|strike| {
                 matches!(strike.kind, StrikeKind::Message(..) | StrikeKind::Partition(_))
@@ -222,7 +223,8 @@ impl<'r> Narrator<'r> {
         let loss = loss.or_else(|| self.undeclared_loss(symptom));
         // A client that removes another's lock has mostly lost its own before.
         let chain = std::iter::successors(loss, |loss| {
-            // A client may assume a lock that it has had, and has lost before it began to use it.
+            // A client that wrongly assumes it holds the lock may have held it earlier, and lost it
+            // before starting to use it.
             if loss.kind == LossKind::NeverHeld {
                 let earlier = Loss::of_last_attempt(self.run, loss.client, loss.grant.0)?;
                 return (earlier.event < loss.grant.0).then_some(earlier);
@@ -236,8 +238,9 @@ impl<'r> Narrator<'r> {
         chain
     }
 
-    /// The lock that a program without a `locked` line has lost before one of its operations. Such
-    /// an operation names no grant.
+    /// The earliest loss of a lock before one of the symptom's operations, for a program without a
+    /// `locked` line. Its operations carry no grant, so this uses the client's last acquire
+    /// attempt.
     fn undeclared_loss(&self, symptom: &Symptom) -> Option<Loss> {
         let losses = symptom.parts.iter().filter_map(|part| {
             let op = self.run.record.event(*part).note()?.operation()?;

@@ -12,14 +12,14 @@ const RECENT_ATTEMPTS: usize = 8;
 
 pub(super) struct Vote {
     pub request: EventId,
-    /// The event in which the client has all the answers that it counts.
+    /// The event in which the client finishes counting the replies.
     pub decided: EventId,
     pub yes: usize,
     pub nodes: usize,
     pub took: Micros,
     /// The owner of each key that has refused it, with the nodes of those keys.
     pub refusals: Table<ProcId, Set<ProcId>>,
-    /// For each of those owners, the event that has set one of its keys.
+    /// For each owner in `refusals`, the event that set one of its keys.
     pub keys: Table<ProcId, EventId>,
     /// The nodes that have neither set its key nor refused.
     pub unanswered: Set<ProcId>,
@@ -55,8 +55,8 @@ impl Narrator<'_> {
         votes.into_iter().min_by_key(|vote| !vote.is_quorum())
     }
 
-    /// The event in which a node has stored the key that it has at a later event. A renewal keeps
-    /// the key's owner and value.
+    /// The event that first stored the key which the node of event `id` has at that point. Renewals
+    /// are skipped, because they keep the key's owner and value.
     fn key_set(&self, id: EventId, lock: LockId) -> Option<EventId> {
         let notes = self.notes_of(self.run.record.event(id).node, id);
         let mut keys = notes.filter_map(|(id, note)| match note {

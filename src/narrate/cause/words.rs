@@ -135,11 +135,13 @@ impl Narrator<'_> {
         }
     }
 
+    /// Whether the last renewal left the grant with a shorter TTL than it began with.
     fn has_cut_ttl(&self, loss: &Loss) -> bool {
         loss.renewed != loss.grant.0 && loss.ttl < self.term(loss.grant)
     }
 
-    /// A further sentence on the line that has chosen the TTL. A library takes it from a setting.
+    /// `. The TTL came from …`, citing the raw command that set the TTL. Empty for a library call,
+    /// which takes its TTL from a setting.
     fn source_of_ttl(&self, loss: &Loss) -> String {
         let by = match self.run.record.event(loss.renewed).note() {
             Some(&Testimony::Extend(.., by)) => by,
@@ -336,7 +338,7 @@ impl Narrator<'_> {
             _ => "message",
         };
         let (from, to) = (record.message(id).from, record.message(id).to);
-        // A program that types its commands has many requests, and “request” would not tell which.
+        // A program of raw commands sends many requests, so cite the line to identify this one.
         let line = program_line(self.run, record.sending(id));
         match line.filter(|line| self.is_typed(*line)) {
             Some(line) => {

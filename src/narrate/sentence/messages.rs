@@ -18,7 +18,8 @@ impl Narrator<'_> {
         }
     }
 
-    /// Whether an event sends a `SET`, or one of its relatives, that a program has typed.
+    /// Whether event `id` sends a `SET` or a similar command that is written in the client's
+    /// program, rather than sent by a library.
     pub fn sends_own_set(&self, id: EventId) -> bool {
         let event = self.run.record.event(id);
         let verbs = ["SET", "SETEX", "PSETEX", "GETSET"];

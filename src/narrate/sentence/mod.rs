@@ -83,7 +83,8 @@ impl Narrator<'_> {
             Testimony::Answer(_, Ask::Watch, Outcome::Ok) if self.has_verb(node, "exists") => {
                 format!("{me} now watches that {}.", self.entry())
             }
-            // Only the server knows whether such a command keeps the value, and so renews the lock.
+            // Do not call a raw `SET` a renewal. Only the server knows whether the value stays the
+            // same.
             Testimony::Ask { lock, ask: Ask::Renew, .. } if self.sends_own_set(id) => {
                 self.in_full(id, format!("{me} asks to set the key of {} again.", self.lock(*lock)))
             }

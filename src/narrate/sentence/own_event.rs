@@ -13,7 +13,8 @@ pub fn fill(run: &Run, node: ProcId, event: &OwnEvent, template: &str) -> String
     fill_at(run, (node, None), event, template)
 }
 
-/// Like [`fill`]. With the event's time, a row's values are in the terms of the lesson.
+/// Like [`fill`]. If the event's time `at` is given, a row's columns get the lesson's labels and
+/// formats.
 pub fn fill_at(
     run: &Run,
     (node, at): (ProcId, Option<Micros>),

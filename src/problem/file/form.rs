@@ -121,7 +121,8 @@ pub(super) fn numbers_at(all: &Table<String, Numbers>, index: usize) -> Table<St
 pub(super) struct ExampleForm {
     pub title: String,
     pub report: Option<String>,
-    /// `false` for a solution that passes, but leaves out something that the problem teaches.
+    /// `false` excludes this solution from par, the line count of the shortest solution. It is for
+    /// one that passes but skips something that the problem teaches.
     pub par: Option<bool>,
     /// By the name of the role.
     #[serde(flatten)]

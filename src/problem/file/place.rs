@@ -35,8 +35,9 @@ impl Flaw {
     }
 }
 
-/// A key in a solution that names no role. Serde takes any key there for a program, so it would only
-/// report what that key's own table then lacks.
+/// Reports the first key in a `[[right]]` or `[[wrong]]` table that is neither a role nor a known
+/// field. Serde accepts any key there as a program, so for a misplaced key it would only report
+/// that another table lacks it.
 pub(super) fn stray_in_solution(text: &str) -> Option<Located> {
     let root = DeTable::parse(text).ok()?.into_inner();
     let tables = |key: &str| {

@@ -34,7 +34,8 @@ impl ProblemFile {
             return Err(vec![Located { place: SourcePosition { line: 1, column: 1 }, message }]);
         }
         let (text, scenario) = scenario_without_clients(bytes).map_err(|mut errors| {
-            // A key that has slipped out of the scenario, or a misspelt `[scenario]`, is the cause.
+            // The real cause may be a key outside `[scenario]` or a misspelt header, so also report
+            // an unknown key.
             let text = plain_toml(&input::text(bytes).unwrap_or_default());
             let stray = read_toml::<Form>(&text).err();
             errors.extend(stray.filter(|error| error.message.starts_with("found the key")));

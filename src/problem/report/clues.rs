@@ -67,7 +67,8 @@ impl Scene<'_> {
         Some(self.with_line(explanation))
     }
 
-    /// Marks the line that an explanation names.
+    /// Marks the program line that an explanation cites, and returns its text with the report's
+    /// quotation marks and apostrophes.
     fn with_line(&mut self, Explanation { words, line }: Explanation) -> String {
         if let Some(line) = line {
             self.mark(line.client, line.index, MarkKind::Client, " runs this line");

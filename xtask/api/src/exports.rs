@@ -55,8 +55,9 @@ fn below<'c>(
     Ok(found)
 }
 
-/// `src/lib.rs` hides most released paths from rustdoc, only to keep its pages short. They are still
-/// promised, so a new public method of one of their types must not go unnoticed.
+/// Whether an item is declared in `src/lib.rs`. That file hides most released paths from rustdoc
+/// only to keep the docs short. They are still public API, so the check must not treat them as
+/// hidden.
 fn is_on_the_front_page(item: &Item) -> bool {
     item.span.as_ref().is_some_and(|span| span.filename.ends_with("src/lib.rs"))
 }

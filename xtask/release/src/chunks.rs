@@ -21,12 +21,13 @@ const REPLACED_CALLS: [(&str, &str); 2] = [
 ];
 
 /// The modules whose custom sections hold the small files. `static/loader.js` takes them out.
-/// Every lesson downloads the first two, so those have only what the [`PACKED_CHUNKS`] need.
+/// Every lesson downloads the first two, so they hold only files that the [`PACKED_CHUNKS`] need.
 const PACKS: [&str; 3] = ["small_story.wasm", "small_saving.wasm", "small_chunks.wasm"];
 /// The chunks that have a pack of their own, in the order of [`PACKS`].
 const PACKED_CHUNKS: [&str; 2] = ["story", "saved_work"];
-/// For each pack, a request for a smaller file costs more time than its bytes. A lesson needs all
-/// of the first pack, so larger files waste nothing there.
+/// For each pack, the size below which a file goes into it, because a separate request would cost
+/// more time than the extra bytes. A lesson needs all of the first pack, so its limit can be
+/// higher.
 const SMALL_BYTES: [usize; 3] = [30_000, 10_000, 10_000];
 
 /// Splits a module that was linked with `--emit-relocs`. The folder gets the chunks, [`LOADER`] and [`LIST`].
@@ -51,8 +52,8 @@ pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Er
     Ok(fs::write(folder.join(LIST), lines.join("\n"))?)
 }
 
-/// Replaces a text in the splitter's script. A new splitter may no longer write that text, and the
-/// page would then fail only in the browser.
+/// Replaces `text` in the script that the splitter generated, and fails if it is not there.
+/// Otherwise a new splitter version could break the page without breaking the build.
 fn patched(script: &str, text: &str, replacement: &str) -> Result<String, String> {
     if script.contains(text) {
         Ok(script.replace(text, replacement))

@@ -13,7 +13,7 @@ pub(super) fn label(body: &Body, _: Option<&Testimony>, _: &[String]) -> Option<
     }
 }
 
-/// The lease that a reply grants or renews.
+/// The id of the lease that a reply grants or renews. `None` for any other message.
 pub(super) fn granted_lease(reply: &Body) -> Option<String> {
     match reply.get()? {
         Packet::Reply(Reply { response: Response::Lease { id, .. }, .. }) => Some(lease_name(*id)),

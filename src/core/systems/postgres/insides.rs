@@ -56,7 +56,8 @@ impl Server {
         if keeps_snapshot { "repeatable read" } else { "read committed" }.into()
     }
 
-    /// A lock's advisory key, if the scenario has chosen it. Otherwise the number means nothing.
+    /// A label for a lock's advisory key, such as `key 42`. Empty for the default key, which is
+    /// only the lock's index plus 1.
     fn chosen_key(&self, lock: LockId) -> String {
         match advisory_key(&self.settings, lock) {
             AdvisoryKey::Single(key) if key == i64::from(lock.0) + 1 => String::new(),

@@ -18,7 +18,8 @@ pub(super) const NO_ZNODE: EventSpec = EventSpec {
     mark: None,
 };
 
-/// A library puts a GUID before the name, so only a listing tells the name of another's znode.
+/// `NO_ZNODE` for a name that the program guessed. Client libraries prefix a znode's name with a
+/// GUID, so the name of another client's znode can only be learned by listing the children.
 pub(super) const NO_ZNODE_OF_GUESSED_NAME: EventSpec = EventSpec {
     says: "{node} learns that no znode has the name {text} (NoNode). A znode with that number may \
            have another prefix, which only “getChildren” would tell.",

@@ -25,9 +25,9 @@ pub(super) struct NamedCalls {
     pub listed_lock: Option<LockId>,
     /// What tells this session's znodes from all others, for `pick own`.
     pub guid: Option<String>,
-    /// What the watcher has heard, and no `await` has taken yet.
+    /// The watcher events that no `await` has consumed yet, oldest first.
     pub news: Vec<News>,
-    /// The tasks that stand at `await`, each with the local for the kind of event.
+    /// The tasks that are blocked in `await`, each with its local variable if it uses `await as`.
     pub waiting: Vec<(usize, Option<usize>)>,
 }
 
@@ -40,7 +40,8 @@ pub(super) enum News {
 }
 
 impl News {
-    /// Sets the local of `await as`, and returns the outcome of that `await`.
+    /// Returns the outcome of the `await` that receives this event. For `await as`, it also sets
+    /// the local `into` to 1 if a watch fired, and to 0 otherwise.
     pub fn tell(self, cx: &mut ClientCx, into: Option<usize>) -> Outcome {
         if let Some(place) = into {
             cx.set_local(place, (self == News::WatchFired).into());

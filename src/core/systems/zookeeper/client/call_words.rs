@@ -44,7 +44,7 @@ pub(super) struct PickOwn {
     pub into: usize,
 }
 
-/// An `await` that keeps the kind of its event.
+/// `await as LOCAL`: an `await` that stores in the local `into` whether a watch fired.
 #[derive(Debug)]
 pub(super) struct AwaitAs {
     pub into: usize,
