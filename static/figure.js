@@ -22,7 +22,7 @@ const FINGER_SLACK = 6;
 const CLICK_SLACK = 3;
 /** Safari refuses to change the address more than a hundred times in ten seconds. */
 const ADDRESS_DELAY_MS = 200;
-/** The state of an entry in the history that has been on screen. The browser restores its scroll position. */
+/** The `history.state` of an entry that was already shown. The browser restores its scroll position. */
 const VISITED = "visited";
 
 /** -1 for a point in the left third of a box, 1 for the right third, and 0 between them. */
@@ -43,7 +43,7 @@ class Figure {
     this.slider = /** @type {HTMLInputElement} */ (this.part("[type=range]"));
     this.radios = /** @type {HTMLInputElement[]} */ ([...root.querySelectorAll("[type=radio]")]);
     this.hasSteps = root.classList.contains("has-steps");
-    // The page has the most telling value, for readers without scripts. Others may begin at an earlier one.
+    // The HTML shows the default value, for readers without JavaScript. `data-start` sets a different initial value.
     if (this.slider.dataset.start && this.slider.value === this.slider.defaultValue) this.show(Number(this.slider.dataset.start));
     else this.#announce();
   }
@@ -91,7 +91,7 @@ class Figure {
     // A browser's translation replaces the text, and would have to start again after each change.
     if (frame.says !== before?.says) this.part(".figure-says").innerHTML = parts[frame.says];
     this.part(".figure-value").textContent = values[this.index];
-    // On a common ancestor, the property would make the browser style every cell of the bands again.
+    // Set the property on each marker: on a common ancestor, it would force a style recalculation of every cell.
     for (const marker of this.parts(".figure-slider, .figure-needle")) marker.style.setProperty("--index", String(this.index));
     this.parts(".figure-bands > .outcome-band").forEach((band, place) => band.toggleAttribute("hidden", place !== design));
     const link = this.part(".figure-open");
@@ -100,7 +100,7 @@ class Figure {
     this.#announce();
   }
 
-  /** Shows what the reader has chosen, and keeps it in the address. */
+  /** Shows the value that the reader chose, and writes it to the URL after a short delay. */
   choose(index = this.index) {
     this.show(index);
     clearTimeout(this.#addressTimer);
@@ -126,6 +126,7 @@ class Figure {
     });
   }
 
+  /** Gives screen readers the current value and caption as the slider's value text. */
   #announce() {
     const [value, says] = [".figure-handle", ".figure-says"].map((part) => this.part(part).textContent);
     this.slider.setAttribute("aria-valuetext", `${value}. ${says}`);
@@ -138,6 +139,7 @@ class Figure {
     else this.#uncover();
   }
 
+  /** Reveals the timing diagram from left to right by sliding its cover away. */
   async #uncover() {
     const [cover, button] = [this.part(".figure-cover"), this.part(".figure-play")];
     const easing = matchMedia("(prefers-reduced-motion: reduce)").matches ? `steps(${PLAY_JUMPS})` : "linear";
@@ -163,7 +165,7 @@ class Figure {
     if (!isOnBand && !handle && !(grip && target.closest(`.${grip}`))) return;
     const [plot, track] = [this.part(".figure-plot"), this.slider.getBoundingClientRect()];
     const [start, cellWidth] = [this.index, track.width / this.data.values.length];
-    // The band takes the value under the pointer. A grip keeps its distance from the pointer.
+    // On the band, use the value under the pointer. On a grip, move by the distance dragged.
     const indexAt = (/** @type {PointerEvent} */ { clientX }) => (
       isOnBand ? Math.floor((clientX - track.left) / cellWidth) : start + Math.round((clientX - down.clientX) / cellWidth)
     );
@@ -186,9 +188,9 @@ class Figure {
       else follow(up);
       this.slider.focus(/** @type {FocusOptions} */ ({ preventScroll: true, focusVisible: false }));
     }, options);
-    // The browser cancels a touch as soon as it takes it for scrolling.
+    // The browser cancels a touch as soon as it interprets it as scrolling.
     for (const end of ["pointerup", "pointercancel"]) plot.addEventListener(end, () => listening.abort(), options);
-    // The pressed shape is redrawn during the drag, so a lasting element takes the pointer.
+    // The dragged shape is replaced on each redraw, so capture the pointer on the plot, which persists.
     plot.setPointerCapture(down.pointerId);
     down.preventDefault();
     if (isDragging) follow(down);
@@ -202,7 +204,7 @@ class Figure {
     frame.title = this.root.getAttribute("aria-label") ?? "";
     Object.assign(frame, { width: "100%", height: this.root.dataset.height });
     frame.setAttribute("frameborder", "0");
-    // With a source, an element of this document could begin to load.
+    // Insert `src` as text, because setting it on the element could start a download.
     const source = new URL(`figures/${this.root.id}.html${this.fragment}`, location.href).href;
     embed.value = frame.outerHTML.replace("<iframe", `<iframe src="${source}"`);
   }
@@ -224,7 +226,8 @@ class Figure {
 const figures = new Map();
 
 /**
- * The figure that contains an element. The page may still be loading, and a figure's links come last.
+ * The figure that contains an element, set up on first use. Returns `undefined` if there is none, or if its last part
+ * (the simulator link) has not been parsed yet.
  * @param {EventTarget | null} target
  */
 function figureOf(target) {
@@ -234,11 +237,12 @@ function figureOf(target) {
   return figures.get(root);
 }
 
-/** The slider announces the sentence itself. After any other control, the sentence has to speak up. */
+/** Makes the caption a live region, unless the slider was used: its value text already includes the caption. */
 function announceUnlessSlider(/** @type {Figure} */ figure, /** @type {EventTarget | null} */ control) {
   figure.part(".figure-says").setAttribute("aria-live", control === figure.slider ? "off" : "polite");
 }
 
+/** Applies a URL fragment such as `#clock=5s` to its figure, and scrolls there on the first visit. */
 function openAddress() {
   const address = new URLSearchParams(location.hash.slice(1));
   const [[id = "", value = ""] = []] = address;
@@ -250,7 +254,7 @@ function openAddress() {
   history.replaceState(VISITED, "");
 }
 
-/** Paper gets each figure's most telling value. Returns the way back. */
+/** Resets each figure to its default value for printing. Returns a function that restores the reader's choices. */
 function prepareForPrint() {
   const chosen = [...figures.values()].map((figure) => ({ figure, index: figure.index, design: figure.design }));
   for (const { figure } of chosen) figure.show(Number(figure.slider.defaultValue), 0);

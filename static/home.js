@@ -268,7 +268,7 @@ function explainUnknownAddress(lessonId) {
 
 function showView(view) {
   for (const other of views.values()) other.hidden = other !== view;
-  // The cases belong to the lessons.
+  // The header has no link for the cases, so highlight Lessons instead.
   const area = view === views.get(CASES) ? views.get(LESSONS) : view;
   for (const link of header.querySelectorAll("nav a")) link.ariaCurrent = views.get(link.hash.replace(COURSE, LESSONS)) === area ? "page" : null;
   header.classList.toggle("is-searching", view === views.get(SEARCH));
@@ -333,7 +333,7 @@ function onClick({ target }) {
   rememberPath();
 }
 
-// The search field of another page is a form, which sends its words in the query.
+// On other pages the search field is a form, which submits to this page as `?q=...`.
 const sentWords = new URLSearchParams(location.search).get("q");
 if (sentWords !== null) history.replaceState(null, "", location.pathname + withParameter(SEARCH, "q", sentWords));
 // The ids serve readers without scripts. An id would make the browser scroll by itself.

@@ -14,15 +14,15 @@ import { stemmer } from "./vendor/stemmer-2.0.1.js";
  * @typedef {{ id: number, score: number, terms: string[] }} Result
  */
 
-/** What a match counts in each field of a page. */
+/** The weight of a match in each field of a page. */
 const FIELD_BOOSTS = { title: 2, asks: 1.2, headings: 0.7, text: 1 };
-/** A case tells one project's story, so the page that teaches its subject comes first. */
+/** A case covers a single project, so it ranks below the page that teaches its subject. */
 const KIND_BOOSTS = /** @type {Record<string, number>} */ ({ case: 0.8 });
 const PASSAGE_BOOSTS = { story: 1, deeper: 0.8, source: 0.4 };
 const PAIR_BOOST = 0.6;
-/** The closest synonym counts this much, the next one this much of that, and so on. */
+/** The weight of the first synonym. Each further synonym's weight is multiplied by this again. */
 const SYNONYM_BOOST = 0.7;
-/** A page that scores less than this share of the best one has only a common word of the query. */
+/** Pages below this fraction of the best score are dropped, because they tend to match only a common word. */
 const LEAST_SHARE = 0.12;
 const MOST_HITS = 30;
 /** The share of a word's letters that may be wrong, if no page has that word. */
@@ -30,14 +30,14 @@ const TYPOS = 0.2;
 const STOP_WORDS = new Set(`a an and are as at be by can could did do does for from has have how i if in is it its me my of on or
   s should so t than that the their then there these this to us vs was we what when where which while who why will with would you your`.split(/\s+/));
 
-/** These scripts have no spaces, so each character counts as a word, and the pairs find the real words. */
+/** These writing systems have no spaces. Each character counts as a word, and pairs approximate real words. */
 const UNSPACED = "[\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}\\p{sc=Thai}]";
 const WORD = new RegExp(`${UNSPACED}|(?:(?!${UNSPACED})[\\p{L}\\p{M}\\p{N}])+`, "gu");
 
 /** @type {Map<string, string>} */
 const knownStems = new Map();
 
-/** The stem of a word, or nothing for a stop word. */
+/** The stem of a word, or an empty string for a stop word. */
 function stemOf(/** @type {string} */ word) {
   const small = word.toLowerCase();
   if (!knownStems.has(small)) knownStems.set(small, STOP_WORDS.has(small) ? "" : stemmer(small));
@@ -48,6 +48,7 @@ const stemsOf = (/** @type {string} */ text) => (text.match(WORD) ?? []).map(ste
 const pairsOf = (/** @type {string[]} */ stems) => stems.slice(1).map((stem, place) => `${stems[place]} ${stem}`);
 const isPair = (/** @type {string} */ term) => term.includes(" ");
 
+/** A text's search terms: each word's stem, and each pair of adjacent stems. */
 function termsOf(/** @type {string} */ text) {
   const stems = stemsOf(text);
   return [...stems, ...pairsOf(stems)];
@@ -70,7 +71,7 @@ export function matchesIn(text, terms) {
 }
 
 /**
- * A page's passages that have some of the terms, the best first. If only its title has them, that is the opening.
+ * The page's passages that contain any of the terms, best first. If none does, returns the opening passage.
  * @param {Page} page
  * @param {Map<string, number>} weights by term
  */
@@ -97,18 +98,18 @@ export function searcher(/** @type {{ pages: Page[], synonyms: Record<string, st
   /** @type {(term: string, options?: object) => Result[]} */
   const pagesWith = (term, options) => index.search(term, options);
 
-  /** The site's nearest word to one that no page has. */
+  /** Corrects a misspelt or unfinished stem to a similar indexed one. A stem that some page contains is unchanged. */
   function corrected(/** @type {string} */ stem) {
     if (pagesWith(stem).length > 0) return stem;
     const near = pagesWith(stem, { prefix: true, fuzzy: stem.length > 4 && TYPOS });
     return near.flatMap(({ terms }) => terms).find((term) => !isPair(term)) ?? stem;
   }
 
-  /** The entries of the synonyms whose typed words are among these. */
+  /** The `[phrase, synonyms]` entries whose phrase occurs in these stems. */
   const synonymsOf = (/** @type {string[]} */ stems) => Object.entries(synonyms)
     .filter(([typed]) => stems.length > 0 && ` ${stems.join(" ")} `.includes(` ${stemsOf(typed).join(" ")} `));
 
-  /** The terms to look for, each with its weight, and the synonyms that have added some. */
+  /** Parses a query into weighted search terms. `used` lists the synonyms that it was expanded with. */
   function understand(/** @type {string} */ query) {
     const hasSynonym = new Set(synonymsOf(stemsOf(query)).flatMap(([typed]) => stemsOf(typed)));
     const stems = stemsOf(query).map((stem) => (hasSynonym.has(stem) ? stem : corrected(stem)));
@@ -118,7 +119,8 @@ export function searcher(/** @type {{ pages: Page[], synonyms: Record<string, st
       for (const term of terms) weights.set(term, SYNONYM_BOOST ** (place + 1) / terms.length);
       return { typed, synonym, terms };
     }));
-    // MiniSearch judges a word's rarity in each field alone, so "time" would be a rare word in a title.
+    // Weight each term by its rarity across all pages. MiniSearch computes rarity per field, so a common word such as
+    // "time" would count as rare in titles.
     for (const [term, weight] of weights) weights.set(term, weight * Math.log(1 + pages.length / Math.max(1, pagesWith(term).length)));
     return { weights, used };
   }
@@ -126,7 +128,8 @@ export function searcher(/** @type {{ pages: Page[], synonyms: Record<string, st
   /** @returns {{ hits: Hit[], synonyms: Synonym[] }} */
   return (/** @type {string} */ query) => {
     const { weights, used } = understand(query);
-    // MiniSearch's own sum multiplies by the number of matches, which favours long pages for a whole sentence.
+    // Sum the scores here: MiniSearch multiplies by the number of matched terms, which favours long pages when the
+    // query is a whole sentence.
     const scored = pages.map((page) => ({ page, score: 0 }));
     for (const [term, weight] of weights) {
       for (const { id, score } of pagesWith(term)) scored[id].score += score * weight * (KIND_BOOSTS[pages[id].kind] ?? 1);

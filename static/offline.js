@@ -2,7 +2,9 @@
 
 import { built, fileUrl } from "./site.js";
 
-/** The first press may need more code, such as the workbench. That has the line to itself for this long. */
+/**
+ * The delay before saving the site, so that code needed by the first click, such as the workbench, downloads first.
+ */
 const HEAD_START_MS = 10_000;
 
 /** A frame saves nothing, because its reader came for another site. Plain HTTP and some private windows have no service workers. */

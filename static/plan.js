@@ -26,7 +26,7 @@ function isFinished(lesson) {
   }
 }
 
-/** The right answers among the last round's worth of guesses. */
+/** The score over the learner's last `ROUND` quiz answers: `done` correct out of `all`. */
 async function quizScore() {
   const { key, guesses } = await loadLearner();
   const last = guesses.filter(({ work }) => work === QUIZ).slice(-ROUND);
@@ -44,7 +44,7 @@ export async function showPlan(room, questions) {
   const plan = /** @type {HTMLElement} */ (room.querySelector(".plan"));
   const lessons = plan.dataset.lessons?.split(" ") ?? [];
   const open = lessons.filter((lesson) => !isFinished(lesson));
-  // Without a network, the quiz only looks as if it had not been taken.
+  // If the answer key cannot be loaded, for example offline, show the quiz as not taken.
   const score = await quizScore().catch(() => ({ done: 0, all: 0 }));
   /** @type {Record<string, (page: string) => Progress>} */
   const measures = {
@@ -61,7 +61,7 @@ export async function showPlan(room, questions) {
     step.classList.toggle("is-done", isDone);
     mark.textContent = status;
     if (kind === "lessons") link.setAttribute("href", `lessons/${open[0] ?? lessons[0]}.html`);
-    // The cheat sheet has no script that could report it.
+    // The cheat sheet has no script to mark itself as read, so do that when its link is clicked.
     if (kind === "sheet") link.onclick = () => markAsRead(page);
   }
   // A candidate who has skipped a step goes on after the last finished one.

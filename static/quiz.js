@@ -18,6 +18,7 @@ const LAST_ROUND_KEY = "lockscope.last-round";
 /** @param {Instance[]} questions */
 const idsOf = (questions) => questions.map(({ prediction }) => prediction.id).join("-");
 
+/** The question ids of the previous round, or `undefined` if none are stored. */
 function previousRound() {
   try {
     return siteStorage().getItem(LAST_ROUND_KEY)?.split("-");

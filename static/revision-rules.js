@@ -35,7 +35,7 @@ function tallies(key, guesses) {
     for (const id of new Set(answers.filter((idea) => idea !== null))) {
       const tally = all.get(id) ?? { id, chosen: 0, offered: 0, rightSince: 0, works: [] };
       tally.offered += 1;
-      // A right answer proves little if a believer could have given it too.
+      // A correct answer counts against a misconception only if someone who holds it would have answered wrongly.
       const isProof = work === QUIZ && (key.catching?.[id]?.includes(question) ?? true);
       if (answers[answer] === id) Object.assign(tally, { chosen: tally.chosen + 1, rightSince: 0, works: [...tally.works, work] });
       else if (answers[answer] === null && isProof) tally.rightSince += 1;
@@ -57,15 +57,15 @@ export function ideasToRevise(key, guesses) {
 }
 
 /**
- * Draws a round. It catches each main belief, and differs from the previous round. Then it prefers
- * new numbers, a few of the learner's mistakes, and ideas that have not come up yet.
+ * Picks the questions for a round. A full round tests each main misconception and avoids the previous round's
+ * questions. After that, it prefers unseen questions, a few of the learner's past mistakes, and untested ideas.
  * @param {{ instances: Instance[], main: string[] }} bank
  * @param {{ key: AnswerKey, guesses: Guess[], previous?: string[], idea?: string | null, lesson?: string | null, random?: () => number }} learner
  *   `previous` has the ids of the previous round's questions.
  */
 export function drawRound({ instances, main }, { key, guesses, previous = [], idea, lesson, random = Math.random }) {
   const ideasOf = (/** @type {Instance} */ { prediction }) => (key.questions[QUIZ]?.[prediction.id] ?? []).filter((id) => id !== null);
-  // A retired question may be the only way to clear an idea that it once found.
+  // Include retired questions: one of them may be the only way to clear a misconception that it detected earlier.
   const focused = instances.filter((instance) => instance.lesson === lesson || ideasOf(instance).includes(idea ?? ""));
   const [pool, size] = focused.length > 0 ? [focused, SHORT_ROUND] : [instances.filter(({ retired }) => !retired), ROUND];
   const seen = instances.filter(({ prediction }) => guesses.some(({ work, id }) => work === QUIZ && id === prediction.id));
@@ -81,7 +81,10 @@ export function drawRound({ instances, main }, { key, guesses, previous = [], id
   )));
   /** @type {Instance[]} */
   const round = [];
-  /** Whether this template would make the round share too many with the previous one, or force the next one to. */
+  /**
+   * Whether adding this template would make this round share more than `MOST_SHARED` templates with the previous round,
+   * or force the next round to, by using every template for too many main misconceptions.
+   */
   const sharesTooMany = (/** @type {string} */ template) => {
     const taken = templatesOf(round).add(template);
     const usedUp = catching.filter((templates) => templates.every((one) => taken.has(one)));

@@ -17,7 +17,7 @@ const WORDS = {
   more: (count) => `${count} more`,
 };
 
-/** The hits that show at once. */
+/** How many results are shown before the list is expanded. */
 const FIRST_HITS = 6;
 const FURTHER_PARTS = 2;
 /** The length of an excerpt, and how much of it may stand before the match. */
@@ -33,7 +33,7 @@ function marked(text, matches) {
   return [...pieces, text.slice(done)];
 }
 
-/** The stretch of a text with the most different matches. It begins with a sentence, if one is near. */
+/** The excerpt with the most distinct matches. It starts at the beginning of a sentence if one is close enough. */
 function excerpt(text, matches) {
   const all = matches(text);
   const variety = ({ from }) => new Set(all.filter((other) => other.from >= from && other.to <= from + EXCERPT - LEAD_IN).map(({ stem }) => stem)).size;

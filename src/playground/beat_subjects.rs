@@ -1,4 +1,4 @@
-//! Works out what a scenario's words are about, so that the rest of the stage can recede.
+//! Finds the nodes that a scenario's caption is about, so that the stage can dim the others.
 
 use std::ops::Range;
 
@@ -7,14 +7,16 @@ use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{Event, EventId, ProcId};
 
-/// Whether an event is a call to the lock service or its notification, and not a result.
+/// Whether an event is a call to the lock service or a notification from it. A call's result is
+/// neither.
 pub fn is_call(run: &Run, id: EventId) -> bool {
     matches!(run.record.event(id).note(), Some(Testimony::Ask { .. } | Testimony::Wake(..)))
 }
 
-/// The nodes that a beat is about: the clients and servers that it names, the node of its first
-/// event, and the servers that those clients deal with meanwhile. A beat that names no client is
-/// about all that take part. The client of its first event comes first.
+/// The nodes to highlight during a beat: those named in its caption `says`, the node of its first
+/// event, and the servers that the highlighted clients talk to during `events`. If the caption
+/// names no client, every client with a reported message is included. The first event's client
+/// comes first.
 pub fn nodes_of_beat(run: &Run, events: Range<u32>, says: &str) -> Vec<u16> {
     let (names, record) = (run.names(), &run.record);
     let during = &record.events[events.start as usize..events.end as usize];
@@ -32,13 +34,14 @@ pub fn nodes_of_beat(run: &Run, events: Range<u32>, says: &str) -> Vec<u16> {
     let clients = Vec::from_iter(nodes.iter().copied().filter(is_client));
     for event in reports.filter(|event| clients.contains(&client_of(event))) {
         let message = event.message().map(|id| record.message(id));
-        // Only the first request of a broadcast is reported.
+        // A broadcast is reported only by its first request, so add all of the lock servers.
         let is_broadcast = names.deployment.is_independent()
             && message.is_some_and(|message| names.member(message.to).is_some());
         nodes.extend(names.of_kind(NodeKind::Service).filter(|_| is_broadcast));
         nodes.extend(message.map(|message| message.to).into_iter().chain([event.node]));
     }
-    // The lock that runs out while its holder is stopped is part of the picture.
+    // If the beat begins with an unreported event at a client, such as a pause, add the lock
+    // servers too: the client's lock may expire there meanwhile.
     if first.note().is_none() {
         nodes.extend(names.of_kind(NodeKind::Service).filter(|_| is_client(&first.node)));
     }

@@ -1,4 +1,5 @@
-//! The words under the stage: a scenario's caption or that of free play, and what the learner can do next.
+//! The text under the stage: the caption of a scenario or of free play, and a prompt that says what
+//! the learner can do next.
 
 use lockscope_cluster::{Act, Caption, short_name};
 use lockscope_core::run::NodeKind;
@@ -15,7 +16,7 @@ use crate::scenario::Stop;
 /// The words under the stage.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Words {
-    /// What the learner did last, if that stands before the caption's title.
+    /// The learner's last action, such as `You paused A.`, shown before the title. It may be empty.
     pub action: String,
     /// What has happened, and how things stand.
     pub caption: Caption,
@@ -72,6 +73,7 @@ pub fn words(play: &Play) -> Words {
     Words { action, prompt: prompt(play), caption, is_written: false }
 }
 
+/// The text for a scenario's stop. Generated text fills in what the author left empty.
 fn of_stop(play: &Play, stop: &Stop) -> Words {
     let (cluster, moment) = (play.state.show.cluster(), play.state.head.moment());
     let outcome =

@@ -7,19 +7,22 @@ use lockscope_state::State;
 
 use crate::last_action::last_action;
 
-/// A longer caption leaves out the explanation of its outcome. A phone also needs room for a prompt.
+/// A caption with more characters than this drops the explanation of its outcome, so that it fits
+/// on a phone together with the prompt.
 const MOST_LETTERS: usize = 146;
 
-/// A caption, and the learner's action that stands before its title.
+/// A caption, and the learner's last action, which is shown before the caption's title.
 pub(crate) struct FreeCaption {
-    /// It is empty if there is no action, or if the action is the title.
+    /// Empty if there is no action, or if the action itself is used as the title.
     pub action: String,
     pub caption: Caption,
 }
 
+/// Builds the caption for the playhead's position. Returns the state's ordinary caption if the
+/// learner has just stepped or has done nothing yet, or if the current beat has its own text.
 pub(crate) fn free_caption(state: &State) -> FreeCaption {
     let without_action = |caption| FreeCaption { action: String::new(), caption };
-    // The step is then the last action, and the caption explains its row.
+    // After a step, the caption explains the diagram row that the step reached.
     if state.stage.stepped {
         return without_action(state.caption());
     }
@@ -42,7 +45,7 @@ pub(crate) fn free_caption(state: &State) -> FreeCaption {
     };
     let parts = [&action, &caption.title, &caption.text, &holders];
     let is_long = parts.iter().map(|part| part.chars().count()).sum::<usize>() > MOST_LETTERS;
-    // Of two outcomes, the second is in the text.
+    // If there are two outcomes, the text reports the second one, so it must not be dropped.
     let names_outcome = caption.text.ends_with("rejected.") || caption.text.ends_with("gone.");
     let text = if is_long && !names_outcome { String::new() } else { caption.text };
     FreeCaption { action, caption: Caption { text, ..caption }.and(&holders) }

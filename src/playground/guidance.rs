@@ -50,7 +50,7 @@ impl Play {
         self.stops().find(|stop| Some(stop.event) > self.state.head.event)
     }
 
-    /// Tells the stage the scenario's beats and stops.
+    /// Copies the scenario's beats, stops and puzzle into the state, and marks the current stop.
     pub(crate) fn with_guidance(mut self) -> Play {
         if !self.state.is_guided() && self.stops().next().is_some() {
             let legs = self.stops().map(Stop::leg).collect();
@@ -71,13 +71,14 @@ impl Play {
         self
     }
 
-    /// The play after the page has changed something about the timing diagram.
+    /// Returns a copy of the play with `change` applied to its timing diagram.
     #[must_use]
     pub fn with_timing(&self, change: TimingChange) -> Play {
         Play { state: Rc::new(self.state.with_timing(change)), ..self.clone() }
     }
 
-    /// Whether time has stopped for the learner to find the shortest harmful length.
+    /// Whether playback is paused at an unsolved puzzle, in which the learner looks for the
+    /// shortest fault duration that does harm.
     pub(crate) fn asks_for_shortest(&self) -> bool {
         let state = &self.state;
         state.timing().puzzle == Some(Puzzle::Open)

@@ -1,7 +1,7 @@
-//! Finds what the learner has done last.
+//! Finds the learner's most recent action, for the caption of free play.
 //!
-//! It is derived from the edits and the undo history, so it stays right after *Undo*, after a step
-//! back, and for whoever opens a link.
+//! The action is derived from the edits and the undo history, so it is still correct after *Undo*,
+//! after a step back, and when the run is opened from a link.
 
 use lockscope_cluster::{Moment, fix, short_name};
 use lockscope_core::internal::Check;
@@ -15,46 +15,50 @@ use crate::tab;
 /// Something that the learner has done.
 #[derive(Clone, Debug)]
 pub(crate) struct LastAction {
-    /// `You paused A.`
+    /// The action as a sentence, such as `You paused A.`
     pub words: String,
-    /// The first event that can be its outcome.
+    /// The index of the first event that could be a consequence of the action.
     pub since: u32,
-    /// It begins or ends a fault, so the cluster may have a remark on it.
+    /// Whether the action starts or ends a fault, which the caption may then explain.
     pub is_fault: bool,
     at: Micros,
-    /// It is what *Undo* would take back.
+    /// Whether this is the action that *Undo* would revert.
     is_newest: bool,
 }
 
-/// The latest action up to the playhead.
+/// The learner's last action at or before the playhead. The action that *Undo* would revert takes
+/// precedence over one that is later in simulated time.
 pub(crate) fn last_action(state: &State) -> Option<LastAction> {
     let mut actions = joins(state);
     actions.extend(faults(state));
     actions.retain(|action| action.at <= state.head.at);
     let timed = actions.into_iter().max_by_key(|action| (action.is_newest, action.at));
-    // A setting holds for the whole run, so it is in force wherever the playhead stands.
+    // A setting applies to the whole run, so it counts at any position of the playhead.
     let Some(words) = changed_setting(state) else { return timed };
     let (since, at) = timed.map_or((0, Micros::ZERO), |timed| (timed.since, timed.at));
     Some(LastAction { words, since, is_fault: false, at, is_newest: true })
 }
 
-/// The beginning and the end of each fault that is not the scenario's own.
+/// One action for the start and one for the end of each fault that the learner added.
 fn faults(state: &State) -> Vec<LastAction> {
     let (run, cluster) = (&*state.show.run, state.show.cluster());
     let (planned, mut actions) = (own_edits(&state.lesson, state.variant), Vec::new());
     let before = state.editing.past.last().map(|snapshot| &snapshot.run_key.edits);
+    // Edits are compared by their first four tokens, so a pause still matches after its duration
+    // has changed.
     let first_words = |text: &str| Vec::from_iter(text.split(' ').take(4).map(String::from));
     for (index, (text, edit)) in state.edits.iter().zip(&run.compiled.edits).enumerate() {
         // The learner may have dragged the length of a scenario's fault.
         let is_planned = planned.iter().any(|own| first_words(own) == first_words(text));
         let Some(began) = run.edit_events[index].filter(|_| !is_planned) else { continue };
         let Some(fault) = cluster.fault_words(index) else { continue };
-        // The fault of a message counts from its sending, where the learner has aimed it.
+        // A fault on a message is dated to when the message was sent, which is where the learner
+        // placed it.
         let event = run.record.event(began).message().map_or(began, |id| run.record.sending(id));
         let is_newest = before.is_some_and(|before| !before.contains(text));
         if Some(event.0) <= state.head.event {
             let (words, at) = (fault.by_learner(), run.record.event(event).at);
-            // If the last press has only ended this fault, its beginning is an old action.
+            // If the last action only ended this fault, then starting it was an earlier action.
             let is_same = |old: &String| first_words(old) == first_words(text);
             let is_newest = is_newest && !before.is_some_and(|before| before.iter().any(is_same));
             actions.push(LastAction { words, since: event.0, is_fault: true, at, is_newest });
@@ -69,7 +73,8 @@ fn faults(state: &State) -> Vec<LastAction> {
     actions
 }
 
-/// The verb, the event and the time of the press that has ended a pause or a delay.
+/// How a pause or delay ended: the verb for the caption ("woke" or "delivered"), the event's index
+/// and the time. `None` for other faults, and for one that is still open-ended.
 fn end_of(run: &Run, edit: &Edit, began: EventId) -> Option<(&'static str, u32, Micros)> {
     let (start, lasts) = (run.record.event(began), edit.lasts?);
     let at = start.at.plus(lasts);
@@ -87,7 +92,7 @@ fn end_of(run: &Run, edit: &Edit, began: EventId) -> Option<(&'static str, u32, 
     }
 }
 
-/// The start of each client that the learner has added.
+/// One action for each client that the learner added, dated to the client's start.
 fn joins(state: &State) -> Vec<LastAction> {
     let (run, name) = (&*state.show.run, &state.lesson.variants[state.variant].name);
     let starts = Vec::from_iter(tab::joins(name).filter_map(Micros::parse));
@@ -104,7 +109,8 @@ fn joins(state: &State) -> Vec<LastAction> {
     added.map(|(client, at)| join((*client, at))).collect()
 }
 
-/// The words for the switch or the TTL, if the last press has changed only that.
+/// Describes the last action if it toggled *Reject stale writes* or changed the TTL, as in
+/// `You set the TTL to 5 s.`
 fn changed_setting(state: &State) -> Option<String> {
     let before = &state.editing.past.last()?.run_key;
     let added = state.edits.iter().filter(|text| !before.edits.contains(text));

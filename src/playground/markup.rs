@@ -45,7 +45,7 @@ pub fn switch(play: &Play) -> Element {
         .with("aria-describedby", "play-how")
 }
 
-/// The caption. The learner's last action leads up to its title.
+/// The caption's markup, with the learner's last action inserted before the title.
 pub fn caption(play: &Play, words: &Words) -> Element {
     let mut caption = caption_markup(&play.state, &words.caption, &words.prompt);
     if !words.action.is_empty() {

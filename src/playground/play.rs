@@ -64,7 +64,7 @@ impl Play {
         Play::of(Simulated::of_link(file, linked)?)
     }
 
-    /// The play of a run that has been simulated. `None` if no client reads.
+    /// Creates the play for a run that is already simulated. `None` if no client reads.
     pub fn of(Simulated { mut state, file, is_free, is_linked }: Simulated) -> Option<Play> {
         let text = fix::edit(&state.show.run);
         let edit = SourceText { text, ..SourceText::default() };
@@ -171,7 +171,8 @@ impl Play {
         self.state.show.run.names().node(node).kind == NodeKind::Client
     }
 
-    /// The play after the page has reported whether a diagram stands beside its cluster.
+    /// Returns a copy of the play that records whether the sequence diagram is hidden or is shown
+    /// beside the cluster.
     #[must_use]
     pub fn with_diagram_hidden(&self, is_hidden: bool) -> Play {
         Play { state: Rc::new(self.state.with_diagram_hidden(is_hidden)), ..self.clone() }

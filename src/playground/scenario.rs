@@ -37,7 +37,8 @@ pub(crate) struct Scenario {
     pub then: Option<NextLesson>,
     /// Where only one picture fits, it is the sequence diagram.
     pub needs_diagram: bool,
-    /// It opens on the timing diagram, and asks for the shortest harmful length of its fault.
+    /// Whether the scenario opens on the timing diagram and asks the learner to find the shortest
+    /// fault duration that does harm.
     #[serde(default)]
     pub is_puzzle: bool,
     pub stops: Vec<Stop>,
@@ -51,7 +52,7 @@ pub(crate) struct Stop {
     /// The words may name the TTL, which the hash shows only if a lock expires.
     pub ttl: u64,
     pub event: u32,
-    /// The events whose calls the diagram shows one by one, on the way here and at this stop.
+    /// The events whose calls the diagram shows unfolded, at this stop and while playing up to it.
     #[serde(default)]
     pub subjects: Vec<u32>,
     /// Each of these replaces its part of the usual caption, unless it is empty.
@@ -72,7 +73,7 @@ pub(crate) struct Beat {
     /// Only a scenario's `opening` has more than one sentence.
     pub text: String,
     pub millis: Option<u32>,
-    /// The nodes that it is about.
+    /// The nodes to highlight during this beat.
     #[serde(default)]
     pub nodes: Vec<u16>,
 }
@@ -124,8 +125,8 @@ impl Playground {
 }
 
 impl Stop {
-    /// The captions on the way to this stop, as the player takes them. Each beat lasts until the
-    /// next one, or until this stop.
+    /// Converts this stop and the beats before it into the form that the state uses. Each beat
+    /// lasts until the next one, or until this stop.
     pub fn leg(&self) -> Leg {
         let beats = self.beats.iter().enumerate().map(|(index, beat)| StageBeat {
             events: beat.event..self.beats.get(index + 1).map_or(self.event, |next| next.event),

@@ -53,12 +53,13 @@ impl Playground {
     /// Adds the scenarios in a file's text, each after those of its tab. Returns warnings.
     ///
     /// # Errors
-    /// The file's unknown keys, and its first other mistake. Like a warning, each line begins with
-    /// `LINE:COLUMN:`.
+    /// One line for each unknown top-level key, and one for the first other mistake. Errors and
+    /// warnings both begin with `LINE:COLUMN:`.
     pub fn add_scenarios(&mut self, text: &str) -> Result<Vec<String>, String> {
         let text = toml_of(text);
-        // The reader of lessons checks the other keys of a file that has tabs.
+        // If the file also defines tabs, the lesson parser checks its other keys.
         let mut strays = if has_only_scenarios(&text) { stray_keys(&text) } else { Vec::new() };
+        // `scenario` is a typo for `scenarios`, so it is an error. Other unknown keys are warnings.
         let is_refused = strays.iter().any(|(key, _)| key == "scenario");
         let added = self.add_written(&text);
         let mut lines = Vec::from_iter(strays.drain(..).map(|(_, stray)| stray.to_string()));
@@ -71,12 +72,12 @@ impl Playground {
         }
     }
 
-    /// A lesson with a variant for each scenario of a file, which has the presses of all stops up to
-    /// its first wrong one. An author runs it to find the events for the next stop. The mistakes
-    /// come second.
+    /// Returns a lesson with one variant per scenario in `text`, and the first mistake in each
+    /// scenario's stops. A variant's edits are the actions of the stops before that mistake.
+    /// Authors run a variant to look up the events for their next stop.
     ///
     /// # Errors
-    /// The file's keys are wrong.
+    /// The file cannot be parsed, or a scenario cannot be started.
     pub fn runs_of_scenarios(&self, text: &str) -> Result<(Lesson, Vec<String>), String> {
         let text = toml_of(text);
         let file = read_toml::<File>(&text).map_err(|error| error.to_string())?;
@@ -97,6 +98,8 @@ impl Playground {
         Ok((lesson, mistakes))
     }
 
+    /// Parses and adds the scenarios, plus a default guided round for each of their tabs that lacks
+    /// one. Returns warnings.
     fn add_written(&mut self, text: &str) -> Result<Vec<String>, String> {
         let file = read_toml::<File>(text).map_err(|error| error.to_string())?;
         let mut warnings = Vec::new();
@@ -132,6 +135,7 @@ impl Playground {
         Ok(warnings)
     }
 
+    /// Validates a scenario's tab and title, and builds the scenario without its stops.
     fn outline_of(&self, written: &Spanned<WrittenScenario>) -> Result<Scenario, Mistake> {
         let WrittenScenario { title, tab, .. } = written.get_ref();
         let Some(tab) = tab.as_ref().filter(|_| !title.is_empty()) else {
@@ -161,15 +165,15 @@ impl Playground {
     }
 }
 
-/// The TOML of a file with scenarios. A playground without any may be in any form that a lesson can
-/// have.
+/// The TOML to read scenarios from. Empty if the file has no scenarios, because such a file may be
+/// in any lesson format and need not be TOML.
 fn toml_of(text: &str) -> String {
     let mut keys = text.lines().map(|line| line.trim_start().trim_start_matches(['[', ' ']));
     let has_scenarios = keys.any(|key| key.starts_with("scenarios"));
     if has_scenarios || has_only_scenarios(text) { plain_toml(text) } else { String::new() }
 }
 
-/// The top-level keys beside `scenarios`, each with what its author probably meant.
+/// Each top-level key other than `scenarios`, with a message that suggests what was meant.
 fn stray_keys(text: &str) -> Vec<(String, Located)> {
     let strays = top_level_keys(text).into_iter().filter(|(key, _)| key != "scenarios");
     let stray = |(key, place): (String, SourcePosition)| {

@@ -1,7 +1,6 @@
-//! The first half of opening a play: its simulation.
+//! Simulates a playground's run, which is the first step of opening a `Play`.
 //!
-//! The page does this much while the code of the stage is still downloading, so nothing here may
-//! use the reducer.
+//! This runs while the stage's code is still downloading, so nothing here may use the reducer.
 
 use std::rc::Rc;
 
@@ -29,14 +28,14 @@ impl Simulated {
         Some(Simulated { state, file: file.clone(), is_free: false, is_linked: false })
     }
 
-    /// The run of a link.
+    /// Simulates the run that a link describes. `None` if it cannot be opened.
     pub fn of_link(file: &Rc<Playground>, linked: &Linked) -> Option<Simulated> {
         let mut lesson = tab::lesson_of(&file.lesson, linked.tab(&file.lesson))?;
         let name = linked.place.variant.as_ref().filter(|name| **name != lesson.variants[0].name);
         if let Some(variant) = name.and_then(|name| tab::named(file, &lesson, name)) {
             lesson.variants.push(variant);
         } else if name.is_some() {
-            // The note on an unknown name lists the lesson's variants.
+            // The notice about an unknown name lists the lesson's variants, so add all scenarios.
             for (known, _) in file.scenarios_of(linked.tab(&file.lesson)).skip(1) {
                 lesson.variants.extend(tab::named(file, &lesson, known));
             }

@@ -18,7 +18,7 @@ impl Play {
         let start =
             self.state.is_guided().then(|| self.in_scenario(self.scenario_name())).flatten();
         let Some(mut play) = start else { return of_run(&self.state) };
-        // A scenario opens on the cluster, but the teacher has chosen the picture.
+        // Restarting the scenario reset the view, so restore the one that the teacher chose.
         play = play.after(Action::Select(SelectAction::View(self.state.selection.view)));
         let mut pages = Vec::new();
         // `forward` is a clicker's press. At a stop it starts time, and while time runs it skips to the next stop.

@@ -126,7 +126,7 @@ impl Playing {
         })
     }
 
-    /// The scenario's variant, with the presses so far as its edits.
+    /// The scenario's variant, with the actions of the stops passed so far as its edits.
     pub fn into_variant(mut self) -> Variant {
         let edits = self.edits.into_iter().map(|text| SourceText { text, ..SourceText::default() });
         Variant { edits: edits.collect(), ..self.lesson.variants.swap_remove(0) }

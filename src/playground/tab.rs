@@ -33,7 +33,7 @@ pub fn without_joins(name: &str) -> &str {
     name.split(JOINS).next().unwrap_or(name)
 }
 
-/// The start of each client that the learner has added.
+/// The start time of each client that the learner added, as encoded in a variant's name.
 pub fn joins(name: &str) -> impl Iterator<Item = &str> {
     name.split(JOINS).skip(1)
 }

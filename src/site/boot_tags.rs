@@ -188,8 +188,9 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
     }
 }
 
-/// The script does not wait for the end of the page, so the first figure works while the others load.
-/// `article` is the page whose preview picture a link shows.
+/// The style, script and preview tags of an article or a figure page. The script is `async`, so the
+/// first figure works while the rest of the page loads. `article` is the page whose preview image
+/// to use, and `up` is the relative path to the site's root.
 fn article_tags(
     article: &str,
     up: &str,
@@ -208,7 +209,7 @@ fn article_tags(
     Ok(tags.iter().chain(&preview).map(html).collect())
 }
 
-/// The tags that give a link to a page this picture, if the site has the picture.
+/// The meta tags that make `picture` the page's link preview. Empty if the site lacks that file.
 fn preview_tags(picture: &str, up: &str, release: &Release<'_>, files: &Files) -> Vec<Element> {
     if !files.contains_key(picture) {
         return Vec::new();

@@ -18,7 +18,7 @@ pub const TERMS: &str = "terms.toml";
 /// The file of the quiz's templates.
 pub const QUIZ_FILE: &str = "quiz.toml";
 
-/// Follows the message about a lesson that a site lacks.
+/// The hint that is appended to a message about a missing lesson.
 pub(crate) const BUILT_IN_HINT: &str =
     "For one of Lockscope's own lessons, write `built_in_lessons = true` in course.toml.";
 
@@ -61,7 +61,7 @@ impl Folder {
         Ok(listing)
     }
 
-    /// The paths of all files. The folder's own come before those of its folders.
+    /// The paths of all files, sorted, with top-level files before those in subfolders.
     pub(crate) fn names(&self) -> Result<Vec<String>, String> {
         let mut names = Vec::new();
         match self {
@@ -118,13 +118,14 @@ impl Folder {
     pub fn is_problem(&self, name: &str) -> bool {
         let text = self.text(name).ok().flatten().unwrap_or_default();
         let has_line = |start| text.lines().any(|line| line.trim_start().starts_with(start));
-        // Without these lines, earlier releases built the site, and left the file out.
+        // Earlier releases ignored a file without these lines. Such a file counts as a problem only
+        // if it parses, so that those folders still build.
         self.kind(name) == FileKind::Problem
             && (has_line("[[role") && (has_line("starter") || has_line("[scenario"))
                 || self.problem(name).is_ok())
     }
 
-    /// What a file is, by its content.
+    /// Detects a file's type from its content. `Unknown` if the file is missing or unreadable.
     pub(crate) fn kind(&self, name: &str) -> FileKind {
         match self.text(name) {
             Ok(Some(text)) => FileKind::of(name, text.as_bytes()),
@@ -132,7 +133,8 @@ impl Folder {
         }
     }
 
-    /// The text of a file that must be of this kind. It is empty if there is no such file.
+    /// Reads a file as TOML text, and fails if its detected type is not `kind`. A missing file
+    /// gives an empty string.
     pub(crate) fn text_of_kind(&self, name: &str, kind: FileKind) -> Result<String, String> {
         match self.kind(name).refusal(&[kind, FileKind::Empty], kind.noun()) {
             Some(why) => Err(self.blame(name, &why)),

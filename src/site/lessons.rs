@@ -13,11 +13,12 @@ use crate::pages::{self, Course};
 use crate::terms::Term;
 use crate::unwritten::Unwritten;
 
-/// The terms of each edition, by the stem of its files.
+/// Each edition's own names for its data, keyed by the stem of the edition's file names.
 pub type AllTerms = BTreeMap<String, StoryTerms>;
 
-/// Each edition of each lesson of the folders, and their terms.
-/// A lesson of an earlier folder hides those with its id in later ones. The flag says whether one does.
+/// Reads every edition of every lesson in the folders, with their terms. A lesson in an earlier
+/// folder overrides those with the same id in later ones. The returned flag says whether that
+/// happened.
 pub fn gather(
     folders: &[&Folder],
     warnings: &mut Vec<String>,

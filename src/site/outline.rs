@@ -134,7 +134,7 @@ impl Outline {
     }
 }
 
-/// Warns of the lessons and tools that a course names and the site lacks.
+/// One warning for each lesson or tool that the course refers to but the site does not have.
 fn unknown_in_course(
     folder: &Folder,
     course: &Course,

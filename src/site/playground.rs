@@ -56,15 +56,16 @@ pub fn read_file(
     Ok(file)
 }
 
-/// The scenarios that a file adds to the playground of `built_in`, each as a variant, and the
-/// mistakes in their stops. See [`Playground::runs_of_scenarios`].
+/// Returns the scenarios that a file adds to the built-in playground, as the variants of a lesson,
+/// and the mistakes in their stops. See [`Playground::runs_of_scenarios`].
 ///
 /// # Errors
-/// The file's keys are wrong.
+/// The file cannot be parsed, or a scenario cannot be started.
 pub fn runs_of_scenarios(text: &str, built_in: &Folder) -> Result<(Lesson, Vec<String>), String> {
     Playground::of(runnable(built_in, PLAYGROUND)?).runs_of_scenarios(text)
 }
 
+/// Whether a file only adds scenarios to the built-in playground, and defines no tabs.
 fn is_addition(folder: &Folder, name: &str) -> bool {
     folder.text(name).is_ok_and(|text| text.is_some_and(|text| has_only_scenarios(&text)))
 }
@@ -84,8 +85,9 @@ fn runnable(folder: &Folder, name: &str) -> Result<Lesson, String> {
     folder.draft(name)?.runnable().map_err(|errors| complaint(&folder.shown(name), &errors))
 }
 
-/// Packs the earlier editions that the folder keeps, so that their links open the runs they had.
-/// A teacher's own scenarios join each edition of `built_in`, because their links name one too.
+/// Packs the playground's earlier editions, so that old links still open the same runs. If `own`
+/// only adds scenarios, they are added to each edition of `built_in`, because links to them also
+/// name an edition.
 fn add_earlier(
     own: &Folder,
     built_in: &Folder,
@@ -99,7 +101,7 @@ fn add_earlier(
             let mut earlier = Playground::of(Lesson { edition, ..runnable(folder, &name)? });
             add_scenarios(&mut earlier, folder, &name)?;
             if is_addition(own, PLAYGROUND) {
-                // A scenario that does not fit this edition's runs has never had a link to it.
+                // Ignore errors: no link can exist to a scenario that never worked in this edition.
                 let _ = add_scenarios(&mut earlier, own, PLAYGROUND);
             }
             earlier.link_lessons(&[]);

@@ -60,7 +60,7 @@ impl Program {
         self.chunks.get("story").map_or(&[], Vec::as_slice)
     }
 
-    /// The files that simulate the start page's first run.
+    /// The chunk files with the code that simulates the start page's first run.
     pub(crate) fn opening_files(&self) -> &[String] {
         self.chunks.get("opening").map_or(&[], Vec::as_slice)
     }

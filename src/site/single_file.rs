@@ -1,4 +1,4 @@
-//! Checks one of the files that arrange a folder's site, under any name.
+//! Checks a single configuration file of a site, whatever the file is called.
 
 use lockscope_lesson::FileKind;
 

@@ -1,5 +1,6 @@
 //! Joins the files of `static/style/` into `style.css`, and fills in its colours and layouts.
-//! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench or the timing diagram.
+//! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench or
+//! the timing diagram.
 //! Those of `static/style/tools/` become `tools.css`, which only the tools' pages load.
 //! Those of `static/style/article/` become `article.css`, for the article and its figures.
 //! `home.css` and `playground.css` stay apart, because only the start page needs them.
@@ -16,7 +17,8 @@ pub const PLAYGROUND: &str = "playground.css";
 pub const TOOLS: &str = "tools.css";
 /// The rules of the article and its figures.
 pub const ARTICLE: &str = "article.css";
-/// The parts of `style.css` that a picture needs. An embedded figure loads these in its place.
+/// The subset of `style.css` that pictures need. An embedded figure loads it instead of
+/// `style.css`.
 pub const PICTURES: &str = "pictures.css";
 const PICTURE_PARTS: [&str; 7] =
     ["tokens.css", "fonts.css", "base.css", "controls.css", "diagram.css", "stage.css", "cluster/"];
@@ -24,7 +26,8 @@ const PICTURE_PARTS: [&str; 7] =
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
     name_layouts(files);
-    // Both the timing diagram and the article have the band, and the first lesson has neither.
+    // The timing diagram and the articles both need the outcome band's rules. The first lesson does
+    // not, so they go into those two sheets instead of `style.css`.
     if let Some(band) = files.remove("style/band.css") {
         files.insert("style/workbench/band.css".into(), band.clone());
         files.insert("style/article/band.css".into(), band);
@@ -58,6 +61,7 @@ fn join_folder(folder: &str, joined: &str, files: &mut Files) -> Result<(), Stri
     Ok(())
 }
 
+/// Concatenates the matching files in cascade order, removing comments and filling in colours.
 fn sheet_of(is_part: impl Fn(&str) -> bool, files: &Files) -> Result<Vec<u8>, String> {
     let mut parts: Vec<_> = files.iter().filter(|(name, _)| is_part(name)).collect();
     parts.sort_by_key(|&(name, _)| (rank(name), name));

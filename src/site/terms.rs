@@ -61,8 +61,8 @@ pub fn read(folder: &Folder) -> Result<Vec<Term>, String> {
     }
 }
 
-/// Whether a file looks like a list of terms. A folder from an earlier release may have an unrelated
-/// file with the same name.
+/// Whether a file looks like a list of terms. A folder from an earlier release may have an
+/// unrelated file with the same name.
 pub(crate) fn is_meant(text: &str) -> bool {
     text.contains("meaning") || text.contains("words")
 }

@@ -36,7 +36,8 @@ impl Tools {
         self.room.as_ref().map(|file| &file.content)
     }
 
-    /// Adds the interview room's own page. Its plan names other pages, so it is added after them.
+    /// Adds the interview room's page. This is separate from [`add`], because the study plan
+    /// depends on which other pages the site has.
     pub fn add_interview_page(&self, plan: Plan, unwritten: &mut Unwritten) {
         let Some(room) = self.room.clone() else { return };
         unwritten.add(Tool::Interview.page(), move |shell| {
@@ -45,7 +46,8 @@ impl Tools {
     }
 }
 
-/// Adds the other pages. `hides` says whether an author's lesson hides a built-in one.
+/// Adds the tools' pages, except for the interview room's. `hides` says whether an author's lesson
+/// overrides a built-in one.
 pub fn add(
     folders: &[&Folder],
     lessons: &Arc<[Lesson]>,

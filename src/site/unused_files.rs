@@ -1,12 +1,12 @@
-//! Finds the TOML files of a folder that its site leaves out, although their author probably
-//! wants them in it. They are warnings, because earlier releases built such a folder.
+//! Finds TOML files that the build ignores although their author probably meant them to be used.
+//! They cause warnings and not errors, because earlier releases accepted such folders.
 
 use lockscope_lesson::{FileKind, plain_toml, top_level_keys};
 
 use super::folder::Folder;
 use super::{playground, quiz, terms};
 
-/// One warning for each such file, with where it belongs or what it lacks.
+/// One warning per ignored file, saying where the file belongs or what it is missing.
 pub fn unused_files(folder: &Folder) -> Vec<String> {
     let is_toml = |name: &String| name.to_lowercase().trim_end_matches(".txt").ends_with(".toml");
     let names = folder.names().unwrap_or_default().into_iter().filter(is_toml);
@@ -21,6 +21,7 @@ pub fn unused_files(folder: &Folder) -> Vec<String> {
     names.filter_map(warning).collect()
 }
 
+/// Why the build ignores this file. `None` if the file is used or does not seem meant for the site.
 fn why_unused(folder: &Folder, name: &str) -> Option<String> {
     let path = name.to_lowercase();
     let (kind, named) = (folder.kind(name), FileKind::named(name));

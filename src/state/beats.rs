@@ -10,8 +10,8 @@ use super::State;
 use super::page_state::Leg;
 
 impl State {
-    /// Gives the run on screen a scenario's beats and stops. Up to the last stop, the player adds
-    /// only the stops at harm and rejection.
+    /// Attaches a scenario's beats and stops to the shown run. Before the last of these stops, the
+    /// only other automatic stops are at harm and at rejected writes.
     #[doc(hidden)]
     pub fn guide(&mut self, legs: Vec<Leg>) {
         Rc::make_mut(&mut self.show).page.legs = legs.into();
@@ -48,7 +48,8 @@ impl State {
         is_told.then(|| self.beat_at(self.head.event.unwrap_or(0)))
     }
 
-    /// The beat on screen, if a scenario has timed it. The rest of the stage then recedes.
+    /// The current beat, if playback is running and the scenario gives the beat a duration. The
+    /// stage dims whatever that beat is not about.
     #[doc(hidden)]
     pub fn written_beat(&self) -> Option<&StageBeat> {
         let event = self.head.event.unwrap_or(0);

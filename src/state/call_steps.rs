@@ -25,7 +25,7 @@ impl State {
             false => self.show.head(ends.rfind(|end| *end < self.head.event).flatten()),
         };
         self.jump(head);
-        // A crowd has no rows to tell.
+        // With many clients, the diagram has no row per call to unfold or announce.
         if !is_crowd(&self.show.run) {
             self.show_stepped_call();
         }
@@ -33,8 +33,8 @@ impl State {
         self.say(Announcement::Step { words, decision: true });
     }
 
-    /// Opens the operation that the step has entered. A screen reader hears the row even where the
-    /// diagram is hidden.
+    /// Unfolds the group of rows that contains the call just stepped to. The diagram is laid out
+    /// even if it is hidden, because screen readers announce the row.
     fn show_stepped_call(&mut self) {
         self.lay_out_even_if_unseen();
         let row = self.show.rows().iter().rfind(|(_, end)| Some(end.0) == self.head.event);
@@ -83,7 +83,8 @@ impl State {
         self.stepped_call().unwrap_or_else(|| self.show.cluster().caption(self.head.moment()))
     }
 
-    /// What the call at the playhead was for. Harm or a rejection says more than that.
+    /// A caption that explains the purpose of the call at the playhead. `None` if there is no such
+    /// call, or if it includes harm or a rejection, which the ordinary caption reports.
     fn stepped_call(&self) -> Option<Caption> {
         let cluster = self.show.cluster();
         let row = self.show.rows().iter().rfind(|(_, end)| Some(end.0) == self.head.event);
@@ -93,7 +94,8 @@ impl State {
         // The purpose of a call says what its client or server does next, which a loss prevents.
         let row =
             row.filter(|(_, end)| !matches!(self.show.run.record.event(*end).what, What::Lose(_)));
-        // A step through repeated calls ends long after the first, perhaps at another client's.
+        // A step over repeated calls ends long after the first one, possibly at another client's
+        // call, so explaining the first call would mislead.
         let folds = &self.story_rows().folds;
         let row =
             row.filter(|(call, end)| !folds.iter().any(|fold| fold.repeats_during(*call, *end)));

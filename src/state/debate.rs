@@ -27,7 +27,8 @@ impl State {
             && self.lesson.debate.iter().any(|point| !point.answers.is_empty())
     }
 
-    /// Whether the table of claims takes the place of the pictures. No single run decides a debate.
+    /// Whether the stage shows the table of claims instead of the pictures. A debate's last part
+    /// does, because no single run sums up a debate.
     #[doc(hidden)]
     pub fn shows_claims(&self) -> bool {
         matches!(self.slide().content, Content::Part(beat) if self.ends_debate(beat))

@@ -1,6 +1,7 @@
-//! A part with a goal: the learner's attempts at it, and what the page says about each.
+//! Lesson parts that set a goal: the learner's attempts, and the feedback on each.
 //!
-//! An attempt is the part's run with one fault of the learner's own. A new attempt replaces the last.
+//! An attempt is the part's run with one fault that the learner added. A new attempt replaces the
+//! previous one.
 
 use std::rc::Rc;
 
@@ -19,7 +20,7 @@ use super::{State, own_edits, strings};
 pub struct PausePlace {
     /// The instruction.
     pub instruction: String,
-    /// The pause comes before this line now.
+    /// Whether the pause is currently before this line.
     pub chosen: bool,
 }
 
@@ -34,7 +35,8 @@ impl State {
         self.goal().is_some()
     }
 
-    /// Whether the run on screen is an attempt at the slide's goal. *Show me* plays none.
+    /// Whether the shown run is the learner's attempt at the slide's goal. The run that *Show me*
+    /// plays does not count.
     #[doc(hidden)]
     pub fn is_attempt(&self) -> bool {
         let variant = self.slide().variant;
@@ -44,7 +46,8 @@ impl State {
             && !self.fits().is_exactly(variant)
     }
 
-    /// The live number in a goal's text, which is then the way to reach it.
+    /// The name of the first live (editable) number in the goal's text, such as `pause`. If there
+    /// is one, the learner reaches the goal by changing it.
     #[doc(hidden)]
     pub fn number_of_goal(&self) -> Option<&str> {
         let Content::Part(beat) = self.slide().content else { return None };
@@ -55,6 +58,7 @@ impl State {
         })
     }
 
+    /// The lesson's variant that explains the outcome of the shown run, if there is one.
     fn explanation_of_attempt(&self) -> Option<&Variant> {
         explanation(&self.lesson, self.slide().variant, &self.show.run)
     }
@@ -67,7 +71,8 @@ impl State {
         written.or_else(|| Some(hint.fold(missing, |missing, hint| format!("{missing} {hint}"))))
     }
 
-    /// How the attempt has gone, once time has stopped.
+    /// The feedback on an attempt: `You did it.`, or `Not yet.` and the reason. `None` during
+    /// playback, or if the run is not an attempt.
     #[doc(hidden)]
     pub fn attempt_in_words(&self) -> Option<String> {
         (self.is_attempt() && !self.playback.playing).then(|| {
@@ -76,7 +81,8 @@ impl State {
         })
     }
 
-    /// The event that shows how an attempt has gone.
+    /// The event at which playback of an attempt stops to show its result. It is never before the
+    /// start of the last fault.
     pub(super) fn end_of_attempt(&self) -> u32 {
         let named = if self.deed_is_done() {
             self.fits().event(self.slide_at(self.fits().after(self.story.slide)))
@@ -102,7 +108,8 @@ impl State {
         self.done(self.attempt_in_words().unwrap_or_default());
     }
 
-    /// Turns a press on the stage into an attempt.
+    /// Applies a stage action as a new attempt, and plays it. The action replaces the previous
+    /// attempt's fault, unless it continues that attempt (see `same_press`).
     pub(super) fn attempt(&mut self, mut act: Act, at: Micros) {
         if let Act::AtRow { fault, .. } = &mut act {
             *fault = fault.before_next_call(&self.show.run);
@@ -137,8 +144,8 @@ impl State {
         self.show_attempt();
     }
 
-    /// Gives a pause or a delay that has no end the length of the solution's fault, so that the
-    /// learner only has to choose its place.
+    /// Gives an open-ended pause or delay the duration of the solution's fault, or else 1.5 times
+    /// the TTL, so that the learner only has to choose where it goes. `None` for any other edit.
     fn with_length(&self, text: &str) -> Option<Edit> {
         let run = &self.show.run;
         let nodes = Vec::from_iter(run.names().nodes.iter().map(|node| node.id.as_str()));
@@ -168,6 +175,7 @@ impl State {
         places
     }
 
+    /// The slide's original run, and the index of its pause that the learner can move.
     fn pause_to_move(&self) -> Option<(&Rc<Run>, usize)> {
         let run = self.written[self.slide().variant].as_ref()?;
         Some((run, movable_pause(run)?))
@@ -193,8 +201,9 @@ fn movable_pause(run: &Run) -> Option<usize> {
     edits.position(|edit| edit.is_stop() && matches!(edit.when, When::Before(..)))
 }
 
-/// The press in the part's own run that corresponds to one in an attempt. `None` if the press
-/// continues that attempt: it ends a fault, or aims at a message that only the attempt has.
+/// Maps an action on the `attempt` run to the same action on the `original` run. `None` if the
+/// action continues the attempt, for example by ending a fault or by targeting a message that only
+/// the attempt has.
 fn same_press(act: Act, attempt: &Run, original: &Run) -> Option<Act> {
     match act {
         Act::AtRow { fault, plays } => {

@@ -34,7 +34,7 @@ impl State {
         if act == Act::Deed {
             return;
         }
-        // The workbench is for exploring, so its presses add up.
+        // An attempt replaces the previous fault. In the workbench, faults accumulate instead.
         if self.has_goal() && !self.is_travelling() && !self.workbench {
             return self.attempt(act, at);
         }

@@ -1,5 +1,5 @@
-//! A whole lesson as slides for print: a page for each part, each question and its answer, and
-//! the summary. The words are beside the picture, because a part is longer than a caption.
+//! A whole lesson as printable slides: one page for each part, question and answer, and one for the
+//! summary. The text goes beside the picture, because it is too long for a caption.
 
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_documents::claims_table::claims_table;
@@ -14,7 +14,8 @@ use super::script::Content;
 /// With no caption above it, the diagram's box is as high as the page.
 const DIAGRAM_HEIGHT: i32 = 400;
 
-/// The lesson's story while the learner follows it. Otherwise the run on screen.
+/// The slides for the whole lesson. In a quiz, or if the story is not on screen, the slides for the
+/// shown run instead.
 pub fn of_lesson(state: &State) -> Element {
     if !state.has_story() || state.lesson.is_quiz() || !state.shows_story() {
         return of_run(state);
@@ -31,6 +32,7 @@ pub fn of_lesson(state: &State) -> Element {
     deck(&state.lesson.title, pages.collect())
 }
 
+/// The current slide's picture, or a debate's table of claims. The summary has neither.
 fn picture(state: &State) -> Option<Element> {
     if state.shows_claims() {
         return Some(claims_table(&state.lesson, &|_| Element::new("span")));
@@ -39,6 +41,7 @@ fn picture(state: &State) -> Option<Element> {
     has_run.then(|| picture_at(state, state.head, state.lessons_view(), DIAGRAM_HEIGHT))
 }
 
+/// The current slide's heading and text.
 fn words(state: &State) -> Element {
     let (lesson, content) = (&*state.lesson, state.slide().content);
     let prose = Prose { lesson, links: false };

@@ -78,7 +78,8 @@ impl State {
         MainButton { label, effect: MainEffect::Do(action) }
     }
 
-    /// Whether the summary leads into an unsolved exercise. A class goes on to the next lesson.
+    /// Whether the main button on the summary opens the lesson's unsolved exercise. In the class
+    /// view and in homework, it does not.
     #[doc(hidden)]
     pub fn offers_exercise(&self) -> bool {
         let exercise = self.lesson.task(Level::Help);
@@ -89,7 +90,7 @@ impl State {
             && exercise.is_some_and(|(index, _)| !self.tasks.solved[index])
     }
 
-    /// What *Skip* does while time runs: it goes to where time will stop.
+    /// The action of the *Skip* button during playback, which jumps to the next stop.
     #[doc(hidden)]
     pub fn skip_action(&self) -> Option<Action> {
         if self.is_travelling() {
@@ -139,8 +140,9 @@ impl State {
         self.head.event >= Some(last)
     }
 
-    /// The learner's own run plays to its outcome. Then the button leads back. It never leaves an
-    /// unsolved task, because it is pressed after each attempt.
+    /// The main button's label and action while the learner is outside the story. It plays their
+    /// run to its outcome, and then returns to the story. It never leaves an unsolved task, because
+    /// learners click it after every attempt.
     fn button_beside_story(&self) -> (String, Action) {
         if self.is_at_start_of_task() {
             let has_opened = self.head.event.is_some() && self.head == self.opening_of_task();

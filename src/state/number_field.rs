@@ -48,8 +48,9 @@ impl ShownRun {
         Some(self.time(began.0).plus(self.run.compiled.edits[edit].lasts?))
     }
 
-    /// The event that shows what has come of a fault: the answer to the next write of its client.
-    /// If the run's harm comes later, it is that harm, because the write alone would look harmless.
+    /// The event that shows a fault's result: the first write by the affected client that is
+    /// accepted or rejected after the fault ends, or else the last event up to that end. If the
+    /// run's harm comes later, returns that event, because the write alone would look harmless.
     pub(super) fn result_of(&self, edit: usize) -> Option<u32> {
         let end = self.end_of_fault(edit).filter(|end| *end <= self.run.end)?;
         let node = self.run.record.event(self.run.edit_events[edit]?).node;
@@ -186,10 +187,10 @@ impl State {
         accepted
     }
 
-    /// Makes an edit the one that the timing diagram drags, and stops at what has come of it.
+    /// Selects an edit for dragging in the timing diagram, and moves the playhead to its result.
     pub(super) fn show_result_of(&mut self, edit: usize) {
         self.change_timing(|timing| timing.edit = Some(edit));
-        // Stopping after the result's whole instant lets *Play* go on at once.
+        // Stop after all events with the result's timestamp, so that *Play* advances immediately.
         let result = self.show.result_of(edit).map(|event| self.show.time(event));
         self.jump(result.map_or_else(|| self.show.end(), |at| self.show.head_at(at)));
     }

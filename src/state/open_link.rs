@@ -90,7 +90,7 @@ impl State {
         State::open_with_terms(lesson, None, place)
     }
 
-    /// Like [`State::open`], with the terms in which the lesson's pictures show its data.
+    /// Like [`State::open`], but the pictures label the data with the lesson's own terms.
     #[doc(hidden)]
     pub fn open_with_terms(
         mut lesson: Lesson,

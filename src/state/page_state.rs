@@ -1,4 +1,4 @@
-//! What the page knows beyond the released fields of `State`, which can get no new ones.
+//! State that would belong in `State`, but adding a field there would break the released API.
 //!
 //! It is stored with the shown run, the only part of the state that has private fields.
 
@@ -8,23 +8,23 @@ use lockscope_core::sim::EventId;
 use lockscope_diagram::StoryStop;
 use lockscope_player::StageBeat;
 
-/// The way to one stop of a scenario.
+/// One segment of a scenario: a stop, and the beats that lead up to it.
 #[derive(Clone, Debug)]
 pub struct Leg {
-    /// The event at which time stops.
+    /// The event at which playback pauses.
     pub stop: u32,
-    /// The captions on the way there.
+    /// The captions shown while playing up to the stop.
     pub beats: Vec<StageBeat>,
     /// The events that the captions and the stop are about. The diagram shows their calls.
     pub subjects: Vec<EventId>,
 }
 
-/// How far the learner is with finding the shortest harmful length of a fault.
+/// The learner's progress in finding the shortest fault duration that does harm.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Puzzle {
-    /// The band is covered where the learner has not dragged.
+    /// Unsolved. The outcome band is hidden except where the learner has dragged the handle.
     Open,
-    /// The learner has pressed *Show me*, and the band may still be filling.
+    /// The learner clicked *Show me*. The answer may still be being computed.
     GivenUp,
     /// The page has shown the answer.
     Shown,
@@ -35,7 +35,7 @@ pub enum Puzzle {
 /// The state of the stage's timing diagram.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub struct TimingView {
-    /// It is the picture in front.
+    /// Whether the timing diagram is the selected picture.
     pub is_shown: bool,
     /// Set in a scenario that asks for the shortest harmful length.
     pub puzzle: Option<Puzzle>,
@@ -45,16 +45,16 @@ pub struct TimingView {
     pub(crate) edit: Option<usize>,
 }
 
-/// The page's own fields.
+/// The additional state that is stored with the shown run.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct PageState {
     /// The stage has no sequence diagram beside its cluster.
     pub hides_diagram: bool,
-    /// The last stop at which time has waited.
+    /// The last stop at which playback paused.
     pub last_stop: Option<StoryStop>,
-    /// What a scenario has written for this run.
+    /// The scenario's stops and beats for this run. Empty outside a scenario.
     pub legs: Rc<[Leg]>,
-    /// Playback may stop to show what came of the last fault.
+    /// Whether playback may pause to show the result of the last fault.
     pub is_experiment: bool,
     pub timing: TimingView,
 }

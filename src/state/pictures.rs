@@ -42,12 +42,12 @@ impl State {
         self.tasks.level.is_none().then(|| &self.lesson.beats[beat])
     }
 
-    /// The only picture that the slide shows.
+    /// The picture that the slide's part explicitly asks for, if any.
     fn named_picture(&self) -> Option<PictureKind> {
         self.last_part()?.picture
     }
 
-    /// The part whose picture the slide shows. A question keeps that of the part before it.
+    /// The part that determines the slide's picture. A question uses the part before it.
     fn last_part(&self) -> Option<&Beat> {
         let mut so_far = self.story.script.slides[..=self.story.slide].iter().rev();
         let slide = so_far.find(|slide| slide.content.question().is_none())?;
@@ -71,7 +71,7 @@ impl State {
         let wanted = match self.tasks.level {
             Some(_) if self.task_needs_rows() => PictureKind::History,
             Some(_) => PictureKind::Cluster,
-            // Behind the timing diagram, no sequence diagram needs to be laid out.
+            // Selecting the cluster avoids laying out a sequence diagram that nobody sees.
             None if self.asks_for_timing() => PictureKind::Cluster,
             None => self.named_picture().unwrap_or(self.lesson.picture),
         };
@@ -151,7 +151,8 @@ impl State {
         Some(so_far.any(|slide| slide.content == Content::Part(beat)))
     }
 
-    /// The detail of a quorum that the beat or the part on screen is about.
+    /// The quorum detail (the lock's value or its validity) that the current beat, part or event
+    /// explains, if any.
     fn explained_detail(&self) -> Option<Detail> {
         let (event, part) = match self.written_beat() {
             Some(beat) => (Some(beat.events.start), None),
@@ -167,7 +168,7 @@ impl State {
         })
     }
 
-    /// Whether the learner looks closely: steps through the calls, or uses a tool or works on a task.
+    /// Whether the cluster should show all details: after a step, in the workbench, or in a task.
     fn wants_details(&self) -> bool {
         self.stage.stepped || self.workbench || self.tasks.level.is_some()
     }
@@ -179,11 +180,12 @@ impl State {
     /// What the page asks of the cluster now.
     #[doc(hidden)]
     pub fn cluster_options(&self) -> Options {
-        // Somebody who writes a program or answers a quiz needs all that the cluster has.
+        // Programming problems and quizzes always need all of the cluster's details.
         self.options_for_cluster(self.has_story() && !self.lesson.is_quiz())
     }
 
-    /// The same for a page that decides itself whether details show only while they are the subject.
+    /// The options for drawing the cluster. With `hides_details`, lock values and validity sums are
+    /// hidden unless they are being explained or `wants_details` is true.
     #[doc(hidden)]
     pub fn options_for_cluster(&self, hides_details: bool) -> Options {
         let mark = self.part().filter(|_| self.shows_slide()).and_then(|part| part.mark.as_deref());

@@ -18,8 +18,8 @@ use super::playhead::Playhead;
 /// A longer run prints the pages that lead up to the playhead, and a few after it.
 const MOST_PAGES: usize = 30;
 const PAGES_AHEAD: usize = 5;
-/// A longer beat is a wait. Its page shows it before its end, because the expiry that ends a wait
-/// belongs to the next caption.
+/// A beat longer than this is treated as a wait. Its page shows the moment three quarters of the
+/// way through, because the expiry at its end belongs to the next caption.
 const WAIT: Micros = Micros::from_secs(2);
 /// The diagram's box on a page, before the style sheet enlarges it.
 const DIAGRAM_WIDTH: i32 = 580;
@@ -100,12 +100,13 @@ pub fn deck(title: &str, pages: Vec<Element>) -> Element {
     deck
 }
 
-/// The page of one moment of the run on screen, with the picture that is in front on the stage.
+/// The page for one moment of the shown run, with the picture that is selected on the stage.
 pub fn page(state: &State, moment: &PrintedMoment) -> Element {
     page_with(state, moment, state.selection.view)
 }
 
-/// After pages of the cluster, the sequence diagram sums the run up.
+/// A final page that summarizes the run as a sequence diagram. `None` if the other pages already
+/// show the diagram, or if the run has many clients.
 pub fn closing_page(state: &State, moment: &PrintedMoment) -> Option<Element> {
     let has_one = state.selection.view == View::Cluster && !is_crowd(&state.show.run);
     has_one.then(|| page_with(state, moment, View::Diagram))
@@ -140,6 +141,7 @@ pub(super) fn picture_at(state: &State, head: Playhead, view: View, height: i32)
     }
 }
 
+/// The cluster's options for print: no controls, animation or invitations to click.
 fn still_options(state: &State) -> Options {
     Options {
         is_only_shown: true,
@@ -151,7 +153,7 @@ fn still_options(state: &State) -> Options {
     }
 }
 
-/// The heads of the diagram, and under them as many of the newest rows as fit.
+/// The sequence diagram's lane headers, followed by as many of the latest rows as fit in `height`.
 fn newest_rows(state: &State, height: i32) -> Element {
     let (head, mut picture) = (state.head, (*state.show.picture).clone());
     leave_only_names(&mut picture);

@@ -122,7 +122,7 @@ impl State {
         let same = Rc::ptr_eq(&next.show.run, &self.show.run);
         if !same {
             next.reset_selection(self);
-            // Of the page's own state, only the choice of picture and a puzzle outlast a run.
+            // A new run resets `PageState`. Carry over only the visible pictures and the puzzle.
             next.set_diagram_hidden(self.show.page.hides_diagram);
             let before = self.show.page.timing;
             next.change_timing(|timing| {

@@ -227,6 +227,7 @@ impl Writer<'_> {
         let leads_there = |slide: &Slide| {
             slide.content.deed(self.lesson).is_some_and(|deed| deed.variant == predict.variant)
         };
+        // Whether a slide could reveal the answer, so that the question must come before it.
         let could_tell = |slide: &Slide| {
             slide.event > question.event || predict.asks_why() && slide.event == question.event
         };

@@ -74,7 +74,7 @@ pub struct ShownRun {
     pub(crate) story_rows: Rc<StoryRows>,
     /// What the story's diagram was laid out for, besides `layout`.
     pub(crate) view: StoryView,
-    /// What the page has added to this run.
+    /// Additional page state, which is reset with each new run.
     pub(crate) page: PageState,
     hash: OnceCell<u64>,
     cluster: Rc<OnceCell<Rc<Cluster>>>,
@@ -97,7 +97,7 @@ impl ShownRun {
         written: &[Option<Rc<Run>>],
     ) -> Result<ShownRun, (usize, String)> {
         let run = Rc::new(simulated(lesson, variant, edits)?);
-        // Every run of a lesson has the terms of the runs that its story is written for.
+        // Label the new run's data with the same terms as the lesson's original runs.
         if let Some(terms) = written.iter().flatten().find_map(|run| presentation(run)) {
             present(&run, terms);
         }

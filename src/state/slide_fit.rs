@@ -108,8 +108,8 @@ impl<'s> SlideFit<'s> {
         }
     }
 
-    /// A prediction states figures of its run, so it is not asked after a live number has changed.
-    /// The reason for an outcome stays the same.
+    /// Whether to skip a slide. A prediction quotes numbers from its run, so it is skipped once the
+    /// learner has changed a live number. A "why" question is kept, because its answer still holds.
     pub fn skips(self, index: usize) -> bool {
         let slide = self.script.slides[index];
         let question = slide.content.question().map(|index| &self.lesson.predictions[index]);

@@ -56,7 +56,8 @@ impl State {
         self.lay_out();
     }
 
-    /// The state after the page has reported whether a diagram stands beside its cluster.
+    /// Returns a copy of the state that records whether the sequence diagram is hidden or is shown
+    /// beside the cluster.
     #[doc(hidden)]
     #[must_use]
     pub fn with_diagram_hidden(&self, is_hidden: bool) -> State {
@@ -78,6 +79,7 @@ impl State {
         }
     }
 
+    /// Updates the timing diagram's state. The shared run is cloned only if something changed.
     pub(super) fn change_timing(&mut self, change: impl FnOnce(&mut TimingView)) {
         let mut timing = self.show.page.timing;
         change(&mut timing);
@@ -86,9 +88,10 @@ impl State {
         }
     }
 
-    /// Lays the picture out, unless nobody sees it.
+    /// Lays out the sequence diagram, unless it is hidden.
     pub(super) fn lay_out(&mut self) {
-        // A crowd's diagram never stands beside the cluster. The workbench's tools read the picture.
+        // With many clients, the diagram is never shown beside the cluster. Otherwise the
+        // workbench's tools need the layout even while the diagram is hidden.
         let is_unseen = self.selection.view == View::Cluster
             && (self.hides_diagram() && !self.workbench || diagram::is_crowd(&self.show.run));
         if !is_unseen {
@@ -171,7 +174,7 @@ impl State {
         self.open_fold(&|fold| fold.event().0 == event)
     }
 
-    /// Opens the first fold that is wanted. Returns whether there is one.
+    /// Opens the first fold that matches `is_wanted`. Returns whether one did.
     pub(super) fn open_fold(&mut self, is_wanted: &dyn Fn(&Fold) -> bool) -> bool {
         let mut folds = self.show.story_rows.folds.iter();
         let Some(rows) = folds.find(|fold| is_wanted(fold)).map(|fold| fold.rows) else {
@@ -183,7 +186,8 @@ impl State {
         true
     }
 
-    /// The height above which the diagram recedes, because the beat on screen is about later rows.
+    /// The y coordinate above which the diagram is dimmed, because the current beat is about the
+    /// rows below it.
     #[doc(hidden)]
     pub fn recedes_above(&self) -> Option<i32> {
         self.show.story_rows.top_from(EventId(self.written_beat()?.events.start))

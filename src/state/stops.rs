@@ -1,4 +1,4 @@
-//! Tells the sequence diagram where time has last waited, and which calls the words are about.
+//! Determines the last stop and the calls to show unfolded, for the sequence diagram's layout.
 
 use std::rc::Rc;
 
@@ -15,8 +15,9 @@ use super::shown_run::same_until;
 const QUESTION: i32 = 40;
 
 impl State {
-    /// Chooses the stop up to which the diagram fits its rows, after an action has changed `before`.
-    /// The stop stays while the run goes on, also after a press, so that no row jumps.
+    /// Updates the stop up to which the diagram fits its rows. `before` is the state before the
+    /// action. The previous stop is kept during playback and after an edit later in the run, so
+    /// that rows do not jump.
     pub(super) fn follow_stops(&mut self, before: &State) {
         let (run, earlier_run) = (&self.show.run, &before.show.run);
         let last = before.show.page.last_stop.filter(|stop| {
@@ -26,8 +27,8 @@ impl State {
         self.set_stop(self.stop_here().or(last).filter(|_| !self.shows_tools()));
     }
 
-    /// The events whose calls the diagram shows one by one: those of the scenario's current leg, or
-    /// that of the lesson's slide.
+    /// The events whose calls the diagram shows unfolded: those of the scenario's current leg, or
+    /// the event of the lesson's slide.
     pub(super) fn subjects(&self) -> Vec<EventId> {
         if self.has_story() {
             let slide = match self.story.pace {
@@ -47,7 +48,7 @@ impl State {
         leg.map(|leg| leg.subjects.clone()).unwrap_or_default()
     }
 
-    /// Makes the playhead's moment a stop.
+    /// Records the playhead's position as the last stop, unless the learner is playing or stepping.
     #[doc(hidden)]
     pub fn mark_stop(&mut self) {
         if let Some(stop) = self.resting_place() {
@@ -83,8 +84,8 @@ impl State {
         }
     }
 
-    /// The playhead's moment as a stop, while time stands. Rows must not move
-    /// under a learner who steps through them.
+    /// The playhead's position as a stop. `None` during playback, and after a step, because rows
+    /// must not move while the learner steps through them.
     fn resting_place(&self) -> Option<StoryStop> {
         let rests = !self.playback.playing && !self.stage.stepped;
         let event = EventId(self.head.event.filter(|_| rests)?);

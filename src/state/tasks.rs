@@ -154,7 +154,8 @@ impl State {
         self.lesson.variants[start(&self.lesson, self.task()?.1)].at.as_ref()
     }
 
-    /// Where the task opens. A row can be pressed only after it has happened.
+    /// The playhead's initial position in a task. A task that needs the diagram's rows opens at the
+    /// end unless it names an event, because only past rows can be clicked.
     pub(super) fn opening_of_task(&self) -> Playhead {
         match self.named_opening().and_then(|at| anchor(&self.show.run, &at.text).ok()) {
             Some(event) => self.show.head_at(self.show.time(event.0)),
@@ -163,8 +164,9 @@ impl State {
         }
     }
 
-    /// Whether the task needs a fault at one particular call, which a row of the diagram offers.
-    /// If it opens at the time for its fault, a press on the cluster is enough.
+    /// Whether solving the task takes a fault at a particular call, which the learner adds by
+    /// clicking a row of the sequence diagram. If the task opens at the right time for a timed
+    /// fault, a click in the cluster is enough.
     #[doc(hidden)]
     pub fn task_needs_rows(&self) -> bool {
         let is_at_call = |edit: &Edit| {
@@ -174,13 +176,14 @@ impl State {
         !is_crowd(&self.show.run) && self.task_needs(is_at_call)
     }
 
-    /// Whether the task's run is still the one that it begins with.
+    /// Whether the shown run is still the task's unmodified starting run.
     #[doc(hidden)]
     pub fn is_at_start_of_task(&self) -> bool {
         self.task().is_some_and(|(_, task)| self.fits().is_exactly(start(&self.lesson, task)))
     }
 
-    /// What the whole run lacks: the task's first open step, or else a condition of its goal.
+    /// Why the run does not solve the task: the first unfinished step, or else the first unmet
+    /// condition of the goal. `None` if the goal is met.
     #[doc(hidden)]
     pub fn missing_for_task(&self) -> Option<String> {
         let ((_, task), run) = (self.task()?, &self.show.run);
@@ -189,7 +192,8 @@ impl State {
         Some(step.map_or(condition, |step| strings::still_missing(&step.text)))
     }
 
-    /// Why the run on screen reaches the task's goal: in the lesson's words, or else in the verdict's.
+    /// Explains why the shown run reaches the task's goal. Uses the lesson's explanation if there
+    /// is one, and otherwise the verdict's headline.
     #[doc(hidden)]
     pub fn solution_in_words(&self) -> String {
         let written = self.task().and_then(|(_, task)| {
@@ -243,8 +247,8 @@ impl State {
         self.task().is_some_and(is_met) && !self.at_goal()
     }
 
-    /// The event that shows that the run reaches the goal: the last one that the goal names, unless
-    /// one of its figures is decided only later.
+    /// The event at which the goal is visibly reached: the last event that its assertions refer to.
+    /// If an assertion about a metric is not yet true there, the event that decides the verdict.
     pub(super) fn goal_event(&self) -> u32 {
         let (show, run) = (&self.show, &self.show.run);
         let lines = self.task().into_iter().flat_map(|(_, task)| &task.done);
@@ -271,7 +275,7 @@ impl State {
             return strings::GOAL_IN_THIS_RUN.into();
         }
         let Some((index, _)) = self.task() else { return String::new() };
-        // A fault that the learner has yet to end can still go either way.
+        // While a fault is still open-ended, it is too early to say that the goal was missed.
         let is_open = !self.at_end() && hand::open_edits(&self.show.run).next().is_some();
         match self.missing_for_task().filter(|_| !is_open) {
             Some(missing) => {

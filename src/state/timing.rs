@@ -1,4 +1,4 @@
-//! What the page knows about the stage's timing diagram, and which fault the learner drags there.
+//! The state of the stage's timing diagram, and the choice of the fault whose duration it varies.
 
 use lockscope_core::judge::IntervalKind;
 use lockscope_core::run::{Edit, EditNumber};
@@ -10,21 +10,22 @@ use super::model::{Field, Number, View};
 use super::page_state::{Puzzle, TimingView};
 use super::{Action, State, own_edits};
 
-/// A lesson's delay that is shorter than this only arranges the order of messages.
+/// A lesson's own fault that is shorter than this only orders messages, so it cannot be dragged.
 const ARRANGING: Micros = Micros::from_millis(100);
 
 /// What a view can change about the timing diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TimingChange {
-    /// Brings it to the front.
+    /// Shows the timing diagram.
     Show,
-    /// Brings it to the front, at the result of the edit with this index.
+    /// Shows it, and moves the playhead to the result of the edit with this index.
     ShowEdit(usize),
-    /// The same for the run's first pause. A run without one gives way to one of the lesson's.
+    /// Like `ShowEdit`, for the run's first pause. If the run has none, switches to the lesson's
+    /// first run with a pause.
     ShowPause,
     /// Uncovers more of the band. See [`TimingView::uncovered`].
     Uncover(u64),
-    /// Begins a puzzle, or says how it has ended.
+    /// Starts a puzzle, or records how it ended.
     Puzzle(Puzzle),
 }
 
@@ -33,25 +34,25 @@ pub enum TimingChange {
 pub struct TimedFault {
     /// The index of its edit.
     pub edit: usize,
-    /// For each edit, whether it stays when the length changes. The learner's later presses were
-    /// aimed at moments that another length would not have.
+    /// For each edit, whether it is kept when the duration changes. The learner's later faults are
+    /// dropped, because the moments that they target may not exist at another duration.
     kept: Vec<bool>,
 }
 
 impl TimedFault {
-    /// The field of its length.
+    /// The number field for the fault's duration.
     pub fn field(&self) -> Field {
         Field::Edit(Number { edit: self.edit, span: EditNumber::Length })
     }
 
-    /// The edits without later presses, and this fault's index among them.
+    /// Returns `edits` without the learner's later faults, and this fault's index in the result.
     pub fn without_later_presses(&self, edits: &[String]) -> (Vec<String>, usize) {
         let kept = edits.iter().zip(&self.kept).filter(|(_, is_kept)| **is_kept);
         let index = self.kept[..self.edit].iter().filter(|is_kept| **is_kept).count();
         (kept.map(|(text, _)| text.clone()).collect(), index)
     }
 
-    /// Whether the run on screen has presses that the band leaves out.
+    /// Whether the learner added later faults, which the outcome band ignores.
     pub fn has_later_presses(&self) -> bool {
         self.kept.contains(&false)
     }
@@ -64,7 +65,8 @@ impl State {
         self.show.page.timing
     }
 
-    /// Whether the stage has a tab for the timing diagram. In a quiz, it would give the answers away.
+    /// Whether the stage has a tab for the timing diagram. A quiz has none, because the diagram
+    /// would reveal the answers.
     pub fn offers_timing(&self) -> bool {
         let run = &self.show.run;
         let has_lock = run.judgement.intervals.iter().any(|hold| hold.kind == IntervalKind::Truth);
@@ -74,8 +76,9 @@ impl State {
             && self.second_run().is_none()
     }
 
-    /// Whether a lesson's part tells its story in the timing diagram. The band would give away how the
-    /// run ends, so it waits until the learner asks to change a fault.
+    /// Whether the timing diagram only illustrates a lesson's part, without the outcome band. The
+    /// band would reveal how the run ends, so it is hidden until the learner chooses to change a
+    /// fault.
     pub fn tells_story_in_timing(&self) -> bool {
         self.names_timing()
             && self.shows_slide()
@@ -83,7 +86,8 @@ impl State {
             && !self.has_goal()
     }
 
-    /// The last pause or delay that has begun, unless the learner has chosen another fault.
+    /// The fault that the handle changes: the one that the learner selected, or else the latest
+    /// pause or delay that began at or before the playhead.
     pub fn timed_fault(&self) -> Option<TimedFault> {
         let (run, planned) = (&self.show.run, own_edits(&self.lesson, self.variant));
         let is_planned = |index: usize| planned.contains(&self.edits[index]);
@@ -105,8 +109,8 @@ impl State {
         Some(TimedFault { edit, kept: (0..self.edits.len()).map(is_kept).collect() })
     }
 
-    /// Whether time stands at the result of this fault or after it, so that words about the whole
-    /// run give nothing away.
+    /// Whether playback is paused at or after this fault's result, and the learner added no later
+    /// faults. A summary of the whole run then reveals nothing new.
     pub fn is_at_result_of(&self, fault: &TimedFault) -> bool {
         let has_seen = |event| Some(event) <= self.head.event;
         !self.playback.playing
@@ -114,7 +118,8 @@ impl State {
             && self.show.result_of(fault.edit).is_some_and(has_seen)
     }
 
-    /// Whether the learner is meant to find out what the band shows.
+    /// Whether to hide the band's outcomes, because they would reveal the answer to a puzzle, task,
+    /// goal or question.
     pub fn covers_band(&self) -> bool {
         self.timing().puzzle == Some(Puzzle::Open)
             || self.tasks.level.is_some()
@@ -122,7 +127,8 @@ impl State {
             || self.slide().content.question().is_some()
     }
 
-    /// The state after a view has changed something about the timing diagram.
+    /// Returns a copy of the state with `change` applied. Every change except `Uncover` also shows
+    /// the timing diagram.
     #[must_use]
     pub fn with_timing(&self, change: TimingChange) -> State {
         let mut next = match change {
@@ -137,7 +143,8 @@ impl State {
             }
             _ => self.clone(),
         };
-        // The cluster's pace suits this picture too, and no sequence diagram needs to be laid out.
+        // Select the cluster view behind the timing diagram: its playback speed suits both, and it
+        // avoids laying out the sequence diagram.
         let to_cluster = Action::Select(SelectAction::View(View::Cluster));
         next = next.after_without_workbench(to_cluster).unwrap_or(next);
         next.change_timing(|timing| {
@@ -149,7 +156,7 @@ impl State {
         next
     }
 
-    /// Forgets the puzzle, when its scenario is left or begins again.
+    /// Resets the timing diagram and its puzzle. Called when a scenario is left or restarted.
     pub fn end_puzzle(&mut self) {
         self.change_timing(|timing| *timing = TimingView::default());
     }

@@ -5,7 +5,7 @@ use lockscope_web::{
     SavedWorkChunk, StoryChunk, TIMING_CHUNK, TimingChunk, WORKBENCH_CHUNK, WorkbenchChunk,
 };
 
-// Only a release has chunks, and only that needs the faster allocator.
+// Only release builds are split into chunks, and only they need the faster allocator.
 #[cfg(feature = "chunks")]
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();

@@ -11,9 +11,9 @@ use super::simulate::{Simulated, Trial};
 use super::source::{Design, Picture};
 
 const LABEL_SIZE: i32 = 13;
-/// The room that a cell needs besides its words.
+/// The padding that a cell needs around its label, in pixels.
 const AROUND_LABEL: i32 = 6;
-/// A scale with more values than this has only some round ones.
+/// A scale with more values than this labels only the round ones.
 const MOST_TICKS: usize = 6;
 
 /// Consecutive values with the same outcome.
@@ -23,7 +23,7 @@ pub struct Cell<'t> {
     pub count: usize,
 }
 
-/// The cells of one design's band.
+/// Groups one design's trials into the cells of its outcome band.
 pub fn cells(trials: &[Trial]) -> Vec<Cell<'_>> {
     let mut next = 0;
     let cells = trials.chunk_by(|one, other| one.outcome == other.outcome).map(|same| {
@@ -40,6 +40,8 @@ pub struct Track {
 }
 
 impl Simulated<'_> {
+    /// The band's position: aligned with the time axis if the control moves an event along it, and
+    /// otherwise the full width.
     pub(super) fn track(&self) -> Track {
         let (Some(axis), Some(origin)) = (self.axis, self.origin) else {
             return Track { left: 0.0, width: 1.0 };
@@ -50,11 +52,13 @@ impl Simulated<'_> {
         Track { left: share(origin.plus(Micros(values[0])).0), width: share(length) }
     }
 
+    /// Whether the figure shows the bands of all designs at once, instead of a picture.
     pub(super) fn compares_bands(&self) -> bool {
         matches!(self.source.picture, Picture::Bands {})
     }
 
-    /// A figure in which nothing ever goes wrong has numbered steps in place of a band.
+    /// Whether any trial has an outcome other than safe. If none does, the figure shows numbered
+    /// steps instead of an outcome band.
     fn has_outcomes(&self) -> bool {
         self.trials.iter().flatten().any(|trial| trial.outcome.kind != OutcomeKind::Safe)
     }
@@ -79,7 +83,8 @@ impl Simulated<'_> {
     /// The question, the bands and the slider.
     pub(super) fn control(&self) -> Element {
         let (count, Track { left, width }) = (self.values.values.len(), self.track());
-        // A time begins its cell, so that each boundary lies exactly at the time that causes it.
+        // A time value sits at the left edge of its cell, so that each boundary in the band lies
+        // exactly at the time that causes it. Other values are centred.
         let inset = if self.values.is_time { 0.0 } else { 0.5 };
         let style = format!(
             "--left:{left:.4};--width:{width:.4};--count:{count};--inset:{inset};--index:{}",
@@ -104,6 +109,7 @@ impl Simulated<'_> {
             .holding(self.legend())
     }
 
+    /// One outcome band per design. Unless the figure compares them, only the first is visible.
     fn bands(&self) -> Element {
         if !self.has_outcomes() {
             let numbers = self.values.values.iter().map(|n| text_tag("li", "", n.to_string()));
@@ -125,10 +131,12 @@ impl Simulated<'_> {
         tag("div", "figure-bands", rows)
     }
 
-    /// The index of the first label set at whose width a cell has room for these words.
+    /// The index of the narrowest entry of `LABEL_SETS` at which this text fits into the cell, or
+    /// the number of entries if it never fits.
     fn first_set_with_room(&self, cell: &Cell, words: &str) -> usize {
         let share = self.track().width * cell.count as f64 / self.values.values.len() as f64;
-        // Rows of bands have longer names, so a small phone leaves them less than the first set's width.
+        // Compared bands have the design's name beside them, so on a small phone they are narrower
+        // than the first label set assumes. Extra padding makes up for that.
         let around = if self.compares_bands() { 3 * AROUND_LABEL } else { AROUND_LABEL };
         let needed = f64::from(text_width(words, LABEL_SIZE, true) + around);
         LABEL_SETS.partition_point(|set| share * f64::from(set.width) < needed)
@@ -138,7 +146,7 @@ impl Simulated<'_> {
     fn texts(&self, cell: &Cell) -> [String; 2] {
         let (Outcome { kind, label }, next) = (cell.outcome, cell.first + cell.count);
         match kind {
-            // The axis above counts from the start of the run, so it does not show this limit.
+            // The time axis counts from the start of the run, so the label must state the limit.
             OutcomeKind::Safe if self.origin.is_some() && next < self.values.values.len() => {
                 let (what, limit) = (self.source.handle.to_lowercase(), self.value_text(next));
                 [format!("safe < {limit}"), format!("safe: {what} under {limit}")]
@@ -147,7 +155,7 @@ impl Simulated<'_> {
         }
     }
 
-    /// A cell shows its label, or one word of that, or a symbol, as its width allows.
+    /// A cell's markup. CSS shows the long label, the short one or a symbol, whichever fits.
     fn cell(&self, cell: &Cell) -> Element {
         let Outcome { kind, label } = cell.outcome;
         let [word, words] = &self.texts(cell);
@@ -167,7 +175,8 @@ impl Simulated<'_> {
             .with("style", format!("flex:{}", cell.count))
     }
 
-    /// Explains the symbols, at the widths where some cell is too narrow for words.
+    /// The legend for the symbols. It is visible only at widths where a cell is too narrow for
+    /// text.
     fn legend(&self) -> Option<Element> {
         let all = Vec::from_iter(self.trials.iter().flat_map(|trials| cells(trials)));
         let with_words =

@@ -7,7 +7,7 @@ use lockscope_lesson::Lesson;
 
 use super::source::{DebateTable, FigureSource};
 
-/// The table.
+/// Builds the table. A row links to its figure if it has one, and otherwise to its first run.
 ///
 /// # Errors
 /// A row names a figure that does not exist.

@@ -1,4 +1,4 @@
-//! The HTML of a figure. It shows the most telling value, and needs no script for that.
+//! The HTML of a figure. It shows the default value (`shows`) even without JavaScript.
 
 use lockscope_diagram::{Element, tag, text_tag};
 
@@ -6,9 +6,10 @@ use super::frames::{Pictures, json, sentence};
 use super::simulate::Simulated;
 use super::source::{Grip, Picture};
 
-/// The height of an iframe, in pixels, besides the picture. It suffices on a phone.
+/// The height in pixels that an embedded figure needs in addition to its picture. It is enough on a
+/// phone.
 const AROUND_PICTURE: i32 = 470;
-/// A figure with a switch also needs more words to introduce it.
+/// The extra height for the switch between designs and the longer introduction that goes with it.
 const SWITCH_HEIGHT: i32 = 100;
 /// The heights of the pictures that the style sheet lays out.
 const CLUSTER_HEIGHT: i32 = 300;
@@ -20,7 +21,7 @@ pub struct FigureMarkup {
     element: Element,
     /// The address of the shown run, relative to the folder of the lessons' pages.
     link: String,
-    /// The words on the button that plays or steps, if the figure has one.
+    /// The label of the *Play* or *Next step* button, if the figure has one.
     button: Option<&'static str>,
 }
 
@@ -78,7 +79,8 @@ impl FigureMarkup {
         self.with_actions([self.simulator_link("lessons/"), share])
     }
 
-    /// The figure for a page of its own. Its links leave the iframe that it is meant for.
+    /// The figure for its standalone page. That page is meant for an iframe, so links open in a new
+    /// tab.
     pub fn alone(&self, article: &str) -> Element {
         let source =
             text_tag("a", "figure-source", "From Lockscope’s article").with("href", article);
@@ -99,6 +101,7 @@ impl FigureMarkup {
     }
 }
 
+/// Wraps a timing diagram in its SVG element, with the cover that *Play* slides away.
 fn timing(figure: &Simulated, content: Vec<Element>, height: i32, grip: Option<Grip>) -> Element {
     let id = &figure.source.id;
     let svg = tag("svg", "figure-frame", content).with("height", height).with("role", "img");
@@ -113,7 +116,8 @@ fn timing(figure: &Simulated, content: Vec<Element>, height: i32, grip: Option<G
     }
 }
 
-/// The sentence. It reserves the room of the longest one, so that a drag moves nothing below it.
+/// The caption. It reserves space for the longest caption, so that dragging does not shift the
+/// content below.
 fn caption(figure: &Simulated) -> Element {
     let texts =
         figure.trials.iter().flatten().map(|trial| format!("{} {}", trial.title, trial.says));

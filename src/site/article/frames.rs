@@ -13,10 +13,11 @@ use super::simulate::{Simulated, Trial};
 use super::source::Picture;
 use crate::pages::html;
 
-/// The room for the lanes' names. `static/style/article/figure.css` has the same number.
+/// The width reserved for lane names. Keep it in sync with `static/style/article/figure.css`.
 pub const GUTTER: i32 = 56;
 
-/// The container queries in `static/style/article/figure.css` have the same widths.
+/// The plot widths for which labels are laid out. Keep them in sync with the container queries in
+/// `static/style/article/figure.css`.
 pub const LABEL_SETS: [LabelSet; 4] = [
     LabelSet { class: "at-1", width: 240, size: 13 },
     LabelSet { class: "at-2", width: 290, size: 13 },
@@ -97,7 +98,8 @@ struct Frame {
     link: String,
 }
 
-/// The frames as JSON. Neighbouring frames share most of their markup, so each piece is stored once.
+/// The frames as JSON. Neighbouring frames share most of their markup, so each piece is stored
+/// once.
 pub fn json(figure: &Simulated, pictures: &Pictures) -> String {
     let (mut parts, mut known) = (Vec::new(), HashMap::new());
     let mut part = |element: &Element| {
@@ -115,6 +117,6 @@ pub fn json(figure: &Simulated, pictures: &Pictures) -> String {
         })));
     }
     let values = (0..figure.values.values.len()).map(|index| figure.value_text(index)).collect();
-    // Only texts, numbers and lists go in, so this cannot fail.
+    // The data has only strings, numbers and lists, so serialization cannot fail.
     serde_json::to_string(&FigureData { parts, values, designs }).unwrap_or_default()
 }

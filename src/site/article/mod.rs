@@ -37,7 +37,7 @@ pub use simulate::{Simulated, Trial};
 pub use source::{Article, FigureSource, Section, Text};
 use source::{FIRST, LOCK_SERVICE};
 
-/// The name by which a text places the table of the debate.
+/// The image name that inserts the debate table into an article: `![](debate)`.
 const DEBATE: &str = "debate";
 
 /// The articles' sources. They share their figures and scenarios.
@@ -57,9 +57,10 @@ pub struct Articles {
 impl Articles {
     /// Reads the built-in articles, if a site of these folders has them.
     ///
-    /// The format is internal. So a site has the articles only if it has the built-in lessons, or an
-    /// unchanged copy of the first article's text, and if no lesson of its own takes the place of one
-    /// that they need.
+    /// The format is internal, so authors cannot supply their own articles. Returns `None` unless
+    /// one of `folders` has the first article's unchanged text, as the built-in folder does. Also
+    /// returns `None` if a lesson that the articles need is missing, or if a lesson has the id of
+    /// one of their scenarios.
     ///
     /// # Errors
     /// The first mistake in a file.
@@ -161,6 +162,7 @@ impl Articles {
         pages::article_page(article, &figure, shell)
     }
 
+    /// A figure's markup. The figure is simulated on the first call, and the result is cached.
     fn figure_markup(&self, index: usize) -> Result<&FigureMarkup, String> {
         let write = || Ok(FigureMarkup::of(&self.simulate(&self.figures[index])?));
         self.markup[index].get_or_init(write).as_ref().map_err(Clone::clone)

@@ -28,7 +28,8 @@ pub fn article_page(
     Ok(written)
 }
 
-/// An element cannot contain raw markup, so this one keeps a drawing's place until the page is text.
+/// A placeholder for an SVG drawing. An `Element` cannot hold raw markup, so `article_page`
+/// replaces the placeholder after rendering the page to a string.
 pub fn place_of_drawing(name: &str) -> Element {
     Element::new("div").with("data-drawing", name)
 }

@@ -14,7 +14,7 @@ const MARGIN: i32 = 32;
 const PLOT: i32 = WIDTH - GUTTER - 2 * MARGIN;
 const BAND_HEIGHT: i32 = 30;
 
-/// The title above a figure's most telling run and its band.
+/// The preview as SVG: the article's title, the figure's default run and its outcome band.
 pub fn svg(title: &str, figure: &Simulated) -> String {
     let title = text_tag("text", "f-ink strong", title).with("style", "font-size:36px");
     let ground = Element::new("rect").with("class", "f-ground");
@@ -47,7 +47,8 @@ pub fn svg(title: &str, figure: &Simulated) -> String {
     still_svg(&frame.with("width", 1200).with("height", 630).holding(parts))
 }
 
-/// A cell of the band, in SVG. The page has it in HTML, which no preview can show.
+/// Draws one cell of the outcome band in SVG. The page uses HTML for it, which an image cannot
+/// contain.
 fn drawn(figure: &Simulated, cell: &Cell, top: i32) -> [Element; 2] {
     let Track { left, width } = figure.track();
     let x = |index: usize| {

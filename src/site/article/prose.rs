@@ -9,7 +9,7 @@ use super::source::{Section, Text};
 /// The article's clients, in the order of their colours.
 const CLIENTS: [&str; MOST_HUES] = ["A", "B", "C", "D", "E"];
 
-/// The elements of a section's text. `figure` supplies what an image's address names.
+/// Converts a section's Markdown to elements. Each image `![](NAME)` becomes `figure(NAME)`.
 ///
 /// # Errors
 /// The text has Markdown that the article does not use, or `figure` fails.
@@ -48,7 +48,8 @@ pub fn blocks(
     Ok(open.pop().map(|root| root.children).unwrap_or_default())
 }
 
-/// Markdown puts an image into a paragraph, where HTML allows no figure and no table.
+/// Unwraps an element whose only child is a figure or a `div`. Markdown wraps every image in a
+/// paragraph, but HTML allows neither of them inside `<p>`.
 fn without_paragraph_around_figure(mut element: Element) -> Element {
     match &element.children[..] {
         [only] if matches!(only.tag, "figure" | "div") => element.children.remove(0),
@@ -56,8 +57,9 @@ fn without_paragraph_around_figure(mut element: Element) -> Element {
     }
 }
 
-/// Gives each client's letter its colour, and keeps a translator from taking it for a word.
-/// So the article never begins a sentence with the indefinite article.
+/// Wraps each client name (`A` to `E`) in a span that has the client's colour and is excluded from
+/// browser translation. Every standalone "A" counts as a client, so an article must not begin a
+/// sentence with the indefinite article.
 pub fn with_hues(text: &str) -> Vec<Element> {
     let (mut parts, mut rest) = (Vec::new(), String::new());
     for piece in text.split_inclusive(|c: char| !c.is_alphanumeric()) {
@@ -76,7 +78,7 @@ pub fn with_hues(text: &str) -> Vec<Element> {
 }
 
 impl Section {
-    /// The words without their markup, for the search.
+    /// The section's text without markup, for the search index.
     pub fn plain_text(&self) -> String {
         let words = Parser::new(&self.text).map(|event| match event {
             Event::Text(text) | Event::Code(text) => text.to_string(),

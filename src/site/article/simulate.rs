@@ -14,7 +14,7 @@ use lockscope_sweep::Axis;
 use super::source::{Design, FigureSource, Picture, Step, Stretch};
 use crate::pages::tools::lesson_named;
 
-/// The network adds this much to the time of the event that a control moves, at most.
+/// The most that network latency may shift the event that a control moves.
 const LATENCY: Micros = Micros::from_millis(100);
 
 /// A figure with all its runs.
@@ -22,9 +22,9 @@ pub struct Simulated<'a> {
     pub(super) source: &'a FigureSource,
     /// The control's values.
     pub(super) values: Axis,
-    /// The index of the most telling value.
+    /// The index of the default value, which is shown in print and without JavaScript.
     pub(super) shown: usize,
-    /// The index of the value at which the script starts, if that is another one.
+    /// The index of the value that the script starts at, if the figure sets one.
     pub(super) start: Option<usize>,
     /// For each design, the run of each value.
     pub trials: Vec<Vec<Trial>>,
@@ -80,8 +80,9 @@ impl<'a> Simulated<'a> {
         }
     }
 
-    /// The time of the moved event minus the control's value. It must be the same in every run, or
-    /// the handle would not be below that event.
+    /// Where the control's value 0 lies on the time axis: the time of `event` minus the value.
+    /// Fails if this differs between runs by more than `LATENCY`, because the handle would then not
+    /// line up with the event.
     fn origin_of(&self, event: &str) -> Result<Micros, String> {
         let mut origins = Vec::new();
         for (Trial { run, .. }, value) in
@@ -104,6 +105,8 @@ fn index_of(values: &Axis, text: &str) -> Result<usize, String> {
     index.ok_or_else(|| format!("`{text}` is no value of the control"))
 }
 
+/// Simulates a design at each value of the control, and checks each run against its part of the
+/// band.
 fn trials_of_values(design: &Design, values: &Axis, all: &[Lesson]) -> Result<Vec<Trial>, String> {
     let starts = design.band.iter().map(|stretch| index_of(values, &stretch.from));
     let starts = starts.collect::<Result<Vec<_>, _>>()?;
@@ -124,6 +127,8 @@ fn trials_of_values(design: &Design, values: &Axis, all: &[Lesson]) -> Result<Ve
     trials.collect()
 }
 
+/// Builds the trial for one value. Fails if the run's outcome is not the one that `stretch`
+/// declares, or if an assertion is false.
 fn trial_in_stretch(
     launch: &Launch,
     design: &Design,
@@ -152,6 +157,7 @@ fn trial_in_stretch(
     Ok(Trial { link: launch.link(decisive.or_else(end)), outcome, title, says, event: None, run })
 }
 
+/// Simulates a design once, and returns one trial per step. The steps must be in event order.
 fn trials_of_steps(design: &Design, steps: &[Step], all: &[Lesson]) -> Result<Vec<Trial>, String> {
     let launch = Launch::of(&design.run, design.edits.clone(), all)?;
     let run = &launch.run;
@@ -175,7 +181,7 @@ fn check(text: &str, run: &Run) -> Result<(), String> {
     assertion.and_then(|assertion| assertion.test(run)).map_err(|why| format!("`{text}`: {why}"))
 }
 
-/// Fills in the numbers that a sentence takes from its run.
+/// Replaces `{wakeups}`, `{recovery}` and `{validity}` in a text with the run's measurements.
 fn with_figures(text: &str, run: &Run) -> String {
     let validity = run.record.events.iter().find_map(|event| match event.note()? {
         Testimony::Count(.., validity) => *validity,
@@ -190,7 +196,7 @@ fn with_figures(text: &str, run: &Run) -> String {
         .replace("{validity}", &validity.unwrap_or_default())
 }
 
-/// A run, with all that a link needs to start it again.
+/// A run, with the scenario and variant that are needed to link to it.
 struct Launch<'l> {
     scenario: &'l Lesson,
     variant: String,

@@ -48,7 +48,8 @@ pub struct Text {
     /// The sections. The first one has no heading.
     #[serde(rename = "section")]
     pub sections: Vec<Section>,
-    /// The hand-made SVG files beside the text. The page includes them, so that they get its colours.
+    /// The names of the SVG files in the article's folder. They are inlined, so that they use the
+    /// page's colours.
     #[serde(default)]
     drawings: Vec<String>,
     pub(super) debate: Option<DebateTable>,
@@ -63,7 +64,8 @@ pub struct Section {
     /// The heading.
     #[serde(default)]
     pub title: String,
-    /// Markdown. `![](ID)` shows a figure, `![](FILE)` a drawing, and `![](debate)` the table of the debate.
+    /// Markdown. `![](ID)` shows a figure, `![](FILE)` a drawing, and `![](debate)` the debate
+    /// table.
     pub text: String,
 }
 
@@ -97,19 +99,20 @@ pub struct FigureSource {
     pub id: String,
     /// The name for screen readers, and the heading where the figure is shown alone.
     pub title: String,
-    /// What a reader must know who sees the figure without the article.
+    /// The introduction on the figure's standalone page, for readers who have not seen the article.
     pub(super) setup: String,
     pub(super) picture: Picture,
     /// The line above the control.
     pub(super) question: String,
-    /// The words on the handle, before the value.
+    /// The handle's label, which is followed by the value.
     pub(super) handle: String,
     /// The control's values, as in a sweep: `FROM..TO:STEP`. A cluster has its steps instead.
     #[serde(default)]
     pub(super) values: String,
-    /// The value at which a reader who can drag begins, if that is not `shows`.
+    /// The initial value when JavaScript is available. Defaults to `shows`.
     pub(super) starts: Option<String>,
-    /// The most telling value, which is also shown in print and without scripts.
+    /// The default value, which should illustrate the point best. It is shown in print and without
+    /// JavaScript.
     pub(super) shows: String,
     /// The designs to switch between. Most figures have only one.
     #[serde(rename = "design")]
@@ -147,7 +150,7 @@ pub enum Grip {
     Flight,
 }
 
-/// A scenario that gets each value of the control.
+/// One of the designs that a figure compares: a scenario that is run at each value of the control.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Design {
@@ -165,7 +168,7 @@ pub struct Design {
     pub run: String,
     #[serde(default)]
     pub edits: Vec<String>,
-    /// For a control that counts: the value says how many of these edits apply.
+    /// For a control whose value is a count: at value N, the first N of these edits apply.
     #[serde(default)]
     pub counted_edits: Vec<String>,
     /// Assertions about the run of every value.
@@ -176,7 +179,7 @@ pub struct Design {
     pub band: Vec<Stretch>,
 }
 
-/// The values from one boundary of a band to the next.
+/// A range of consecutive values that have the same outcome and caption.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Stretch {
@@ -191,7 +194,7 @@ pub struct Stretch {
     pub expect: Vec<String>,
 }
 
-/// A moment of an algorithm.
+/// One step in a figure that walks through an algorithm.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Step {

@@ -37,7 +37,7 @@ impl Areas<'_> {
         let up = "../".repeat(path.matches('/').count());
         let home = if path == START_PAGE { String::new() } else { format!("{up}{START_PAGE}") };
         let tool = |tool: Tool| self.tools.contains(&tool).then(|| format!("{up}{}", tool.page()));
-        // A site without problems still needs a way to its sandbox.
+        // The sandbox is normally reached from the problems. Without any, link to it directly.
         let (problems, first_problem) = match self.problems.first() {
             Some(first) => ("Problems", Some(format!("{up}lessons/{}.html", page_id(&first.id)))),
             None => ("Sandbox", tool(Tool::Sandbox)),
@@ -57,7 +57,8 @@ impl Areas<'_> {
         links.into_iter().flatten().collect()
     }
 
-    /// A phone has no room for the article's link in the start page's heading, so its header has one.
+    /// The HTML of the header's *Read the article* link, or an empty string. Only the start page
+    /// has it, because on a phone the link does not fit into that page's heading.
     pub fn shortcut(&self, path: &str) -> String {
         let link = text_tag("a", "article-shortcut", "Read the article").with("href", ARTICLE);
         if self.has_article && path == START_PAGE { html(&link) } else { String::new() }

@@ -11,7 +11,7 @@ use super::html::html;
 pub const HELP: &str = "help.html";
 /// A page is written before the site knows its areas. The build puts their links here.
 pub const AREAS: &str = "<!--areas-->";
-/// The place for a link that a phone shows outside its menu.
+/// The placeholder for the article link that phones show outside the menu.
 pub const SHORTCUT: &str = "<!--shortcut-->";
 pub(super) const START_PAGE: &str = "index.html";
 
@@ -37,7 +37,8 @@ pub fn header(home: &str) -> String {
     )
 }
 
-/// The search field. The hits are on the start page, so other pages send the words there on Enter.
+/// The search field. Results are shown on the start page, so on other pages the field is a form
+/// that submits the query there.
 fn search(home: &str) -> Element {
     let field = Element::new("input")
         .with("type", "search")

@@ -28,7 +28,8 @@ fn write(out: &mut String, element: &Element) {
     }
     if element.tag == "script" && element.attributes.contains(&("type", "application/json".into()))
     {
-        // A browser decodes no entities here. JSON's own escapes keep the text from ending the element.
+        // Browsers do not decode entities inside `<script>`, so use JSON escapes to keep the text
+        // from closing the element.
         out.push_str(&element.text.replace("</", "<\\/").replace("<!", "\\u003c!"));
     } else {
         out.push_str(&escape(&element.text));

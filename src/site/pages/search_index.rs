@@ -1,4 +1,5 @@
-//! Collects the words of the articles, lessons, cases and interview questions. `static/matching.js` searches them.
+//! Builds the search index from the articles, lessons, cases and interview questions.
+//! `static/matching.js` searches it.
 
 use lockscope_lesson::{Block, Lesson};
 use lockscope_state::script::Content;
@@ -106,6 +107,7 @@ pub(crate) fn search_index(
     serde_json::to_string(&Index { words: &course.search, pages }).unwrap_or_default()
 }
 
+/// Joins a lesson's symptom, hook and interview question for the index's `asks` field.
 fn asks(lesson: &Lesson) -> String {
     let symptom = lesson.report.iter().map(|report| report.symptom.as_str());
     Vec::from_iter(symptom.chain([lesson.hook.as_str()]).chain(lesson.ask.as_deref())).join(" ")

@@ -54,7 +54,7 @@ pub fn start_page_with(
     start_page_of(course, &Areas { lessons, tools, problems, has_article: false }, playground)
 }
 
-/// The views of a site with these areas.
+/// The HTML of the start page's views: lessons, learning paths, cases and teachers.
 pub(crate) fn start_page_of(
     course: &Course,
     areas: &Areas<'_>,
@@ -127,7 +127,7 @@ fn group_section(
     section(&group.title, class, items)
 }
 
-/// The way to the cases, if the site has any.
+/// The section that links to the list of cases, if the site has any.
 fn cases_section(all: &[Lesson]) -> Option<Element> {
     let count = all.iter().filter(|lesson| lesson.report.is_some()).count();
     let facts = format!("{count} {}", if count == 1 { "case" } else { "cases" });

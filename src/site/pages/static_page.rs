@@ -51,6 +51,7 @@ pub(crate) fn page_without_header(
     around(shell, title, about, "", [patterns(), main])
 }
 
+/// Builds a complete HTML document from the header's HTML and the body's elements.
 fn around(
     shell: &Shell<'_>,
     title: &str,

@@ -25,7 +25,7 @@ struct Key {
     /// By the name of a lesson's saved work, and then by the question's id.
     questions: BTreeMap<String, BTreeMap<String, Answers>>,
     ideas: BTreeMap<String, Explanation>,
-    /// For an idea that some questions of the quiz catch: their ids.
+    /// For each misconception, the ids of the quiz questions that someone who holds it gets wrong.
     catching: BTreeMap<String, Vec<String>>,
 }
 

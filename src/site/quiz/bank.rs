@@ -60,7 +60,7 @@ impl Bank {
         warnings: &mut Vec<String>,
     ) -> Result<Bank, String> {
         let own = folder.text_of_kind(name, FileKind::Quiz)?;
-        // A wrong key need not wait for the lessons, which take seconds.
+        // Report syntax errors and unknown keys before loading the lessons, which takes seconds.
         read_toml::<QuizFile>(&own).map_err(|error| folder.blame(name, &error.to_string()))?;
         let folders = if index_page::course(folder)?.built_in_lessons {
             vec![folder, built_in]
@@ -105,7 +105,8 @@ impl Bank {
         Ok(bank)
     }
 
-    /// Adds the author's file. `place` is its name in messages.
+    /// Adds the author's quiz, and fails if it has any mistake. `place` is the file's name in
+    /// messages.
     fn add_own_file(
         &mut self,
         source: &str,
@@ -183,6 +184,7 @@ impl Bank {
         mistakes
     }
 
+    /// Whether a question that is not retired detects this misconception.
     fn catches(&self, idea: &String) -> bool {
         self.instances().any(|instance| !instance.retired && instance.catches.contains(idea))
     }

@@ -42,7 +42,7 @@ pub struct Idea {
     pub truth: String,
     pub lesson: Text,
     pub part: Option<Text>,
-    /// Whether every round has a question that catches this belief.
+    /// Whether every full round should include a question that detects this misconception.
     #[serde(default)]
     pub main: bool,
 }
@@ -51,7 +51,7 @@ pub struct Idea {
 #[serde(deny_unknown_fields)]
 pub struct Template {
     pub id: Text,
-    /// The line in a round's summary.
+    /// The question's title in the summary of a round.
     pub title: Option<Text>,
     /// Whether new rounds leave the template out. Links still find its instances.
     #[serde(default)]
@@ -59,13 +59,14 @@ pub struct Template {
     pub lesson: Text,
     pub run: Option<Text>,
     pub idea: Text,
-    /// For an idea: the condition on the numbers under which that belief leads to a wrong answer.
+    /// Maps a misconception's id to the condition on `values` under which it leads to a wrong
+    /// answer.
     #[serde(default)]
     pub catches: BTreeMap<String, Text>,
     #[serde(default)]
     pub values: BTreeMap<String, Vec<i64>>,
     pub require: Option<Text>,
-    /// A database's tables, which take the place of all the lesson's data.
+    /// Database tables. If there are any, they replace all of the lesson's data.
     #[serde(default)]
     pub tables: Table<String, Vec<String>>,
     #[serde(default)]
@@ -88,7 +89,8 @@ pub struct Template {
 }
 
 impl Template {
-    /// The texts that have a value's name in single braces, which a learner would see as written.
+    /// Warns about each text that has `{name}` where `{{name}}` was probably meant. Single braces
+    /// are not substituted, so the learner would see them.
     pub fn single_braces(&self) -> Vec<Mistake> {
         let of_answers = self.answers.iter().flat_map(|one| [Some(&one.text), one.why.as_ref()]);
         let texts = of_answers.chain([Some(&self.question), self.title.as_ref()]).flatten();

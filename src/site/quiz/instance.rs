@@ -25,7 +25,7 @@ pub struct Instance {
     pub lesson: String,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub retired: bool,
-    /// The ideas whose believers get this question wrong.
+    /// The misconceptions that lead to a wrong answer to this question.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub catches: Vec<String>,
     /// The run, and for a question about a change also the changed run.
@@ -90,7 +90,8 @@ pub fn instances(
     let setting = lessons_scene(template, newest_edition_of(lessons, &template.lesson)?)?;
     let make = |numbers: &Numbers| {
         let maker = Maker { template, numbers, is_idea, keeps_invariant: false };
-        // A teacher's assertions may rely on the lesson's invariant, which version 0.6.0 always kept.
+        // If that fails, retry with the lesson's invariant. Version 0.6.0 always kept it, so a
+        // teacher's assertions may rely on it.
         let made = maker.instance(&setting).or_else(|mistake| {
             Maker { keeps_invariant: true, ..maker }.instance(&setting).map_err(|_| mistake)
         });
@@ -235,8 +236,8 @@ impl Maker<'_> {
         Ok(question.rsplit(". ").next().unwrap_or_default().into())
     }
 
-    /// The misconceptions that lead to a wrong result with these numbers. The question must offer an
-    /// answer for each.
+    /// The misconceptions that lead to a wrong answer with these numbers. Fails if the question
+    /// offers no answer for one of them.
     fn caught_ideas(&self, question: &Predict) -> Result<Vec<String>, Mistake> {
         let mut caught = Vec::new();
         for (idea, condition) in &self.template.catches {
@@ -339,7 +340,7 @@ impl Maker<'_> {
         for (key, value) in &change.settings {
             variant.settings.insert(key.clone(), self.numbers.fill(value)?);
         }
-        // A condition such as `balance == 130` describes the lesson's programs, and no others.
+        // An invariant such as `balance == 130` holds only for the lesson's own programs.
         if !change.programs.is_empty() && !self.keeps_invariant {
             (variant.invariant, variant.final_condition) = (None, None);
         }

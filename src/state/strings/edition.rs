@@ -7,7 +7,7 @@ pub fn edition(edition: u32) -> String {
     format!("Edition {edition}")
 }
 
-/// Only programs for earlier releases call this.
+/// Unused by the page. It is kept for compatibility with the released API.
 pub fn edition_shown(edition: u32) -> String {
     format!("This is edition {edition} of the lesson.")
 }

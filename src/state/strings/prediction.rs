@@ -26,7 +26,7 @@ pub fn feedback(expected: Option<bool>, why: &str) -> String {
     }
 }
 
-/// The same for a question that asks why.
+/// Like [`feedback`], for a question that asks why something happened.
 pub fn reason_feedback(is_right: Option<bool>, why: &str) -> String {
     match is_right {
         Some(true) => format!("That is the reason. {why}"),
@@ -35,6 +35,7 @@ pub fn reason_feedback(is_right: Option<bool>, why: &str) -> String {
     }
 }
 
+/// The tag beside an answer to a "why" question, if the answer was chosen or is correct.
 pub fn reason_tag(is_chosen: bool, is_right: bool) -> Option<&'static str> {
     match (is_chosen, is_right) {
         (true, true) => Some("your answer, and the reason"),

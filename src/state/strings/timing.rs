@@ -1,4 +1,4 @@
-//! The words around the stage's timing diagram.
+//! Texts for the stage's timing diagram.
 
 use lockscope_core::sim::Micros;
 use lockscope_narrate as narrate;
@@ -23,7 +23,7 @@ pub fn question(noun: &str, client: &str, moves_write: bool) -> String {
     }
 }
 
-/// The words on the handle, such as `Pause 12 s`. A fault that is still going on has no length.
+/// The handle's label, such as `Pause 12 s`. For an open-ended fault, it is `End the pause`.
 pub fn handle(noun: &str, length: Option<Micros>) -> String {
     let (first, rest) = noun.split_at(1);
     match length {

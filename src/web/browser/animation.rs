@@ -58,7 +58,7 @@ pub struct Nodes {
     pub plate: NodeRef,
     /// Says how much faster than real time a wait runs.
     pub haste: NodeRef,
-    /// The place in the caption for the timing diagram's words about the whole run.
+    /// The element in the caption into which the timing diagram renders its summary of the run.
     pub summary: NodeRef,
 }
 
@@ -129,7 +129,7 @@ pub struct Animation {
     moved: Cell<bool>,
     /// The render scheduler for the side panels.
     pub side: PanelFeed,
-    /// Tells the picture the count of jumps and the time of each frame.
+    /// Called on each animation frame with the playhead's jump count and the simulated time.
     pub on_frame: RefCell<Callback<(u32, Micros)>>,
     frames: Frames,
 }
@@ -150,7 +150,8 @@ pub fn use_animation(
     (nodes, Shared((*animation).clone()))
 }
 
-/// The time on screen. While time runs, the caller renders in every frame. Only one view at a time can use this.
+/// The simulated time to draw. During playback, the calling component re-renders on every frame.
+/// Only one component at a time can use this hook.
 #[hook]
 pub fn use_frame_time(state: &State, animation: &Shared<Animation>) -> Micros {
     let frame = use_state_eq(|| (0, Micros::ZERO));
@@ -159,7 +160,7 @@ pub fn use_frame_time(state: &State, animation: &Shared<Animation>) -> Micros {
         animation.on_frame.replace(Callback::from(move |frame| setter.set(frame)));
         move || drop(animation.on_frame.take())
     });
-    // After a jump, the last frame belongs to another place, and a frame never passes an event.
+    // Ignore a frame from before the last jump, and never draw past the next event.
     let (jumps, at) = *frame;
     let next = state.show.time(state.head.event.map_or(0, |event| event + 1));
     let is_current = state.playback.playing && jumps == state.playback.jumps;

@@ -17,10 +17,11 @@ thread_local! {
     pub static FULL_REDUCER: Cell<Option<Reducer>> = const { Cell::new(None) };
 }
 
-/// What a view tells the owner of the state. The released [`Action`] can get no new variants.
+/// A message from a view to the reducer. It wraps [`Action`], because new variants there would
+/// break the released API.
 pub enum Message {
     Action(Action),
-    /// The stage has no sequence diagram beside its cluster, or has one again.
+    /// Whether the sequence diagram is now hidden (`true`) or shown beside the cluster.
     DiagramHidden(bool),
     Timing(TimingChange),
 }

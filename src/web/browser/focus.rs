@@ -37,8 +37,8 @@ fn after_render(act: impl FnOnce() + 'static) {
     Timeout::new(0, later).forget();
 }
 
-/// Focuses an element after the pending render. If the press still waits for the workbench's chunk,
-/// the element is not there yet, so this looks again.
+/// Focuses an element after the pending render. While an action is waiting for the workbench's
+/// chunk to load, the element may not exist yet, so this retries.
 pub fn focus_soon(id: &'static str) {
     const RETRY_MILLIS: u32 = 50;
     after_render(move || {

@@ -13,7 +13,8 @@ use lockscope_state::strings;
 use super::site;
 use super::transfer::text_of;
 
-/// Fetches the wanted edition, and its packed text. Returns the newest if none is wanted, or if the site lacks that one.
+/// Fetches an edition of a lesson, and returns it with the JSON that it was parsed from. Falls back
+/// to the newest edition if `wanted` is `None` or is not on the site.
 ///
 /// # Errors
 /// Tells the learner why the lesson did not arrive.

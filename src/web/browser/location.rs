@@ -104,7 +104,7 @@ pub fn forget_address() {
     ROUTE.with(ThrottledWrite::forget);
 }
 
-/// Leaves the current entry of the history at the route `left`, and adds one for `new`.
+/// Sets the current history entry to the route `left`, and then pushes an entry for `new`.
 pub fn push_route(left: &str, new: &str) {
     forget_address();
     replace_route(left);

@@ -44,11 +44,13 @@ pub struct Saving {
 }
 
 impl Saving {
-    /// Only the chunk for saved work may name this. Otherwise every lesson downloads its code.
+    /// Only the saved-work chunk may refer to this constant. Any other reference would make every
+    /// lesson download the code.
     pub const CODE: Saving = Saving { recall, write, take_over };
 }
 
-/// Calls back with those functions: at once if they have loaded, and else after their download.
+/// Passes [`Saving`] to a callback: immediately if its chunk is loaded, and otherwise after the
+/// download. If the download fails, the callback is not called.
 pub type WithSaving = fn(Callback<&'static Saving>);
 
 thread_local! {

@@ -45,7 +45,8 @@ pub fn start(story: Download<StoryChunk>, workbench: Download<WorkbenchChunk>) {
     );
 }
 
-/// The same for a build in which the start page's stage, saved work and the timing diagram are chunks too.
+/// Like [`start`], for a build in which the playground's first run and its stage, saved work and
+/// the timing diagram are separate chunks too.
 pub fn start_in_chunks(
     story: Download<StoryChunk>,
     workbench: Download<WorkbenchChunk>,
@@ -122,12 +123,13 @@ fn StartPage(props: &StartPageProps) -> Html {
     (*stage).clone().unwrap_or_default()
 }
 
+/// Loads the playground's chunks and simulates its first run. Returns the stage.
 async fn playground(host: &Element, mut linked: Option<Linked>) -> Option<Html> {
     let opening = playground_opening::load().await?;
     loop {
         let first = (opening.simulate)(host.clone(), linked.take()).await?;
         let chunk = playground_chunk::load().await?;
-        // The learner may have pressed another tab during the downloads.
+        // If the learner selected another tab during the downloads, simulate again.
         if first.run.is_linked || first.tab == playground_opening::tab_of(host) {
             return (chunk.stage)(host.clone(), first);
         }
@@ -248,7 +250,8 @@ async fn chunk() -> Result<&'static WorkbenchChunk, Failure> {
     chunk.ok_or_else(|| Failure::Broken(strings::WORKBENCH_NOT_LOADED.into()))
 }
 
-/// The lesson that a link names, from this tab's files or from the site, and its packed text.
+/// Loads the lesson that a link names, from the user's own file or from the site. Also returns the
+/// lesson's JSON, and the file if there is one.
 async fn load(id: &str, place: &Destination) -> Result<(Lesson, String, Option<OwnFile>), Failure> {
     if place.own_file {
         let reply = own_file::recall(id).unwrap_or_default();

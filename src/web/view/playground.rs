@@ -280,7 +280,7 @@ fn use_address(play: &Play, tabs: &Tabs, is_in_sight: bool) {
     let grain = if state.playback.playing { Micros::from_secs(1).0 } else { 1 };
     let is_own = tabs.shown > 0 || play.is_free || !state.editing.past.is_empty();
     let run = (Shared(state.show.run.clone()), play.is_free, state.selection.view);
-    // The play that was on screen last, and how many links had been opened by then.
+    // The previously shown play, and the value of `links_opened` at that time.
     let (last, links) = (use_mut_ref(|| None::<(Play, u32)>), tabs.links_opened);
     use_effect_with((run, state.head.at.0 / grain, is_in_sight), move |_| {
         let (route, before) = (site::route(), last.replace(Some((play.clone(), links))));

@@ -14,7 +14,7 @@ use crate::browser::dispatch::Shared;
 
 /// The entry point of the chunk.
 pub struct PlaygroundChunk {
-    /// The stage for the first run.
+    /// Renders the stage for the run that is already simulated.
     pub(super) stage: fn(Element, FirstRun) -> Option<Html>,
 }
 

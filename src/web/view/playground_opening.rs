@@ -1,5 +1,5 @@
-//! Fetches and simulates the start page's first run. This is a small chunk that comes with the main
-//! module, so it works while the code of the stage downloads, and no lesson has to load it.
+//! Fetches and simulates the start page's first run. This small chunk downloads alongside the main
+//! module, so it can run while the stage's code is still downloading. Lessons never load it.
 
 use std::cell::Cell;
 use std::pin::Pin;
@@ -19,7 +19,7 @@ pub struct OpeningChunk {
     pub(super) simulate: fn(Element, Option<Linked>) -> Simulation,
 }
 
-/// The build moves all code that only this reaches into a file of its own.
+/// The build moves all code that is reachable only from here into a separate file.
 pub static OPENING_CHUNK: OpeningChunk =
     OpeningChunk { simulate: |host, linked| Box::pin(simulate(host, linked)) };
 
@@ -32,7 +32,7 @@ pub async fn load() -> Option<&'static OpeningChunk> {
     DOWNLOAD.get()?().await
 }
 
-/// A run that waits for the stage.
+/// The simulated first run, which is passed to the stage once its chunk has loaded.
 pub struct FirstRun {
     /// The newest edition of the playground's file.
     pub file: Rc<Playground>,
@@ -45,7 +45,7 @@ pub fn tab_of(element: &Element) -> usize {
     element.get_attribute("data-tab").and_then(|tab| tab.parse().ok()).unwrap_or(0)
 }
 
-/// Simulates a link's run, or else that of the tab that the still picture has.
+/// Simulates the linked run. Without a link, simulates the tab that is selected in `host`.
 async fn simulate(host: Element, linked: Option<Linked>) -> Option<FirstRun> {
     let newest = lessons::playground(None).await?;
     let edition =

@@ -21,7 +21,7 @@ pub struct Tabs {
     plays: Vec<Option<Play>>,
     pub shown: usize,
     pub wanted: Option<TabDownload>,
-    /// How many plays the address has opened. Those already have their entry in the history.
+    /// How many plays were opened from a URL. Such a play already has a history entry.
     pub links_opened: u32,
 }
 

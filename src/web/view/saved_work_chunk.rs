@@ -1,7 +1,8 @@
-//! The way to the code that reads and writes saved work, which a first visit does not need at once.
+//! Lazily loads the code that reads and writes saved work, which a first visit does not need at
+//! once.
 //!
-//! A closing tab cannot wait for a download. So the chunk loads after the first press, and an answer
-//! counts only once the chunk is there.
+//! A closing tab cannot wait for a download. So the chunk loads as soon as the learner leaves the
+//! first slide or opens a quiz, and answers are held back until the download has finished.
 
 use std::cell::Cell;
 
@@ -20,7 +21,7 @@ pub struct SavedWorkChunk {
     pub(super) warning: fn(&StateProps) -> Html,
 }
 
-/// The build moves all code that only this reaches into a file of its own.
+/// The build moves all code that is reachable only from here into a separate file.
 pub static SAVED_WORK_CHUNK: SavedWorkChunk = SavedWorkChunk {
     saving: Saving::CODE,
     warning: |props| html! { <StorageWarning ..props.clone() /> },
@@ -43,7 +44,7 @@ pub async fn load() -> Option<&'static SavedWorkChunk> {
     Some(chunk)
 }
 
-/// Calls back once the chunk has loaded or has failed to, and at once if it is there.
+/// Calls `then` after the download succeeds or fails, or immediately if the chunk is loaded.
 fn after_loading(then: impl FnOnce() + 'static) {
     if loaded().is_some() {
         return then();
@@ -58,7 +59,8 @@ fn with_saving(callback: Callback<&'static Saving>) {
     after_loading(move || loaded().into_iter().for_each(|chunk| callback.emit(&chunk.saving)));
 }
 
-/// Saves a lesson's work. Returns the page with a dispatcher whose answers wait for the chunk.
+/// Saves a lesson's work as it changes. Returns `page` with a dispatcher that holds back answers
+/// until the chunk's download has finished.
 #[hook]
 pub fn use_saved_work(page: StateProps) -> StateProps {
     let StateProps { state, to } = page;
@@ -78,6 +80,7 @@ pub fn use_saved_work(page: StateProps) -> StateProps {
     StateProps { state, to: Dispatcher(to) }
 }
 
+/// Whether the learner may soon answer a question, so that the chunk should be preloaded.
 fn is_near_an_answer(state: &State) -> bool {
     state.story.slide > 0 || state.lesson.is_quiz()
 }

@@ -1,4 +1,5 @@
-//! The warning that the browser does not keep the learner's work, and the way to keep it in a file.
+//! The warning that the browser cannot store the learner's work, and the button that saves the work
+//! to a file.
 
 use lockscope_state::action::PageAction;
 use lockscope_state::{Action, strings};

@@ -1,4 +1,4 @@
-//! The way to the stage's timing diagram, whose code loads when a learner first opens it.
+//! Lazily loads the stage's timing diagram when the learner first opens it.
 
 use std::cell::Cell;
 
@@ -31,7 +31,8 @@ pub struct TimingProps {
     pub animation: Shared<Animation>,
 }
 
-/// The timing diagram, or a note while its code is missing.
+/// The timing diagram. Until its chunk has loaded, a loading message or an error with a retry
+/// button.
 #[component]
 pub fn TimingPicture(props: &TimingProps) -> Html {
     let (has_failed, redraw) = (use_state_eq(|| false), use_force_update());
@@ -78,7 +79,7 @@ pub fn shortest_pause_button(StateProps { state, to }: &StateProps) -> Html {
     }
 }
 
-/// The handler of a button away from the stage that brings the timing diagram to the front.
+/// The click handler for a button outside the stage that opens the timing diagram.
 pub fn open_timing(to: &Dispatcher, change: TimingChange) -> Callback<MouseEvent> {
     let to = to.clone();
     Callback::from(move |_| {

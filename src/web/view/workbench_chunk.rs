@@ -82,8 +82,8 @@ pub async fn load() -> Option<&'static WorkbenchChunk> {
     Some(chunk)
 }
 
-/// Whether the pointer or the focus has reached a control that opens a tool. Its download then has
-/// a head start on the press.
+/// Whether the learner has hovered over or focused a control that needs this chunk. The download
+/// can then start before the click.
 #[hook]
 fn use_tool_in_reach() -> bool {
     let is_in_reach = use_state_eq(|| false);
@@ -105,7 +105,8 @@ fn use_tool_in_reach() -> bool {
     *is_in_reach
 }
 
-/// Loads the chunk once it is `wanted` or a tool is in reach, and again whenever more actions wait for it.
+/// Loads the chunk when `wanted` is true or the learner hovers over or focuses a tool's control.
+/// Retries whenever another action is waiting for the chunk.
 #[hook]
 pub fn use_workbench_chunk(wanted: bool, waiting: usize, to: &Dispatcher) {
     let is_in_reach = use_tool_in_reach();

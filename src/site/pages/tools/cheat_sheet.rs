@@ -51,7 +51,8 @@ fn note(Note { title, text, code }: &Note) -> Element {
     tag("div", "", [text_tag("h2", "", title), content])
 }
 
-/// The answers with their follow-ups. Tonight's come first, and the others begin a new page.
+/// The page of model answers and follow-up questions. The questions for tonight come first, and the
+/// others start on a new printed page.
 pub fn model_answers(interview: &Interview, table: Option<Element>, shell: &Shell<'_>) -> String {
     let answer = |question: &Question| {
         let follow_ups = question.follow_ups.iter().map(|next| {

@@ -37,7 +37,7 @@ pub(super) struct Sheet {
 pub(super) struct Note {
     pub title: String,
     pub text: String,
-    /// Whether the text is a program, whose lines and spaces are kept.
+    /// Whether the text is code, which is shown preformatted.
     #[serde(default)]
     pub code: bool,
 }

@@ -30,7 +30,7 @@ pub fn interview_page(
     room_with_plan(interview, &Plan::default(), lessons, shell)
 }
 
-/// The room of a site whose other pages are known.
+/// Like [`interview_page`], with a study plan that links to the site's other pages.
 pub fn room_with_plan(
     interview: &Interview,
     plan: &Plan,
@@ -175,7 +175,7 @@ fn model_answer(question: &Question, lesson: &Lesson, plan: &Plan) -> Element {
         .with("data-note", question.note.as_deref().unwrap_or_default())
 }
 
-/// The lesson with the question's run, and the page that says more.
+/// Links to the question's `see` page, if the site has it, and to the question's lesson.
 fn further_reading(question: &Question, lesson: &Lesson, plan: &Plan) -> Element {
     let part = Link { lesson: lesson.id.clone(), part: question.part.clone(), ..Link::default() };
     let to_lesson = text_tag("a", "", format!("Lesson: {}", lesson.title))

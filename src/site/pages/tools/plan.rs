@@ -11,7 +11,8 @@ use crate::pages::course::{Course, Tool};
 /// The id of the heading above the spoken questions.
 pub(super) const QUESTIONS: &str = "spoken-questions";
 
-/// What a site offers a candidate. The default has only the questions and the cheat sheet.
+/// What the site has for the study plan. The default plan has only the questions and the cheat
+/// sheet.
 #[derive(Default)]
 pub struct Plan {
     has_articles: bool,
@@ -26,7 +27,8 @@ pub struct Plan {
 
 /// One line of the plan.
 struct Step {
-    /// Tells the script how to measure the progress: `reading`, `lessons`, `quiz`, `questions` or `sheet`.
+    /// Tells the script how to measure progress: `reading`, `lessons`, `quiz`, `questions` or
+    /// `sheet`.
     kind: &'static str,
     title: &'static str,
     about: String,
@@ -55,14 +57,14 @@ impl Plan {
         }
     }
 
-    /// Whether a question may link to this address: a section of an article, or the advisor.
+    /// Whether `address` points to an article or to the advisor, and the site has that page.
     pub(super) fn has_page(&self, address: &str) -> bool {
         let page = address.split('#').next().unwrap_or_default();
         self.has_articles && [ARTICLE, WALK_THROUGH].contains(&page)
             || self.has_advisor && page == Tool::Advisor.page()
     }
 
-    /// The steps, the button to the first open one, and the links to everything else.
+    /// The plan's heading, its list of steps, and a row with the *Next* button and further links.
     pub(super) fn elements(&self) -> [Element; 3] {
         let steps = self.steps();
         let next = text_tag("a", "start-button", format!("Next: {}", steps[0].title));

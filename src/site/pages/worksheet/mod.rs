@@ -55,7 +55,8 @@ fn with_items<T>(
     let stops = asked
         .each()
         .filter_map(|(question, run)| Stop::at_question(lesson, &script, run?, question));
-    // The front asks to draw what happens next, so it needs a question whose outcome is still open.
+    // The front page asks students to draw what happens next, so the first question must be a
+    // prediction. A "why" question is used only as the second of the two.
     let (reasons, predictions): (Vec<_>, Vec<_>) =
         stops.partition(|stop| stop.question.is_some_and(Predict::asks_why));
     let reasons = reasons.into_iter().take(usize::from(!predictions.is_empty()));

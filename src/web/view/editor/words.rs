@@ -11,7 +11,7 @@ use super::field::Field;
 use crate::browser;
 use crate::view::translation::translatable;
 
-/// The rest of a longer list shows with the help on all words.
+/// The most keywords to show until the learner expands the list.
 const MOST_SHOWN: usize = 12;
 
 #[derive(Properties, PartialEq)]

@@ -63,7 +63,7 @@ impl Stage<'_> {
         }
     }
 
-    /// A part's sweep, a debate's table or one node's perspective can take the place of the pictures.
+    /// The pictures, or what replaces them: a sweep, a debate's table or one node's perspective.
     fn pictures(&self) -> Html {
         let (page, state) = (self.page, &self.page.state);
         let in_perspective = state.selection.perspective.is_some() && state.shows_tools();

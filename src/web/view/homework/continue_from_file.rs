@@ -29,7 +29,7 @@ pub async fn read(files: Vec<File>, assignment: &Assignment) -> Result<Submissio
         .into_iter()
         .map(|HandedIn { content, .. }| content)
         .partition(Result::is_ok);
-    // Saved work has the answers to each of its assignments.
+    // A saved-work file can hold several assignments, so prefer the submissions for this one.
     let is_for_this = |file: &Result<Submission, String>| {
         let named = file.as_ref().ok().and_then(|file| Assignment::read(&file.assignment).ok());
         named.is_some_and(|named| named.overlaps(assignment))

@@ -80,7 +80,7 @@ pub fn picture_tabs(
     }
 }
 
-/// A phone has room for four tabs only if each shows its first word.
+/// Wraps all but the first word of a tab's label in a span that phones hide, so that four tabs fit.
 fn tab_name(name: &'static str) -> Html {
     match name.find(' ').map(|space| name.split_at(space)) {
         Some((first, rest)) => html! { <>{ first }<span class="tab-rest">{ rest }</span></> },

@@ -102,13 +102,15 @@ pub fn Pictures(props: &PicturesProps) -> Html {
     })
 }
 
-/// Tells the state whether a sequence diagram stands beside the cluster, and so needs a layout.
+/// Reports to the state whether the sequence diagram is shown beside the cluster, so that a hidden
+/// diagram is not laid out.
 #[hook]
 fn use_reported_room(page: &StateProps, shows_both: bool) {
     let StateProps { state, to } = page;
     use_effect_with(
         (shows_both, state.hides_diagram(), to.clone()),
         |(shows_both, is_hidden, to)| {
+            // These are opposites when the state is up to date.
             if shows_both == is_hidden {
                 to.0.emit(Message::DiagramHidden(!shows_both));
             }

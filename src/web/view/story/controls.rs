@@ -48,7 +48,7 @@ pub fn press_main(props: &StateProps) {
     }
 }
 
-/// The handler of a button that leaves the lesson for what follows it.
+/// The click handler that goes to the next lesson, or to whatever else follows this one.
 pub fn to_next_lesson(state: &State) -> Callback<MouseEvent> {
     let effect = with_tool(state.button_to_next_lesson()).effect;
     Callback::from(move |_| {

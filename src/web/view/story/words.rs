@@ -150,7 +150,8 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
     }
 }
 
-/// How the last attempt at a part's goal went, and the means that the stage does not have.
+/// The controls and feedback for a part's goal: buttons that move the pause, if it can be moved,
+/// and the result of the last attempt.
 fn goal(StateProps { state, to }: &StateProps) -> Html {
     let has_number = state.number_of_goal().is_some();
     let places = if has_number { Vec::new() } else { state.pause_places() };

@@ -1,4 +1,4 @@
-//! The handle under the outcome band: its markup, and what pointer and keys do to it.
+//! The handle under the outcome band: its markup, and its pointer and keyboard handling.
 
 use lockscope_core::sim::Micros;
 use lockscope_diagram::timing::{Lengths, Outcome, OutcomeKind, TimeAxis};
@@ -13,11 +13,11 @@ use yew::prelude::*;
 use crate::browser::dispatch::{Dispatcher, Message, StateProps};
 use crate::browser::svg_nodes::node;
 
-/// These parts move with the pointer from wherever it takes them.
+/// Dragging one of these elements moves the handle by the distance that the pointer moves.
 const GRIPS: &str = ".figure-handle, .timing-pause, .timing-flight";
-/// On these, the handle jumps to the pointer.
+/// Clicking one of these elements moves the handle to the pointer.
 const TRACKS: &str = ".outcome-band, .figure-slider";
-/// A finger that has moved less than this many pixels sideways may be about to scroll.
+/// The horizontal distance in pixels at which a drag begins. A shorter move may start a scroll.
 const TREMBLE: i32 = 5;
 
 /// What an event handler needs to know about the handle.
@@ -49,7 +49,8 @@ impl Handle {
         Handle { to, fault, axis, band_start, step, steps, length, shortest }
     }
 
-    /// The position that the length lies at or after.
+    /// The slider position: the fault's duration in whole steps, at most `steps`. An open-ended
+    /// fault is at the last position.
     fn position(&self) -> u64 {
         self.length.map_or(self.steps, |length| (length.0 / self.step.0).min(self.steps))
     }
@@ -59,10 +60,11 @@ impl Handle {
         self.to.dispatch(Action::Drag(tune));
     }
 
-    /// Goes to a position, and uncovers the band from another one up to there.
+    /// Moves the handle to `position`, and reveals the band's outcomes between `from` and there.
     fn move_to(&self, position: u64, from: u64) {
         let (first, last) = (position.min(from), position.max(from));
         self.set(Micros(position * self.step.0));
+        // A mask with the bits `first..=last` set.
         let passed = (2 << last) - (1 << first);
         self.to.0.emit(Message::Timing(TimingChange::Uncover(passed)));
     }
@@ -137,12 +139,14 @@ impl Handle {
     }
 }
 
-/// A fraction for a style sheet. Formatting it as a float would add that code to the download.
+/// Formats a fraction as a CSS `calc()` of integers, which keeps Rust's float formatting out of the
+/// download.
 fn fraction(share: f64) -> String {
     format!("calc({}/10000)", (share * 10_000.0) as u32)
 }
 
-/// Ends a puzzle at the shortest harmful length, when the learner lets go beside it or gives up.
+/// Ends the puzzle when the learner gives up or releases the handle next to the shortest harmful
+/// duration. The handle then snaps to that duration.
 #[hook]
 pub fn use_puzzle(state: &State, handle: Option<Handle>) {
     let timing = state.timing();
@@ -164,16 +168,17 @@ pub fn use_puzzle(state: &State, handle: Option<Handle>) {
     });
 }
 
-/// A pointer that is down on the handle, the band or the fault.
+/// A drag in progress, which began on the handle, the band or the fault.
 #[derive(Clone, Copy)]
 struct Grab {
     x: i32,
     /// How far the pointer is from the end of the fault, in steps.
     offset: f64,
     is_on_track: bool,
-    /// -1 or 1 on one of the handle's arrows, which move it by a step if the pointer does not move.
+    /// -1 or 1 if the drag began on the handle's left or right arrow, and otherwise 0. A click on
+    /// an arrow moves the handle by one step.
     arrow: i64,
-    /// The position that it has last set.
+    /// The last position that this drag set. `None` until it has moved the handle.
     position: Option<u64>,
 }
 
@@ -196,7 +201,7 @@ pub fn use_drag(handle: Option<Handle>) -> Drag {
     Drag { plot, on_pointer }
 }
 
-/// Carries out a pointer event, and returns the grab that goes on after it.
+/// Handles one pointer event. Returns the updated drag, or `None` if no drag is in progress.
 fn follow(
     handle: &Handle,
     plot: &Element,
@@ -249,7 +254,8 @@ fn follow(
     None
 }
 
-/// The direction of the handle's arrow at this place. Each has a quarter of the handle.
+/// -1 if `x` is in the handle's left quarter, 1 in its right quarter, and 0 in between. `None` if
+/// `target` is not part of the handle.
 fn arrow_at(target: &Element, x: i32) -> Option<i64> {
     let area = target.closest(".figure-handle").ok()??.get_bounding_client_rect();
     let share = (f64::from(x) - area.left()) / area.width();

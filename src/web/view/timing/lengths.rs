@@ -1,4 +1,4 @@
-//! Fills the outcome band, a few runs at a time, so that the page answers in between.
+//! Computes the outcome band a few runs at a time, so that the page stays responsive.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -13,9 +13,10 @@ use yew::prelude::*;
 
 use crate::browser::dispatch::Shared;
 
-/// After this many milliseconds of simulating, the browser gets its turn.
+/// How many milliseconds to simulate before yielding to the browser.
 const SLICE: f64 = 25.0;
-/// Drawing the band after each slice would take almost as long as simulating it.
+/// The minimum time between redraws, in milliseconds. Redrawing after every slice would take almost
+/// as long as the simulation.
 const BETWEEN_RENDERS: f64 = 300.0;
 /// A single run of more events than this would make the page stutter.
 const MOST_EVENTS: usize = 30_000;
@@ -23,11 +24,12 @@ const MOST_EVENTS: usize = 30_000;
 pub type SharedLengths = Rc<RefCell<Lengths>>;
 
 thread_local! {
-    /// The last band. A learner who looks at another picture comes back to it.
+    /// The most recent band, cached for when the learner returns from another picture.
     static LAST: RefCell<Option<SharedLengths>> = const { RefCell::new(None) };
 }
 
-/// The lengths of a fault. The caller renders again while their outcomes come in.
+/// Simulates the run at each duration of `fault` in the background, and re-renders the calling
+/// component as the outcomes arrive.
 #[hook]
 pub fn use_lengths(state: &State, fault: Option<&TimedFault>) -> Option<SharedLengths> {
     let inputs = (Shared(state.show.run.clone()), fault.cloned());
@@ -55,6 +57,8 @@ pub fn use_lengths(state: &State, fault: Option<&TimedFault>) -> Option<SharedLe
     lengths
 }
 
+/// The cached band if it matches this run and fault, or else a new one that has yet to be
+/// simulated. `None` if the run has too many events or its fault cannot be varied.
 fn lengths_of(state: &State, fault: &TimedFault) -> Option<SharedLengths> {
     let run = Some(&state.show.run).filter(|run| run.record.events.len() <= MOST_EVENTS)?;
     let (edits, edit) = fault.without_later_presses(&state.edits);

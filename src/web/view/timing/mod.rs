@@ -1,6 +1,7 @@
-//! The stage's timing diagram, with the handle that changes a fault's length above its outcome band.
+//! The stage's timing diagram, with its outcome band and the handle that changes a fault's
+//! duration.
 //!
-//! `lockscope_diagram::timing` draws the picture and the band, and writes the words.
+//! `lockscope_diagram::timing` draws the picture and the band, and generates the summary.
 
 mod handle;
 mod lengths;
@@ -25,7 +26,7 @@ use super::translation::translatable;
 use crate::browser::dispatch::StateProps;
 use crate::browser::svg_nodes::node;
 
-/// The build moves all code that only this reaches into a file of its own.
+/// The build moves all code that is reachable only from here into a separate file.
 pub static TIMING_CHUNK: TimingChunk =
     TimingChunk { picture: |props| html! { <Timing ..props.clone() /> } };
 
@@ -43,7 +44,7 @@ fn Timing(TimingProps { page, nodes, animation }: &TimingProps) -> Html {
     let drag = use_drag(handle.clone());
     use_puzzle(state, handle.clone());
 
-    // A scenario or a lesson has its own words for its own runs.
+    // Scenarios and lessons have authored captions, which take precedence over the summary.
     let is_written = state.is_guided() || state.has_story() && state.shows_slide();
     let summary = lengths.as_deref().zip(fault.as_ref()).filter(|_| is_at_result && !is_written);
     let summary = summary.map(|(lengths, fault)| summary_of(state, lengths, fault));
@@ -85,7 +86,8 @@ fn Timing(TimingProps { page, nodes, animation }: &TimingProps) -> Html {
     }
 }
 
-/// The way from a lesson's picture to the band. A question that is still open has none.
+/// The button that reveals the outcome band in a lesson. It is omitted while the band would give
+/// away an answer.
 fn change_button(page: &StateProps, fault: Option<(&Lengths, &TimedFault)>) -> Html {
     let Some((lengths, fault)) = fault.filter(|_| !page.state.covers_band()) else {
         return Html::default();

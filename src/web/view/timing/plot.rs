@@ -26,7 +26,7 @@ pub struct PlotProps {
     pub is_whole: bool,
 }
 
-/// While time runs, this renders in every frame.
+/// Draws the timing diagram. During playback, it re-renders on every frame.
 #[component]
 pub fn Plot(PlotProps { state, animation, axis, size, is_whole }: &PlotProps) -> Html {
     let run = use_memo(Shared(state.show.run.clone()), |run| LiveRun::of(run.0.clone()));
@@ -40,7 +40,7 @@ pub fn Plot(PlotProps { state, animation, axis, size, is_whole }: &PlotProps) ->
         shows_tokens: false,
         room: size.room,
     };
-    // The answer to a question may come in the very instant in which it is asked.
+    // Stop 1 µs early at an open question, because its answer may have the same timestamp.
     let shown = if state.open_question().is_some() { now.since(Micros(1)) } else { now };
     let until = (!is_whole && now < axis.end).then_some(shown);
     let diagram = run.draw(until, &options, &mut places.borrow_mut());

@@ -6,10 +6,12 @@ use yew::prelude::*;
 
 use crate::browser::{use_box, use_width};
 
-/// The room for the lanes' names, and the margin on each side. `static/style/timing.css` has the same numbers.
+/// The width reserved for lane names, and the margin on each side. Keep both in sync with
+/// `static/style/workbench/timing.css`.
 pub const GUTTER: i32 = 56;
 const MARGIN: i32 = 10;
-/// The size that the picture and its band need with ample room for labels. A larger stage enlarges them.
+/// The width and height that the picture and its band need for `Room::Ample`. A larger stage scales
+/// them up.
 const AMPLE: (i32, i32) = (640, 400);
 /// The largest such enlargement, in per cent.
 const LARGEST: i32 = 140;
@@ -17,13 +19,16 @@ const LARGEST: i32 = 140;
 /// The room that the stage has for the picture.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Size {
-    /// The length of the time axis in the picture's own pixels. It is not positive before the first render.
+    /// The length of the time axis before scaling, in pixels. It is not positive before the first
+    /// render.
     pub width: i32,
     /// How large those pixels are on the screen, in per cent.
     pub scale: i32,
     pub room: Room,
 }
 
+/// Measures `root`, and scales the picture to fit it. `ruler` is 100 px wide at the default font
+/// size, so its width is the minimum scale in per cent.
 #[hook]
 pub fn use_size(root: &NodeRef, ruler: &NodeRef) -> Size {
     let measured = use_state_eq(|| (0, 0));

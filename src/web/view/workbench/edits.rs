@@ -41,7 +41,8 @@ pub fn faults(props: &StateProps) -> Html {
     }
 }
 
-/// Renders an edit's text and time fields. An edit with a duration also leads to the timing diagram.
+/// Renders an edit's text and time fields. An edit with a duration also gets a button that opens
+/// the timing diagram.
 fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
     let edit = &state.edit_in_words(index);
     let sender = to.clone();

@@ -1,4 +1,4 @@
-//! What the workbench adds to the stage's transport: rewinding, step size, speed and going to a step.
+//! The workbench's extra playback controls: rewind, step size, speed and going to a step.
 
 use lockscope_state::action::{PageAction, PlaybackAction};
 use lockscope_state::model::DialogKind;

@@ -75,7 +75,8 @@ pub fn task(props: &StateProps) -> Html {
     }
 }
 
-/// The goal above the picture, and then why the run reaches it. The verdict may well be red.
+/// The banner above the picture, with the task's goal and the learner's progress. It marks success
+/// explicitly, because a solved task often has a red verdict.
 pub fn goal_banner(state: &State) -> Html {
     let Some((_, task)) = state.task() else { return html! {} };
     let is_solved = state.has_solved();
