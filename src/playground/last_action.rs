@@ -44,12 +44,9 @@ fn faults(state: &State) -> Vec<LastAction> {
     let (run, cluster) = (&*state.show.run, state.show.cluster());
     let (planned, mut actions) = (own_edits(&state.lesson, state.variant), Vec::new());
     let before = state.editing.past.last().map(|snapshot| &snapshot.run_key.edits);
-    // Edits are compared by their first four tokens, so a pause still matches after its duration
-    // has changed.
-    let first_words = |text: &str| Vec::from_iter(text.split(' ').take(4).map(String::from));
     for (index, (text, edit)) in state.edits.iter().zip(&run.compiled.edits).enumerate() {
         // The learner may have dragged the length of a scenario's fault.
-        let is_planned = planned.iter().any(|own| first_words(own) == first_words(text));
+        let is_planned = planned.iter().any(|own| without_length(own) == without_length(text));
         let Some(began) = run.edit_events[index].filter(|_| !is_planned) else { continue };
         let Some(fault) = cluster.fault_words(index) else { continue };
         // A fault on a message is dated to when the message was sent, which is where the learner
@@ -59,7 +56,7 @@ fn faults(state: &State) -> Vec<LastAction> {
         if Some(event.0) <= state.head.event {
             let (words, at) = (fault.by_learner(), run.record.event(event).at);
             // If the last action only ended this fault, then starting it was an earlier action.
-            let is_same = |old: &String| first_words(old) == first_words(text);
+            let is_same = |old: &String| without_length(old) == without_length(text);
             let is_newest = is_newest && !before.is_some_and(|before| before.iter().any(is_same));
             actions.push(LastAction { words, since: event.0, is_fault: true, at, is_newest });
         }
@@ -71,6 +68,11 @@ fn faults(state: &State) -> Vec<LastAction> {
         }
     }
     actions
+}
+
+/// An edit's text up to its length, which identifies a fault even after that length has changed.
+fn without_length(edit: &str) -> &str {
+    edit.split_once(" for ").or(edit.split_once(" by ")).map_or(edit, |(start, _)| start)
 }
 
 /// How a pause or delay ended: the verb for the caption ("woke" or "delivered"), the event's index
