@@ -94,7 +94,7 @@ impl CheckTotals {
                 self.playground(path, played.map(|_| warnings));
             }
             kind if kind.file_name().is_some() => {
-                if self.arrangement(kind, &folder, &name) {
+                if self.site_file(kind, &folder, &name) {
                     self.passed += 1;
                     self.say(&format!("{path}: found {}, and no mistake in it", kind.noun()));
                 }
@@ -105,7 +105,7 @@ impl CheckTotals {
 
     /// Checks a course, terms, interview or advisor file, and reports its errors. Returns whether
     /// it passed.
-    fn arrangement(&mut self, kind: FileKind, folder: &Folder, name: &str) -> bool {
+    fn site_file(&mut self, kind: FileKind, folder: &Folder, name: &str) -> bool {
         let errors = check_file(kind, folder, name, &built_in::lessons()).err();
         errors.iter().for_each(|errors| self.fail(errors));
         errors.is_none()
@@ -192,7 +192,7 @@ impl CheckTotals {
             if let Some(name) = kind.file_name().and_then(|name| folder.spelling(name))
                 && self.attacks
             {
-                self.arrangement(kind, folder, &name);
+                self.site_file(kind, folder, &name);
                 others.retain(|other| *other != name);
             }
         }

@@ -68,7 +68,7 @@ impl Ending {
 
     /// Whether the explanation of this ending also describes a stall, if there is one. After data
     /// is damaged, a stall is not worth mentioning.
-    pub(super) const fn tells_stall(self) -> bool {
+    pub(super) const fn explains_stall(self) -> bool {
         matches!(
             self,
             Ending::NoHolder(_) | Ending::Stalled(_) | Ending::Missed | Ending::Duplicate

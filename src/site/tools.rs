@@ -134,7 +134,9 @@ pub fn add_scenario(
 ) -> Result<(), String> {
     let id = scenario.id.clone();
     if files.insert(format!("lessons/{id}.json"), lesson::pack(&scenario).into()).is_some() {
-        return Err(format!("A file in {DESIGNS} has the id `{id}`, which is taken."));
+        return Err(format!(
+            "A scenario of the advisor or of an article has the id `{id}`, which is taken."
+        ));
     }
     unwritten
         .add(format!("lessons/{id}.html"), move |shell| Ok(tools::scenario_page(&scenario, shell)));

@@ -49,7 +49,7 @@ impl<'r> Narrator<'r> {
     pub(crate) fn cause(&self, ending: Ending) -> Cause<'r> {
         let mut cause = self.cause_of_finding(ending);
         // An experiment compares whole runs, so it says nothing about an earlier moment.
-        let is_stall = self.stall().is_some() && self.tells_all() && ending.tells_stall();
+        let is_stall = self.stall().is_some() && self.tells_all() && ending.explains_stall();
         if let Some(last) = self.last().filter(|_| is_stall) {
             cause.strikes.extend(self.needed_for_stall(last));
             cause.until = Some(last);

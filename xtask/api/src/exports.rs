@@ -32,7 +32,7 @@ fn below<'c>(
     };
     let mut found = Vec::new();
     for member in crates.members(module, &content.items) {
-        let hidden = hidden || is_hidden(member) && !is_on_the_front_page(member);
+        let hidden = hidden || is_hidden(member) && !is_declared_in_lib_rs(member);
         let (name, at, item) = match &member.inner {
             ItemEnum::Use(import) => {
                 let target = import.id.and_then(|id| crates.definition(module.beside(id)));
@@ -48,17 +48,16 @@ fn below<'c>(
             _ => (name(member), module.beside(member.id), member),
         };
         let path = format!("{prefix}{name}");
-        let hidden = hidden || is_hidden(item) && !is_on_the_front_page(item);
+        let hidden = hidden || is_hidden(item) && !is_declared_in_lib_rs(item);
         found.extend(below(crates, at, &format!("{path}::"), hidden)?);
         found.push(Export { path, at, item, hidden });
     }
     Ok(found)
 }
 
-/// Whether an item is declared in `src/lib.rs`. That file hides most released paths from rustdoc
-/// only to keep the docs short. They are still public API, so the check must not treat them as
-/// hidden.
-fn is_on_the_front_page(item: &Item) -> bool {
+/// `src/lib.rs` hides most released paths from rustdoc only to keep the docs short. They are still
+/// public API, so the check must not treat them as hidden.
+fn is_declared_in_lib_rs(item: &Item) -> bool {
     item.span.as_ref().is_some_and(|span| span.filename.ends_with("src/lib.rs"))
 }
 

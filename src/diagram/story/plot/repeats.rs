@@ -101,10 +101,10 @@ impl Plot<'_> {
             if self.is_with_a_voter(*id) {
                 part.extend([message.from, message.to].map(|end| &*run.names().node(end).id));
             }
-            // The reply to a `create` names a new znode, which later listings have.
             if self.is_countdown(*id) {
                 part.push('+');
             } else if lock.is_none() || run.names().deployment.is_consensus() {
+                // The reply to a `create` names a new znode, which later listings have.
                 let words = label(run, *id).0;
                 // Ignore a lease record's version, which rises with each renewal.
                 part.extend([
