@@ -19,6 +19,7 @@ const SHORT_BAR: Permille = 12;
 const FAULT_REACH: Permille = 30;
 
 impl Drawing<'_> {
+    /// Draws each lock lane with its outages and holders, and then the notes above the lanes.
     pub(super) fn locks(&mut self) {
         for strip in self.lanes.locks.clone() {
             self.add(Layer::Rails, line([0, 1000], [strip.middle(); 2], "s-hairline"));

@@ -28,9 +28,10 @@ pub fn request_behind(run: &Run, id: EventId, client: ProcId) -> Option<&Message
     if let Some(commit) = commits(run).iter().find(|commit| commit.events.contains(&id)) {
         return commit.request.map(|request| record.message(request)).filter(is_own);
     }
-    let mut requests = between(run, EventId(0), id).filter_map(|(_, own)| match own.what {
-        What::Send(id, Some(_)) | What::Deliver(id) if own.node == event.node => {
-            Some(record.message(id)).filter(is_own)
+    // The client's requests that this node has sent or received so far, the latest first.
+    let mut requests = between(run, EventId(0), id).filter_map(|(_, past)| match past.what {
+        What::Send(message, Some(_)) | What::Deliver(message) if past.node == event.node => {
+            Some(record.message(message)).filter(is_own)
         }
         _ => None,
     });
