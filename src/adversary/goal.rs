@@ -197,11 +197,12 @@ impl Goals {
                 }
             };
         }
-        let first_true =
-            |values: &[i64]| self.conditions.iter().position(|own| own.eval(values) != 0);
+        let first_true = |values: &[i64]| {
+            self.conditions.iter().position(|condition| condition.eval(values) != 0)
+        };
         let mut goal = first_true(&values)?;
         if let Some((stall, ..)) =
-            self.variables.iter().find(|own| matches!(own.2, Variable::Stall))
+            self.variables.iter().find(|variable| matches!(variable.2, Variable::Stall))
             && values[*stall] > 0
             && uses(&self.conditions[goal], *stall)
             && !stall_lasts()

@@ -43,9 +43,12 @@ fn counted_from(client_a: Option<usize>, client: ProcId) -> &'static str {
 
 pub(crate) fn lane_hue(picture: &Picture, lane: &Lane) -> &'static str {
     let can_have_hue = |lane: &Lane| usize::from(lane.node.0) < MOST_HUES && !lane.grouped;
-    let first = picture.lanes.iter().find(|own| can_have_hue(own) && is_a(own.kind, &own.label));
+    let first = picture
+        .lanes
+        .iter()
+        .find(|candidate| can_have_hue(candidate) && is_a(candidate.kind, &candidate.label));
     let has_hue = lane.kind == NodeKind::Client && can_have_hue(lane);
-    if has_hue { counted_from(first.map(|own| own.node.0.into()), lane.node) } else { "" }
+    if has_hue { counted_from(first.map(|first| first.node.0.into()), lane.node) } else { "" }
 }
 
 /// The class of the client that a mark is about. The dense diagram has none, because it needs its

@@ -38,7 +38,8 @@ impl Narrator<'_> {
     /// Describes a deadlock, naming only the clients in the wait-for cycle. The judge also marks
     /// clients as deadlocked that merely wait for one of those.
     fn deadlock(&self) -> Option<String> {
-        let mut deadlocked = self.judged.stalled.iter().filter(|own| own.1 == Stall::Deadlocked);
+        let mut deadlocked =
+            self.judged.stalled.iter().filter(|stall| stall.1 == Stall::Deadlocked);
         let mut cycle = deadlocked.find_map(|(client, _)| self.cycle_behind(*client))?;
         // A client that waits for a full pool waits for all its sessions, so include every blocked
         // client that has a transaction open.

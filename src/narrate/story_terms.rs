@@ -118,14 +118,14 @@ impl StoryTerms {
     /// The key, if any, and the formatted value of the queue message with this value.
     pub fn message(&self, run: &Run, value: i64, now: Micros) -> (Option<&str>, String) {
         let key = self.messages.keys.iter().find(|(_, values)| values.contains(&value));
-        let shown = self.messages.format.as_ref().and_then(|own| own.apply(run, value, now));
+        let shown = self.messages.format.as_ref().and_then(|format| format.apply(run, value, now));
         (key.map(|(key, _)| key.as_str()), shown.unwrap_or_else(|| value.to_string()))
     }
 
     /// Looks up a cell or column by its bare name, for events that omit the table. `None` unless
     /// exactly one entry matches.
     fn without_table(&self, name: &str) -> Option<&ValueTerms> {
-        let mut named = self.values.iter().filter(|(own, _)| own.rsplit('.').next() == Some(name));
+        let mut named = self.values.iter().filter(|(key, _)| key.rsplit('.').next() == Some(name));
         let (_, terms) = named.next()?;
         named.next().is_none().then_some(terms)
     }

@@ -58,8 +58,9 @@ fn key(run: &Run, request: MsgId) -> Key {
 /// Indexes the delivered messages so that looking up a request's [`key`] finds its reply.
 fn replies(run: &Run) -> BTreeMap<Key, MsgId> {
     let numbered = (0..).map(MsgId).zip(&run.record.messages);
-    let delivered = numbered.filter(|(_, own)| own.delivered.is_some() && own.body.request > 0);
-    delivered.map(|(id, own)| ((own.to, own.from, own.body.request), id)).collect()
+    let delivered =
+        numbered.filter(|(_, message)| message.delivered.is_some() && message.body.request > 0);
+    delivered.map(|(id, message)| ((message.to, message.from, message.body.request), id)).collect()
 }
 
 impl Narrator<'_> {

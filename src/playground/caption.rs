@@ -77,7 +77,7 @@ pub fn words(play: &Play) -> Words {
 fn of_stop(play: &Play, stop: &Stop) -> Words {
     let (cluster, moment) = (play.state.show.cluster(), play.state.head.moment());
     let outcome =
-        cluster.situation(moment, stop.event).outcome.filter(|own| own.tone != Tone::Calm);
+        cluster.situation(moment, stop.event).outcome.filter(|caption| caption.tone != Tone::Calm);
     let usual = outcome.unwrap_or_else(|| cluster.caption(moment));
     let or = |own: &str, usual: String| if own.is_empty() { usual } else { own.into() };
     // The usual text goes on from the usual title, so it may repeat another one.

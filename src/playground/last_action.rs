@@ -46,7 +46,8 @@ fn faults(state: &State) -> Vec<LastAction> {
     let before = state.editing.past.last().map(|snapshot| &snapshot.run_key.edits);
     for (index, (text, edit)) in state.edits.iter().zip(&run.compiled.edits).enumerate() {
         // The learner may have dragged the length of a scenario's fault.
-        let is_planned = planned.iter().any(|own| without_length(own) == without_length(text));
+        let is_planned =
+            planned.iter().any(|scripted| without_length(scripted) == without_length(text));
         let Some(began) = run.edit_events[index].filter(|_| !is_planned) else { continue };
         let Some(fault) = cluster.fault_words(index) else { continue };
         // A fault on a message is dated to when the message was sent, which is where the learner

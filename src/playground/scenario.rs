@@ -62,12 +62,12 @@ pub(crate) struct Stop {
     /// The text of an [`Act`], [`SWITCH`], or nothing.
     pub press: String,
     /// The captions on the way here.
-    pub beats: Vec<Beat>,
+    pub beats: Vec<ScenarioBeat>,
 }
 
 /// A caption from one event on.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Beat {
+pub(crate) struct ScenarioBeat {
     pub event: u32,
     pub title: String,
     /// Only a scenario's `opening` has more than one sentence.

@@ -12,7 +12,7 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use crate::guide::first_moment;
-use crate::scenario::{Beat, Playground, Scenario};
+use crate::scenario::{Playground, Scenario, ScenarioBeat};
 use crate::stop_file::{Mistake, Playing, WrittenStop, event_at};
 use crate::tab;
 
@@ -231,10 +231,14 @@ impl WrittenScenario {
     }
 
     /// One caption up to the first stop, at the usual tempo. Its first sentence is the title.
-    fn opening_beat(&self) -> Option<Beat> {
+    fn opening_beat(&self) -> Option<ScenarioBeat> {
         let words = Some(&self.opening).filter(|words| !words.is_empty())?;
         let (title, text) = words.split_at(words.find(". ").map_or(words.len(), |end| end + 1));
-        Some(Beat { title: title.into(), text: text.trim_start().into(), ..Beat::default() })
+        Some(ScenarioBeat {
+            title: title.into(),
+            text: text.trim_start().into(),
+            ..ScenarioBeat::default()
+        })
     }
 }
 

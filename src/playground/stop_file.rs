@@ -14,7 +14,7 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use crate::beat_subjects::{is_call, nodes_of_beat};
-use crate::scenario::{Beat, SWITCH, Stop};
+use crate::scenario::{SWITCH, ScenarioBeat, Stop};
 
 const MOST_WORDS: usize = 10;
 const LONGEST_BEAT: Micros = Micros::from_secs(30);
@@ -60,7 +60,7 @@ impl WrittenStop {
 impl WrittenBeat {
     /// Checks a written beat, and finds its event. That must lie in `free`: after the beat before
     /// it, and before its stop.
-    fn placed(&self, run: &Run, free: Range<u32>) -> Result<Beat, String> {
+    fn placed(&self, run: &Run, free: Range<u32>) -> Result<ScenarioBeat, String> {
         let id = event_at(run, &self.at)?;
         let (happened, words) = (run.record.event(id), self.says.split_whitespace().count());
         if !free.contains(&id.0) {
@@ -82,7 +82,7 @@ impl WrittenBeat {
         let lasts = lasts.ok_or_else(|| {
             format!("`lasts` is wrong; expected a time such as \"3s\", up to {LONGEST_BEAT}")
         })?;
-        Ok(Beat {
+        Ok(ScenarioBeat {
             event: id.0,
             title: self.says.clone(),
             text: String::new(),
@@ -148,7 +148,7 @@ impl Playing {
             let named = assertion.events(run).into_iter().filter(|event| is_call(run, *event));
             subjects.extend(named.map(|event| event.0));
         }
-        let mut beats = Vec::<Beat>::new();
+        let mut beats = Vec::<ScenarioBeat>::new();
         let mut first = run.record.events.partition_point(|event| event.at < since) as u32;
         for beat in &written.beats {
             let placed =

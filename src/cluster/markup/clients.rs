@@ -124,7 +124,8 @@ impl Painter<'_> {
         let mut buttons = vec![self.node_button(&class, (node, name), &press, content)];
         // Add a second button only if the run is waiting for that action, because it can push the
         // token off the card. *Crash* is otherwise in the menu.
-        if let Some(Press { act, verb }) = self.asked_press(node).filter(|own| own.act != press.act)
+        if let Some(Press { act, verb }) =
+            self.asked_press(node).filter(|asked| asked.act != press.act)
         {
             let (stop, label) = (format!("second {}", node.0), format!("{verb} {name}"));
             buttons.push(button("hand is-second", act, &stop, &label, vec![sentence("", verb)]));

@@ -172,7 +172,7 @@ impl Painter<'_> {
         let state = state.with("id", format!("node-{}", node.0));
         // Never dim a paused node, even if the current beat is about other nodes.
         let recedes = condition.halt.is_none()
-            && self.tiers.nodes(node).into_iter().all(|own| self.options.recedes(own));
+            && self.tiers.nodes(node).into_iter().all(|member| self.options.recedes(member));
         let node_box = tag(
             "li",
             &format!("node {class}{}", when(recedes, " recedes")),

@@ -64,8 +64,10 @@ impl Canvas<'_> {
         let place = |words| self.place(words, side, apart.max(self.line - 2), Point::default());
         let places = Vec::from_iter(summaries.iter().map(|summary| place(&summary.words)));
         let mut room = place(&[]);
-        if let Some(area) = places.iter().map(|own| own.area).reduce(|all, own| all.union(&own)) {
-            (room.area, room.is_across) = (area, places.iter().any(|own| own.is_across));
+        if let Some(area) =
+            places.iter().map(|place| place.area).reduce(|all, place| all.union(&place))
+        {
+            (room.area, room.is_across) = (area, places.iter().any(|place| place.is_across));
         }
         for (index, mut own) in places.into_iter().enumerate() {
             // Align each summary's bottom with the arrow, even if others have more lines.

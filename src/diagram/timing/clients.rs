@@ -187,8 +187,9 @@ impl Drawing<'_> {
 
     fn checks_at(&self, client: ProcId, at: Micros) -> bool {
         let mut incidents = self.facts.incidents.iter();
-        incidents.any(|own| {
-            (own.node, own.at) == (client, at) && matches!(own.kind, IncidentKind::Checks { .. })
+        incidents.any(|incident| {
+            (incident.node, incident.at) == (client, at)
+                && matches!(incident.kind, IncidentKind::Checks { .. })
         })
     }
 

@@ -12,7 +12,7 @@ impl StoryFacts {
     /// Adds a lane that shows how often a scheduled job has run. A job that writes counts at the
     /// first accepted write of its section, and any other job counts at once.
     pub(super) fn add_job(&mut self, run: &Run, Schedule { job, due }: &Schedule) {
-        let Some(number) = run.names().jobs.iter().position(|own| own == job) else { return };
+        let Some(number) = run.names().jobs.iter().position(|name| name == job) else { return };
         let lane = self.add_lane(job, false);
         let texts = vec![format!("{job} is due {due}"), due.clone()];
         self.notes.push(Note { at: Micros::ZERO, texts });

@@ -19,7 +19,9 @@ impl StoryFacts {
             return;
         }
         let lane = Lane::Story(self.lanes.len());
-        for truth in run.judgement.intervals.iter().filter(|own| own.kind == IntervalKind::Truth) {
+        for truth in
+            run.judgement.intervals.iter().filter(|interval| interval.kind == IntervalKind::Truth)
+        {
             let mut deadlines = deadlines(run, truth.grant).peekable();
             while let Some((from, deadline)) = deadlines.next() {
                 let to = deadlines.peek().map_or(truth.to, |(next, _)| *next).min(truth.to);
@@ -55,7 +57,7 @@ fn deadlines(run: &Run, grant: Grant) -> impl Iterator<Item = (Micros, Option<Mi
 /// quotes a call. It matters because the call's arguments can decide whether a library renews.
 fn first_call(run: &Run) -> Option<Note> {
     let mut truths = run.judgement.intervals.iter();
-    let first = truths.find(|own| own.kind == IntervalKind::Truth)?;
+    let first = truths.find(|interval| interval.kind == IntervalKind::Truth)?;
     let steps = NamedSteps::of_tasks(run, first.client).into_iter().next()?;
     let call = steps.names.first()?.split('`').nth(1).filter(|code| code.ends_with(')'))?;
     let texts =
@@ -102,7 +104,7 @@ fn renewals(run: &Run, lane: Lane) -> Vec<Request> {
     let mut all = Vec::from_iter(decided.chain(lost));
     // Some libraries renew as soon as they have the lock. That has no visible effect, so omit it.
     let grants = Vec::from_iter(
-        run.judgement.intervals.iter().filter(|own| own.kind == IntervalKind::Truth),
+        run.judgement.intervals.iter().filter(|interval| interval.kind == IntervalKind::Truth),
     );
     all.retain(|renewal| {
         let is_new =

@@ -30,7 +30,7 @@ impl<'r> HeldTable<'r> {
     fn of(run: &'r Run, terms: &StoryTerms, index: usize) -> Option<HeldTable<'r>> {
         let table = &run.compiled.settings.stored().tables[index];
         let (name, columns) =
-            (&*table.name, Vec::from_iter(table.columns.iter().map(|own| &**own)));
+            (&*table.name, Vec::from_iter(table.columns.iter().map(|column| &**column)));
         let find = |is_it: fn(&ValueFormat) -> bool| {
             columns.iter().position(|column| {
                 let shown = terms.values.get(&format!("{name}.{column}"));
@@ -76,7 +76,8 @@ impl StoryFacts {
             let Some(table) = HeldTable::of(run, terms, index) else { continue };
             let is_alone = stored.rows.len() == 1;
             for row in stored.rows.iter().take(MOST_ROWS) {
-                let own = changes.iter().filter(|own| (own.table, own.id) == (index, row[0]));
+                let own =
+                    changes.iter().filter(|change| (change.table, change.id) == (index, row[0]));
                 let own = Vec::from_iter(own.copied());
                 let number = if is_alone { String::new() } else { format!(" {}", row[0]) };
                 if let Some(flag) = table.flag {

@@ -123,8 +123,8 @@ impl StoryFacts {
 
     /// Adds a request, without its label if that repeats the same client's previous label.
     pub fn add_request(&mut self, mut request: Request) {
-        let mut earlier = self.requests.iter().rev().filter(|own| own.client == request.client);
-        let last_label = earlier.find(|own| !own.texts.is_empty()).map(|own| &own.texts);
+        let mut earlier = self.requests.iter().rev().filter(|other| other.client == request.client);
+        let last_label = earlier.find(|other| !other.texts.is_empty()).map(|other| &other.texts);
         if last_label == Some(&request.texts) {
             request.texts.clear();
         }

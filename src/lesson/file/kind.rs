@@ -108,7 +108,7 @@ impl FileKind {
         let name = name.to_lowercase();
         let name = name.strip_suffix(".txt").unwrap_or(&name);
         let has_name = |kind: &FileKind| {
-            let before = kind.file_name().and_then(|own| name.strip_suffix(own));
+            let before = kind.file_name().and_then(|usual| name.strip_suffix(usual));
             before.is_some_and(|before| !before.ends_with(char::is_alphanumeric))
         };
         TYPICAL_KEYS.iter().map(|(kind, _)| *kind).find(has_name)

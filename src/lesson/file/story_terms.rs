@@ -22,7 +22,8 @@ pub fn story_terms(
     base: usize,
     lesson: &Lesson,
 ) -> StoryTerms {
-    let scenarios = Vec::from_iter(lesson.variants.iter().map(|own| lesson.scenario_of(own)));
+    let scenarios =
+        Vec::from_iter(lesson.variants.iter().map(|variant| lesson.scenario_of(variant)));
     let mut reader = FrontMatterReader { source, base };
     let values = tree.get("show").and_then(|value| reader.shown_values(value, &scenarios));
     let rules = tree.get("rule").and_then(|value| reader.rules(value, &scenarios));
@@ -66,12 +67,13 @@ impl FrontMatterReader<'_, '_> {
                 values.extend(self.value_terms(value).map(|terms| (name, terms)));
                 continue;
             }
-            let advice = match known.iter().find(|own| own.starts_with(&format!("{name}."))) {
-                Some(column) => {
-                    format!("; put a column's whole name in quotes, as in `\"{column}\"`")
-                }
-                None => instead(&name, "cells and columns", known.iter().map(String::as_str)),
-            };
+            let advice =
+                match known.iter().find(|candidate| candidate.starts_with(&format!("{name}."))) {
+                    Some(column) => {
+                        format!("; put a column's whole name in quotes, as in `\"{column}\"`")
+                    }
+                    None => instead(&name, "cells and columns", known.iter().map(String::as_str)),
+                };
             self.wrong(
                 at,
                 format!("found `{}`, expected a cell or a column{advice}", short(&name)),
@@ -120,7 +122,8 @@ impl FrontMatterReader<'_, '_> {
     }
 
     fn schedule(&mut self, value: &TomlValue<'_>, lesson: &Lesson) -> Option<Schedule> {
-        let compiled = lesson.variants.iter().filter_map(|own| lesson.compile(&own.name, &[]).ok());
+        let compiled =
+            lesson.variants.iter().filter_map(|variant| lesson.compile(&variant.name, &[]).ok());
         let jobs = Vec::from_iter(compiled.flat_map(|compiled| compiled.names.jobs.clone()));
         let mut fields = self.table(value, "`schedule`")?;
         let job =
@@ -172,7 +175,8 @@ impl FrontMatterReader<'_, '_> {
         value: &TomlValue<'_>,
         scenarios: &[Scenario],
     ) -> Option<BTreeMap<String, String>> {
-        let stated = scenarios.iter().flat_map(|own| [&own.invariant, &own.final_condition]);
+        let stated =
+            scenarios.iter().flat_map(|scenario| [&scenario.invariant, &scenario.final_condition]);
         let stated = Vec::from_iter(stated.flatten());
         let rules = self.list(value, "a list of rules, each below `[[rule]]`", |reader, value| {
             let mut fields = reader.table(value, "a rule")?;

@@ -191,6 +191,7 @@ pub fn is_regained(run: &Run, grant: Grant, id: EventId) -> bool {
 /// (lock, start, end) for each grant that began by `now`. The end is capped at `now`.
 pub fn past_holds(run: &Run, now: Micros) -> Vec<(LockId, Micros, Micros)> {
     let all = run.judgement.intervals.iter();
-    let truths = all.filter(|own| own.kind == IntervalKind::Truth && own.from <= now);
+    let truths =
+        all.filter(|interval| interval.kind == IntervalKind::Truth && interval.from <= now);
     truths.map(|truth| (truth.lock, truth.from, truth.to.min(now))).collect()
 }

@@ -36,7 +36,8 @@ impl Narrator<'_> {
                 }
                 _ => None,
             })?;
-        let holds = self.open_at(IntervalKind::Truth, overlap).filter(|own| own.lock == lock);
+        let holds =
+            self.open_at(IntervalKind::Truth, overlap).filter(|interval| interval.lock == lock);
         Vec::from_iter(holds).last_chunk().copied()
     }
 
@@ -60,7 +61,7 @@ impl Narrator<'_> {
     fn unlocked_access(&self, op: &Operation, last: EventId) -> Option<String> {
         let client = op.section.client;
         let accesses = self.notes_of(client, last).filter(|(id, note)| {
-            note.operation().is_some_and(|own| own.section == op.section)
+            note.operation().is_some_and(|other| other.section == op.section)
                 && !self.holds_at(client, op.lock, *id)
         });
         let (access, _) = accesses.last()?;
@@ -112,13 +113,13 @@ impl Narrator<'_> {
     /// second client went on.
     fn row_taken_twice(&self, [first, second]: [&Interval; 2]) -> Option<String> {
         let lock = Some(first.lock).filter(|lock| self.run.is_unserved(*lock))?;
-        let (taken, row) = self
-            .row_changes(first.began)
-            .find(|(_, own)| own.client == Some(first.client) && own.spec.kind != "delete")?;
+        let (taken, row) = self.row_changes(first.began).find(|(_, report)| {
+            report.client == Some(first.client) && report.spec.kind != "delete"
+        })?;
         let since = self.row_changes(second.began).take_while(|(id, _)| *id > taken);
-        let changes = since.filter(|(_, own)| own.text == row.text).take(2);
-        let mut said = Vec::from_iter(changes.filter_map(|(id, own)| {
-            let (client, did) = (own.client?, self.row_change(id)?);
+        let changes = since.filter(|(_, report)| report.text == row.text).take(2);
+        let mut said = Vec::from_iter(changes.filter_map(|(id, report)| {
+            let (client, did) = (report.client?, self.row_change(id)?);
             Some(format!("{} {did}{}", self.name(client), self.with(self.line_behind(id, client))))
         }));
         said.reverse();

@@ -130,7 +130,7 @@ impl<'r> Narrator<'r> {
             return row.into_iter().chain(locking.map(Obstacle::RowLock)).chain(since).collect();
         }
         let Some(lock) = lock else {
-            let is_stalled = self.judged.stalled.iter().any(|(own, _)| *own == waiter.client);
+            let is_stalled = self.judged.stalled.iter().any(|(client, _)| *client == waiter.client);
             return if is_stalled { self.obstacles_in_table(waiter) } else { Vec::new() };
         };
         let nearest = match self.vain_wait(waiter, lock) {
@@ -180,8 +180,8 @@ impl<'r> Narrator<'r> {
             _ => None,
         });
         let gone = before.unwrap_or_default().iter();
-        let gone =
-            gone.filter(|seat| !seat.holds && after.iter().all(|own| own.number != seat.number));
+        let gone = gone
+            .filter(|seat| !seat.holds && after.iter().all(|later| later.number != seat.number));
         let has_lapsed = |client: &ProcId| {
             let mut notes = self.events_to(id).filter_map(|event| event.note());
             let is_expiry = |note: &Testimony| matches!(note.kind(), "lapse" | "overdue");
@@ -205,7 +205,7 @@ impl<'r> Narrator<'r> {
         let at = self.run.record.event(truth.began).at;
         let then = queues.clone().take_while(|(id, _)| self.run.record.event(*id).at <= at);
         let seat = then.last()?.1.iter().find(|seat| seat.client == truth.client)?;
-        let is_same = |own: &Seat| (own.client, own.number) == (seat.client, seat.number);
+        let is_same = |other: &Seat| (other.client, other.number) == (seat.client, seat.number);
         let (created, _) = queues.clone().find(|(_, seats)| seats.iter().any(is_same))?;
         Some(Obstacle::Origin(truth.client, created))
     }
@@ -235,7 +235,7 @@ impl<'r> Narrator<'r> {
             notes.filter(|(_, note)| matches!(note, Testimony::Refuse(.., Ask::Acquire, _)));
         let lines = Vec::from_iter(refused.filter_map(|(id, _)| self.line_behind(id, holder)));
         let line = *lines.first()?;
-        let count = lines.iter().filter(|own| **own == line).count();
+        let count = lines.iter().filter(|other| **other == line).count();
         (count > 1).then_some(Obstacle::Failures(line, count))
     }
 

@@ -90,7 +90,7 @@ impl Narrator<'_> {
         let mut chain = vec![client];
         loop {
             let next = self.keeper(&self.obstacles(&self.waiter(*chain.last()?)?))?;
-            match chain.iter().position(|own| *own == next) {
+            match chain.iter().position(|member| *member == next) {
                 Some(first) => return Some(chain.split_off(first)),
                 None => chain.push(next),
             }

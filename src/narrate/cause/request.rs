@@ -58,8 +58,8 @@ pub fn request_behind(run: &Run, id: EventId, client: ProcId) -> Option<&Message
 fn answered_statement(run: &Run, result: EventId) -> Option<&MessageInfo<Body>> {
     let event = run.record.event(result);
     let at_once =
-        run.record.events[result.0 as usize..].iter().take_while(|own| own.at == event.at);
-    let mut answered = at_once.filter_map(|own| match own.what {
+        run.record.events[result.0 as usize..].iter().take_while(|later| later.at == event.at);
+    let mut answered = at_once.filter_map(|later| match later.what {
         What::Send(reply, _) if own.node == event.node => request_of(run, reply.0 as usize),
         _ => None,
     });
@@ -108,7 +108,7 @@ pub fn program_line(run: &Run, id: EventId) -> Option<ProgramLine> {
     let latest = tasks.filter_map(|task| earlier.clone().find(|turn| turn.line.task == task));
     // If several tasks are waiting, prefer the call whose verb matches the event.
     let has_other_verb =
-        |turn: &&Turn| turn.waiting.map(|own| own.verb) != Some(event::kind(event));
+        |turn: &&Turn| turn.waiting.map(|waiting| waiting.verb) != Some(event::kind(event));
     latest.filter(fits).min_by_key(has_other_verb).map(|turn| turn.line)
 }
 

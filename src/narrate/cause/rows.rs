@@ -23,7 +23,7 @@ impl<'r> Narrator<'r> {
 
     /// The system-specific report in event `id`, if it has one.
     pub(super) fn report(&self, id: EventId) -> Option<&'r OwnEvent> {
-        self.reports(id).next().filter(|(at, _)| *at == id).map(|(_, own)| own)
+        self.reports(id).next().filter(|(at, _)| *at == id).map(|(_, report)| report)
     }
 
     /// The inserts, updates and deletes up to the event `last` that were not rolled back, the
@@ -34,25 +34,26 @@ impl<'r> Narrator<'r> {
     ) -> impl Iterator<Item = (EventId, &'r OwnEvent)> + use<'r> {
         // Going backwards, `undone` has the clients whose current transaction was rolled back.
         let (narrator, mut undone) = (*self, Set::new());
-        self.reports(last).filter(move |(id, own)| {
-            let Some(client) = own.client else { return false };
-            match own.spec.kind {
+        self.reports(last).filter(move |(id, report)| {
+            let Some(client) = report.client else { return false };
+            match report.spec.kind {
                 "rollback" | "discard" => undone.insert(client),
                 "commit" => undone.remove(&client),
                 _ => false,
             };
-            let is_change = matches!(own.spec.kind, "insert" | "update" | "delete");
+            let is_change = matches!(report.spec.kind, "insert" | "update" | "delete");
             is_change && !(undone.contains(&client) && narrator.begin_before(client, *id).is_some())
         })
     }
 
     /// The `BEGIN` of the transaction that a client has open at an event.
     fn begin_before(&self, client: ProcId, id: EventId) -> Option<&'r Turn> {
-        let ends = |own: &OwnEvent| {
-            own.client == Some(client)
-                && matches!(own.spec.kind, "commit" | "rollback" | "disconnect")
+        let ends = |report: &OwnEvent| {
+            report.client == Some(client)
+                && matches!(report.spec.kind, "commit" | "rollback" | "disconnect")
         };
-        let since = self.reports(id).find(|(_, own)| ends(own)).map_or(EventId(0), |(end, _)| end);
+        let since =
+            self.reports(id).find(|(_, report)| ends(report)).map_or(EventId(0), |(end, _)| end);
         let mut turns = self.turns_of(client, id).take_while(|turn| turn.events.start >= since);
         turns.find(|turn| {
             let code = self.code(turn.line).to_lowercase();
@@ -67,28 +68,31 @@ impl<'r> Narrator<'r> {
     /// The number of the session that the pool last assigned to a client, up to the event `last`.
     pub(super) fn pooled_session(&self, client: ProcId, last: EventId) -> Option<i64> {
         let mut reports = self.reports(last);
-        reports.find(|(_, own)| (own.client, own.spec.kind) == (Some(client), "assign"))?.1.value
+        reports
+            .find(|(_, report)| (report.client, report.spec.kind) == (Some(client), "assign"))?
+            .1
+            .value
     }
 
     /// What a client's most recent wait in the database was for, such as a row or the pool.
     pub(crate) fn wait_of(&self, client: ProcId) -> Option<WaitFor> {
-        self.reports(self.last()?).find_map(|(_, own)| own.wait_of(client))
+        self.reports(self.last()?).find_map(|(_, report)| report.wait_of(client))
     }
 
     /// The event in which `keeper`'s open transaction first locked the row that another client
     /// waits for. `None` if it locked no row or several.
     pub(super) fn row_locking(&self, keeper: ProcId, last: EventId) -> Option<EventId> {
-        let own = self.reports(last).filter(|(_, own)| own.client == Some(keeper));
-        let open = own.take_while(|(_, own)| !matches!(own.spec.kind, "commit" | "rollback"));
+        let own = self.reports(last).filter(|(_, report)| report.client == Some(keeper));
+        let open = own.take_while(|(_, report)| !matches!(report.spec.kind, "commit" | "rollback"));
         let locks = ["insert", "update", "delete", "row-lock", "lock-row", "uncommitted"];
-        let taken = Vec::from_iter(open.filter(|(_, own)| locks.contains(&own.spec.kind)));
+        let taken = Vec::from_iter(open.filter(|(_, report)| locks.contains(&report.spec.kind)));
         let (first, row) = taken.last()?;
         // The events do not say which row a statement waits for, so answer only if there is just
         // one.
-        let is_same = |own: &OwnEvent| {
-            own.text == row.text && (own.value == row.value || own.detail.is_none())
+        let is_same = |report: &OwnEvent| {
+            report.text == row.text && (report.value == row.value || report.detail.is_none())
         };
-        taken.iter().all(|(_, own)| is_same(own)).then_some(*first)
+        taken.iter().all(|(_, report)| is_same(report)).then_some(*first)
     }
 
     /// If the waiter's last SQL statement matched no row or hit a duplicate key, returns that
@@ -96,18 +100,19 @@ impl<'r> Narrator<'r> {
     pub(super) fn obstacles_in_table(&self, waiter: &Waiter) -> Vec<Obstacle<'r>> {
         let &Waiter { client, last, .. } = waiter;
         let results = ["select", "insert", "update", "delete", "no-row", "conflict", "not-sent"];
-        let is_clients = |id: EventId, own: &OwnEvent| {
-            own.client.unwrap_or(self.run.record.event(id).node) == client
+        let is_clients = |id: EventId, report: &OwnEvent| {
+            report.client.unwrap_or(self.run.record.event(id).node) == client
         };
         let mut own = self
             .reports(last)
-            .filter(|(id, own)| is_clients(*id, own) && results.contains(&own.spec.kind));
-        let has_failed = |own: &OwnEvent| matches!(own.spec.kind, "no-row" | "conflict");
+            .filter(|(id, report)| is_clients(*id, report) && results.contains(&report.spec.kind));
+        let has_failed = |report: &OwnEvent| matches!(report.spec.kind, "no-row" | "conflict");
         // An attempt can be two statements: delete an expired row, then insert. A delete that
         // matches no row is normal, so prefer the conflict.
-        let attempt = Vec::from_iter(own.by_ref().take(2).take_while(|(_, own)| has_failed(own)));
+        let attempt =
+            Vec::from_iter(own.by_ref().take(2).take_while(|(_, report)| has_failed(report)));
         let Some(&(failure, report)) =
-            attempt.iter().min_by_key(|(_, own)| own.spec.kind != "conflict")
+            attempt.iter().min_by_key(|(_, report)| report.spec.kind != "conflict")
         else {
             return Vec::new();
         };
@@ -118,8 +123,8 @@ impl<'r> Narrator<'r> {
         found.push(Obstacle::RowWrite(write));
         if let Some(writer) = self.client(write).filter(|writer| *writer != client) {
             let mut later = self.reports(last).take_while(|(id, _)| *id > write);
-            let missed = later.find(|(_, own)| {
-                (own.client, own.spec.kind, &own.text) == (Some(writer), "no-row", &report.text)
+            let missed = later.find(|(_, next)| {
+                (next.client, next.spec.kind, &next.text) == (Some(writer), "no-row", &report.text)
             });
             found.extend(missed.map(|(id, _)| Obstacle::FailedStatement(id)));
             found.extend(self.inactivity(writer, write));
@@ -139,13 +144,14 @@ impl<'r> Narrator<'r> {
     /// an update by the lock's holder, it is only a renewal, so this returns the write that took
     /// the lock.
     fn blocking_write(&self, failed: &OwnEvent, failure: EventId) -> Option<EventId> {
-        let changes = |last| self.row_changes(last).filter(|(_, own)| own.text == failed.text);
+        let changes =
+            |last| self.row_changes(last).filter(|(_, report)| report.text == failed.text);
         let (latest, change) = changes(failure).next()?;
         let hold = self
             .open_at(IntervalKind::Truth, latest)
             .find(|truth| Some(truth.client) == change.client && self.run.is_unserved(truth.lock));
         let taken = hold.filter(|_| change.spec.kind == "update").and_then(|hold| {
-            changes(hold.began).next().filter(|(_, own)| own.client == change.client)
+            changes(hold.began).next().filter(|(_, report)| report.client == change.client)
         });
         Some(taken.map_or(latest, |(id, _)| id))
     }

@@ -64,7 +64,7 @@ impl Narrator<'_> {
             _ => None,
         });
         let (latest, key) = keys.next()?;
-        Some(keys.take_while(|(_, own)| *own == key).last().map_or(latest, |(id, _)| id))
+        Some(keys.take_while(|(_, earlier)| *earlier == key).last().map_or(latest, |(id, _)| id))
     }
 
     /// Counts the answers to the attempt that begins with `request`, up to the client's own
