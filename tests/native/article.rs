@@ -43,6 +43,17 @@ fn every_claim_holds_and_every_link_opens_the_run_of_its_frame() {
 }
 
 #[test]
+fn every_released_figure_keeps_its_id_and_its_designs() {
+    let figures = article(sources()).figures;
+    for line in include_str!("../released/figures.txt").lines() {
+        let mut ids = line.split(' ');
+        let id = ids.next().unwrap();
+        let figure = figures.iter().find(|figure| figure.id == id).expect(line);
+        assert!(ids.all(|id| figure.designs.iter().any(|design| design.id == id)), "{line}");
+    }
+}
+
+#[test]
 fn the_claims_about_the_random_value_that_have_no_figure_hold() {
     let scenarios = article(sources()).scenarios;
     let redlock = scenarios.iter().find(|scenario| scenario.id == "article-redlock").unwrap();

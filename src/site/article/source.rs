@@ -116,7 +116,7 @@ pub struct FigureSource {
     pub(super) shows: String,
     /// The designs to switch between. Most figures have only one.
     #[serde(rename = "design")]
-    pub(super) designs: Vec<Design>,
+    pub designs: Vec<Design>,
 }
 
 /// What a figure shows above its control.
