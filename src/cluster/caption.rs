@@ -151,6 +151,7 @@ fn damage(account: &Account, remarks: &[&Remark]) -> Option<Caption> {
     Some(if !earlier.is_empty() && latest.tone == Tone::Harm {
         Caption { text: earlier, ..Caption::of(latest) }
     } else if !earlier.is_empty() {
+        // The latest outcome did no harm, so the earlier one matters more and gets the title.
         let text = in_the_past(latest);
         Caption { tone: Tone::Calm, title: earlier, text }
     } else if is_old(account, latest.event) {
