@@ -60,7 +60,7 @@ fn answered_statement(run: &Run, result: EventId) -> Option<&MessageInfo<Body>> 
     let at_once =
         run.record.events[result.0 as usize..].iter().take_while(|later| later.at == event.at);
     let mut answered = at_once.filter_map(|later| match later.what {
-        What::Send(reply, _) if own.node == event.node => request_of(run, reply.0 as usize),
+        What::Send(reply, _) if later.node == event.node => request_of(run, reply.0 as usize),
         _ => None,
     });
     let client = event.note()?.client()?;
