@@ -87,7 +87,8 @@ async function fillAndDrag() {
   const [whileFilling, afterwards] = [[], []];
   while (afterwards.length < 20) afterwards.push(await step());
   document.querySelector("[data-press=switch]").click();
-  do await painted(); while (!isBusy());
+  // A fast machine may finish the new band between two frames, so that it is never seen busy.
+  for (let frames = 0; frames < 20 && !isBusy(); frames += 1) await painted();
   while (isBusy()) whileFilling.push(await step());
   return { filled, whileFilling, afterwards };
 }
@@ -448,7 +449,7 @@ const parts = {
         await pauseAIn(tab, name);
         if (options === phone) await slowProcessor(tab);
         const { filled, whileFilling, afterwards } = await tab.evaluate(fillAndDrag);
-        const told = (times) => `${percentile(times, 0.5).toFixed(0)} ms, at most ${Math.max(...times).toFixed(0)} ms`;
+        const told = (times) => (times.length === 0 ? "no time to measure" : `${percentile(times, 0.5).toFixed(0)} ms, at most ${Math.max(...times).toFixed(0)} ms`);
         console.log(`${name} on ${device}: the band is complete after ${filled.toFixed(0)} ms; a step while it fills takes ${told(whileFilling)}, and afterwards ${told(afterwards)}`);
         await tab.close();
       }
