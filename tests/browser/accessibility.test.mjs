@@ -59,7 +59,7 @@ async function throughLesson(tab, visit) {
   const arrived = async () => {
     await drawn(tab);
     // A sweep replaces its charts until it has measured every point.
-    await tab.waitForFunction(() => !document.querySelector(".sweep:not([data-measured])"), null, { timeout: 120_000 });
+    await tab.waitForFunction(() => !document.querySelector(".sweep:not([data-measured])"));
     await focusIs(tab, /^(main|question)$/);
     await visit();
   };
@@ -98,7 +98,7 @@ async function checkOverlay(tab, opener, prepare) {
   assert.ok(await opener.evaluate((element) => element === document.activeElement), `${opener} has the focus again`);
 }
 
-const searched = (tab) => tab.getByText(/^No attack found in/).waitFor({ timeout: 120_000 });
+const searched = (tab) => tab.getByText(/^No attack found in/).waitFor();
 
 /** Each check gets a function that opens an address at one screen size, and that size's name. */
 const CHECKS = {

@@ -439,9 +439,9 @@ const WITH_TOOLS = [
     await device.press(button(tab, "Attack this run"));
     // A fast machine may have finished by now, and then searches once more.
     await device.press(button(dialog(tab), /^(Stop|Search again)$/));
-    await button(tab, "Search again").waitFor({ timeout: 180_000 });
+    await button(tab, "Search again").waitFor();
     await device.press(button(tab, "Search again"));
-    await button(tab, "Search again").waitFor({ timeout: 180_000 });
+    await button(tab, "Search again").waitFor();
     await device.press(button(dialog(tab), /^Watch: Client A is paused/));
     await dialog(tab).waitFor({ state: "detached" });
     await tab.locator(".own-title").waitFor({ state: "attached" });
@@ -569,7 +569,7 @@ const IN_THE_STORY = [
 
   ["a pause is moved to reach a goal", "lease-expiration?edition=2&part=beat-it", async (device) => {
     await device.press(button(device.tab, "write"));
-    await hurried(device.tab, () => device.tab.getByText("You did it.").first().waitFor({ timeout: 60_000 }));
+    await hurried(device.tab, () => device.tab.getByText("You did it.").first().waitFor());
   }],
 
   ["a class votes", "break-it?edition=2&part=question.1", async (device) => {

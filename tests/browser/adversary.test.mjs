@@ -10,8 +10,8 @@ import { openToday } from "./story.mjs";
 const LESSON = "#/lesson/break-it?edition=2&run=paused&workbench=1";
 
 const button = (tab, name) => tab.getByRole("button", { name });
-const answer = (tab, words) => tab.getByRole("dialog").getByRole("status").filter({ hasText: words }).waitFor({ timeout: 60_000 });
-const finished = (tab) => button(tab, "Search again").waitFor({ timeout: 60_000 });
+const answer = (tab, words) => tab.getByRole("dialog").getByRole("status").filter({ hasText: words }).waitFor();
+const finished = (tab) => button(tab, "Search again").waitFor();
 const plain = (text) => text.replaceAll(/\s+/g, " ");
 
 /** The command exits with 1 when it finds an attack. */
@@ -36,7 +36,7 @@ test("the page finds the terminal's attacks, and plays one on the cluster", page
   await button(leases, /^Watch: Client A is paused/).click();
   await tab.getByRole("dialog").waitFor({ state: "detached" });
   await button(tab, "Attack this run").waitFor();
-  await tab.locator("#verdict .tone-harm").waitFor({ timeout: 60_000 });
+  await tab.locator("#verdict .tone-harm").waitFor();
 }));
 
 test("an attack from a lesson's end is told as it plays, and leads back to the summary", page(async ({ open }) => {
@@ -46,7 +46,7 @@ test("an attack from a lesson's end is told as it plays, and leads back to the s
   await finished(tab);
   await tab.getByText("No lock prevents these").click();
   await tab.getByRole("listitem").filter({ hasText: "Wrong data" }).getByRole("button").first().click();
-  await tab.locator("#words h1.word-harm").waitFor({ timeout: 60_000 });
+  await tab.locator("#words h1.word-harm").waitFor();
   await button(tab, "Back to the story").click();
   await tab.getByRole("heading", { name: "What is a fencing token?" }).waitFor();
 }));

@@ -33,7 +33,6 @@ process.env.LOCKSCOPE_QUEUE = queue;
 process.on("exit", () => rmSync(queue, { recursive: true, force: true }));
 
 const files = Array(Math.min(PROCESSES, names.length)).fill(join(import.meta.dirname, "take_turns.mjs"));
-// A test that hangs is a failure with a name, not a silent end of the whole run.
 run({ files, concurrency: files.length, timeout: HOURS * 3_600_000 })
   .on("test:fail", () => { process.exitCode = 1; })
   .compose(new spec())

@@ -8,15 +8,12 @@ import { below, page, passes, shot } from "./lib.mjs";
 import { main, openToday, reaches, words } from "./story.mjs";
 import { editsOf } from "./workbench.mjs";
 
-/** A run plays for some real seconds before it waits. */
-const PLAYING = { timeout: 60_000 };
-
 const cluster = (tab) => tab.getByRole("group", { name: /^Cluster/ });
 const hand = (tab, name) => cluster(tab).getByRole("button", { name, exact: true });
-const told = (tab, title) => words(tab).getByRole("heading", { name: title }).waitFor(PLAYING);
+const told = (tab, title) => words(tab).getByRole("heading", { name: title }).waitFor();
 /** The words change as an event passes, but a screen reader hears of it only when time stops. */
-const hears = (tab, text) => tab.locator("#said", { hasText: text }).waitFor({ state: "attached", ...PLAYING });
-const stands = (tab) => tab.locator("#lesson:not([data-playing])").waitFor(PLAYING);
+const hears = (tab, text) => tab.locator("#said", { hasText: text }).waitFor({ state: "attached" });
+const stands = (tab) => tab.locator("#lesson:not([data-playing])").waitFor();
 const focused = (tab) => tab.evaluate(() => document.activeElement.ariaLabel);
 
 /** Opens a part, and lets time pass four times as fast. */
@@ -32,7 +29,7 @@ for (const [address, options, press] of [["zookeeper-recipe?part=queue", {}, "cl
     const tab = await openFast(open, address, options);
     await hand(tab, "Pause A")[press]();
     await cluster(tab).getByText(/^paused \d/).waitFor();
-    await main(tab).getByText("Wake A").waitFor(PLAYING);
+    await main(tab).getByText("Wake A").waitFor();
     await accessible(tab);
     await hand(tab, "Wake A")[press]();
     await told(tab, /is gone$/);
@@ -73,7 +70,7 @@ test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({
 
   await hand(tab, "Pause A").press("Enter");
   await hand(tab, "Wake A").waitFor();
-  await main(tab).getByText("Wake A").waitFor(PLAYING);
+  await main(tab).getByText("Wake A").waitFor();
   await hears(tab, /B wrote 120\..*Time waits for you: Wake A\./);
   assert.match(await cluster(tab).ariaSnapshot(), /I have the lock.*but that is no longer true/s);
   assert.equal(await focused(tab), "Wake A");
@@ -107,7 +104,7 @@ test("servers, wires and messages react to a press, and Undo takes it back", pag
 test("stopping keeps the moment, and a cluster that stands draws no frames", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/redlock");
   await hand(tab, "Pause A").click();
-  await cluster(tab).getByText(/^paused [2-8]\./).waitFor(PLAYING);
+  await cluster(tab).getByText(/^paused [2-8]\./).waitFor();
   await tab.locator("#play.is-playing").click();
   await stands(tab);
   await tab.evaluate(() => {
@@ -142,7 +139,7 @@ test("two presses lose the very arrow that the learner points at", page(async ({
   const arrow = await tab.locator("#stage [data-event]", { hasText: /100\s\+\s20/ }).first().locator("text").first().boundingBox();
   await tab.mouse.click(arrow.x + arrow.width / 2, arrow.y + arrow.height / 2);
   await button(tab, "Lose the request").click();
-  await words(tab).getByText("B’s write to the storage was lost").first().waitFor(PLAYING);
+  await words(tab).getByText("B’s write to the storage was lost").first().waitFor();
 }));
 
 test("a press on a fold shows its calls, and leaves the time alone", page(async ({ open }) => {

@@ -96,7 +96,7 @@ async function native(seed) {
   }
 }
 
-test("random scripts give the same record here as natively", { timeout: 900_000 }, page(async ({ open }) => {
+test("random scripts give the same record here as natively", page(async ({ open }) => {
   const one = process.env.SEED;
   const tab = await open("#/lesson/break-it");
   const scripts = [];
@@ -107,7 +107,7 @@ test("random scripts give the same record here as natively", { timeout: 900_000 
     const list = edits.map((e) => encodeURIComponent(e)).join(";");
     await tab.goto(new URL(`${id}.html#seed=${own}&edits=${list}`, tab.url()).href);
     const same = (wanted) => document.querySelector(".stage")?.getAttribute("data-run-hash") === wanted;
-    await tab.waitForFunction(same, hash, { timeout: 20_000 }).catch(async () => {
+    await tab.waitForFunction(same, hash).catch(async () => {
       const here = await tab.locator(".stage").getAttribute("data-run-hash");
       const replay = `SEED=${seed} node --test tests/browser/determinism.test.mjs`;
       assert.fail(`natively ${hash}, here ${here}: lockscope ${command} --format json\nreplay with: ${replay}`);

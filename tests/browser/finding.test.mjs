@@ -154,7 +154,7 @@ test("the first search works without a network", page(async ({ open, t }) => {
   t.after(server.close);
   const tab = await open("", { url: server.url, serviceWorkers: "allow" });
   await tab.locator("#save-offline").click();
-  await tab.getByText("Ready offline", { exact: true }).waitFor({ timeout: 120_000 });
+  await tab.getByText("Ready offline", { exact: true }).waitFor();
   isDown = true;
   await tab.reload();
   await search(tab, "watchdog");

@@ -6,14 +6,11 @@ import { hurried, page } from "./lib.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
 import { openToday } from "./story.mjs";
 
-/** The unoptimised page plays and searches slowly on a busy machine. */
-const PATIENT = { timeout: 120_000 };
-
 test("a client that pauses loses money, until the storage rejects its stale write", { concurrency: true }, async (t) => {
   await Promise.all(["Lease", "ZooKeeper", "Redlock"].map((name) => t.test(name, page(async ({ open }) => {
     const tab = await openToday(open, "", { reducedMotion: "reduce" });
-    const says = (hasText) => hurried(tab, () => tab.locator("#playground [aria-live] p:visible", { hasText }).waitFor(PATIENT));
-    await tab.locator("#playground:not(:has([data-still]))").waitFor(PATIENT);
+    const says = (hasText) => hurried(tab, () => tab.locator("#playground [aria-live] p:visible", { hasText }).waitFor());
+    await tab.locator("#playground:not(:has([data-still]))").waitFor();
     await button(tab, name).click();
     await says("Now pause A");
     await button(tab, "Pause A").click();
@@ -29,8 +26,8 @@ test("the adversary breaks the first problem's starter, and passes a solution", 
   const [{ id, examples }] = problemFiles();
   const tab = await openToday(open, problemPage(id), { started: false, reducedMotion: "reduce" });
   await button(tab, "Attack my program").click();
-  await tab.locator("#report", { hasText: /breaks? your program|Your program fails/ }).waitFor(PATIENT);
+  await tab.locator("#report", { hasText: /breaks? your program|Your program fails/ }).waitFor();
   await tab.locator("#program-0").fill(examples.find(({ kind }) => kind === "right").programs[0]);
   await button(tab, "Attack my program").click();
-  await tab.getByRole("heading", { name: "Solved" }).waitFor(PATIENT);
+  await tab.getByRole("heading", { name: "Solved" }).waitFor();
 }));

@@ -20,9 +20,6 @@ export const classOf = (size, link, problems) => Array.from({ length: size }, (_
 
 // ---- A student's page ----------------------------------------------------------------------------------------------
 
-/** The adversary may need this long on a slow machine. */
-export const SLOW = { timeout: 120_000 };
-
 export const button = (tab, name) => tab.getByRole("button", { name });
 export const link = (tab, name) => tab.getByRole("link", { name });
 
@@ -34,7 +31,7 @@ export async function download(tab, control) {
 
 export const handIn = async (tab) => JSON.parse(await download(tab, button(tab, "Download my answers")));
 export const openFile = (tab, file) => tab.getByLabel("Continue from my file").setInputFiles(upload("mine.json", JSON.stringify(file)));
-export const hasSolved = (tab, count) => tab.locator("#solved", { hasText: `${count} of ` }).waitFor(SLOW);
+export const hasSolved = (tab, count) => tab.locator("#solved", { hasText: `${count} of ` }).waitFor();
 
 export async function sign(tab, { name, number }) {
   await tab.getByLabel("Your name").fill(name);
@@ -44,7 +41,7 @@ export async function sign(tab, { name, number }) {
 /** Attacks the program on screen, and returns whether it has passed. */
 export async function attack(tab) {
   await button(tab, "Attack my program").click();
-  await tab.locator(".problem-report:not(.is-outdated) #report p").first().waitFor(SLOW);
+  await tab.locator(".problem-report:not(.is-outdated) #report p").first().waitFor();
   return await tab.getByRole("heading", { name: "Solved" }).count() > 0;
 }
 

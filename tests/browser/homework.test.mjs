@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { binary } from "./cli.mjs";
-import { SLOW, button, classOf, download, handedIn, link, upload } from "./homework.mjs";
+import { button, classOf, download, handedIn, link, upload } from "./homework.mjs";
 import { below, page, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { openToday } from "./story.mjs";
@@ -22,7 +22,7 @@ const ARCHIVE = Buffer.from(
   "base64",
 );
 
-const graded = (tab, words) => tab.locator("#grading", { hasText: words }).waitFor(SLOW);
+const graded = (tab, words) => tab.locator("#grading", { hasText: words }).waitFor();
 
 async function looksRight(tab, name) {
   for (const [width, height, colorScheme] of [[390, 844, "dark"], [1280, 720, "light"]]) {
@@ -51,7 +51,7 @@ async function setHomework(open) {
 test("a teacher opens a task first, and learns that one starter solves another problem", page(async ({ open }) => {
   const tab = await openToday(open, "lessons/homework.html#view=set", { started: false });
   const [task] = await Promise.all([tab.context().waitForEvent("page"), link(tab, /^Open.*Take turns/).click()]);
-  await task.locator("#program-0").waitFor(SLOW);
+  await task.locator("#program-0").waitFor();
   await task.close();
   const warning = tab.getByText("“The holder crashes” starts with a solution of “Take turns”.");
   await tab.getByRole("checkbox", { name: /^The holder crashes/ }).check();
@@ -79,7 +79,7 @@ test("a student gets no solution, and hands in one file that earns its points", 
   assert.equal(await tab.locator(".problem-hints li").count(), 2);
   await shot(tab, "homework-problem");
   await link(tab, "Back to the assignment").click();
-  await tab.getByText("1 of 2 solved").waitFor(SLOW);
+  await tab.getByText("1 of 2 solved").waitFor();
 
   await link(tab, /^Exercise:/).click();
   await running(tab);
@@ -93,13 +93,13 @@ test("a student gets no solution, and hands in one file that earns its points", 
   await looksRight(tab, "exercise");
   assert.equal(await tab.getByText("Back to the assignment").count(), 1);
   await button(tab, "Back to the assignment").click();
-  await tab.getByText("2 of 2 solved").waitFor(SLOW);
+  await tab.getByText("2 of 2 solved").waitFor();
 
   // Playing on does not cost the point.
   await link(tab, /^Exercise:/).click();
   await tab.getByRole("switch", { name: /Reject stale writes/ }).first().click();
   await tab.goBack();
-  await tab.getByText("2 of 2 solved").waitFor(SLOW);
+  await tab.getByText("2 of 2 solved").waitFor();
   await tab.getByLabel("Your name").fill("Zoë 李");
   await tab.getByLabel("Student number").and(tab.locator(":invalid")).fill("7");
   const file = await download(tab, button(tab, "Download my answers"));
@@ -141,7 +141,7 @@ test("a class with odd files gets the terminal's table, and each failure opens i
   const tab = await openToday(open, "index.html#/teachers");
   await link(tab, /^Grade homework/).click();
   await tab.getByLabel("Choose files").setInputFiles(files);
-  await tab.getByText(/of 6 answers graded/).waitFor(SLOW);
+  await tab.getByText(/of 6 answers graded/).waitFor();
   await graded(tab, "Graded 5 students from 9 files. 3 files could not be graded. 4 things to check first.");
   const table = await tab.locator("tbody").innerText();
   for (const words of ["=<img src=x>", "identical: group 1", "Handed in 2 times", "is empty", "too large", "newer version", "1/2"]) {
@@ -163,7 +163,7 @@ test("a class with odd files gets the terminal's table, and each failure opens i
   for (const [index, sign] of ["#report .word-harm", ".goal-banner"].entries()) {
     const failure = link(tab.getByRole("row", { name: /This file counts/ }), "failed").nth(index);
     const [run] = await Promise.all([tab.context().waitForEvent("page"), failure.click()]);
-    await run.locator(sign).waitFor(SLOW);
+    await run.locator(sign).waitFor();
     await run.reload();
     await run.getByText("This is the answer of Bo, in bo").waitFor();
     assert.match(await run.title(), /^Bo, in /);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ASSIGNMENT, SLOW, attack, button, handIn, hasSolved, openFile, sign } from "./homework.mjs";
+import { ASSIGNMENT, attack, button, handIn, hasSolved, openFile, sign } from "./homework.mjs";
 import { page, seeds } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { TODAY, openToday } from "./story.mjs";
@@ -82,7 +82,7 @@ class Computer {
   async settle() {
     if (this.tabs.some(({ kind }) => kind === "page")) this.work.check(this.series.step);
     for (const { tab, kind } of this.tabs) {
-      await tab.getByText(`You are working as ${labelOf(this.student)}.`).waitFor(SLOW);
+      await tab.getByText(`You are working as ${labelOf(this.student)}.`).waitFor();
       if (kind === "page") await hasSolved(tab, Object.keys(this.work.lastPasses).length);
       if (kind !== "problem") continue;
       await tab.waitForFunction((draft) => {

@@ -36,7 +36,7 @@ const published = (kind, body, folder = "") => page(async ({ open, trouble, t })
     await tab.goto(url + address);
     await tab.getByRole("heading", { level: 1, name: heading, exact: true }).waitFor();
     if (status) await saveOffline(tab);
-    if (status) assert.equal(await tab.locator("#offline", { hasText: /^(Ready|Not)/ }).innerText({ timeout: 120_000 }), status);
+    if (status) assert.equal(await tab.locator("#offline", { hasText: /^(Ready|Not)/ }).innerText(), status);
     if (heading.startsWith("Lesson")) await main(tab).waitFor();
   }
   await body({ ...teacher, publish, host, url, tab, sees });
@@ -121,7 +121,7 @@ test("saving begins after the first use, and under saveData only by its button",
   assert.equal(await savesAfter(press), false);
   await sees("", "Release 1");
   assert.deepEqual([await savesAfter(), await savesAfter(press)], [false, true]);
-  await tab.locator("#offline", { hasText: READY }).waitFor({ timeout: 120_000 });
+  await tab.locator("#offline", { hasText: READY }).waitFor();
   await sees("?little", "Release 1", READY);
 }));
 

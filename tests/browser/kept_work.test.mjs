@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { ASSIGNMENT, SLOW, attack, button, handIn, hasSolved, link, openFile, sign, upload } from "./homework.mjs";
+import { ASSIGNMENT, attack, button, handIn, hasSolved, link, openFile, sign, upload } from "./homework.mjs";
 import { SUB_PATH, page, passes, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { TODAY, openToday } from "./story.mjs";
@@ -87,7 +87,7 @@ test("a linked program and a linked run count only when the student takes them",
   const tab = await start(open, ASSIGNMENT.problem);
   await field(tab).fill(WRONG);
   await visit(tab, `${ASSIGNMENT.problem}#${new URLSearchParams({ program: RIGHT, attack: 1 })}`);
-  await tab.getByText("does not count for you yet").waitFor(SLOW);
+  await tab.getByText("does not count for you yet").waitFor();
   await shot(tab, "kept-linked");
   await button(tab.locator(".problem-report"), "Use this as my answer").click();
   await tab.getByText("Earlier versions (1)").waitFor();
@@ -211,7 +211,7 @@ test("a page that has stood open since one student signed asks the next one", pa
   const tab = await start(open);
   await sign(tab, ANNA);
   await field(await secondTab(tab, ASSIGNMENT.problem)).fill(WRONG);
-  await tab.getByText("Not solved yet").waitFor(SLOW);
+  await tab.getByText("Not solved yet").waitFor();
   await tab.getByLabel("Your name").fill("Ben");
   await tab.getByText("belongs to Anna (7).").waitFor();
 }));

@@ -106,7 +106,7 @@ for (const [index, size] of SIZES.entries()) {
       assert.equal(await view.locator(".top").isVisible(), !size.isFramed);
     }
     await view.goto(`${TODAY.url}lessons/problem-recipe.html#attack=1`);
-    await view.locator("#report p").first().waitFor({ timeout: 120_000 });
+    await view.locator("#report p").first().waitFor();
     await view.locator("#timeline").dispatchEvent("keydown", { key: "End" });
     await look("an attack");
     for (const address of shareOf(OTHER_PAGES)) {

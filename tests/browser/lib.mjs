@@ -15,6 +15,7 @@ import { extname, join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { after } from "node:test";
 import { chromium } from "playwright-core";
+import { PATIENCE_MS } from "./engines/poll.mjs";
 import { findProgram } from "./engines/programs.mjs";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
@@ -167,7 +168,11 @@ const launchOptions = () => ({ ...chromiumProgram(), args: [...QUIET, ...LOCAL] 
 export const launch = () => chromium.launch(launchOptions());
 
 /** Starts a headless Chromium that keeps its storage and caches in a folder. */
-export const launchWithProfile = (folder, options) => chromium.launchPersistentContext(folder, { ...launchOptions(), ...options });
+export async function launchWithProfile(folder, options) {
+  const context = await chromium.launchPersistentContext(folder, { ...launchOptions(), ...options });
+  context.setDefaultTimeout(PATIENCE_MS);
+  return context;
+}
 
 /** One browser and one server for all tests of a process. Each starts on first use, and ends with the process. */
 const shared = {};
@@ -307,6 +312,7 @@ async function emptyProfile(browser, url, options) {
   }
   // Each profile would save the whole site. `offline.test.mjs` lets the service worker run.
   const context = await browser.newContext({ serviceWorkers: "block", ...options });
+  context.setDefaultTimeout(PATIENCE_MS);
   const keeper = plainSites.has(url) ? await context.newPage() : null;
   await keeper?.goto(`${url}favicon.svg`);
   if (options.javaScriptEnabled !== false) {

@@ -47,7 +47,7 @@ async function saved(tab, name) {
 
 const VIEWPORTS = [{ width: 1280, height: 800 }, { width: 390, height: 844 }];
 for (const viewport of sample(VIEWPORTS, 2, 1)) {
-  test(`ten thousand events are opened, scrubbed, stepped, selected and exported (${viewport.width} px)`, { timeout: 240_000 }, page(async ({ open, t }) => {
+  test(`ten thousand events are opened, scrubbed, stepped, selected and exported (${viewport.width} px)`, page(async ({ open, t }) => {
     const text = await longLesson();
     const server = await serveDist({
       intercept(request, response) {
@@ -58,7 +58,7 @@ for (const viewport of sample(VIEWPORTS, 2, 1)) {
     });
     try {
       const tab = await open("#/lesson/lease-expiration?workbench=1", { url: server.url, viewport });
-      await tab.locator(".stage[data-run-hash]").waitFor({ timeout: 60_000 });
+      await tab.locator(".stage[data-run-hash]").waitFor();
       await tools(tab, "Inspect");
       const [run, counts] = [await hash(tab), [await small(tab, "at the start")]];
 

@@ -5,7 +5,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { ASSIGNMENT, SLOW, attack, button, upload } from "./homework.mjs";
+import { ASSIGNMENT, attack, button, upload } from "./homework.mjs";
 import { DIST, ROOT, launch, serveDist } from "./lib.mjs";
 
 const FOLDER = join(ROOT, "docs/pictures");
@@ -23,8 +23,8 @@ async function picture(name, address, prepare) {
   await tab.close();
 }
 
-const plays = (tab) => tab.locator("#playground:not(:has([data-still])) > .play").waitFor(SLOW);
-const says = (tab, words) => tab.locator("#playground [aria-live] p:visible", { hasText: words }).waitFor(SLOW);
+const plays = (tab) => tab.locator("#playground:not(:has([data-still])) > .play").waitFor();
+const says = (tab, words) => tab.locator("#playground [aria-live] p:visible", { hasText: words }).waitFor();
 
 mkdirSync(FOLDER, { recursive: true });
 
@@ -41,18 +41,18 @@ await picture("stage", "", async (tab) => {
 await picture("redlock", "", async (tab) => {
   await plays(tab);
   await button(tab, /^Redlock$/).click();
-  await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label: "A split vote" }, SLOW);
+  await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label: "A split vote" });
   await says(tab, "The vote is split");
   return tab.locator("#playground");
 });
 
 await picture("lesson", "lessons/lease-expiration.html#part=add-check", async (tab) => {
-  await tab.getByRole("heading", { name: "deposit is gone" }).waitFor(SLOW);
+  await tab.getByRole("heading", { name: "deposit is gone" }).waitFor();
 });
 
 await picture("problem", "lessons/problem-take-turns.html", async (tab) => {
   await attack(tab);
-  await tab.getByText("$10 is gone.").nth(1).waitFor(SLOW);
+  await tab.getByText("$10 is gone.").nth(1).waitFor();
 });
 
 await picture("grades", "lessons/homework.html#view=grade", async (tab) => {
@@ -66,7 +66,7 @@ await picture("grades", "lessons/homework.html#view=grade", async (tab) => {
   const common = { lockscope_homework: 1, assignment: ASSIGNMENT.query, student_id: "", saved_ms: Date.UTC(2026, 3, 14, 12) };
   const files = Object.entries(answers).map(([name, own]) => upload(`${name}.json`, JSON.stringify({ ...common, name, answers: own })));
   await tab.getByLabel("Choose files").setInputFiles(files);
-  await tab.locator("#grading", { hasText: "Graded 3 students" }).waitFor(SLOW);
+  await tab.locator("#grading", { hasText: "Graded 3 students" }).waitFor();
   return tab.getByRole("table").first();
 });
 

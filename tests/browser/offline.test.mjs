@@ -74,7 +74,7 @@ describe("a phone that has saved the site", () => {
     await tab.locator("#save-offline").click();
     await tab.getByRole("status").getByText("Saving for offline use").waitFor();
     release();
-    await tab.getByRole("status").getByText("Ready offline").waitFor({ timeout: 120_000 });
+    await tab.getByRole("status").getByText("Ready offline").waitFor();
     await shot(tab, "ready-offline");
     host.isDown = true;
   });
@@ -143,7 +143,7 @@ describe("a phone that has saved the site", () => {
   test("takes the whole next release, while two tabs of the old one go on", async () => {
     const tabs = [await open("lessons/break-it.html"), await open("lessons/redlock.html")];
     Object.assign(host, { isDown: false, isNext: () => true });
-    await (await open("")).getByRole("status").getByText("Ready offline").waitFor({ timeout: 120_000 });
+    await (await open("")).getByRole("status").getByText("Ready offline").waitFor();
     host.isDown = true;
     await opensEvery(["break-it"], NEXT_ID);
     // Both tabs load their workbench only now, and the host no longer has it.

@@ -104,8 +104,8 @@ test("an exercise opens on its rows, says what is missing, and explains the solu
   await button(tab, "Start again").tap();
   await addFault(/^A: write/, "Delay the request");
   await main(tab).getByText("Deliver").tap();
-  await tab.locator(".is-solved").getByText(/while the write was on its way/).waitFor({ timeout: 60_000 });
-  await button(tab, "Next lesson: Fencing tokens").waitFor({ timeout: 60_000 });
+  await tab.locator(".is-solved").getByText(/while the write was on its way/).waitFor();
+  await button(tab, "Next lesson: Fencing tokens").waitFor();
 }));
 
 test("the exercise can be skipped", page(async ({ open }) => {

@@ -21,7 +21,7 @@ export async function openLive(open, options, address = "") {
 const settled = (tab) => tab.waitForFunction(() => !document.getAnimations().some((own) => own instanceof CSSTransition));
 
 export async function says(tab, words) {
-  await hurried(tab, () => playground(tab).locator(".caption p:visible", { hasText: words }).waitFor({ timeout: 60_000 }));
+  await hurried(tab, () => playground(tab).locator(".caption p:visible", { hasText: words }).waitFor());
   await settled(tab);
 }
 

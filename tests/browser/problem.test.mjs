@@ -24,7 +24,7 @@ async function openProblem(open, { id }, programs, options) {
 
 async function attack(tab) {
   await button(tab, "Attack my program").click();
-  await tab.locator("#report p").first().waitFor({ timeout: 120_000 });
+  await tab.locator("#report p").first().waitFor();
   return plain(await tab.locator("#report").innerText());
 }
 
@@ -37,7 +37,7 @@ test("an attack is the terminal's, marks its line and plays to the harm", page(a
   const line = await tab.locator(".editor-lines .has-fault").first().getAttribute("data-line");
   assert.match(failed.run.attack, new RegExp(`line ${line}\\b`));
   await tab.locator(".editor-lines .has-client").first().waitFor();
-  await tab.locator(".caption-text[data-tone=harm]").waitFor({ timeout: 60_000 });
+  await tab.locator(".caption-text[data-tone=harm]").waitFor();
   await accessible(tab);
   await shot(tab, "problem-failed");
   await button(tab, "Task").click();
@@ -56,7 +56,7 @@ test("a solution outlasts a reload, passes by keyboard, and is marked on the sta
   await button(tab, "Bring my program back").click();
   await tab.reload();
   await field(tab).press("Control+Enter");
-  await tab.getByRole("heading", { name: "Solved" }).waitFor({ timeout: 120_000 });
+  await tab.getByRole("heading", { name: "Solved" }).waitFor();
   assert.match(await tab.locator("#report").innerText(), /No attack found in [\d,]+ runs.*Par is \d+/s);
   const run = await tab.locator(".stage").getAttribute("data-run-hash");
   await tab.getByRole("radio").last().check();
@@ -129,7 +129,7 @@ test("a link carries a program as text, and leaves the learner's own alone", pag
   const link = await tab.getByLabel("Copy this link").inputValue();
   await field(tab).fill("read balance");
   await tab.goto(`${link}&attack=1`);
-  await tab.getByRole("heading", { name: "Solved" }).waitFor({ timeout: 120_000 });
+  await tab.getByRole("heading", { name: "Solved" }).waitFor();
   assert.equal(await field(tab).inputValue(), shared);
   assert.equal(await tab.locator(".problem img, .ladder .is-solved").count(), 0);
   await tab.getByRole("link", { name: "Open my own" }).click();

@@ -36,9 +36,9 @@ async function openShare(open, address) {
   const tab = await openToday(open, address, { ...WINDOW, reducedMotion: "reduce", started: false, permissions: ["clipboard-read", "clipboard-write"] });
   if (address.includes("problem")) {
     await tab.getByRole("button", { name: /^Attack/ }).click();
-    await tab.locator("#report p").first().waitFor({ timeout: 60_000 });
+    await tab.locator("#report p").first().waitFor();
   }
-  await tab.locator(".stage[data-run-hash]").waitFor({ timeout: 60_000 });
+  await tab.locator(".stage[data-run-hash]").waitFor();
   await tab.getByRole("button", { name: "Share", exact: true }).click();
   return tab;
 }
@@ -60,7 +60,7 @@ for (const [kind, address] of Object.entries({ playground: "", ...STAGES })) {
     const [, source] = /src="([^"]+)"/.exec(await tab.evaluate(() => navigator.clipboard.readText()));
     const framed = await openToday(open, below(source.replaceAll("&amp;", "&")), { ...sized(800, 600), reducedMotion: "reduce", started: false });
     const stage = framed.locator(`.stage[data-run-hash="${await tab.locator(".stage").getAttribute("data-run-hash")}"]`);
-    await stage.waitFor({ timeout: 60_000 });
+    await stage.waitFor();
     assert.ok((await stage.boundingBox()).width > 500);
     assert.equal(await framed.getByRole("link").count(), 0);
     await shot(framed, `stage-embedded-${kind}`);

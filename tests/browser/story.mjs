@@ -30,7 +30,7 @@ export const words = (tab) => tab.locator("#words");
 export const slide = (tab) => tab.locator("#lesson").getAttribute("data-slide");
 
 /** Waits until the story shows this slide. It may have to be read up to there. */
-export const reaches = (tab, id) => hurried(tab, () => tab.locator(`#lesson[data-slide="${id}"]:not([data-playing])`).waitFor({ timeout: 60_000 }));
+export const reaches = (tab, id) => hurried(tab, () => tab.locator(`#lesson[data-slide="${id}"]:not([data-playing])`).waitFor());
 
 /**
  * Presses Page Down until the next slide is there. A second press skips the playback.

@@ -9,7 +9,7 @@ import { PHONE, button, dialog, sideways } from "./lesson_page.mjs";
 import { DIST, page, serveDist, shot } from "./lib.mjs";
 import { main, openToday, reaches } from "./story.mjs";
 
-const measured = (tab) => tab.locator(".sweep[data-measured]").waitFor({ timeout: 120_000 });
+const measured = (tab) => tab.locator(".sweep[data-measured]").waitFor();
 const said = (tab) => tab.locator(".sweep-words").innerText().then((text) => text.replace(/\s+/g, " "));
 
 async function saved(tab) {
@@ -32,7 +32,7 @@ test("a TTL is chosen by keyboard, tried against heavier pauses, and its worst r
   await accessible(tab);
   await shot(tab, "sweep-ttl");
   await tab.getByRole("combobox", { name: "Pauses" }).selectOption({ index: 2 });
-  await tab.getByText("No TTL here meets both limits").waitFor({ timeout: 120_000 });
+  await tab.getByText("No TTL here meets both limits").waitFor();
   await button(tab, "Show one of the worst runs").click();
   await tab.locator("#verdict", { hasText: "Lost update" }).waitFor();
   await main(tab).click();

@@ -11,8 +11,6 @@ import { addEdits, inSight, openTools, showTools, tool, workbench } from "./work
 const BREAK = "#/lesson/break-it";
 const RACE = "#/lesson/lease-expiration";
 const FENCE = "#/lesson/fencing-tokens";
-/** A run plays for some real seconds before it waits. */
-const PLAYING = { timeout: 60_000 };
 
 const card = (tab) => tab.locator(".task");
 const banner = (tab) => tab.locator(".goal-banner");
@@ -32,8 +30,8 @@ test("a challenge is done on the cluster, is decided by the run, and survives a 
   await write.press("Enter");
   await pressKeys(tab, ".", ".");
   await main(tab).click();
-  await main(tab).getByText("Deliver the message").click(PLAYING);
-  await solved(tab).waitFor(PLAYING);
+  await main(tab).getByText("Deliver the message").click();
+  await solved(tab).waitFor();
   await accessible(tab);
   await shot(tab, "lesson-solved");
 

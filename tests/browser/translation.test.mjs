@@ -62,7 +62,7 @@ test("a problem and the homework page are translated", page(async ({ open }) => 
   await tab.locator("#program-0").waitFor();
   await check(tab, "the task");
   await tab.locator("#main").click();
-  await tab.locator("#report p").first().waitFor({ timeout: 120_000 });
+  await tab.locator("#report p").first().waitFor();
   await tab.getByRole("slider").press("End");
   await check(tab, "the result");
   await tab.locator("#program-0").fill("reed balance");

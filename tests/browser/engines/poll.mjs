@@ -2,8 +2,8 @@
 
 import { setTimeout as pause } from "node:timers/promises";
 
-/** Generous, because other test files share the cores. Only a failing test waits this long. */
-export const PATIENCE_MS = 60_000;
+/** The limit of every wait in the browser tests. It allows for a slow, busy machine, and only a failing test waits this long. */
+export const PATIENCE_MS = 180_000;
 const INTERVAL_MS = 100;
 
 /**
