@@ -82,7 +82,7 @@ fn a_false_claim_stops_the_build() {
         (
             "from = \"7s\"",
             "from = \"7.25s\"",
-            "at 7s of `article-deposits/base`: the outcome is “lucky”",
+            "at the value 7s of `article-deposits/base`: the outcome is “lucky”",
         ),
         ("outcome = \"lucky\"", "outcome = \"safe\"", "the outcome is “lucky”, not “safe”"),
         ("from = \"9s\"", "from = \"6s\"", "the band must begin at the first value, and go up"),

@@ -88,7 +88,13 @@ impl<'a> Simulated<'a> {
         for (Trial { run, .. }, value) in
             self.trials.iter().flat_map(|trials| trials.iter().zip(&self.values.values))
         {
-            origins.push(run.record.event(anchor(run, event)?).at.since(Micros(*value)));
+            let moved = anchor(run, event).map_err(|why| {
+                let value = self.values.spelled(*value);
+                format!(
+                    "`moves` needs an event that every run has, but at the value {value}, {why}"
+                )
+            })?;
+            origins.push(run.record.event(moved).at.since(Micros(*value)));
         }
         let first = origins.iter().copied().min().unwrap_or_default();
         if origins.iter().any(|origin| origin.since(first) > LATENCY) {
@@ -122,7 +128,7 @@ fn trials_of_values(design: &Design, values: &Axis, all: &[Lesson]) -> Result<Ve
         let launch = Launch::of(&design.run.replace("{value}", &spelled), edits.collect(), all);
         launch
             .and_then(|launch| trial_in_stretch(&launch, design, stretch, &spelled))
-            .map_err(|why| format!("at {spelled} of `{}`: {why}", design.run))
+            .map_err(|why| format!("at the value {spelled} of `{}`: {why}", design.run))
     });
     trials.collect()
 }

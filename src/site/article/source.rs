@@ -128,6 +128,7 @@ pub enum Picture {
         /// The end of the time axis.
         until: String,
         /// The event that the control moves along the axis. The band then lies on the axis.
+        /// Every run must have this event.
         moves: Option<String>,
         /// The part of the picture that can be dragged as well.
         grip: Option<Grip>,
@@ -185,7 +186,8 @@ pub struct Design {
 pub struct Stretch {
     /// The first value.
     pub from: String,
-    /// The outcome that every run of the stretch must have, as the band labels it.
+    /// The outcome that every run of the stretch must have, as the band labels it: for example
+    /// `safe`, `lucky` or `A’s $10 lost`. If it is wrong, the error gives the right label.
     pub outcome: String,
     pub title: String,
     /// How these runs end. `{wakeups}`, `{recovery}` and `{validity}` are taken from each run.
