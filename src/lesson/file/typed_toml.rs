@@ -21,32 +21,48 @@ const MOST_RETRIES: usize = 30;
 /// # Errors
 /// The first unknown key, or else the first mistake.
 pub fn read_toml<T: DeserializeOwned>(text: &str) -> Result<T, Located> {
-    let (mut tree, errors) = DeTable::parse_recoverable(text);
+    let (tree, errors) = DeTable::parse_recoverable(text);
     let mut source = Source::new(text);
     syntax_errors(&mut source, 0, &errors);
-    if let Some(first) = source.errors.into_iter().min() {
-        return Err(first);
+    match (source.errors.into_iter().min(), deserialise::<T>(&tree)) {
+        (None, Ok(value)) => Ok(value),
+        (None, Err(first)) => {
+            Err(first_unknown_key::<T>(text, tree, &first).unwrap_or_else(|| Located {
+                place: place_of(text, &first),
+                message: in_plain_words(text, &first),
+            }))
+        }
+        // A misspelt `[[table]]` can make a later header a duplicate, which is a syntax error.
+        (Some(syntax), Err(first)) => Err(first_unknown_key::<T>(text, tree, &first)
+            .filter(|key| key.place.line < syntax.place.line)
+            .unwrap_or(syntax)),
+        (Some(syntax), Ok(_)) => Err(syntax),
     }
-    let read = |tree: &Spanned<DeTable<'_>>| T::deserialize(Deserializer::from(tree.clone()));
-    let first = match read(&tree) {
-        Ok(value) => return Ok(value),
-        Err(error) => error,
-    };
-    // A misspelt or misplaced key can leave another table incomplete, and serde may report that
-    // table first. The key is the more useful error, so remove each failing value and retry until
-    // an unknown key turns up.
+}
+
+fn deserialise<T: DeserializeOwned>(tree: &Spanned<DeTable<'_>>) -> Result<T, Error> {
+    T::deserialize(Deserializer::from(tree.clone()))
+}
+
+/// A misspelt or misplaced key can leave another table incomplete, and serde may report that table
+/// `first`. The key is the more useful error, so this removes each failing value and retries until
+/// an unknown key turns up.
+fn first_unknown_key<T: DeserializeOwned>(
+    text: &str,
+    mut tree: Spanned<DeTable<'_>>,
+    first: &Error,
+) -> Option<Located> {
     let mut error = first.clone();
     for _ in 0..MOST_RETRIES {
         if is_unknown_key(&error) {
-            return Err(unknown_key(text, &error, &first));
+            return Some(unknown_key(text, &error, first));
         }
-        let is_removed = error.span().is_some_and(|span| remove(tree.get_mut(), &span));
-        match read(&tree) {
-            Err(next) if is_removed => error = next,
-            _ => break,
+        if !remove(tree.get_mut(), &error.span()?) {
+            break;
         }
+        error = deserialise::<T>(&tree).err()?;
     }
-    Err(Located { place: place_of(text, &first), message: in_plain_words(text, &first) })
+    None
 }
 
 /// The keys at the top of a TOML text, each with its position.

@@ -103,9 +103,15 @@ fn unreported(name: &str, sample: &str, frame: [&str; 2], every: usize) -> Vec<S
             message.contains("a second time")
                 || message.contains(&place) && !message.contains("the key `")
         };
-        let is_right =
-            message.contains(&place) || mutant.probe.as_ref().is_some_and(is_valid_there);
         let changed = mutant.text.lines().nth(line - 1).unwrap_or_default();
+        // Any name is valid where the author chooses the keys, so the old table's message is right.
+        let header = mutant.text[..mutant.at].lines().last().unwrap_or_default();
+        let key = changed.split(' ').next().unwrap_or_default();
+        let is_missed = OWN_NAMES.iter().any(|table| header == format!("[{table}]"))
+            && message.contains(&format!("expected the key `{key}` in this table"));
+        let is_right = message.contains(&place)
+            || is_missed
+            || mutant.probe.as_ref().is_some_and(is_valid_there);
         (!is_right).then(|| format!("{place} `{changed:.60}`: {message:.300}"))
     };
     let all = mutants(sample);
