@@ -58,6 +58,8 @@ function at({ layout, width, height, isFramed, least = 13 }, title, visit) {
       await view.evaluate(() => document.body.click());
       // The timing diagram's code loads when a part first needs it.
       if (await view.locator("#show-timing[aria-pressed=true]").count()) await view.locator(".timing-picture").waitFor();
+      // So does the code of a chart, and that of a debate's table.
+      if (await view.locator(".has-no-run").count()) await view.locator(".sweep, .claims-stage").waitFor({ state: "attached" });
       await painted(view);
       const found = [...await view.evaluate(brokenPromises, { layout, isGuided }), ...await view.evaluate(hiddenTexts), ...await view.evaluate(flaws)];
       if (await view.locator(".play:visible").count()) found.push(...await view.evaluate(smallLabels, { least }));
