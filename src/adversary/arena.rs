@@ -206,18 +206,37 @@ impl Arena {
         }
         // In these cases a longer run would change nothing, or could meet a goal without any fault.
         let is_over = world.is_dry() || world.unfinished().is_empty() || !self.gives_overtime;
-        let stall_lasts = || is_over || self.stalls_past_the_leases(&strikes);
+        let stall_lasts = || is_over || self.stalls_past_the_leases(&strikes, world.plan().until);
         self.goals.hit(&self.compiled, (&world, referee), &strikes, stall_lasts)
     }
 
-    /// Repeats the run with one extra TTL per fault, and returns whether a client is still stalled.
-    /// Waiting for a dead holder's lease to expire is normal recovery, and not a stall.
-    fn stalls_past_the_leases(&self, strikes: &[Strike]) -> bool {
-        let leases = Micros(self.ttl.min(LONGEST_RECOVERY).0 * strikes.len().max(1) as u64);
-        let Fork { mut world, mut referee, .. } = self.with(&self.start(), strikes);
-        limit(&mut world, self.until(strikes).plus(leases));
-        self.counted(&mut world, |world| world.run(&mut referee));
-        referee.finds_stall(&self.compiled, &world)
+    /// Continues the run past `end`, one TTL at a time, and returns whether a client is stalled
+    /// after each of them. Waiting for a dead holder's lease to expire is normal recovery, and not
+    /// a stall.
+    ///
+    /// Each fault can leave one lease behind. So can each client that gets the lock meanwhile, as
+    /// Kubernetes' clients do when they finish. A replay has its faults among the target's edits,
+    /// so it checks only the first of these moments, and agrees with the search.
+    fn stalls_past_the_leases(&self, strikes: &[Strike], end: Micros) -> bool {
+        let (lease, faults) = (self.ttl.min(LONGEST_RECOVERY), strikes.len().max(1));
+        let (mut fork, mut at) = (self.with(&self.start(), strikes), end);
+        limit(&mut fork.world, LONGEST);
+        self.advance(&mut fork, at);
+        for waited in 1..=faults + self.clients {
+            let acquired = fork.referee.acquisitions;
+            at = at.plus(lease).min(LONGEST);
+            self.advance(&mut fork, at);
+            let Fork { mut world, mut referee, .. } = fork.clone();
+            limit(&mut world, at);
+            self.counted(&mut world, |world| world.run(&mut referee));
+            if !referee.finds_stall(&self.compiled, &world) {
+                return false;
+            }
+            if waited >= faults && fork.referee.acquisitions == acquired {
+                break;
+            }
+        }
+        true
     }
 
     /// The steps in the rest of a run.

@@ -149,6 +149,7 @@ impl Goals {
             counters: self.counters.clone(),
             ends: Table::new(),
             heard: 0,
+            acquisitions: 0,
             has_met_limit: false,
             is_cut_short: false,
         }
@@ -320,6 +321,8 @@ pub(crate) struct Referee {
     /// When each program has ended.
     ends: Table<ProcId, Micros>,
     heard: u32,
+    /// How often a client has learned that it has a lock.
+    pub acquisitions: u32,
     /// The run has reached the simulator's limit of events or of instructions.
     pub has_met_limit: bool,
     /// That limit leaves the run without a result. For a goal that asks about limits, a program
@@ -342,6 +345,7 @@ impl Referee {
                 self.is_cut_short = limit == Limit::Events || !is_asked;
             }
             What::End(0) => _ = self.ends.insert(event.node, event.at),
+            What::Note(Testimony::Believe(..)) => self.acquisitions += 1,
             _ => {}
         }
         for ((kind, node), count) in self.counters.iter().zip(&mut self.counts) {

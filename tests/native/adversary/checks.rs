@@ -17,7 +17,9 @@ pub fn searched(brief: &Brief) -> Search {
     let search = on_one_core(brief);
     for attack in &search.attacks {
         let again = replayed(brief, attack, attack.edits.clone());
-        assert_eq!(again.map(|run| run.values).as_ref(), Some(&attack.values), "{attack:?}");
+        let target = &brief.targets[attack.target];
+        let values = again.map(|run| run.values);
+        assert_eq!(values.as_ref(), Some(&attack.values), "{attack:?} on {target:?}");
         for fault in &attack.faults {
             let mut fewer = attack.edits.clone();
             fewer.drain(fault.edits.clone());

@@ -65,3 +65,15 @@ fn a_wait_for_a_dead_holders_lease_is_no_stall() {
         assert!(attacks.is_empty(), "{system}: {:?}", attacks[0].edits);
     }
 }
+
+#[test]
+fn a_wait_for_one_lease_after_another_is_no_stall() {
+    // A Kubernetes client that finishes leaves its lease to expire, just as one that crashes does.
+    let program = "acquire; read x; work 5s; write x = x + 1; release";
+    for until in ["15s", "17s", "20s", "30s"] {
+        let mut case = counters("kubernetes", program, "1670ms").until(until);
+        case.scenario.invariant = None;
+        let attacks = searched(&brief(&case, "crash:clients", 1, "stall")).attacks;
+        assert!(attacks.is_empty(), "until {until}: {:?}", attacks[0].edits);
+    }
+}
