@@ -29,14 +29,16 @@ pub(crate) struct LastAction {
 /// The learner's last action at or before the playhead. The action that *Undo* would revert takes
 /// precedence over one that is later in simulated time.
 pub(crate) fn last_action(state: &State) -> Option<LastAction> {
+    // A setting applies to the whole run, so it counts at any position of the playhead, and any
+    // event can be its consequence.
+    if let Some(words) = changed_setting(state) {
+        let at = Micros::ZERO;
+        return Some(LastAction { words, since: 0, is_fault: false, at, is_newest: true });
+    }
     let mut actions = joins(state);
     actions.extend(faults(state));
     actions.retain(|action| action.at <= state.head.at);
-    let timed = actions.into_iter().max_by_key(|action| (action.is_newest, action.at));
-    // A setting applies to the whole run, so it counts at any position of the playhead.
-    let Some(words) = changed_setting(state) else { return timed };
-    let (since, at) = timed.map_or((0, Micros::ZERO), |timed| (timed.since, timed.at));
-    Some(LastAction { words, since, is_fault: false, at, is_newest: true })
+    actions.into_iter().max_by_key(|action| (action.is_newest, action.at))
 }
 
 /// One action for the start and one for the end of each fault that the learner added.

@@ -42,7 +42,7 @@ impl FaultWords {
 const LOST: &str = "lost";
 
 /// Describes the edit with this index. `None` if it never took effect, if no button causes that
-/// kind of fault, or if it is only setup (see [`only_sets_the_scene`]).
+/// kind of fault, or if it only places a new client in a partition.
 pub(crate) fn of_edit(run: &Run, tiers: &Tiers, index: usize) -> Option<FaultWords> {
     let (edit, began) = (&run.compiled.edits[index], run.edit_events[index]?);
     let node = || Some(name_in_sentence(run, run.names().find(edit.target.node())?));
@@ -53,7 +53,7 @@ pub(crate) fn of_edit(run: &Run, tiers: &Tiers, index: usize) -> Option<FaultWor
         before.is_some_and(|before| (&before.target, before.at()) == (&edit.target, edit.at()))
     };
     Some(match edit.fault.word {
-        _ if only_sets_the_scene(run, edit) => return None,
+        _ if places_a_new_client(run, edit) => return None,
         "pause" => FaultWords::new("paused", node()?),
         "kill" | "power-off" => FaultWords::new("crashed", node()?),
         "restart" if is_reboot() => FaultWords::new("crashed and restarted", node()?),
@@ -69,7 +69,11 @@ pub(crate) fn of_edit(run: &Run, tiers: &Tiers, index: usize) -> Option<FaultWor
 /// Whether an edit is setup rather than a fault to report: it only varies a message's latency, or
 /// puts a newly started client on one side of a partition.
 pub(crate) fn only_sets_the_scene(run: &Run, edit: &Edit) -> bool {
-    let EditTarget::Links(ways) = &edit.target else { return narrate::is_latency(run, edit) };
+    narrate::is_latency(run, edit) || places_a_new_client(run, edit)
+}
+
+fn places_a_new_client(run: &Run, edit: &Edit) -> bool {
+    let EditTarget::Links(ways) = &edit.target else { return false };
     let joiner = ways.pairs().first().and_then(|(one, _)| run.compiled.scenario.clients.get(*one));
     let start = joiner.and_then(|client| Micros::parse(client.start.as_ref()?));
     edit.fault.word == "cut" && start.is_some() && start == edit.at()

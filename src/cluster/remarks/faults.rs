@@ -108,8 +108,9 @@ impl Teller<'_> {
         };
         let edit = &run.compiled.edits[index];
         let title = match fault_words::of_edit(run, self.tiers, index) {
+            _ if only_sets_the_scene(run, edit) => return,
             Some(fault) if edit.fault.word != "clock" => fault.passive(),
-            _ if !edit.fault.is_fault || only_sets_the_scene(run, edit) => return,
+            _ if !edit.fault.is_fault => return,
             // The edit's sentence is in the present tense, so it needs its time.
             _ => {
                 let noun = narrate::edit_text(run.names(), edit, edit.fault.says);

@@ -2,13 +2,16 @@
 //! show the same instant.
 
 use lockscope::judge::Finding;
-use lockscope::sim::Micros;
+use lockscope::run::EditNumber;
+use lockscope::sim::{Micros, MsgId};
 use lockscope_cluster::{Act, Moment, RowFault, short_name};
 use lockscope_playground::words;
-use lockscope_state::action::PlaybackAction;
+use lockscope_state::Action;
+use lockscope_state::action::{DragAction, PlaybackAction};
+use lockscope_state::model::{Field, Number};
 use lockscope_state::playhead::StepSize;
 
-use super::learner::{Learner, TABS, read};
+use super::learner::{Learner, REDLOCK, TABS, read};
 use super::links::opened;
 use super::random_presses::press_at_random;
 use crate::support::{replaying, seeds, stream, usual_or_full};
@@ -148,4 +151,28 @@ fn a_step_back_to_a_partition_shows_all_of_it() {
     let file = read(include_str!("../../../lessons/earlier/playground-4.toml")).unwrap();
     let link = "#/play?v=1.8.kWMd.aqdV&edition=4&run=zookeeper.holder-cut-off&time=3410ms&part=free&e=ByqDQswhztxhyh0h1h2u";
     assert_eq!(views_agree_on_the_way_back(opened(&file, link)), Ok(()));
+}
+
+#[test]
+fn a_message_that_is_delivered_at_once_is_still_the_last_action() {
+    let mut learner = Learner::free(REDLOCK);
+    learner.playback(PlaybackAction::Seek(Micros::from_millis(10)));
+    learner.act(Act::Hold(MsgId(0)));
+    learner.act(Act::Deliver(MsgId(0)));
+    learner.playback(PlaybackAction::Seek(Micros::from_millis(20)));
+    assert!(learner.words().starts_with("You delivered"), "{}", learner.words());
+}
+
+#[test]
+fn a_scenarios_delay_is_not_the_learners_after_its_length_has_changed() {
+    let has_delay = |learner: &Learner| {
+        learner.play.state.edits.first().is_some_and(|edit| edit.starts_with("delay"))
+    };
+    let mut learner = Learner::in_each_scenario().into_iter().find(has_delay).unwrap();
+    let field = Field::Edit(Number { edit: 0, span: EditNumber::Length });
+    learner.send(Action::Drag(DragAction::Type(field.clone(), "2s".into())));
+    learner.send(Action::Drag(DragAction::Enter(field)));
+    assert!(learner.play.state.edits[0].ends_with(" by 2s"));
+    learner.playback(PlaybackAction::Seek(Micros::from_secs(1)));
+    assert!(!learner.words().contains("You held back"), "{}", learner.words());
 }
