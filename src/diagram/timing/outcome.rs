@@ -93,14 +93,15 @@ impl Outcome {
     }
 }
 
-/// The owner and amount that a lost update erased, as in `A’s $10`. `None` unless the run has
-/// exactly one lost update.
+/// The owner and amount that a lost update erased, as in `A’s $10`, or `A’s update` for a
+/// withdrawal. `None` unless the run has exactly one lost update.
 pub(super) fn lost_sum(run: &Run) -> Option<String> {
     let findings = run.judgement.findings.iter();
     let losses = Vec::from_iter(findings.filter(|one| matches!(one, Finding::LostUpdate { .. })));
     let [loss] = losses[..] else { return None };
     let Harm::SumErased(sum, Some(owner)) = Ledger::of(run).harm(run, loss)? else { return None };
-    Some(format!("{}’s {}", narrate::short_name(run, owner), narrate::amount(run, sum)))
+    let lost = if sum < 0 { "update".into() } else { narrate::amount(run, sum) };
+    Some(format!("{}’s {lost}", narrate::short_name(run, owner)))
 }
 
 fn rejected_client(run: &Run) -> Option<ProcId> {

@@ -13,7 +13,7 @@ use lockscope_diagram::timing::{self, LabelSet, Options, Outcome, OutcomeKind, T
 use lockscope_narrate::short_name;
 
 use crate::run::random_scripts::script;
-use crate::support::{Draws, lessons, seeds, usual_or_full};
+use crate::support::{Draws, lessons, race, seeds, usual_or_full};
 
 /// A position on the axis, in thousandths. Rounding may move an edge by this much.
 const ROUNDING: u64 = 3;
@@ -365,6 +365,13 @@ fn the_band_agrees_with_the_verdict() {
         count += 1;
     }
     assert!(count == 1 || met.len() == 6, "{met:?}");
+}
+
+#[test]
+fn a_lost_withdrawal_is_not_called_a_lost_negative_amount() {
+    let mut case = race();
+    case.edits.push("pause client-a before write#1 for 20s".into());
+    assert_eq!(Outcome::of(&case.run()).label, "B’s update lost");
 }
 
 #[test]
