@@ -3,6 +3,7 @@
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction};
 use lockscope_state::model::{DialogKind, Panel, Tab};
+use lockscope_state::shown_run::ShownRun;
 use lockscope_state::{Action, State, strings};
 use web_sys::Element;
 use yew::prelude::*;
@@ -136,7 +137,19 @@ fn picture_tools(StateProps { state, to }: &StateProps) -> Html {
 
 /// What the marks of the dense diagram mean. A screen reader has the legend of the help.
 pub fn legend(state: &State) -> Html {
-    let image = lockscope_diagram::legend_image(&state.show.run, &state.show.picture, LEGEND_WIDTH);
+    html! { <Legend show={Shared(state.show.clone())} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LegendProps {
+    show: Shared<ShownRun>,
+}
+
+/// Finding the marks that a run uses reads its whole picture. As a component, the legend does that
+/// once for each run, and not whenever the playhead moves.
+#[component]
+fn Legend(LegendProps { show: Shared(show) }: &LegendProps) -> Html {
+    let image = lockscope_diagram::legend_image(&show.run, &show.picture, LEGEND_WIDTH);
     html! { <div class="dense-legend">{ node(&image) }</div> }
 }
 
