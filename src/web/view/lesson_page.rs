@@ -120,13 +120,17 @@ fn panel(props: &StateProps, is_phone: bool) -> Html {
     let state = &props.state;
     // The sandbox's editor marks the clients' lines.
     let has_steps = !is_phone && !state.is_sandbox();
+    let needs_legend = state.shows_full_picture() && state.cluster().is_none();
     let sandbox = workbench_chunk::loaded().filter(|_| state.is_sandbox());
     let panel = Panel {
         top: html! { if !state.is_sandbox() { { contents(props) } } },
         body: html! {
             <>
                 { words(props) }
-                if has_steps {
+                // The legend takes the room of the steps.
+                if let Some(chunk) = workbench_chunk::loaded().filter(|_| needs_legend) {
+                    { (chunk.legend)(state) }
+                } else if has_steps {
                     { steps(state, &state.cluster_options()) }
                 }
             </>

@@ -38,7 +38,6 @@ pub fn words(props: &StateProps) -> Html {
     };
     let deed_plays = state.playing_deed().map(|_| "deed-plays");
     let class = classes!("slide", state.editing.tuning.then_some("tuning"), deed_plays);
-    let needs_legend = state.shows_full_picture() && state.cluster().is_none();
     html! {
         <>
             <section
@@ -53,9 +52,6 @@ pub fn words(props: &StateProps) -> Html {
                     { shortest_pause_button(props) }
                 }
             </section>
-            if let Some(chunk) = workbench_chunk::loaded().filter(|_| needs_legend) {
-                { (chunk.legend)(state) }
-            }
             { edition_note(state) }
         </>
     }
