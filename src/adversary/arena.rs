@@ -216,7 +216,7 @@ impl Arena {
     ///
     /// Each fault can leave one lease behind. So can each client that gets the lock meanwhile, as
     /// Kubernetes' clients do when they finish. A replay has its faults among the target's edits,
-    /// so it checks only the first of these moments, and agrees with the search.
+    /// so it may stop sooner, but it checks no moment that the search has not checked.
     fn stalls_past_the_leases(&self, strikes: &[Strike], end: Micros) -> bool {
         let (lease, faults) = (self.ttl.min(LONGEST_RECOVERY), strikes.len().max(1));
         let (mut fork, mut at) = (self.with(&self.start(), strikes), end);
