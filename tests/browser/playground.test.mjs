@@ -207,6 +207,25 @@ test("a press before the program shows at once and counts, and the takeover move
   assert.deepEqual(await boxes(tab), places);
 }));
 
+test("a reader who has scrolled before the program arrives stays in place", page(async ({ open, t }) => {
+  const settledScroll = (tab) => tab.evaluate(async () => {
+    for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+    return scrollY;
+  });
+  for (const options of [WINDOW, PHONE, { viewport: PHONE.viewport }]) {
+    for (const pixelsInSight of [400, 40]) {
+      const { url, release } = await held(t, /\.wasm/);
+      const tab = await open("", { url, ...options });
+      await playground(tab).evaluate((host, pixels) => scrollBy(0, host.getBoundingClientRect().bottom - pixels), pixelsInSight);
+      const top = await settledScroll(tab);
+      release();
+      await live(tab);
+      assert.equal(await settledScroll(tab), top, `with ${pixelsInSight} px of the playground in sight`);
+      await tab.close();
+    }
+  }
+}));
+
 test("a tab that is pressed before the program opens with it", page(async ({ open, t }) => {
   const { url, release } = await held(t, /\.wasm/);
   const tab = await open("", { url });
