@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { page, running, shot } from "./lib.mjs";
+import { page, running, scrolled, shot } from "./lib.mjs";
 import { TODAY } from "./story.mjs";
 
 const { url } = TODAY;
@@ -19,16 +19,6 @@ const cards = (tab) => tab.locator(".home-view:visible .card-link[data-lesson]")
 const hrefs = (links) => links.evaluateAll((all) => all.map((a) => a.getAttribute("href")));
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
 const finish = (tab, id) => tab.evaluate((lesson) => localStorage.setItem(`lockscope.done.${lesson}`, "1"), id);
-
-/** The position at rest. */
-const scrolled = (tab) => tab.evaluate(async () => {
-  for (let still = 0; still < 5;) {
-    const before = scrollY;
-    await new Promise(requestAnimationFrame);
-    still = scrollY === before ? still + 1 : 0;
-  }
-  return scrollY;
-});
 
 async function viewIs(tab, name) {
   await tab.getByRole("heading", { level: 1, name }).waitFor();

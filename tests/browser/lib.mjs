@@ -216,6 +216,16 @@ export const passes = (tab, milliseconds) => tab.evaluate((all) => new Promise((
 /** Waits for two frames, so that the page has drawn what it left to its next frame. */
 export const painted = (tab) => tab.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
 
+/** The scroll position, once the page has stopped moving. */
+export const scrolled = (tab) => tab.evaluate(async () => {
+  for (let still = 0; still < 5;) {
+    const before = scrollY;
+    await new Promise(requestAnimationFrame);
+    still = scrollY === before ? still + 1 : 0;
+  }
+  return scrollY;
+});
+
 /** Lets each frame count eight times while a test only waits for the run to stop. Native tests check the pace. */
 export async function hurried(tab, wait) {
   await tab.evaluate(() => {

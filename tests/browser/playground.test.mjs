@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
-import { DIST, below, page, serveDist, shot } from "./lib.mjs";
+import { DIST, below, page, scrolled, serveDist, shot } from "./lib.mjs";
 import { WINDOW, button, fix, live, loseMoney, openLive, playground, says } from "./playground.mjs";
 import { openToday } from "./story.mjs";
 
@@ -208,19 +208,15 @@ test("a press before the program shows at once and counts, and the takeover move
 }));
 
 test("a reader who has scrolled before the program arrives stays in place", page(async ({ open, t }) => {
-  const settledScroll = (tab) => tab.evaluate(async () => {
-    for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
-    return scrollY;
-  });
   for (const options of [WINDOW, PHONE, { viewport: PHONE.viewport }]) {
     for (const pixelsInSight of [400, 40]) {
       const { url, release } = await held(t, /\.wasm/);
       const tab = await open("", { url, ...options });
       await playground(tab).evaluate((host, pixels) => scrollBy(0, host.getBoundingClientRect().bottom - pixels), pixelsInSight);
-      const top = await settledScroll(tab);
+      const top = await scrolled(tab);
       release();
       await live(tab);
-      assert.equal(await settledScroll(tab), top, `with ${pixelsInSight} px of the playground in sight`);
+      assert.equal(await scrolled(tab), top, `with ${pixelsInSight} px of the playground in sight`);
       await tab.close();
     }
   }
