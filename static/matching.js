@@ -1,7 +1,7 @@
 // Finds and ranks the pages of the search index, which `src/site/pages/search_index.rs` writes.
 //
-// MiniSearch does the ranking (BM25), and finds misspelt and unfinished words. This file decides what a
-// term is: a word's stem, or the stems of two neighbouring words, so that a phrase counts more than its words.
+// MiniSearch does the ranking (BM25), and finds misspelt words. This file completes unfinished words, and decides
+// what a term is: a word's stem, or the stems of two neighbouring words, so that a phrase counts more than its words.
 
 import MiniSearch from "./vendor/minisearch-7.2.0.js";
 import { stemmer } from "./vendor/stemmer-2.0.1.js";
@@ -27,6 +27,8 @@ const LEAST_SHARE = 0.12;
 const MOST_HITS = 30;
 /** The share of a word's letters that may be wrong, if no page has that word. */
 const TYPOS = 0.2;
+/** How often a phrase must occur before it replaces a whole word. Rarer neighbours tend to be chance. */
+const LEAST_USES = 3;
 const STOP_WORDS = new Set(`a an and are as at be by can could did do does for from has have how i if in is it its me my of on or
   s should so t than that the their then there these this to us vs was we what when where which while who why will with would you your`.split(/\s+/));
 
@@ -44,7 +46,8 @@ function stemOf(/** @type {string} */ word) {
   return knownStems.get(small) ?? "";
 }
 
-const stemsOf = (/** @type {string} */ text) => (text.match(WORD) ?? []).map(stemOf).filter(Boolean);
+const wordsOf = (/** @type {string} */ text) => text.toLowerCase().match(WORD) ?? [];
+const stemsOf = (/** @type {string} */ text) => wordsOf(text).map(stemOf).filter(Boolean);
 const pairsOf = (/** @type {string[]} */ stems) => stems.slice(1).map((stem, place) => `${stems[place]} ${stem}`);
 const isPair = (/** @type {string} */ term) => term.includes(" ");
 
@@ -84,21 +87,59 @@ function bestPassages({ passages }, weights) {
   return found.length > 0 ? found.map(({ passage }) => passage) : passages.slice(0, 1);
 }
 
+/** The word that occurs most often in a list, or `undefined` for an empty list. */
+function commonest(/** @type {string[]} */ words) {
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return [...counts].sort((one, other) => other[1] - one[1])[0]?.[0];
+}
+
+/**
+ * Returns the function that gives a query's stems, after completing its unfinished words from these texts.
+ * The index cannot do that, because it has only stems: "fencin" begins "fencing", but not "fenc".
+ */
+function completer(/** @type {string[]} */ texts) {
+  const prose = ` ${wordsOf(texts.join(" ")).join(" ")}`;
+  /** Each occurrence of a word with this start. Words have no punctuation, so the pattern needs no escapes. */
+  const startingWith = (/** @type {string} */ start, lead = " ") => Array.from(prose.matchAll(new RegExp(`${lead}(${start}[^ ]*)`, "g")), (match) => match[1]);
+
+  /** Keeps a word that the texts have in some form, and otherwise takes its commonest completion. */
+  function finished(/** @type {string} */ word, /** @type {string[]} */ completions) {
+    const stem = stemOf(word);
+    return stem && completions.some((other) => stemOf(other) === stem) ? word : commonest(completions);
+  }
+
+  return (/** @type {string} */ query) => wordsOf(query).map((word, place, words) => {
+    // A stop word alone would find nothing, so it counts as the start of a longer word.
+    const mayGrow = stemOf(word) || words.length === 1;
+    const byItself = (mayGrow && finished(word, startingWith(word).filter(stemOf))) || word;
+    const before = words[place - 1] ?? "";
+    const isBeingTyped = place === words.length - 1 && query.toLowerCase().endsWith(word);
+    if (!isBeingTyped || !stemOf(before)) return byItself;
+    // The last word may be unfinished even if it is a whole word or a stop word, as in "network part" or "fencing to".
+    const inPhrase = startingWith(word, ` ${before} `);
+    return ((byItself !== word || inPhrase.length >= LEAST_USES) && finished(word, inPhrase)) || byItself;
+  }).map(stemOf).filter(Boolean);
+}
+
 /** Returns the function that searches a site. */
 export function searcher(/** @type {{ pages: Page[], synonyms: Record<string, string[]> }} */ { pages, synonyms }) {
   const searchOptions = { boost: FIELD_BOOSTS, tokenize: (/** @type {string} */ term) => [term] };
   const index = new MiniSearch({ fields: Object.keys(FIELD_BOOSTS), tokenize: termsOf, searchOptions });
-  index.addAll(pages.map(({ title, about = "", asks, passages }, id) => ({
+  const documents = pages.map(({ title, about = "", asks, passages }, id) => ({
     id,
     title,
     asks: `${about} ${asks}`,
     headings: passages.slice(1).map(({ heading }) => heading).join(" "),
     text: passages.map(({ text }) => text).join(" "),
-  })));
+  }));
+  index.addAll(documents);
+  const completedStemsOf = completer([...documents.flatMap(({ title, asks, headings, text }) => [title, asks, headings, text]), ...Object.keys(synonyms)]);
   /** @type {(term: string, options?: object) => Result[]} */
   const pagesWith = (term, options) => index.search(term, options);
 
-  /** Corrects a misspelt or unfinished stem to a similar indexed one. A stem that some page contains is unchanged. */
+  /** Corrects a misspelt stem to a similar indexed one. A stem that some page contains is unchanged. */
   function corrected(/** @type {string} */ stem) {
     if (pagesWith(stem).length > 0) return stem;
     const near = pagesWith(stem, { prefix: true, fuzzy: stem.length > 4 && TYPOS });
@@ -111,8 +152,9 @@ export function searcher(/** @type {{ pages: Page[], synonyms: Record<string, st
 
   /** Parses a query into weighted search terms. `used` lists the synonyms that it was expanded with. */
   function understand(/** @type {string} */ query) {
-    const hasSynonym = new Set(synonymsOf(stemsOf(query)).flatMap(([typed]) => stemsOf(typed)));
-    const stems = stemsOf(query).map((stem) => (hasSynonym.has(stem) ? stem : corrected(stem)));
+    const completed = completedStemsOf(query);
+    const hasSynonym = new Set(synonymsOf(completed).flatMap(([typed]) => stemsOf(typed)));
+    const stems = completed.map((stem) => (hasSynonym.has(stem) ? stem : corrected(stem)));
     const weights = new Map([...stems, ...pairsOf(stems)].map((term) => [term, isPair(term) ? PAIR_BOOST : 1]));
     const used = synonymsOf(stems).flatMap(([typed, words]) => words.map((synonym, place) => {
       const terms = termsOfPhrase(synonym).filter((term) => !weights.has(term));

@@ -21,6 +21,13 @@ async function search(tab, words) {
   await status(tab).getByText(`“${words}”`).waitFor();
 }
 
+/** The files that each query finds, best first. It skips the field, which is too slow for hundreds of queries. */
+const filesFor = (tab, queries) => tab.evaluate(async (all) => {
+  const { searcher } = await import(new URL("matching.js", location.href));
+  const find = searcher(await (await fetch("search.json")).json());
+  return all.map((query) => find(query).hits.map((hit) => hit.page.file));
+}, queries);
+
 test("a few presses lead from the first screen to the watchdog, and Back leads to the hit", page(async ({ open, trouble }) => {
   for (const options of [{ viewport: { width: 1280, height: 720 }, colorScheme: "dark" }, PHONE]) {
     trouble.requests.length = 0;
@@ -78,6 +85,7 @@ test("people's words find their lessons, and each hit shows why", page(async ({ 
     ["GC pause", "interview.html#pause"],
     ["What is a watchdog?", RENEWING],
     ["watchd", RENEWING],
+    ["fencin", "lessons/fencing-tokens.html"],
     ["thundering herd", "lessons/herd.html"],
     ["k8s", "lessons/renewal-without-a-timeout.html"],
   ]) {
@@ -109,6 +117,40 @@ test("a learner's own words have the right page among the first three", page(asy
     ["what does my lock guarantee", "advisor.html"],
     ["zookeper recipe", "lessons/zookeeper-recipe.html"],
   ]) assert.ok(await isAmongFirst(words, [right]), words);
+}));
+
+test("an unfinished word finds the same pages as the whole word", page(async ({ open }) => {
+  const pairs = [
+    ["fencin", "fencing"],
+    ["fencin token", "fencing token"],
+    ["idempoten", "idempotent"],
+    // This prefix looks like a plural, so it has a stem of its own.
+    ["leas", "lease"],
+    // These end in a stop word or another whole word.
+    ["fencing to", "fencing token"],
+    ["GC p", "GC pause"],
+    ["network part", "network partition"],
+    // Only the synonyms have this word.
+    ["netspl", "netsplit"],
+  ];
+  const found = await filesFor(await openToday(open, "#/search"), pairs.flat());
+  pairs.forEach(([typed], place) => assert.deepEqual(found[2 * place], found[2 * place + 1], typed));
+}));
+
+test("a stop word is completed only if it cannot be meant, and a whole word stays", page(async ({ open }) => {
+  const tab = await openToday(open, "#/search");
+  const expected = {
+    the: [0], was: [1], "the lock": [2], "lock was": [2], watch: [3], "a watch": [3], car: [3], watchd: [4],
+    // One "red card" is too few to make "car" unfinished.
+    "red car": [3, 4],
+  };
+  const found = await tab.evaluate(async (queries) => {
+    const { searcher } = await import(new URL("matching.js", location.href));
+    const texts = ["The theory.", "It was wasted.", "The lock was free.", "Watch cars.", "A watchdog, a watchdog, a watchdog, a card and a red card."];
+    const search = searcher({ synonyms: {}, pages: texts.map((text, file) => ({ kind: "lesson", title: "", asks: "", file, passages: [{ heading: "", text }] })) });
+    return Object.fromEntries(queries.map((query) => [query, search(query).hits.map((hit) => hit.page.file)]));
+  }, Object.keys(expected));
+  assert.deepEqual(found, expected);
 }));
 
 test("the search finds words in a course of another language", page(async ({ open }) => {
