@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { edits, hash, openLesson } from "./lesson_page.mjs";
-import { LESSONS, ROOT, below, focusIs, page, passes, shot } from "./lib.mjs";
+import { LESSONS, ROOT, below, focusIs, page, painted, passes, shot } from "./lib.mjs";
 
 const FILE = `${LESSONS}/05-lease-expiration.md`;
 const PAUSE = "pause client-a before write#1 for 12s";
@@ -223,4 +223,79 @@ test("behind the check too, the band finds harm that is narrower than a step of 
   const outcomes = await tab.locator(".outcome-band > li").evaluateAll((cells) => cells.map((cell) => cell.className));
   assert.deepEqual(outcomes.slice(-2), ["is-harm", "is-rejected"]);
   await shot(tab, "timing-behind-the-check");
+}));
+
+test("the playhead is dragged by its plate", page(async ({ open }) => {
+  const tab = await lesson(open);
+  const [x, y] = await middle(tab.locator(".now-grip"));
+  const before = await tab.locator(".stage").getAttribute("data-step");
+  await tab.mouse.move(x, y);
+  await tab.mouse.down();
+  await tab.mouse.move(x, y - 10);
+  await tab.mouse.move(x, y - 150);
+  await tab.waitForFunction((old) => Number(document.querySelector(".stage").dataset.step) < Number(old), before);
+  const [, now] = await middle(tab.locator(".now-grip"));
+  assert.ok(Math.abs(now - (y - 150)) <= 2);
+  await tab.mouse.up();
+}));
+
+test("the menu offers what the lesson needs, also for a single message", page(async ({ open }) => {
+  const tab = await lesson(open, `${LESSON}&event=15`);
+  await tab.getByRole("button", { name: "Add a fault", exact: true }).click();
+  const dialog = tab.getByRole("dialog");
+  assert.equal(await dialog.getByRole("button", { name: "Lose the next message" }).count(), 0, "this lesson loses none");
+  await dialog.getByText("This lesson offers: a pause, a network partition, a crash, a delayed message.").waitFor();
+  await dialog.getByRole("button", { name: "More faults" }).press("Enter");
+  for (const name of ["Lose the next message", "Duplicate the next message", "Set forward", "Freeze its machine"]) {
+    assert.equal(await dialog.getByRole("button", { name }).count(), 1, name);
+  }
+  await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "Resource" });
+  await accessible(tab);
+  await shot(tab, "hands-break");
+  await dialog.getByRole("button", { name: "Delay the next message" }).click();
+  await dialog.waitFor({ state: "detached" });
+  assert.match((await edits(tab)).at(-1), /^delay client-a>resource#2 by 12s$/);
+  await tab.locator("#stage").focus();
+  await tab.keyboard.press("i");
+  await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "two sides…" });
+  await dialog.getByRole("checkbox", { name: "Resource" }).check();
+  await accessible(tab);
+  await shot(tab, "hands-sides");
+  await dialog.getByRole("button", { name: "Cut", exact: true }).click();
+  assert.match((await edits(tab)).at(-1), /cut \{resource client-a\}\|\{client-b lock-service\} for 12s$/);
+  // An impossible fault gives its reason: all nodes are on one side, or the client is already paused.
+  await tab.keyboard.press("i");
+  await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "two sides…" });
+  for (const box of await dialog.getByRole("checkbox").all()) await box.check();
+  const nobody = dialog.getByRole("button", { name: "Cut The other side needs at least one node." });
+  assert.equal(await nobody.getAttribute("aria-disabled"), "true");
+  await tab.keyboard.press("Escape");
+  const paused = await lesson(open, `${LESSON}&event=40`);
+  await paused.locator("#stage").focus();
+  await paused.keyboard.press("i");
+  await paused.getByRole("button", { name: /^Pause now This node is already paused until 13\.20 s\./ }).waitFor();
+}));
+
+test("nothing moves by itself once the hand is gone", page(async ({ open }) => {
+  const tab = await lesson(open);
+  await tab.evaluate(() => {
+    const request = globalThis.requestAnimationFrame.bind(globalThis);
+    globalThis.asked = 0;
+    globalThis.requestAnimationFrame = (work) => {
+      globalThis.asked += 1;
+      return request(work);
+    };
+  });
+  const [x, y] = await middle(end(tab));
+  await tab.mouse.move(x, y);
+  await tab.mouse.down();
+  await tab.mouse.move(x, y - 40);
+  await tab.waitForFunction(() => globalThis.asked > 0);
+  await tab.mouse.up();
+  await passes(tab, 200);
+  await painted(tab);
+  const [asked, drawn] = [await tab.evaluate(() => globalThis.asked), await tab.locator(".picture").innerHTML()];
+  await passes(tab, 800);
+  assert.equal(await tab.evaluate(() => globalThis.asked), asked);
+  assert.equal(await tab.locator(".picture").innerHTML(), drawn);
 }));
