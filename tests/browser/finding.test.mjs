@@ -2,10 +2,11 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, sideways } from "./lesson_page.mjs";
-import { DIST, page, running, serveDist, shot } from "./lib.mjs";
+import { DIST, ROOT, page, running, serveDist, shot } from "./lib.mjs";
 import { CASE_IDS, openToday, reaches } from "./story.mjs";
 
 const RENEWING = "lessons/renewal-is-not-ownership.html";
@@ -117,6 +118,15 @@ test("a learner's own words have the right page among the first three", page(asy
     ["what does my lock guarantee", "advisor.html"],
     ["zookeper recipe", "lessons/zookeeper-recipe.html"],
   ]) assert.ok(await isAmongFirst(words, [right]), words);
+}));
+
+test("every marked term finds something from its third letter on", page(async ({ open }) => {
+  const lists = readFileSync(join(ROOT, "lessons/terms.toml"), "utf8").matchAll(/^words = (\[[^\]]*\])/gm);
+  const terms = [...lists].flatMap(([, list]) => JSON.parse(list));
+  assert.ok(terms.includes("fencing token"));
+  const prefixes = [...new Set(terms.flatMap((term) => [...term].map((_, last) => term.slice(0, last + 1)).slice(2)))];
+  const found = await filesFor(await openToday(open, "#/search"), prefixes);
+  assert.deepEqual(prefixes.filter((_, place) => found[place].length === 0), []);
 }));
 
 test("an unfinished word finds the same pages as the whole word", page(async ({ open }) => {
