@@ -6,7 +6,7 @@
 const SVG = "http://www.w3.org/2000/svg";
 /** Nobody can press a slide. */
 const LEFT_OUT = ".aloud, .node-buttons, .wire:not(.is-cut) .scissors, .network, .node-title > .symbol, .menu-layer, .offer, .pill-choice, "
-  + ".head-button, .picture-tabs, .picture-titles button, .caption-text > b, .stage-ruler, .news-area, .durations, .folds, .row-buttons, .row-hint, .reach, .figure-question > button, .figure-slider > input";
+  + ".head-button, .picture-row, .caption-text > b, .stage-ruler, .news-area, .durations, .folds, .row-buttons, .reach, .figure-question > button, .figure-slider > input";
 /** What a copy of an SVG element needs from the page's style sheet. */
 const PAINT = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "paint-order",
   "font-family", "font-size", "font-weight", "text-rendering", "visibility"];
@@ -164,11 +164,26 @@ async function embeddedFonts() {
 }
 
 /**
+ * A copy of the caption, placed under the stage. The caption itself may be anywhere in the panel.
+ * @param {Element} stage
+ */
+function captionBelow(stage) {
+  const caption = document.querySelector("[data-stage] .caption");
+  const copy = /** @type {HTMLElement} */ (caption?.cloneNode(true) ?? document.createElement("div"));
+  const { left, bottom, width } = stage.getBoundingClientRect();
+  copy.style.cssText = `position:fixed;left:${left}px;top:${bottom}px;width:${width}px;height:auto;padding-block:0.5rem;pointer-events:none`;
+  stage.after(copy);
+  return copy;
+}
+
+/**
  * The stage and its caption as an SVG file, with its size.
  * @param {string} fonts
  */
 function stagePicture(fonts) {
-  const parts = [...document.querySelectorAll("[data-stage] :is(.stage, .caption)")];
+  const stage = /** @type {Element} */ (document.querySelector("[data-stage] .stage"));
+  const caption = captionBelow(stage);
+  const parts = [stage, caption].filter((part) => part.getClientRects().length > 0);
   const boxes = parts.map((part) => part.getBoundingClientRect());
   const [x, y] = [Math.min(...boxes.map((box) => box.left)) - MARGIN, Math.min(...boxes.map((box) => box.top)) - MARGIN];
   const width = Math.max(...boxes.map((box) => box.right)) + MARGIN - x;
@@ -179,6 +194,7 @@ function stagePicture(fonts) {
   const ground = getComputedStyle(document.documentElement).getPropertyValue("--ground");
   svg.append(Object.assign(shape("style"), { textContent: fonts }));
   svg.append(shape("rect", { x, y, width, height, fill: ground }), ...parts.flatMap((part) => redraw(part, lifted)), ...lifted);
+  caption.remove();
   return { file: new Blob([new XMLSerializer().serializeToString(svg)], { type: "image/svg+xml" }), width, height };
 }
 

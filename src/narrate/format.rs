@@ -11,10 +11,17 @@ pub fn figure(names: &Names, token: Token) -> String {
     if names.fences && i32::try_from(token.0).is_ok() {
         return token.0.to_string();
     }
-    written(names.wording.token_format, token.0)
+    match names.wording.token_format {
+        // A token is easier to compare as one number. The epoch matters only once it has changed,
+        // or beside a program's own numbers. An ensemble's first epoch is 1, and a single server's is 0.
+        NumberFormat::Pair if !names.fences && (0..=1).contains(&(token.0 >> 32)) => {
+            (token.0 & i64::from(u32::MAX)).to_string()
+        }
+        format => written(format, token.0),
+    }
 }
 
-/// The token on a message, with its name: `czxid (1,6)`, `token 1`. `op` is the message's operation.
+/// The token on a message, with its name: `czxid 6`, `token 1`. `op` is the message's operation.
 /// A number that a program sends with `fence` need not be the one that came with its lock.
 pub fn named_token(run: &Run, op: Option<&Operation>, token: Token) -> String {
     let name = if op.is_some_and(|op| op.fenced) { "token" } else { run.names().wording.token };

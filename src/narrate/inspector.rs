@@ -376,10 +376,12 @@ impl Narrator<'_> {
         words.join(" ")
     }
 
-    /// Formats a standalone token. A token shown as a pair also gets its integer value.
+    /// Formats a standalone token. A zxid also gets its whole integer value, which assertions need.
     fn with_number(&self, figure: String, number: i64) -> String {
         match self.run.names().wording.token_format {
-            NumberFormat::Pair => format!("{figure} = {number}"),
+            NumberFormat::Pair if figure != number.to_string() => {
+                format!("{figure} (in full: {number})")
+            }
             _ => figure,
         }
     }

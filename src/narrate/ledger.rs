@@ -3,9 +3,10 @@
 use lockscope_core::judge::{CellId, Cells, Finding, Judge, Operation, Section, Testimony, Write};
 use lockscope_core::run::Run;
 use lockscope_core::run::event::first_redelivery;
-use lockscope_core::sim::{Binary, EventId, Expr, ProcId, Set, Table};
+use lockscope_core::sim::{Binary, EventId, Expr, Micros, ProcId, Set, Table};
 
 use super::harm::Harm;
+use super::values::pictured_value;
 
 /// The arithmetic of a run's writes.
 #[derive(Default)]
@@ -126,13 +127,16 @@ impl Ledger {
         })
     }
 
-    /// `100 + 20`, or the bare value if the write does not build on a read.
-    pub fn sum(&self, op: &Operation, write: &Write) -> String {
-        match self.change(op, write) {
-            None | Some(0) => write.value.to_string(),
+    /// `$100 + $20`, or the bare value if the write does not build on a read or is not shown as a number.
+    pub fn sum(&self, run: &Run, op: &Operation, write: &Write, now: Micros) -> String {
+        let shown = |value| pictured_value(run, op.cell, value, now);
+        let is_number = shown(write.value).ends_with(&write.value.unsigned_abs().to_string());
+        match self.change(op, write).filter(|_| is_number) {
+            None | Some(0) => shown(write.value),
             Some(change) => {
                 let sign = if change < 0 { '−' } else { '+' };
-                format!("{}\u{a0}{sign}\u{a0}{}", write.value - change, change.unsigned_abs())
+                let [read, change] = [write.value - change, change.saturating_abs()].map(shown);
+                format!("{read}\u{a0}{sign}\u{a0}{change}")
             }
         }
     }

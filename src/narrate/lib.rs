@@ -98,7 +98,7 @@ pub use threshold::{lease_used, turned};
 pub use unprotected::unprotected_release;
 pub use values::{
     NamedRule, cell_label, cell_value, column_assignment, column_label, column_value, has_label,
-    named_rule, reported_value, shown_value,
+    named_rule, pictured_value, reported_value,
 };
 pub use verdict_counts::{Count, counts};
 pub use why::{Why, why, why_text};

@@ -6,6 +6,8 @@ use lockscope_core::judge::{CellId, Finding, OwnEvent};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
 
+use super::format::amount;
+
 /// The lesson's label for a cell, or else the cell's name.
 pub fn cell_label(run: &Run, cell: CellId) -> &str {
     let name = run.names().cell(cell);
@@ -25,6 +27,14 @@ pub fn cell_value(run: &Run, cell: CellId, value: i64, now: Micros) -> Option<St
 /// A cell's value in the lesson's format, or else as a number.
 pub fn shown_value(run: &Run, cell: CellId, value: i64, now: Micros) -> String {
     cell_value(run, cell, value, now).unwrap_or_else(|| value.to_string())
+}
+
+/// A cell's value as the pictures and their captions show it: in the lesson's format, or else with
+/// the scenario's currency. If there are several cells, one may count something other than money.
+pub fn pictured_value(run: &Run, cell: CellId, value: i64, now: Micros) -> String {
+    let is_money = run.names().cells.len() == 1 && run.compiled.scenario.currency.is_some();
+    let plain = || if is_money { amount(run, value) } else { value.to_string() };
+    cell_value(run, cell, value, now).unwrap_or_else(plain)
 }
 
 /// The value in a system-specific event, in the lesson's format or else as a number.

@@ -34,7 +34,10 @@ pub fn sleeper(run: &Run, why: Wait) -> Option<ProcId> {
     let edits = hand::open_edits(run).filter(|index| run.compiled.edits[*index].is_stop());
     let pauses = Vec::from_iter(edits.filter_map(|index| run.edit_events[index]));
     let suits = |pause: &&EventId| may_turn_stale(run, **pause) == (why == Wait::Overtaken);
-    pauses.iter().find(suits).or(pauses.first()).map(|pause| run.record.event(*pause).node)
+    // `overtaken` waits for the write that overtakes the latest pause.
+    let mut fitting = pauses.iter().filter(suits);
+    let chosen = if why == Wait::Overtaken { fitting.max() } else { fitting.next() };
+    chosen.or(pauses.first()).map(|pause| run.record.event(*pause).node)
 }
 
 /// The time by which a stop still leaves room to see what the next press does.

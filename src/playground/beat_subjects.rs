@@ -45,6 +45,11 @@ pub fn nodes_of_beat(run: &Run, events: Range<u32>, says: &str) -> Vec<u16> {
     if first.note().is_none() {
         nodes.extend(names.of_kind(NodeKind::Service).filter(|_| is_client(&first.node)));
     }
+    // What happens at one of several independent servers usually happens at the others too.
+    let is_at_voter = names.deployment.is_independent() && names.member(first.node).is_some();
+    if is_at_voter && first.note().is_some() && named.clone().all(|node| is_client(&node)) {
+        nodes.extend(names.of_kind(NodeKind::Service));
+    }
     let mut unique = Vec::new();
     for node in nodes {
         if !unique.contains(&node.0) {

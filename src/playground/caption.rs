@@ -1,4 +1,4 @@
-//! The text under the stage: the caption of a scenario or of free play, and a prompt that says what
+//! The words in the panel: the caption of a scenario or of free play, and a prompt that says what
 //! the learner can do next.
 
 use lockscope_cluster::{Act, Caption, short_name};
@@ -10,10 +10,14 @@ use lockscope_state::{Puzzle, strings};
 
 use crate::free_caption::{FreeCaption, free_caption};
 use crate::last_action::last_action;
+use crate::mode::Mode;
 use crate::play::Play;
 use crate::scenario::Stop;
 
-/// The words under the stage.
+const FREE_PLAY: &str = "Now the faults are up to you.";
+const WHAT_TO_TRY: &str = "You can pause a client, crash a server or partition the network.";
+
+/// The words in the panel.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Words {
     /// The learner's last action, such as `You paused A.`, shown before the title. It may be empty.
@@ -35,6 +39,10 @@ fn only_rules_differ(notes: &[String]) -> bool {
 /// The words of this moment.
 pub fn words(play: &Play) -> Words {
     let state = &play.state;
+    if let Some(comparison) = play.comparison() {
+        let caption = comparison.caption();
+        return Words { action: String::new(), caption, prompt: String::new(), is_written: true };
+    }
     // A teacher's link to a stop must still show the teacher's words.
     if let Some(stop) = play.reached_stop().filter(|_| only_rules_differ(&state.notices.notes)) {
         let mut words = of_stop(play, stop);
@@ -70,7 +78,20 @@ pub fn words(play: &Play) -> Words {
         action = last_action(state).map(|action| action.words).unwrap_or_default();
         caption = Caption { tone: Tone::Calm, title, text: String::new() };
     }
+    if has_just_left_story(play) {
+        let text = format!("{} {} {WHAT_TO_TRY}", caption.title, caption.text).replace("  ", " ");
+        caption = Caption { tone: Tone::Calm, title: FREE_PLAY.into(), text };
+    }
     Words { action, prompt: prompt(play), caption, is_written: false }
+}
+
+/// Whether the learner has chosen free play, and has not done anything in it yet.
+fn has_just_left_story(play: &Play) -> bool {
+    let state = &play.state;
+    play.mode == Mode::Unguided
+        && !state.playback.playing
+        && !state.stage.stepped
+        && last_action(state).is_none()
 }
 
 /// The text for a scenario's stop. Generated text fills in what the author left empty.
@@ -102,17 +123,17 @@ fn instruction(play: &Play) -> Option<String> {
         Some(Act::HealAll) => "Now heal the partition.".into(),
         Some(Act::Hold(_)) => "Now press the message, to hold it back.".into(),
         Some(Act::Deliver(_)) => "Now deliver the message.".into(),
-        _ => play.asks_for_switch().then(|| "Now switch on the storage’s check.".into())?,
+        _ => play.asks_for_switch().then(|| "Now let the storage reject stale writes.".into())?,
     })
 }
 
 fn prompt(play: &Play) -> String {
     let (state, run) = (&play.state, &play.state.show.run);
-    let is_led = !play.is_free || play.reached_stop().is_some();
+    let is_led = !play.is_free() || play.reached_stop().is_some();
     if let Some(words) = (is_led && !state.playback.playing).then(|| instruction(play)).flatten() {
         return words;
     }
-    if play.next_scenario().is_some() || play.next_lesson().is_some() {
+    if play.next().is_some() || play.is_scenario_over() && play.reached_stop().is_some() {
         return String::new();
     }
     if let Some(notice) = state.notices.notice {

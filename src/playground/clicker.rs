@@ -4,6 +4,8 @@ use lockscope_state::action::{EditAction, PlaybackAction};
 use lockscope_state::progress::Progress;
 use lockscope_state::{Action, Puzzle, TimingChange};
 
+use crate::guidance::Next;
+use crate::mode::Mode;
 use crate::play::{Play, Press};
 
 impl Play {
@@ -11,6 +13,8 @@ impl Play {
     pub(crate) fn forward(&self) -> Play {
         let now = self.state.head.at;
         match self.asked_act() {
+            _ if self.mode == Mode::Comparison => self.clone(),
+            _ if matches!(self.next(), Some(Next::Comparison)) => self.in_mode(Mode::Comparison),
             _ if self.state.playback.playing => self.at_next_stop(),
             Some(act) => self.after(Action::Hand(act, now)),
             None if self.asks_for_shortest() => {
@@ -24,17 +28,32 @@ impl Play {
 
     /// Goes to the stop before this moment, or else undoes the last press.
     pub(crate) fn back(&self) -> Play {
+        if self.mode == Mode::Comparison {
+            return self.in_mode(Mode::Story);
+        }
+        self.at_earlier_stop().unwrap_or_else(|| {
+            let undone = self.after(Action::Edit(EditAction::Undo)).playing(PlaybackAction::Pause);
+            // A pause before a write takes effect later than the stop that asked for it.
+            let is_at_stop = undone.reached_stop().is_some();
+            undone.at_earlier_stop().filter(|_| !is_at_stop).unwrap_or(undone)
+        })
+    }
+
+    fn at_earlier_stop(&self) -> Option<Play> {
         let state = &self.state;
         let is_past = |at| at < state.head.at || at == state.head.at && state.playback.playing;
-        match self.stops().rfind(|stop| is_past(stop.at(state))) {
-            Some(stop) => self.at_stop(stop),
-            None => self.after(Action::Edit(EditAction::Undo)).playing(PlaybackAction::Pause),
-        }
+        self.stops().rfind(|stop| is_past(stop.at(state))).map(|stop| self.at_stop(stop))
     }
 
     /// The event at which running time will stop, if anything stops it.
     pub fn halt(&self) -> Option<u32> {
         Progress::with_stop(&self.state, self.stop()).halt
+    }
+
+    /// The stop that a press on the main button leads to, without the beats on the way there.
+    #[must_use]
+    pub fn at_stop_after_press(&self) -> Play {
+        self.press(Press::Main, self.state.head.at).at_next_stop()
     }
 
     /// Where running time will stop. If nothing stops it, that is now.

@@ -4,11 +4,26 @@ use std::rc::Rc;
 
 use lockscope_lesson::NextLesson;
 use lockscope_narrate::Tone;
-use lockscope_state::{Puzzle, State, TimingChange, own_edits};
+use lockscope_state::{HiddenDetails, Puzzle, State, TimingChange, own_edits};
 
+use crate::comparison::Comparison;
+use crate::mode::Mode;
 use crate::play::Play;
 use crate::scenario::{Scenario, Stop};
 use crate::tab;
+
+/// What follows a story.
+#[derive(Clone, Copy, Debug)]
+pub enum Next<'p> {
+    /// The first story of the tab with this index and title.
+    Tab(usize, &'p str),
+    /// The comparison of all tabs.
+    Comparison,
+    /// A lesson.
+    Lesson(&'p NextLesson),
+    /// The list of lessons, if the site lacks the lesson that the last story names.
+    Course,
+}
 
 impl Play {
     /// The name of the scenario that this play has begun with.
@@ -25,6 +40,11 @@ impl Play {
         self.file.scenario(self.scenario_name())
     }
 
+    /// The comparison of the tabs, while it is on screen.
+    pub fn comparison(&self) -> Option<&Comparison> {
+        self.file.comparison.as_ref().filter(|_| self.mode == Mode::Comparison)
+    }
+
     /// Whether the scenario asks for something that only the sequence diagram has.
     pub fn needs_diagram(&self) -> bool {
         self.scenario().is_some_and(|scenario| scenario.needs_diagram)
@@ -34,7 +54,8 @@ impl Play {
     pub(crate) fn stops(&self) -> impl DoubleEndedIterator<Item = &Stop> {
         let all = self.scenario().into_iter().flat_map(|scenario| &scenario.stops);
         let ttl = self.state.ttl().map(|(_, ttl)| ttl.0).unwrap_or_default();
-        all.filter(move |stop| stop.run == self.state.show.hash() && stop.ttl == ttl)
+        let is_guided = self.mode != Mode::Unguided;
+        all.filter(move |stop| is_guided && stop.run == self.state.show.hash() && stop.ttl == ttl)
     }
 
     /// The stop at which time stands. A link has only a time, so it opens at the end of that instant.
@@ -52,7 +73,12 @@ impl Play {
 
     /// Copies the scenario's beats, stops and puzzle into the state, and marks the current stop.
     pub(crate) fn with_guidance(mut self) -> Play {
-        if !self.state.is_guided() && self.stops().next().is_some() {
+        self.has_checked |= self.is_checking();
+        let hidden = self.hidden_details();
+        if hidden != self.state.hidden_details() {
+            Rc::make_mut(&mut self.state).hide_details(hidden);
+        }
+        if self.state.is_guided() != self.stops().next().is_some() {
             let legs = self.stops().map(Stop::leg).collect();
             Rc::make_mut(&mut self.state).guide(legs);
         }
@@ -69,6 +95,12 @@ impl Play {
             Rc::make_mut(&mut self.state).mark_stop();
         }
         self
+    }
+
+    /// What a first story has not explained yet. Nothing uses a token until the storage checks it.
+    fn hidden_details(&self) -> HiddenDetails {
+        let is_plain = !self.is_free() && self.scenario().is_some_and(|story| story.is_plain);
+        HiddenDetails { tokens: is_plain && !self.has_checked, protocol: is_plain }
     }
 
     /// Returns a copy of the play with `change` applied to its timing diagram.
@@ -88,7 +120,8 @@ impl Play {
 
     /// What the last stop asks the learner to find out. It stays while they change only its numbers.
     pub(crate) fn open_question(&self) -> Option<&str> {
-        let (scenario, state) = (self.scenario()?, &self.state);
+        let scenario = self.scenario().filter(|_| self.mode != Mode::Unguided)?;
+        let state = &self.state;
         let stop = scenario.stops.last().filter(|stop| !stop.ask.is_empty())?;
         let is_retimed = scenario.stops.iter().all(|stop| stop.press.is_empty())
             && !state.is_guided()
@@ -98,38 +131,45 @@ impl Play {
 
     /// Whether time stands at the last stop, with no press left. Away from the stops, an open
     /// question or a rejected write ends a scenario too.
-    pub(crate) fn is_scenario_over(&self) -> bool {
+    pub fn is_scenario_over(&self) -> bool {
         let last = self.scenario().and_then(|scenario| scenario.stops.last());
         match self.reached_stop().zip(last) {
-            _ if self.asks_for_shortest() => false,
+            _ if self.asks_for_shortest() || self.mode == Mode::Unguided => false,
             Some((stop, last)) => stop.press.is_empty() && std::ptr::eq(stop, last),
             None => {
-                let rests_at_rejection =
-                    !self.state.playback.playing && self.tone() == Tone::Fenced;
-                self.open_question().is_some() || rests_at_rejection
+                let rests_at_rejection = !self.state.playback.playing
+                    && self.tone() == Tone::Fenced
+                    && self.asked_act().is_none();
+                self.open_question().is_some() || rests_at_rejection || self.has_played_past_end()
             }
         }
     }
 
-    /// Once a scenario is over: the tab, the name and the title of the next one.
-    pub fn next_scenario(&self) -> Option<(usize, &str, &str)> {
-        let mut rest = self
-            .file
-            .scenarios
-            .iter()
-            .skip_while(|scenario| scenario.variant != self.scenario_name());
-        let (this, next) = (rest.next()?, rest.next()?);
-        let title = if next.tab == this.tab {
-            &next.title
-        } else {
-            &self.file.lesson.variants[next.tab].title
-        };
-        self.is_scenario_over().then_some((next.tab, &next.variant, title))
+    /// Whether the learner has let a first story's run go on beyond its last stop.
+    fn has_played_past_end(&self) -> bool {
+        let last = self.stops().next_back().filter(|stop| stop.press.is_empty());
+        !self.is_free() && last.is_some_and(|stop| Some(stop.event) < self.state.head.event)
     }
 
-    /// The lesson that follows once the last scenario is over.
-    pub fn next_lesson(&self) -> Option<&NextLesson> {
-        let lesson = self.scenario()?.then.as_ref()?;
-        (self.is_scenario_over() && self.next_scenario().is_none()).then_some(lesson)
+    /// Where the main button leads once a story is over. The first stories lead from one to the
+    /// next. Any other scenario leads on only if it names a lesson.
+    pub fn next(&self) -> Option<Next<'_>> {
+        let scenario = self.scenario()?;
+        let lesson = scenario.then.as_ref().map(Next::Lesson);
+        if self.mode == Mode::Comparison {
+            return lesson.or(Some(Next::Course));
+        }
+        if !self.is_scenario_over() {
+            return None;
+        }
+        let tabs = &self.file.lesson.variants;
+        let next_tab =
+            (scenario.tab + 1..tabs.len()).find(|tab| self.file.first_story(*tab).is_some());
+        match next_tab {
+            _ if scenario.variant != tabs[scenario.tab].name => lesson,
+            Some(tab) => Some(Next::Tab(tab, &tabs[tab].title)),
+            None if self.file.comparison.is_some() => Some(Next::Comparison),
+            None => lesson,
+        }
     }
 }

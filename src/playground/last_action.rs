@@ -56,12 +56,22 @@ fn faults(state: &State) -> Vec<LastAction> {
         // placed it.
         let event = run.record.event(began).message().map_or(began, |id| run.record.sending(id));
         let is_newest = before.is_some_and(|before| !before.contains(text));
+        // If the last action only ended this fault, then starting it was an earlier action.
+        let is_same = |old: &String| without_length(old) == without_length(text);
+        let has_just_begun = is_newest && !before.is_some_and(|before| before.iter().any(is_same));
         if Some(event.0) <= state.head.event {
-            let (words, at) = (fault.by_learner(), run.record.event(event).at);
-            // If the last action only ended this fault, then starting it was an earlier action.
-            let is_same = |old: &String| without_length(old) == without_length(text);
-            let is_newest = is_newest && !before.is_some_and(|before| before.iter().any(is_same));
+            let (mut words, at) = (fault.by_learner(), run.record.event(event).at);
+            // A pause that is tried on another lock comes with its length, so nobody has ended it.
+            let length = edit.lasts.filter(|length| *length < run.compiled.plan.until);
+            let length = length.filter(|_| has_just_begun && edit.is_stop());
+            if let Some(length) = length {
+                words = format!("You paused {} for {}.", fault.object, narrate::span(length));
+            }
+            let is_newest = has_just_begun;
             actions.push(LastAction { words, since: event.0, is_fault: true, at, is_newest });
+            if length.is_some() {
+                continue;
+            }
         }
         let end = end_of(run, edit, began)
             .filter(|(_, since, _)| edit.fault.word == "delay" || Some(*since) <= state.head.event);

@@ -9,6 +9,7 @@
 //! | the scenarios | `lessons/playground.toml` |
 //! | what a scenario can say | `scenario_file.rs`, `stop_file.rs` |
 //! | how a play follows its scenario | `guidance.rs` |
+//! | the stop that compares the tabs | `comparison.rs`, `comparison_runs.rs` |
 //! | what a clicker does | `clicker.rs` |
 //! | what the caption asks for | `caption.rs` |
 //! | the clients that a learner adds | `tab.rs` |
@@ -20,6 +21,8 @@ mod beat_subjects;
 mod caption;
 mod check;
 mod clicker;
+mod comparison;
+mod comparison_runs;
 mod free_caption;
 mod guidance;
 mod guide;
@@ -27,6 +30,7 @@ mod last_action;
 mod link;
 mod main_button;
 pub mod markup;
+mod mode;
 mod play;
 mod scenario;
 mod scenario_file;
@@ -37,7 +41,10 @@ mod tab;
 
 pub use caption::{Words, words};
 pub use check::check;
+pub use comparison::Comparison;
+pub use guidance::Next;
 pub use link::{Linked, ROUTE};
+pub use mode::Mode;
 pub use play::{Play, Press};
 pub use scenario::Playground;
 pub use simulated::Simulated;

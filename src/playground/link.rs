@@ -4,9 +4,9 @@ use lockscope_core::run::{Link, node_ids};
 use lockscope_core::systems::Registry;
 use lockscope_lesson::Lesson;
 use lockscope_state::address::Route;
-use lockscope_state::model::View;
-use lockscope_state::{Destination, State};
+use lockscope_state::{Destination, Shown, State};
 
+use crate::mode::Mode;
 use crate::tab::tab_of;
 
 /// The start of each link's route.
@@ -14,14 +14,16 @@ pub const ROUTE: &str = "#/play?";
 /// The same in the form that [`Link`] knows.
 const AS_LESSON: &str = "#/lesson/play?";
 const ID: &str = "play";
-/// The `part` of a link that was made after the guided round.
-const FREE: &str = "free";
+/// The values of a link's `part`. A link without one opens in `Mode::Story`.
+const PARTS: [(Mode, &str); 3] =
+    [(Mode::StoryWithControls, "free"), (Mode::Unguided, "own"), (Mode::Comparison, "compare")];
 
 /// What a link asks for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Linked {
     pub(crate) place: Destination,
-    pub(crate) is_free: bool,
+    pub(crate) mode: Mode,
+    pub(crate) picture: Option<Shown>,
 }
 
 impl Linked {
@@ -29,7 +31,10 @@ impl Linked {
     pub fn read(route: &str) -> Option<Linked> {
         let route = format!("{AS_LESSON}{}", route.strip_prefix(ROUTE)?);
         let Route::Lesson { place, .. } = Route::parse(&route) else { return None };
-        let is_free = place.part.is_some();
+        let mode = place.part.as_deref().map_or(Mode::Story, |part| {
+            let known = PARTS.into_iter().find(|(_, word)| *word == part);
+            known.map_or(Mode::StoryWithControls, |(mode, _)| mode)
+        });
         // The start page has neither a workbench nor a class view.
         let (workbench, every_message, present) = Default::default();
         let place = Destination {
@@ -40,7 +45,7 @@ impl Linked {
             present,
             ..place
         };
-        Some(Linked { place, is_free })
+        Some(Linked { place, mode, picture: Shown::in_route(&route) })
     }
 
     /// The edition of the playground's file that the link was made on.
@@ -55,16 +60,16 @@ impl Linked {
 }
 
 /// An unfinished pause stays unfinished, so the receiver can wake the client.
-pub(crate) fn write(state: &State, is_free: bool) -> String {
+pub(crate) fn write(state: &State, mode: Mode) -> String {
     let (lesson, seed) = (&state.lesson, state.lesson.scenario.seed);
     let link = Link {
         lesson: ID.into(),
         variant: Some(lesson.variants[state.variant].name.clone()),
         seed: (seed != state.own_seed).then_some(seed),
         time: Some(state.head.at),
-        part: is_free.then(|| FREE.into()),
+        part: PARTS.into_iter().find(|(known, _)| *known == mode).map(|(_, word)| word.into()),
         edits: (!state.edits.is_empty()).then(|| state.edits.clone()),
-        view: (state.selection.view == View::Diagram).then(|| View::Diagram.word().into()),
+        view: state.picture_word().map(String::from),
         ..Link::default()
     };
     let nodes = node_ids(&state.show.run.compiled.scenario, &Registry::standard());

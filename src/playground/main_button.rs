@@ -6,6 +6,8 @@ use lockscope_core::sim::Micros;
 use lockscope_narrate::name_in_sentence;
 use lockscope_state::{Action, strings};
 
+use crate::guidance::Next;
+use crate::mode::Mode;
 use crate::play::{Play, Press};
 
 impl Play {
@@ -16,11 +18,13 @@ impl Play {
 
     /// The words on the button. `None` while time runs and nothing is asked for.
     pub fn main_label(&self) -> Option<String> {
-        if let Some((.., title)) = self.next_scenario() {
-            return Some(format!("{} {title}", strings::playground::NEXT));
-        }
-        if let Some(lesson) = self.next_lesson() {
-            return Some(strings::next_slide(&lesson.title));
+        if let Some(next) = self.next() {
+            return Some(match next {
+                _ if self.mode == Mode::Comparison => strings::playground::START_COURSE.into(),
+                Next::Tab(_, title) => strings::next_slide(title),
+                Next::Lesson(lesson) => strings::next_slide(&lesson.title),
+                Next::Comparison | Next::Course => strings::playground::COMPARE.into(),
+            });
         }
         if let Some(act) = self.offered_act() {
             return Some(self.act_label(act));
@@ -71,6 +75,7 @@ impl Play {
 
     pub(crate) fn press_main(&self, now: Micros) -> Play {
         match self.offered_act() {
+            _ if self.next().is_some() => self.forward(),
             Some(act) => self.after(Action::Hand(act, now.max(self.state.head.at))),
             None if self.asks_for_shortest() => self.forward(),
             None if self.state.at_end() && !self.asks_for_switch() => self.press(Press::Again, now),

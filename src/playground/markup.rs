@@ -9,6 +9,7 @@ use lockscope_state::caption_markup::caption_markup;
 use lockscope_state::strings::playground as strings;
 
 use crate::caption::Words;
+use crate::mode::Mode;
 use crate::play::Play;
 
 /// A button that the page finds by its `press`.
@@ -18,9 +19,11 @@ pub fn button(class: &str, press: &str, words: &str) -> Element {
 
 /// One tab for each variant of the file.
 pub fn tabs(play: &Play, chosen: usize) -> Element {
+    // The comparison is about all of them.
+    let chosen = Some(chosen).filter(|_| play.mode != Mode::Comparison);
     let tabs = play.file.lesson.variants.iter().enumerate().map(|(index, variant)| {
         let tab = button("", "tab", &isolated(&variant.title)).with("data-tab", index);
-        tab.with("aria-pressed", index == chosen)
+        tab.with("aria-pressed", Some(index) == chosen)
     });
     tag("div", "play-tabs", tabs).with("role", "group").with("aria-label", "Lock service")
 }
@@ -30,6 +33,7 @@ pub fn switch(play: &Play) -> Element {
     let (run, is_on) = (&play.state.show.run, play.is_checking());
     let how = match fix::check_for(run) {
         Check::Version => "by version: there is no token".into(),
+        Check::TOKEN if !play.is_free() => "by fencing token".into(),
         check => fix::subtitle(run, check),
     };
     // The mechanism describes the switch, and is no part of its name.
@@ -55,12 +59,30 @@ pub fn caption(play: &Play, words: &Words) -> Element {
     caption
 }
 
-/// The ways out of the guided round: into free play or back, and down to the course.
-pub fn ways(play: &Play) -> Element {
-    let first = if play.is_free {
-        button("quietly", "again", strings::START_AGAIN)
-    } else {
-        button("quietly", "free", strings::PLAY_FREELY)
-    };
-    tag("div", "play-ways", [first, button("quietly", "course", strings::TO_COURSE)])
+/// The page's lead, with links to the article, if the site has one, and down to the course.
+pub fn lead(lead: &str, article: Option<&str>) -> Element {
+    let article = article.map(|href| text_tag("a", "", strings::ARTICLE).with("href", href));
+    let links = tag("p", "", article).holding([button("link", "course", strings::TO_COURSE)]);
+    tag("div", "play-lead", [text_tag("p", "", lead), links])
+}
+
+/// The buttons that lead into free play, and back to the start of the story once the learner has left it.
+pub fn ways_out(play: &Play) -> Vec<Element> {
+    let has_left_story = play.is_free() || !play.state.is_guided();
+    let again = has_left_story.then(|| button("quietly", "again", strings::START_AGAIN));
+    let free = (!play.is_free()).then(|| button("quietly", "free", strings::PLAY_FREELY));
+    again.into_iter().chain(free).collect()
+}
+
+/// In free play, the buttons that try the run's pause on each of the other locks.
+pub fn other_locks(play: &Play, shown: usize) -> Option<Element> {
+    play.finished_pause().filter(|_| play.is_free() && play.file.lesson.variants.len() > 1)?;
+    let others = play.file.lesson.variants.iter().enumerate().filter(|(tab, _)| *tab != shown);
+    let buttons = others.map(|(tab, variant)| {
+        let name = format!("{} {}", strings::SAME_PAUSE, variant.title);
+        let button = button("link", "same-pause", &isolated(&variant.title));
+        button.with("data-tab", tab).with("aria-label", name)
+    });
+    let lead = text_tag("span", "", strings::SAME_PAUSE).with("aria-hidden", "true");
+    Some(tag("p", "play-others", [lead]).holding(buttons))
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockscope_cluster::{Act, Controls, Options, fix, hand};
+use lockscope_cluster::{Act, Controls, Options, RowFault, fix, hand};
 use lockscope_core::internal::Check;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::NodeKind;
@@ -12,11 +12,13 @@ use lockscope_lesson::{Defence, SourceText, Variant};
 use lockscope_narrate::Tone;
 use lockscope_player::StepSize;
 use lockscope_state::action::{EditAction, PageAction, PlaybackAction};
-use lockscope_state::{Action, State, own_edits};
+use lockscope_state::{Action, Shown, State, own_edits};
 
+use crate::comparison_runs::pause_before_write;
 use crate::free_caption::free_caption;
 use crate::guide::{Chance, first_moment, offered_chance};
 use crate::link::{self, Linked};
+use crate::mode::Mode;
 use crate::scenario::{Playground, SWITCH, Stop};
 use crate::simulated::Simulated;
 use crate::tab;
@@ -29,7 +31,7 @@ const LAST_SECONDS: Micros = Micros::from_secs(15);
 pub enum Press {
     /// Turns the rejection of stale writes on or off.
     Switch,
-    /// Ends the guided round.
+    /// Leaves the story for free play.
     Free,
     /// Lets one more client start now.
     AddClient,
@@ -48,15 +50,17 @@ pub enum Press {
 pub struct Play {
     /// The run, the playhead and all else that a lesson's stage has too.
     pub state: Rc<State>,
-    /// The guided round is over, so all controls are there.
-    pub is_free: bool,
+    /// How much the learner is guided.
+    pub mode: Mode,
+    /// Whether *Reject stale writes* has been on. Its switch then stays, even if it is off again.
+    pub(crate) has_checked: bool,
     pub(crate) file: Rc<Playground>,
 }
 
 impl Play {
     /// A tab at its first moment. `None` if the tab's system has not loaded, or no client reads.
-    pub fn open(file: &Rc<Playground>, tab: usize, is_free: bool) -> Option<Play> {
-        Play::of(Simulated { is_free, ..Simulated::of_tab(file, tab)? })
+    pub fn open(file: &Rc<Playground>, tab: usize, mode: Mode) -> Option<Play> {
+        Play::of(Simulated { mode, ..Simulated::of_tab(file, tab)? })
     }
 
     /// The moment of a link, with time stopped. The state's notes name what did not fit.
@@ -65,12 +69,34 @@ impl Play {
     }
 
     /// Creates the play for a run that is already simulated. `None` if no client reads.
-    pub fn of(Simulated { mut state, file, is_free, is_linked }: Simulated) -> Option<Play> {
+    pub fn of(Simulated { mut state, file, mode, picture, is_linked }: Simulated) -> Option<Play> {
         let text = fix::edit(&state.show.run);
         let edit = SourceText { text, ..SourceText::default() };
         Rc::make_mut(&mut state.lesson).defences = vec![Defence { title: fix::TITLE.into(), edit }];
-        let play = Play { state: Rc::new(state), is_free, file }.with_guidance();
+        if let Some(picture) = picture {
+            state = state.with_picture(picture);
+        }
+        let can_open = mode != Mode::Comparison || file.comparison.is_some();
+        let mode = if can_open { mode } else { Mode::Story };
+        let play = Play { state: Rc::new(state), mode, has_checked: false, file }.with_guidance();
         if is_linked { Some(play) } else { play.started() }
+    }
+
+    /// Whether all controls are offered.
+    pub fn is_free(&self) -> bool {
+        self.mode.is_free()
+    }
+
+    /// Returns a copy of the play in another mode.
+    #[must_use]
+    pub fn in_mode(&self, mode: Mode) -> Play {
+        Play { mode, ..self.clone() }.with_guidance()
+    }
+
+    /// Whether the panel has the switch *Reject stale writes*. A first story turns it on with the
+    /// main button.
+    pub fn offers_switch(&self) -> bool {
+        self.is_free() || self.has_checked && self.mode != Mode::Comparison
     }
 
     /// Whether the switch is on.
@@ -92,13 +118,13 @@ impl Play {
 
     /// The route of a link to this moment.
     pub fn link(&self) -> String {
-        link::write(&self.state, self.is_free)
+        link::write(&self.state, self.mode)
     }
 
     /// The chance to pause a client that the guided round offers next.
     pub(crate) fn chance(&self) -> Option<Chance> {
         let State { show, head, .. } = &*self.state;
-        let is_needed = !self.is_free && show.cluster().outcomes().is_empty();
+        let is_needed = !self.is_free() && show.cluster().outcomes().is_empty();
         is_needed.then(|| offered_chance(&show.run, *head)).flatten()
     }
 
@@ -153,7 +179,7 @@ impl Play {
     pub fn options(&self) -> Options {
         let (usual, asked) = (self.state.options_for_cluster(true), self.asked_act());
         Options {
-            controls: if self.is_free { Controls::All } else { Controls::Few },
+            controls: if self.is_free() { Controls::All } else { Controls::Few },
             more_faults: false,
             clocks: false,
             invited: match asked {
@@ -178,20 +204,40 @@ impl Play {
         Play { state: Rc::new(self.state.with_diagram_hidden(is_hidden)), ..self.clone() }
     }
 
+    /// Returns a copy of the play after a press on one of the tabs above the pictures.
+    #[must_use]
+    pub fn with_picture(&self, choice: Shown) -> Play {
+        Play { state: Rc::new(self.state.with_picture(choice)), ..self.clone() }
+    }
+
     /// The play after an action of the stage.
     #[must_use]
     pub fn after(&self, action: Action) -> Play {
         match action {
+            Action::Hand(act, now) if let Some(fault) = self.scripted_pause(act) => {
+                let plays = self.state.playback.playing || self.reached_stop().is_some();
+                self.reduce(Action::Hand(Act::AtRow { fault, plays }, now))
+            }
             // An early pause counts as the first stop's. At its own time it would make a run without beats.
             Action::Hand(act, _) if let Some(stop) = self.stop_asking_for(act) => {
                 self.at_stop(stop).reduce(Action::Hand(act, stop.at(&self.state)))
             }
             Action::Hand(Act::AtRow { .. }, _) => {
-                Play { is_free: true, ..self.clone() }.reduce(action)
+                let mode = if self.is_free() { self.mode } else { Mode::StoryWithControls };
+                Play { mode, ..self.clone() }.reduce(action)
             }
             Action::Drag(_) if !self.state.timing().is_shown => self.reduce(action).at_answer(),
             _ => self.reduce(action),
         }
+    }
+
+    /// The story's pause before a write, if `act` pauses that client and the write is still to come.
+    /// In free play, a pause that no stop has asked for takes effect at once instead.
+    fn scripted_pause(&self, act: Act) -> Option<RowFault> {
+        let stop = self.stops().find(|stop| stop.act() == Some(act))?;
+        let fault = stop.pause_before_write()?;
+        let is_ahead = Some(fault.event(&self.state.show.run)?.0) > self.state.head.event;
+        (is_ahead && (!self.is_free() || self.asked_act() == Some(act))).then_some(fault)
     }
 
     fn stop_asking_for(&self, act: Act) -> Option<&Stop> {
@@ -264,22 +310,24 @@ impl Play {
         self.after(Action::Playback(action))
     }
 
-    /// The first rejection ends the guided round.
+    /// A tab without a story has nothing to lead on to, so its first rejection opens free play.
     fn with(&self, state: State) -> Play {
-        let cluster = state.show.cluster();
-        let mut seen = cluster.outcomes().iter().filter(|event| Some(**event) <= state.head.event);
-        let has_rejected = seen.any(|event| {
-            matches!(
-                state.show.run.record.event(EventId(*event)).note(),
-                Some(Testimony::Reject(..))
-            )
-        });
-        Play {
-            state: Rc::new(state),
-            is_free: self.is_free || has_rejected,
-            file: self.file.clone(),
-        }
-        .with_guidance()
+        let next = Play { state: Rc::new(state), ..self.clone() };
+        let is_over = next.mode == Mode::Story && next.scenario().is_none() && next.has_rejected();
+        Play { mode: if is_over { Mode::StoryWithControls } else { next.mode }, ..next }
+            .with_guidance()
+    }
+
+    /// Whether the storage has rejected a request so far.
+    pub(crate) fn has_rejected(&self) -> bool {
+        let State { show, head, .. } = &*self.state;
+        let is_rejection = |event: &u32| {
+            matches!(show.run.record.event(EventId(*event)).note(), Some(Testimony::Reject(..)))
+        };
+        show.cluster()
+            .outcomes()
+            .iter()
+            .any(|event| Some(*event) <= head.event && is_rejection(event))
     }
 
     /// The play after a press on one of its own controls. `now` is the time on screen.
@@ -287,7 +335,7 @@ impl Play {
     pub fn press(&self, press: Press, now: Micros) -> Play {
         let next = match press {
             Press::Switch => Some(self.switched()),
-            Press::Free => Some(Play { is_free: true, ..self.clone() }),
+            Press::Free => Some(self.in_mode(Mode::Unguided)),
             Press::AddClient => self.with_client(now.max(self.state.head.at)),
             Press::Again => self.again(),
             Press::Forward => Some(self.forward()),
@@ -333,6 +381,30 @@ impl Play {
         Some(if state.playback.playing { next.playing(PlaybackAction::Play) } else { next })
     }
 
+    /// The length of the pause that the learner could try on another lock. It must have ended.
+    pub fn finished_pause(&self) -> Option<Micros> {
+        let compiled = &self.state.show.run.compiled;
+        let pause = &compiled.edits[self.state.timed_fault()?.edit];
+        pause.lasts.filter(|length| pause.is_stop() && *length < compiled.plan.until)
+    }
+
+    /// This tab's own run with a pause as long as that of `other`, before the first client's write.
+    /// It opens at the result, and takes the switch and the picture from `other`.
+    pub fn with_pause_of(&self, other: &Play) -> Option<Play> {
+        let run = &self.state.show.run;
+        let mut edits = own_edits(&self.state.lesson, 0);
+        let index = edits.len();
+        edits.push(pause_before_write(run, other.finished_pause()?)?);
+        edits.extend(other.is_checking().then(|| fix::edit(run)));
+        let mut state = (*self.state).clone();
+        state.end_puzzle();
+        state = state.at_result(0, &edits, Some(index));
+        if let Some(picture) = other.state.chosen_picture() {
+            state = state.with_picture(picture);
+        }
+        Some(Play { mode: Mode::Unguided, ..self.clone() }.with(state))
+    }
+
     fn with_variant(&self, variant: Variant, edits: Vec<String>, at: Micros) -> Play {
         let mut state = (*self.state).clone();
         let index = state.lesson.variant_index(&variant.name).unwrap_or_else(|| {
@@ -360,10 +432,11 @@ impl Play {
     fn restarted(&self, name: &str, settings: Vec<String>) -> Option<Play> {
         let variant = tab::named(&self.file, &self.state.lesson, name)?;
         let edits = variant.edits.iter().map(|edit| edit.text.clone()).chain(settings).collect();
-        let mut before = self.clone();
+        let is_first = variant.name == self.state.lesson.variants[0].name;
+        let mode = if is_first { self.mode.for_new_story() } else { Mode::StoryWithControls };
+        let mut before = Play { mode, ..self.clone() };
         Rc::make_mut(&mut before.state).end_puzzle();
-        let next = before.with_variant(variant, edits, Micros::ZERO);
-        Play { is_free: self.is_free || next.state.variant > 0, ..next }.started()
+        before.with_variant(variant, edits, Micros::ZERO).started()
     }
 
     /// Goes to the scenario's first moment, and plays unless that is a stop.

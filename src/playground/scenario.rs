@@ -1,12 +1,14 @@
 //! A playground as the page gets it: its tabs, and their scenarios with the place of each stop.
 
-use lockscope_cluster::{Act, Caption};
-use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_cluster::{Act, Caption, RowFault};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_lesson::{self as lesson, Lesson, NextLesson};
 use lockscope_narrate::Tone;
 use lockscope_player::StageBeat;
 use lockscope_state::{Leg, State};
 use serde::{Deserialize, Serialize};
+
+use crate::comparison::Comparison;
 
 /// The press on *Reject stale writes*.
 pub(crate) const SWITCH: &str = "switch";
@@ -17,6 +19,8 @@ pub struct Playground {
     /// Each of its variants is a tab.
     pub lesson: Lesson,
     pub(crate) scenarios: Vec<Scenario>,
+    /// The stop that follows the tabs' first stories, if they can be compared.
+    pub(crate) comparison: Option<Comparison>,
 }
 
 /// A run, and the presses that it asks for.
@@ -41,6 +45,9 @@ pub(crate) struct Scenario {
     /// fault duration that does harm.
     #[serde(default)]
     pub is_puzzle: bool,
+    /// Whether the pictures leave out commands, and tokens until the storage compares them.
+    #[serde(default)]
+    pub is_plain: bool,
     pub stops: Vec<Stop>,
 }
 
@@ -61,6 +68,8 @@ pub(crate) struct Stop {
     pub ask: String,
     /// The text of an [`Act`], [`SWITCH`], or nothing.
     pub press: String,
+    /// If the press is a pause that waits for the client's next write: the number of that message.
+    pub before_write: Option<u32>,
     /// The captions on the way here.
     pub beats: Vec<ScenarioBeat>,
 }
@@ -82,20 +91,22 @@ pub(crate) struct ScenarioBeat {
 struct Packed {
     #[serde(default)]
     scenarios: Vec<Scenario>,
+    comparison: Option<Comparison>,
 }
 
 impl Playground {
-    /// The JSON that the page fetches: a packed lesson with one more key.
+    /// The JSON that the page fetches: a packed lesson with two more keys.
     pub fn pack(&self) -> String {
         let mut packed = serde_json::json!(self.lesson);
         packed["scenarios"] = serde_json::json!(self.scenarios);
+        packed["comparison"] = serde_json::json!(self.comparison);
         packed.to_string()
     }
 
     /// Reads what [`Playground::pack`] has written.
     pub fn unpack(text: &str) -> Option<Playground> {
-        let Packed { scenarios } = serde_json::from_str(text).ok()?;
-        Some(Playground { lesson: lesson::unpack(text).ok()?, scenarios })
+        let Packed { scenarios, comparison } = serde_json::from_str(text).ok()?;
+        Some(Playground { lesson: lesson::unpack(text).ok()?, scenarios, comparison })
     }
 
     /// The name and the title of each scenario of a tab.
@@ -122,6 +133,11 @@ impl Playground {
     pub(crate) fn scenario(&self, variant: &str) -> Option<&Scenario> {
         self.scenarios.iter().find(|own| own.variant == variant)
     }
+
+    /// The scenario with which a tab opens.
+    pub(crate) fn first_story(&self, tab: usize) -> Option<&Scenario> {
+        self.scenario(&self.lesson.variants.get(tab)?.name)
+    }
 }
 
 impl Stop {
@@ -144,6 +160,11 @@ impl Stop {
 
     pub fn act(&self) -> Option<Act> {
         Act::parse(&self.press)
+    }
+
+    /// The fault that this stop's press makes, if that is a pause just before a write.
+    pub fn pause_before_write(&self) -> Option<RowFault> {
+        self.before_write.map(|write| RowFault::PauseBeforeCall(MsgId(write)))
     }
 
     /// Its time, given the state of its run.

@@ -18,7 +18,7 @@ use crate::tab;
 
 /// The title of a tab's own run, if the file gives it none.
 const GUIDED_ROUND: &str = "The holder pauses";
-/// A phone has room for this many letters under the stage.
+/// A phone has room for this many letters below its picture.
 const MOST_LETTERS: usize = 200;
 
 #[derive(Deserialize)]
@@ -40,6 +40,7 @@ struct WrittenScenario {
     opening: String,
     diagram: bool,
     find_shortest: bool,
+    plain: bool,
     then: Option<String>,
     stops: Vec<Spanned<WrittenStop>>,
 }
@@ -47,7 +48,7 @@ struct WrittenScenario {
 impl Playground {
     /// A playground whose tabs have no scenarios yet.
     pub fn of(lesson: Lesson) -> Playground {
-        Playground { lesson, scenarios: Vec::new() }
+        Playground { lesson, scenarios: Vec::new(), comparison: None }
     }
 
     /// Adds the scenarios in a file's text, each after those of its tab. Returns warnings.
@@ -226,6 +227,7 @@ impl WrittenScenario {
             then: self.then.clone().map(|id| NextLesson { title: id.clone(), id }),
             needs_diagram: self.diagram,
             is_puzzle: self.find_shortest,
+            is_plain: self.plain,
             ..Scenario::default()
         })
     }

@@ -5,9 +5,10 @@
 use std::rc::Rc;
 
 use lockscope_lesson::{Lesson, PictureKind};
-use lockscope_state::{Destination, State};
+use lockscope_state::{Destination, Shown, State};
 
 use crate::link::Linked;
+use crate::mode::Mode;
 use crate::scenario::Playground;
 use crate::tab;
 
@@ -16,7 +17,8 @@ use crate::tab;
 pub struct Simulated {
     pub(crate) state: State,
     pub(crate) file: Rc<Playground>,
-    pub(crate) is_free: bool,
+    pub(crate) mode: Mode,
+    pub(crate) picture: Option<Shown>,
     /// Whether a link has chosen the run and the moment.
     pub is_linked: bool,
 }
@@ -25,7 +27,13 @@ impl Simulated {
     /// A tab's first scenario. `None` if the tab's system has not loaded.
     pub fn of_tab(file: &Rc<Playground>, tab: usize) -> Option<Simulated> {
         let state = open(tab::lesson_of(&file.lesson, tab)?, &Destination::default())?;
-        Some(Simulated { state, file: file.clone(), is_free: false, is_linked: false })
+        Some(Simulated {
+            state,
+            file: file.clone(),
+            mode: Mode::Story,
+            picture: None,
+            is_linked: false,
+        })
     }
 
     /// Simulates the run that a link describes. `None` if it cannot be opened.
@@ -41,7 +49,8 @@ impl Simulated {
             }
         }
         let state = open(lesson, &linked.place)?;
-        Some(Simulated { state, file: file.clone(), is_free: linked.is_free, is_linked: true })
+        let Linked { mode, picture, .. } = *linked;
+        Some(Simulated { state, file: file.clone(), mode, picture, is_linked: true })
     }
 }
 

@@ -4,10 +4,10 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use lockscope_cluster::{Act, Moment, Side, fix, hand, message_named};
+use lockscope_cluster::{Act, Moment, RowFault, Side, fix, hand, message_named};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_lesson::{Assertion, Lesson, SourceText, Variant, anchor};
 use lockscope_state::shown_run::simulated;
 use serde::Deserialize;
@@ -16,6 +16,8 @@ use toml::Spanned;
 use crate::beat_subjects::{is_call, nodes_of_beat};
 use crate::scenario::{SWITCH, ScenarioBeat, Stop};
 
+/// The end of a press such as `pause client-a before write`.
+const BEFORE_WRITE: &str = " before write";
 const MOST_WORDS: usize = 10;
 const LONGEST_BEAT: Micros = Micros::from_secs(30);
 
@@ -49,6 +51,8 @@ struct WrittenBeat {
     at: String,
     says: String,
     lasts: Option<String>,
+    #[serde(default)]
+    folded: bool,
 }
 
 impl WrittenStop {
@@ -157,9 +161,9 @@ impl Playing {
             beats.push(placed);
         }
         let ends = Vec::from_iter(beats.iter().skip(1).map(|beat| beat.event).chain([event]));
-        for (beat, end) in beats.iter_mut().zip(ends) {
+        for ((beat, end), source) in beats.iter_mut().zip(ends).zip(&written.beats) {
             beat.nodes = nodes_of_beat(run, beat.event..end, &beat.title);
-            subjects.push(beat.event);
+            subjects.extend((!source.get_ref().folded).then_some(beat.event));
         }
         let [title, text, ask] = [&written.title, &written.text, &written.ask].map(String::clone);
         let settings = &run.compiled.settings;
@@ -173,11 +177,12 @@ impl Playing {
             text,
             ask,
             press: String::new(),
+            before_write: None,
             beats,
         };
         self.since = self.moment.at;
         if let Some(press) = &written.press {
-            stop.press = self.press(press.get_ref(), id).map_err(|why| Mistake::at(press, why))?;
+            self.press(&mut stop, press.get_ref(), id).map_err(|why| Mistake::at(press, why))?;
         }
         Ok(stop)
     }
@@ -203,19 +208,38 @@ impl Playing {
         Ok(id)
     }
 
-    /// Does a press, and returns its packed form.
-    fn press(&mut self, words: &str, event: EventId) -> Result<String, String> {
+    /// Does a stop's press, and stores it in the stop in the form that the page reads.
+    fn press(&mut self, stop: &mut Stop, words: &str, event: EventId) -> Result<(), String> {
         if words == SWITCH {
             self.edits.push(fix::edit(&self.run));
             (self.run, self.moment) = (simulate(&self.lesson, &self.edits)?, Moment::default());
-            return Ok(SWITCH.into());
+            stop.press = SWITCH.into();
+            return Ok(());
         }
-        let act = self.act(words, event)?;
+        let pause = words.strip_suffix(BEFORE_WRITE).filter(|_| words.starts_with("pause "));
+        let mut act = self.act(pause.unwrap_or(words), event)?;
+        stop.press = act.text();
+        if let (Some(_), Act::Pause(client)) = (pause, act) {
+            let (sent, write) =
+                self.next_write(client).ok_or("this client writes nothing after this stop")?;
+            stop.before_write = Some(write.0);
+            act = Act::AtRow { fault: RowFault::PauseBeforeCall(write), plays: true };
+            self.moment = Moment::at(&self.run, sent);
+        }
         let pressed = act.apply(&self.run, &self.edits, self.moment);
         let (edits, at) = pressed.ok_or_else(|| format!("the press `{words}` changes nothing"))?;
         (self.run, self.edits) = (simulate(&self.lesson, &edits)?, edits);
         self.moment = Moment::at(&self.run, at);
-        Ok(act.text())
+        Ok(())
+    }
+
+    /// The time and the message of a client's first write after the current stop.
+    fn next_write(&self, client: ProcId) -> Option<(Micros, MsgId)> {
+        let mut later = self.run.record.events[self.moment.count()..].iter();
+        let write = later.find(|event| {
+            event.node == client && matches!(event.note(), Some(Testimony::Write(..)))
+        })?;
+        Some((write.at, write.message()?))
     }
 
     /// Reads a press such as `pause client-a`. `hold` takes the message that `event` sends.

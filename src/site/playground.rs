@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_lesson::{FileKind, Lesson, has_only_scenarios};
-use lockscope_playground::{Play, Playground, check};
+use lockscope_playground::{Mode, Play, Playground, check};
 
 use super::files::Files;
 use super::folder::{BUILT_IN_HINT, Folder, PLAYGROUND};
@@ -11,6 +11,8 @@ use super::lessons::complaint;
 
 /// The packed scenario, which the program fetches.
 pub const PACKED: &str = "playground.json";
+/// The first edition to which authors could add scenarios.
+const OLDEST_FALLBACK: u32 = 3;
 
 /// Reads a folder's playground, and plays its guided rounds and scenarios. `None` if it has none.
 /// A file with only scenarios adds to the playground of `built_in`.
@@ -45,15 +47,67 @@ pub fn read_file(
     if let Some(why) = folder.kind(name).refusal(&kinds, FileKind::Playground.noun()) {
         return Err(folder.blame(name, &why));
     }
-    let adds = is_addition(folder, name);
-    let (base, base_name) = if adds { (built_in, PLAYGROUND) } else { (folder, name) };
-    let mut file = Playground::of(runnable(base, base_name)?);
-    check(&file.lesson).map_err(|why| base.blame(base_name, &why))?;
-    if adds {
-        add_scenarios(&mut file, built_in, PLAYGROUND)?;
+    if is_addition(folder, name) {
+        return read_addition(folder, name, built_in, warnings);
     }
+    let mut file = Playground::of(runnable(folder, name)?);
+    check(&file.lesson).map_err(|why| folder.blame(name, &why))?;
     warnings.extend(add_scenarios(&mut file, folder, name)?);
     Ok(file)
+}
+
+/// Adds an author's scenarios to the built-in playground. Scenarios that were written for earlier
+/// runs may fail on today's, so they get the newest edition that they pass.
+fn read_addition(
+    folder: &Folder,
+    name: &str,
+    built_in: &Folder,
+    warnings: &mut Vec<String>,
+) -> Result<Playground, String> {
+    let mut file = Playground::of(runnable(built_in, PLAYGROUND)?);
+    add_scenarios(&mut file, built_in, PLAYGROUND)?;
+    let newest = file.lesson.edition;
+    let mistake = match add_scenarios(&mut file, folder, name) {
+        Ok(own) => {
+            warnings.extend(own);
+            return Ok(file);
+        }
+        Err(mistake) => mistake,
+    };
+    let Some(edition) = edition_passed(&folder.text(name)?.unwrap_or_default(), built_in, newest)
+    else {
+        return Err(mistake);
+    };
+    warnings.push(format!(
+        "{mistake}. The scenarios pass on edition {edition} of the built-in playground, so the \
+         site uses that. Correct them to get edition {newest}"
+    ));
+    let mut file = earlier_edition(built_in, edition)?.ok_or(mistake)?;
+    warnings.extend(add_scenarios(&mut file, folder, name)?);
+    Ok(file)
+}
+
+/// The newest built-in edition below `limit` on which the scenarios in `text` pass.
+fn edition_passed(text: &str, built_in: &Folder, limit: u32) -> Option<u32> {
+    (OLDEST_FALLBACK..limit).rev().find(|edition| {
+        let tabs = runnable(built_in, &earlier_name(*edition));
+        tabs.is_ok_and(|tabs| Playground::of(tabs).add_scenarios(text).is_ok())
+    })
+}
+
+fn earlier_name(edition: u32) -> String {
+    format!("earlier/playground-{edition}.toml")
+}
+
+/// An earlier edition of a folder's playground, with its own scenarios. `None` if it is not kept.
+fn earlier_edition(folder: &Folder, edition: u32) -> Result<Option<Playground>, String> {
+    let name = earlier_name(edition);
+    if folder.text(&name)?.is_none() {
+        return Ok(None);
+    }
+    let mut file = Playground::of(Lesson { edition, ..runnable(folder, &name)? });
+    add_scenarios(&mut file, folder, &name)?;
+    Ok(Some(file))
 }
 
 /// Returns the scenarios that a file adds to the built-in playground, as the variants of a lesson,
@@ -62,7 +116,13 @@ pub fn read_file(
 /// # Errors
 /// The file cannot be parsed, or a scenario cannot be started.
 pub fn runs_of_scenarios(text: &str, built_in: &Folder) -> Result<(Lesson, Vec<String>), String> {
-    Playground::of(runnable(built_in, PLAYGROUND)?).runs_of_scenarios(text)
+    let newest = runnable(built_in, PLAYGROUND)?;
+    let passes = Playground::of(newest.clone()).add_scenarios(text).is_ok();
+    let tabs = match (!passes).then(|| edition_passed(text, built_in, newest.edition)).flatten() {
+        Some(edition) => runnable(built_in, &earlier_name(edition))?,
+        None => newest,
+    };
+    Playground::of(tabs).runs_of_scenarios(text)
 }
 
 /// Whether a file only adds scenarios to the built-in playground, and defines no tabs.
@@ -96,10 +156,7 @@ fn add_earlier(
 ) -> Result<(), String> {
     let folder = if is_addition(own, PLAYGROUND) { built_in } else { own };
     for edition in 1..newest {
-        let name = format!("earlier/playground-{edition}.toml");
-        if folder.text(&name)?.is_some() {
-            let mut earlier = Playground::of(Lesson { edition, ..runnable(folder, &name)? });
-            add_scenarios(&mut earlier, folder, &name)?;
+        if let Some(mut earlier) = earlier_edition(folder, edition)? {
             if is_addition(own, PLAYGROUND) {
                 // Ignore errors: no link can exist to a scenario that never worked in this edition.
                 let _ = add_scenarios(&mut earlier, own, PLAYGROUND);
@@ -138,7 +195,9 @@ pub fn add(
             folder.shown(PLAYGROUND)
         ));
     }
+    file.compare_tabs();
     let file = Rc::new(file);
     add_earlier(folder, built_in, file.lesson.edition, files)?;
-    Ok(Play::open(&file, 0, false).inspect(|_| _ = files.insert(PACKED.into(), file.pack().into())))
+    Ok(Play::open(&file, 0, Mode::Story)
+        .inspect(|_| _ = files.insert(PACKED.into(), file.pack().into())))
 }

@@ -3,7 +3,7 @@
 //! the timing diagram.
 //! Those of `static/style/tools/` become `tools.css`, which only the tools' pages load.
 //! Those of `static/style/article/` become `article.css`, for the article and its figures.
-//! `home.css` and `playground.css` stay apart, because only the start page needs them.
+//! `home.css` and those of `static/style/playground/` stay apart, because only the start page needs them.
 
 use lockscope_diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
 use lockscope_state::layout::Layout;
@@ -26,9 +26,10 @@ const PICTURE_PARTS: [&str; 7] =
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
     name_layouts(files);
-    // The timing diagram and the articles both need the outcome band's rules. The first lesson does
-    // not, so they go into those two sheets instead of `style.css`.
+    // The timing diagram, the articles and the playground need the outcome band's rules. The first
+    // lesson does not, so they go into those three sheets instead of `style.css`.
     if let Some(band) = files.remove("style/band.css") {
+        files.insert("style/playground/band.css".into(), band.clone());
         files.insert("style/workbench/band.css".into(), band.clone());
         files.insert("style/article/band.css".into(), band);
     }
@@ -36,7 +37,7 @@ pub fn join(files: &mut Files) -> Result<(), String> {
     join_folder("style/tools/", TOOLS, files)?;
     join_folder("style/article/", ARTICLE, files)?;
     join_folder("style/home.css", HOME, files)?;
-    join_folder("style/playground.css", PLAYGROUND, files)?;
+    join_folder("style/playground/", PLAYGROUND, files)?;
     let is_for_pictures =
         |name: &str| PICTURE_PARTS.iter().any(|part| name.starts_with(&format!("style/{part}")));
     files.insert(PICTURES.into(), sheet_of(is_for_pictures, files)?);

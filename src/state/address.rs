@@ -6,6 +6,7 @@ use lockscope_lesson::{Lesson, Level, RACE_VIEW};
 
 use super::model::View;
 use super::open_link::nodes;
+use super::page_state::Shown;
 use super::script::Content;
 use super::selection::AS;
 use super::{Destination, State, own_edits};
@@ -38,7 +39,9 @@ impl Route {
         let edition = reading.edition();
         let (link, mut unread) = (reading.link, reading.unread);
         let perspective = link.view.as_deref().and_then(|v| v.strip_prefix(AS)).map(String::from);
+        let choice = link.view.as_deref().and_then(Shown::named);
         let view = match link.view.as_deref() {
+            _ if let Some(choice) = choice => choice.front(),
             Some("cluster" | "topology") => View::Cluster,
             Some("diagram" | RACE_VIEW) | None => View::Diagram,
             Some(_) if perspective.is_some() => View::Diagram,
@@ -68,7 +71,9 @@ impl Route {
             present: link.present,
             race: link.view.as_deref() == Some(RACE_VIEW),
             view,
-            names_view: link.view.as_deref() == Some(View::Diagram.word()) || view == View::Cluster,
+            names_view: choice.is_some()
+                || link.view.as_deref() == Some(View::Diagram.word())
+                || view == View::Cluster,
             perspective,
             level,
             mark: reading.mark,

@@ -7,7 +7,7 @@ use lockscope_diagram::is_crowd;
 use lockscope_player::StageBeat;
 
 use super::State;
-use super::page_state::Leg;
+use super::page_state::{HiddenDetails, Leg};
 
 impl State {
     /// Attaches a scenario's beats and stops to the shown run. Before the last of these stops, the
@@ -15,6 +15,19 @@ impl State {
     #[doc(hidden)]
     pub fn guide(&mut self, legs: Vec<Leg>) {
         Rc::make_mut(&mut self.show).page.legs = legs.into();
+        self.lay_out();
+    }
+
+    /// The details that the pictures leave out for now.
+    #[doc(hidden)]
+    pub fn hidden_details(&self) -> HiddenDetails {
+        self.show.page.hidden
+    }
+
+    /// Leaves these details out of the pictures, and shows all others.
+    #[doc(hidden)]
+    pub fn hide_details(&mut self, hidden: HiddenDetails) {
+        Rc::make_mut(&mut self.show).page.hidden = hidden;
         self.lay_out();
     }
 

@@ -37,6 +37,7 @@ pub mod other_edition;
 pub mod own_file;
 mod page;
 mod page_state;
+mod picture_choice;
 mod pictures;
 mod playback;
 pub mod playhead;
@@ -84,7 +85,7 @@ pub use lockscope_player::MOST_UNDO;
 pub use model::State;
 pub use open_link::{Destination, Terms};
 #[doc(hidden)]
-pub use page_state::{Leg, Puzzle, TimingView};
+pub use page_state::{HiddenDetails, Leg, Puzzle, Shown, TimingView};
 pub use playback::SPEEDS;
 pub use saved_work::Snapshot;
 pub use shown_run::own_edits;

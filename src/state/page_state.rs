@@ -45,11 +45,38 @@ pub struct TimingView {
     pub(crate) edit: Option<usize>,
 }
 
+/// What fills the stage.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Shown {
+    /// The cluster alone.
+    Cluster,
+    /// The sequence diagram alone.
+    Diagram,
+    /// Those two side by side.
+    Both,
+    /// The timing diagram.
+    Timing,
+    /// The algorithm's steps, because a phone has no room for them beside a picture.
+    Steps,
+}
+
+/// The details that a first story leaves out, because its words have not explained them yet.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct HiddenDetails {
+    /// Fencing tokens.
+    pub tokens: bool,
+    /// The commands on the cluster's wires, and a Redlock client's random value and validity time.
+    pub protocol: bool,
+}
+
 /// The additional state that is stored with the shown run.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct PageState {
     /// The stage has no sequence diagram beside its cluster.
     pub hides_diagram: bool,
+    /// The tab above the pictures that the learner pressed last, other than the timing diagram's.
+    pub chosen_picture: Option<Shown>,
+    pub hidden: HiddenDetails,
     /// The last stop at which playback paused.
     pub last_stop: Option<StoryStop>,
     /// The scenario's stops and beats for this run. Empty outside a scenario.

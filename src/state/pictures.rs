@@ -173,8 +173,14 @@ impl State {
         self.stage.stepped || self.workbench || self.tasks.level.is_some()
     }
 
+    /// Whether a first story leaves out the protocol's details. A step or a press on a folded row shows them.
+    fn hides_protocol(&self) -> bool {
+        self.show.page.hidden.protocol && !self.stage.stepped && self.show.view.opened.is_empty()
+    }
+
     pub(super) fn hides_deadlines(&self) -> bool {
-        self.shows_slide() && self.has_explained(Detail::Validity) == Some(false)
+        self.hides_protocol()
+            || self.shows_slide() && self.has_explained(Detail::Validity) == Some(false)
     }
 
     /// What the page asks of the cluster now.
@@ -192,7 +198,8 @@ impl State {
         let (explains, is_plain) =
             (self.explained_detail(), hides_details && !self.wants_details());
         Options {
-            hides_values: is_plain && explains != Some(Detail::Value),
+            hides_commands: self.hides_protocol(),
+            hides_values: self.hides_protocol() || is_plain && explains != Some(Detail::Value),
             hides_sums: is_plain && explains != Some(Detail::Validity),
             subjects: self.written_beat().map(|beat| beat.subjects.clone()).unwrap_or_default(),
             tokens: self.shows_tokens(),

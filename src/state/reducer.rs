@@ -122,12 +122,14 @@ impl State {
         let same = Rc::ptr_eq(&next.show.run, &self.show.run);
         if !same {
             next.reset_selection(self);
-            // A new run resets `PageState`. Carry over only the visible pictures and the puzzle.
-            next.set_diagram_hidden(self.show.page.hides_diagram);
-            let before = self.show.page.timing;
-            next.change_timing(|timing| {
-                (timing.is_shown, timing.puzzle) = (before.is_shown, before.puzzle);
-            });
+            // A new run resets `PageState`. Carry over only what the pictures show, and the puzzle.
+            let before = &self.show.page;
+            let page = &mut Rc::make_mut(&mut next.show).page;
+            page.hides_diagram = before.hides_diagram;
+            page.chosen_picture = before.chosen_picture;
+            page.hidden = before.hidden;
+            page.timing.is_shown = before.timing.is_shown;
+            page.timing.puzzle = before.timing.puzzle;
         }
         next.player().note_seen(self.head, &self.playback, same);
         next.notice_the_goal();

@@ -25,8 +25,8 @@ impl State {
             return Some(format!("{AS}{}", self.show.run.names().node(perspective.node).id));
         }
         let view = self.selection.view;
-        if !self.shows_tools() {
-            return (view != self.lessons_view()).then(|| view.word().into());
+        if !self.shows_tools() || self.timing().is_shown {
+            return self.picture_word().map(String::from);
         }
         // Released addresses of the workbench name no view for the dense diagram, and call the
         // picture of one moment the topology.

@@ -100,6 +100,7 @@ impl State {
         // Without a story, no words will come that explain them.
         // One with a name of its own, such as a czxid, waits until the storage checks it.
         self.lesson.beats.is_empty()
+            && !self.show.page.hidden.tokens
             && self.show.run.has_ordered_tokens()
             && self.show.run.names().wording.token == "token"
             || self.story.slide >= self.story.script.tokens_from && !self.lesson.is_quiz()

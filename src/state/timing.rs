@@ -162,7 +162,8 @@ impl State {
     }
 
     /// Opens a run at the result of one of its edits, or else of its first pause.
-    fn at_result(&self, variant: usize, edits: &[String], edit: Option<usize>) -> State {
+    #[must_use]
+    pub fn at_result(&self, variant: usize, edits: &[String], edit: Option<usize>) -> State {
         self.reduce(self.clone(), Action::Edit(EditAction::Variant(variant)), &mut |next, _| {
             if (variant, edits) != (next.variant, &next.edits) {
                 next.edit(variant, edits.to_vec(), None, String::new());

@@ -21,7 +21,7 @@ test("twelve cards are sorted with the keyboard alone, each answered by a run", 
     runs.add(await stage(tab).textContent());
     if (number === 12) break;
     for (let presses = 0; !(await tab.locator("#main:focus").count()); presses += 1) {
-      assert.ok(presses < 3, "the next card is near");
+      assert.ok(presses < 4, "the next card is near");
       await tab.keyboard.press("Tab");
     }
     await tab.keyboard.press("Enter");

@@ -54,7 +54,7 @@ for (const [address, options, press] of [["zookeeper-recipe?part=queue", {}, "cl
 
 test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({ open }) => {
   const tab = await openFast(open, "redlock", { reducedMotion: "reduce" });
-  await tab.locator(".picture-titles button").last().focus();
+  await tab.locator(".picture-row").getByRole("button").last().focus();
   await tab.keyboard.press("Tab");
   assert.equal(await focused(tab), "Crash two nodes", "the deed comes first");
   await tab.keyboard.press("ArrowDown");
@@ -71,7 +71,7 @@ test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({
   await hand(tab, "Pause A").press("Enter");
   await hand(tab, "Wake A").waitFor();
   await main(tab).getByText("Wake A").waitFor();
-  await hears(tab, /B wrote 120\..*Time waits for you: Wake A\./);
+  await hears(tab, /B wrote \$120\..*Time waits for you: Wake A\./);
   assert.match(await cluster(tab).ariaSnapshot(), /I have the lock.*but that is no longer true/s);
   assert.equal(await focused(tab), "Wake A");
   await tab.keyboard.press("Space");
@@ -126,7 +126,7 @@ test("the sequence diagram stands beside the cluster, marks the same node, and i
   await tab.locator(".head-button[data-node='0']").hover();
   await tab.locator(".cluster .is-marked[data-node='0']").waitFor();
   await accessible(tab);
-  await button(tab, "Enlarge the sequence diagram").click();
+  await button(tab, "Sequence diagram").click();
   await tab.waitForFunction(() => location.hash.includes("view=diagram"));
   assert.equal(await cluster(tab).count(), 0);
   await tab.reload();
@@ -136,7 +136,7 @@ test("the sequence diagram stands beside the cluster, marks the same node, and i
 
 test("two presses lose the very arrow that the learner points at", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/break-it?edition=2&part=b-deposits&view=diagram");
-  const arrow = await tab.locator("#stage [data-event]", { hasText: /100\s\+\s20/ }).first().locator("text").first().boundingBox();
+  const arrow = await tab.locator("#stage [data-event]", { hasText: /\$100\s\+\s\$20/ }).first().locator("text").first().boundingBox();
   await tab.mouse.click(arrow.x + arrow.width / 2, arrow.y + arrow.height / 2);
   await button(tab, "Lose the request").click();
   await words(tab).getByText("B’s write to the storage was lost").first().waitFor();

@@ -37,11 +37,11 @@ test("a screen reader gets the recipe's calls and replies, and Step says each", 
 test("a stop fits with its operations folded, and a fold opens by keyboard", page(async ({ open }) => {
   const tab = await openLive(open, { viewport: { width: 1366, height: 650 } });
   await button(tab, "ZooKeeper").click();
-  await says(tab, "A’s znode is the lowest, so");
+  await says(tab, "A is first in line");
   await button(tab, "Pause A").click();
   await says(tab, "Now wake A");
   await button(tab, "Wake A").click();
-  await says(tab, "is gone");
+  await says(tab, "$20 is gone");
   assert.equal(await scrollTop(tab), 0);
   const names = await folds(tab).evaluateAll((all) => all.map((fold) => fold.ariaLabel));
   assert.ok(names.length >= 4, names.join());
@@ -75,6 +75,6 @@ test("no row of one tab ever stands under the heads of another", page(async ({ o
     new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true });
   });
   await button(tab, "Redlock").click();
-  await tab.locator(".picture text", { hasText: "SET lock" }).first().waitFor();
+  await tab.locator(".picture text", { hasText: "5 of 5" }).first().waitFor();
   assert.equal(await tab.evaluate(() => globalThis.wasMixed), false);
 }));

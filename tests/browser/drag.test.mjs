@@ -178,7 +178,8 @@ test("by keyboard alone the pause becomes 20 s in three keys and two digits", pa
   assert.equal(await tab.locator(".stage").getAttribute("data-step"), "0", "the learner is still at the start");
   await tab.locator("#stage").focus();
   await tab.keyboard.press("End");
-  await tab.locator(".stage text").filter({ hasText: "paused 20 s" }).waitFor();
+  // The label has one line or two, depending on the stage's width.
+  await tab.locator(".stage text").filter({ hasText: /^(paused\s)?20\ss$/ }).waitFor();
 }));
 
 test("a number that cannot be read stays, and what is expected is said", page(async ({ open }) => {

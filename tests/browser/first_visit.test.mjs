@@ -16,8 +16,8 @@ test("a client that pauses loses money, until the storage rejects its stale writ
     await button(tab, "Pause A").click();
     await says("Now wake A");
     await button(tab, "Wake A").click();
-    await says("$20");
-    await tab.getByRole("switch", { name: "Reject stale writes" }).click();
+    await says("$20 is gone");
+    await button(tab, "Reject stale writes").click();
     await says("stale write is rejected");
   }))));
 });

@@ -17,8 +17,8 @@ export function brokenPromises({ layout, isGuided }) {
 
   const isPhone = layout === "phone";
   const isSummary = isPhone && has(".story-end");
-  // A chart, or the table that ends a debate, has no run to play.
-  const transport = isSummary || has(".sweep, .claims-stage") ? [] : ["#play", ".step-back", ".step-forward"];
+  // A chart, a debate's table or the comparison of the locks has no run to play.
+  const transport = isSummary || has(".sweep, .claims-stage, .comparison") ? [] : ["#play", ".step-back", ".step-forward"];
   const buttons = [...has(".stage-alone .has-editor") ? [] : ["#main"], ...transport];
   const isOnScreen = (part, bottom = innerHeight) => part && box(part).top >= -1 && box(part).bottom <= bottom + 1;
   found.push(...buttons.filter((selector) => !isOnScreen(shown(selector)[0])).map((selector) => `${selector} is not on the first screen`));
@@ -28,10 +28,10 @@ export function brokenPromises({ layout, isGuided }) {
   const foot = isPhone ? box(shown("#main")[0]).top : innerHeight;
   const words = isPhone ? ".play .caption-text, .lesson:not(.with-goal) > .has-story #words h1" : ".side-panel, .caption, .transport";
   found.push(...shown(`.stage, ${words}`).filter((part) => !isOnScreen(part, foot)).map((part) => `${part.className || "the heading"} is not on the first screen`));
-  const pictures = shown(".cluster-scroll, .stage-scroll, .timing-picture, .claims-stage").length;
+  const pictures = shown(".cluster-scroll, .stage-scroll, .timing-picture, .claims-stage, .comparison").length;
   if (pictures === 0 || (isPhone && pictures > 1)) found.push(`there are ${pictures} pictures`);
   // Beside a part that asks for one picture, the stage offers both. Present enlarges one.
-  const mayHaveOne = has("#show-both, .has-editor, .has-crowd, .sweep, .run-title, .present, .presenting");
+  const mayHaveOne = has("#show-both[aria-pressed=false], .has-editor, .has-crowd, .sweep, .run-title, .present, .presenting");
   if (layout === "wide" && pictures < 2 && !mayHaveOne && has(".cluster")) found.push("there is no room for both pictures");
   if (!isPhone && !document.querySelector("#home") && page.scrollHeight > innerHeight + 1) found.push("the page scrolls");
   const [news, diagram] = [document.querySelector(".news-area"), shown(".stage-scroll")[0]];

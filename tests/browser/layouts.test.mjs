@@ -101,6 +101,9 @@ for (const [index, size] of SIZES.entries()) {
   at(size, "each kind of page", async ({ view, look }) => {
     await guidedRounds(view, look, shareOf(TABS));
     assert.equal(await view.locator(".has-both").count(), size.layout === "wide" ? 1 : 0);
+    await view.goto(`${TODAY.url}index.html?compare#/play?edition=6&run=redlock&part=compare`);
+    await view.locator(".comparison").waitFor();
+    await look("the comparison");
     for (const address of shareOf(STAGES)) {
       await view.goto(`${TODAY.url}lessons/${address}`);
       await view.locator(".stage[data-run-hash]").waitFor();
@@ -122,7 +125,7 @@ for (const size of PROJECTORS) {
   at(size, "presenting shows all steps", async ({ tab, look }) => {
     const withSteps = async (place) => {
       await look(place);
-      assert.equal(await tab.locator(".panel-body").evaluate((body) => body.scrollHeight - body.clientHeight), 0, place);
+      assert.equal(await tab.locator(".panel-steps").evaluate((steps) => steps.scrollHeight - steps.clientHeight), 0, place);
       assert.ok(await tab.locator(".algorithm li:visible").count() >= 5, place);
     };
     await guidedRounds(tab, withSteps, TABS, () => button(tab, "Present").click());
@@ -165,13 +168,24 @@ for (const size of [LAPTOP, PHONE]) {
     }
   });
 
-  at(size, "each stop of each scenario, by the main button alone", async ({ tab, look }) => {
+  at(size, "each stop of each further scenario, by the main button alone", async ({ tab, look }) => {
     await go(tab, "");
     await live(tab);
-    await toNextStop(tab, button(tab, "Lease"));
-    for (let stop = 1; await tab.locator("#main").innerText() !== "Next: Seven designs compared"; stop += 1) {
-      await toNextStop(tab, tab.locator("#main"));
-      await look(`stop ${stop}`);
+    await button(tab, "Play freely").click();
+    const list = tab.getByRole("combobox", { name: "Scenario" });
+    for (const name of TABS) {
+      await toNextStop(tab, button(tab, name));
+      // The first stories are checked above, without the controls of free play.
+      for (const title of (await list.locator("option").allInnerTexts()).slice(1)) {
+        await list.selectOption({ label: title });
+        await toNextStop(tab, tab.locator("h1").first());
+        for (let stop = 1; ; stop += 1) {
+          await tab.evaluate(() => scrollTo(0, 0));
+          await look(`${title}, stop ${stop}`);
+          if (await list.getByText(`${title} ✓`).count()) break;
+          await toNextStop(tab, tab.locator("#main"));
+        }
+      }
     }
   });
 

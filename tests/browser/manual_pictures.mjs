@@ -34,13 +34,14 @@ await picture("stage", "", async (tab) => {
   await button(tab, "Pause A").click();
   await says(tab, "Now wake A");
   await button(tab, "Wake A").click();
-  await says(tab, "$20");
+  await says(tab, "$20 is gone");
   return tab.locator("#playground");
 });
 
 await picture("redlock", "", async (tab) => {
   await plays(tab);
   await button(tab, /^Redlock$/).click();
+  await button(tab, "Play freely").click();
   await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label: "A split vote" });
   await says(tab, "The vote is split");
   return tab.locator("#playground");

@@ -93,27 +93,38 @@ async function fillAndDrag() {
   return { filled, whileFilling, afterwards };
 }
 
-/** Runs in the page before its scripts. Notes when the program has moved the playground's picture for the first time. */
-function noteFirstMovement() {
-  let first;
+/** Runs in the page before its scripts. Notes when the program has replaced the playground's stills. */
+function noteTakeover() {
   new MutationObserver((_, observer) => {
-    const picture = document.querySelector(".play:not([data-still]) .cluster")?.innerHTML;
-    first ??= picture;
-    if (picture === first) return;
+    if (!document.querySelector(".play:not([data-still]) .cluster")) return;
     observer.disconnect();
-    globalThis.moved = performance.now();
-  }).observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
+    globalThis.tookOver = performance.now();
+  }).observe(document, { subtree: true, childList: true });
 }
 
-/** Opens the start page on the slow line. Its first paint has the cluster, because that is static HTML. */
+/** Runs in the page before its scripts. Presses the start page's main button again and again, and notes when the answer is painted. */
+function pressUntilAnswered() {
+  const timer = setInterval(() => {
+    const main = document.querySelector(".play .main-button");
+    if (!main?.textContent.includes("Wake")) return main?.click();
+    clearInterval(timer);
+    return requestAnimationFrame(() => setTimeout(() => { globalThis.answered = performance.now(); }));
+  }, 20);
+}
+
+/**
+ * Opens the start page on the slow line. Its first paint has the cluster, because that is static HTML.
+ * Returns the milliseconds until that paint, until the answer to the first press, and until the program has taken over.
+ */
 async function startPageSlowly(site) {
   const tab = await browser.newPage(wide);
-  await tab.addInitScript(noteFirstMovement);
+  await tab.addInitScript(pressUntilAnswered);
+  await tab.addInitScript(noteTakeover);
   await tab.goto(`${site.url}favicon.svg`);
   await slowDown(tab);
   await tab.goto(site.url, { waitUntil: "commit" });
-  await tab.waitForFunction(() => globalThis.moved, null, { polling: 100, timeout: 120_000 });
-  const times = await tab.evaluate(() => [performance.getEntriesByName("first-contentful-paint")[0].startTime, globalThis.moved]);
+  await tab.waitForFunction(() => globalThis.tookOver, null, { polling: 100, timeout: 120_000 });
+  const times = await tab.evaluate(() => [performance.getEntriesByName("first-contentful-paint")[0].startTime, globalThis.answered, globalThis.tookOver]);
   await tab.close();
   return times;
 }
@@ -387,8 +398,8 @@ const parts = {
     const site = await compressingHost(DIST);
     const visits = [];
     for (let visit = 0; visit <= VISITS; visit += 1) visits.push(await startPageSlowly(site));
-    const [shown, moved] = [0, 1].map((which) => (percentile(visits.slice(1).map((visit) => visit[which]), 0.5) / 1000).toFixed(2));
-    console.log(`the start page: its cluster shows after ${shown} s, and moves after ${moved} s`);
+    const [shown, answered, tookOver] = [0, 1, 2].map((which) => (percentile(visits.slice(1).map((visit) => visit[which]), 0.5) / 1000).toFixed(2));
+    console.log(`the start page: its cluster shows after ${shown} s, the first press is answered after ${answered} s, and the program takes over after ${tookOver} s`);
     for (const run of ["base", "zookeeper", "redlock", "base~1s~2s~3s", "zookeeper~1s~2s", "redlock~1s~2s~3s"]) {
       const tab = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
       await tab.addInitScript(timeFrames);
@@ -447,6 +458,7 @@ const parts = {
         await tab.goto(site.url);
         await tab.locator("#playground:not(:has([data-still])) > .play").waitFor();
         await pauseAIn(tab, name);
+        await tab.getByRole("button", { name: "Play freely" }).click();
         if (options === phone) await slowProcessor(tab);
         const { filled, whileFilling, afterwards } = await tab.evaluate(fillAndDrag);
         const told = (times) => (times.length === 0 ? "no time to measure" : `${percentile(times, 0.5).toFixed(0)} ms, at most ${Math.max(...times).toFixed(0)} ms`);

@@ -7,7 +7,8 @@ export const WINDOW = { viewport: { width: 1280, height: 720 } };
 
 export const playground = (tab) => tab.locator("#playground");
 /** A button other than the main one, which may have the same name. */
-export const button = (tab, name) => playground(tab).getByRole("button", { name, exact: true }).and(tab.locator(":not(#main)"));
+export const button = (tab, name) => playground(tab).getByRole("button", { name, exact: true }).and(tab.locator(":not(.main-button)"));
+export const mainButton = (tab) => playground(tab).locator(".main-button");
 export const fix = (tab) => tab.getByRole("switch", { name: "Reject stale writes" });
 export const live = (tab) => tab.locator("#playground:not(:has([data-still])) > .play").waitFor();
 
@@ -29,5 +30,17 @@ export async function loseMoney(tab) {
   await button(tab, "Pause A").click();
   await says(tab, "Now wake A");
   await button(tab, "Wake A").click();
-  await says(tab, /\$20/);
+  await says(tab, "$20 is gone");
 }
+
+/** Opens free play, and chooses a scenario from its list. */
+export async function chooseScenario(tab, label) {
+  await button(tab, "Play freely").click();
+  await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label });
+}
+
+export const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
+
+/** The places of the parts that must not move during a story. */
+export const boxes = (tab) => tab.locator("#playground :is(.play-tabs, .stage, .cluster, .main-button)")
+  .evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));

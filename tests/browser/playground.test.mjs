@@ -1,29 +1,16 @@
-// The playground on the start page: the guided round, free play, early presses, the keyboard, links, and a failed start.
+// The playground on the start page: the first stories, free play, the keyboard and links.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
-import { DIST, below, page, scrolled, serveDist, shot } from "./lib.mjs";
-import { WINDOW, button, fix, live, loseMoney, openLive, playground, says } from "./playground.mjs";
-import { openToday } from "./story.mjs";
+import { below, page, shot } from "./lib.mjs";
+import { WINDOW, boxes, button, chooseScenario, fix, hasFocus, live, loseMoney, mainButton, openLive, playground, says } from "./playground.mjs";
 
-const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
-const boxes = (tab) => tab.locator(".play-tabs, .play-scenario, .stage, .cluster, .caption")
-  .evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
 const hash = (tab) => playground(tab).locator(".stage").getAttribute("data-run-hash");
 const diagram = (tab) => playground(tab).locator(".diagram-pane");
-
-/** A site that holds some files back until `release` is called. `release(404)` refuses them. */
-async function held(t, files) {
-  let release;
-  const status = new Promise((resolve) => { release = resolve; });
-  const intercept = async (request, response) => files.test(request.url) && await status && response.writeHead(await status).end();
-  const server = await serveDist({ site: DIST, intercept });
-  t.after(server.close);
-  return { url: server.url, release };
-}
 
 /** The number of animation frames that the page requests in 300 ms. */
 const frames = (tab) => tab.evaluate(async () => {
@@ -47,19 +34,59 @@ test("two presses lose money and one more saves it, and nothing moves meanwhile"
     await button(tab, name).click();
     await says(tab, "Now pause A");
     const places = await boxes(tab);
-    assert.ok(places.at(-1).bottom <= tab.viewportSize().height, "the caption is on the first screen");
+    assert.ok(places.every((place) => place.bottom <= tab.viewportSize().height), "the main button is on the first screen");
     await loseMoney(tab);
     await shot(tab, `playground-${name}`);
     assert.equal(await frames(tab), 0);
     await accessible(tab);
-    await fix(tab).click();
+    await mainButton(tab).click();
     await says(tab, "stale write is rejected");
-    await button(tab, "Add a client").waitFor();
-    // A phone has the switch below its first screen.
-    await tab.evaluate(() => scrollTo(0, 0));
+    assert.ok(await fix(tab).isChecked());
     assert.deepEqual(await boxes(tab), places);
   }))));
 });
+
+test("the first screen has at most 14 controls", page(async ({ open }) => {
+  const tab = await openLive(open, LAPTOP);
+  await says(tab, "Now pause A");
+  const controls = await tab.locator("main :is(a, button, input, select, summary, [role=slider]):visible").evaluateAll((all) => {
+    const onScreen = all.filter((control) => control.getBoundingClientRect().top < innerHeight && !control.matches("[data-row]"));
+    const counted = new Set(onScreen.map((control) => control.closest(".play-tabs, .picture-tabs") ?? control));
+    return [...counted].map((control) => control.ariaLabel ?? control.textContent);
+  });
+  assert.ok(controls.includes("Pause client A") && controls.length <= 14, controls.join(" | "));
+}));
+
+test("the main button leads through the three stories, whose last stops show all rows, to their comparison and the course", page(async ({ open }) => {
+  const tab = await openLive(open, LAPTOP);
+  for (const next of ["Next: ZooKeeper", "Next: Redlock", "Next: Compare the locks"]) {
+    for (const stop of ["Now pause A", "Now wake A", "$20 is gone"]) {
+      await says(tab, stop);
+      await mainButton(tab).click();
+    }
+    await says(tab, "stale write is rejected");
+    assert.equal(await mainButton(tab).innerText(), next);
+    assert.equal(await diagram(tab).locator(".stage-scroll").evaluate((rows) => rows.scrollTop), 0);
+    assert.equal(await diagram(tab).getByText(/earlier row/).count(), 0);
+    await mainButton(tab).click();
+  }
+  await says(tab, "every lock fails");
+  assert.equal(await playground(tab).locator(".outcome-band").count(), 6);
+  await accessible(tab);
+  await shot(tab, "playground-comparison");
+  await mainButton(tab).click();
+  await tab.waitForURL(/lessons\/lease-expiration/);
+}));
+
+test("in free play, one press tries the same pause on another lock", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW);
+  await says(tab, "Now pause A");
+  await loseMoney(tab);
+  await button(tab, "Play freely").click();
+  await button(tab, "Try this pause on Redlock").click();
+  await says(tab, /You paused A for 13\.\d+\ss\. B’s \$20 is gone/);
+  assert.equal(await button(tab, "Redlock").getAttribute("aria-pressed"), "true");
+}));
 
 test("the sequence diagram is drawn while the run plays, and takes presses", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW);
@@ -67,6 +94,7 @@ test("the sequence diagram is drawn while the run plays, and takes presses", pag
     const { x, y, width, height } = text.getBoundingClientRect();
     return text.checkVisibility({ visibilityProperty: true }) && document.elementsFromPoint(x + width / 2, y + height / 2).length > 0;
   }).map((text) => text.textContent.replaceAll("\u00a0", " ")).join("|"));
+  for (const press of ["Play freely", "Start again"]) await button(tab, press).click();
   await says(tab, "Now pause A");
   assert.match(await drawn(), /acquire.*token 41/);
   assert.doesNotMatch(await drawn(), /token 42/);
@@ -74,7 +102,7 @@ test("the sequence diagram is drawn while the run plays, and takes presses", pag
   await says(tab, "Now wake A");
   assert.match(await drawn(), /expires.*token 42/);
   await diagram(tab).getByRole("button", { name: "Wake Client A" }).click();
-  await says(tab, /\$20/);
+  await says(tab, "$20 is gone");
   await diagram(tab).locator("input").fill("5s");
   await tab.keyboard.press("Enter");
   await says(tab, /^(?!.*is gone)/);
@@ -89,7 +117,7 @@ test("each scenario takes a few presses", { concurrency: true }, async (t) => {
   await Promise.all(Object.entries(scenarios).map(([label, [name, presses, result]]) => t.test(label, page(async ({ open }) => {
     const tab = await openLive(open, name === "Redlock" ? PHONE : WINDOW);
     await button(tab, name).click();
-    await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label });
+    await chooseScenario(tab, label);
     for (const press of presses) await button(tab, press).click();
     await says(tab, result);
     await accessible(tab);
@@ -99,7 +127,7 @@ test("each scenario takes a few presses", { concurrency: true }, async (t) => {
 test("a partition cuts off the holder and a server, survives a reload and Back, and one press heals it", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW);
   await button(tab, "ZooKeeper").click();
-  await says(tab, "A’s znode is the lowest, so");
+  await says(tab, "A is first in line");
   for (const press of ["Play freely", "Partition"]) await button(tab, press).click();
   await tab.keyboard.press("Escape");
   assert.ok(await hasFocus(button(tab, "Partition")));
@@ -150,7 +178,7 @@ test("the learner shortens the TTL, rewinds, acts differently, and takes that ba
   await button(tab, "Play").click();
   await says(tab, "Now wake A");
   const [slider, before] = [playground(tab).getByRole("slider"), await hash(tab)];
-  assert.match(await slider.getAttribute("aria-valuetext"), /^5\./);
+  assert.match(await slider.getAttribute("aria-valuetext"), /^8\./);
   await slider.press("Home");
   await button(tab, "Faults of A").click();
   await tab.getByRole("heading", { name: "Break a distributed lock" }).click();
@@ -165,7 +193,7 @@ test("the learner shortens the TTL, rewinds, acts differently, and takes that ba
 }));
 
 test("no focus on the stage scrolls a page that shows it", page(async ({ open }) => {
-  const tab = await openLive(open, { viewport: { width: 1366, height: 650 } });
+  const tab = await openLive(open, LAPTOP);
   await says(tab, "Now pause A");
   await button(tab, "Play freely").click();
   await playground(tab).getByLabel("TTL").click();
@@ -177,60 +205,23 @@ test("no focus on the stage scrolls a page that shows it", page(async ({ open })
   assert.deepEqual(scrolling, []);
 }));
 
+test("on a phone, Play freely brings the picture back into sight", page(async ({ open }) => {
+  const tab = await openLive(open, PHONE);
+  await button(tab, "Play freely").tap();
+  await tab.waitForFunction(() => document.querySelector(".is-free .stage")?.getBoundingClientRect().top > 0);
+}));
+
 test("the browser's Back returns to the previous scenario and tab", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW);
-  await says(tab, "A has the lease");
+  await says(tab, "This lock is a lease");
   await button(tab, "ZooKeeper").click();
-  await says(tab, "A’s znode is the lowest, so");
-  await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label: "A waiter crashes" });
+  await says(tab, "A is first in line");
+  await chooseScenario(tab, "A waiter crashes");
   await says(tab, "C watches B’s znode");
   await tab.goBack();
-  await says(tab, "A’s znode is the lowest, so");
+  await tab.waitForFunction(() => document.querySelector(".play-scenario select").value === "zookeeper");
   await tab.goBack();
-  await says(tab, "A has the lease");
-}));
-
-test("a press before the program shows at once and counts, and the takeover moves nothing", page(async ({ open, t }) => {
-  const { url, release } = await held(t, /\.wasm/);
-  const tab = await open("", { url, ...WINDOW });
-  const places = await boxes(tab);
-  await button(tab, "Redlock").click();
-  assert.equal(await button(tab, "Redlock").getAttribute("aria-pressed"), "true");
-  await button(tab, "Lease").click();
-  await fix(tab).click();
-  await button(tab, "Pause A").dblclick();
-  await says(tab, "Your press counts");
-  release();
-  await live(tab);
-  assert.ok(await hasFocus(button(tab, "Wake A")));
-  assert.ok(await fix(tab).isChecked());
-  assert.deepEqual(await boxes(tab), places);
-}));
-
-test("a reader who has scrolled before the program arrives stays in place", page(async ({ open, t }) => {
-  for (const options of [WINDOW, PHONE, { viewport: PHONE.viewport }]) {
-    for (const pixelsInSight of [400, 40]) {
-      const { url, release } = await held(t, /\.wasm/);
-      const tab = await open("", { url, ...options });
-      await playground(tab).evaluate((host, pixels) => scrollBy(0, host.getBoundingClientRect().bottom - pixels), pixelsInSight);
-      const top = await scrolled(tab);
-      release();
-      await live(tab);
-      assert.equal(await scrolled(tab), top, `with ${pixelsInSight} px of the playground in sight`);
-      await tab.close();
-    }
-  }
-}));
-
-test("a tab that is pressed before the program opens with it", page(async ({ open, t }) => {
-  const { url, release } = await held(t, /\.wasm/);
-  const tab = await open("", { url });
-  await says(tab, "is loading");
-  await button(tab, "ZooKeeper").click();
-  await button(tab, "Play freely").click();
-  release();
-  await button(tab, "Pause C").waitFor();
-  await button(tab, "Add a client").waitFor();
+  await says(tab, "This lock is a lease");
 }));
 
 test("the keyboard plays the guided round", page(async ({ open }) => {
@@ -240,13 +231,13 @@ test("the keyboard plays the guided round", page(async ({ open }) => {
     assert.ok(await hasFocus(target));
   };
   await says(tab, "Now pause A");
-  await fix(tab).focus();
+  await mainButton(tab).focus();
   await tabTo("Tab", button(tab, "Pause A"));
   await tab.keyboard.press("Enter");
   await says(tab, "Now wake A");
   await tab.keyboard.press("Enter");
-  await says(tab, /\$20/);
-  await tabTo("Shift+Tab", fix(tab));
+  await says(tab, "$20 is gone");
+  await tabTo("Shift+Tab", mainButton(tab));
   await tab.keyboard.press("Space");
   await says(tab, "stale write is rejected");
 }));
@@ -291,7 +282,7 @@ test("a link of version 0.3.0 opens its run", page(async ({ open }) => {
   const tab = await openLive(open, {}, "#/play?v=1.4.WuuL.L57v&run=redlock&time=11784024us&e=ABKwD4D");
   await says(tab, "The changes do not affect this run");
   await button(tab, "Wake A").click();
-  await says(tab, /\$20/);
+  await says(tab, "$20 is gone");
 }));
 
 test("no frames are drawn while time is stopped, out of sight or in another view", page(async ({ open }) => {
@@ -309,26 +300,8 @@ test("no frames are drawn while time is stopped, out of sight or in another view
   await button(tab, "Stop").click();
   assert.equal(await frames(tab), 0);
   await button(tab, "Start again").click();
+  await mainButton(tab).click();
   assert.ok(await frames(tab) > 0);
-}));
-
-for (const [what, files] of [["the program", /\.wasm/], ["its scenario", /playground\.json/]]) {
-  test(`without ${what}, the playground says so and the page works`, page(async ({ open, trouble, t }) => {
-    const { url, release } = await held(t, files);
-    release(404);
-    const tab = await open("", { url, started: false });
-    await says(tab, "The simulation has not loaded");
-    assert.deepEqual(await playground(tab).getByRole("button").allInnerTexts(), ["Try again"]);
-    await tab.getByRole("link", { name: "Teachers", exact: true }).click();
-    await tab.getByRole("heading", { name: "For teachers" }).waitFor();
-    trouble.errors.length = 0;
-  }));
-}
-
-test("without scripts the picture stays, and has no buttons", page(async ({ open }) => {
-  const tab = await openToday(open, "", { javaScriptEnabled: false, started: false });
-  assert.match(await playground(tab).innerText(), /\$100.*needs JavaScript/s);
-  assert.equal(await playground(tab).getByRole("button").count(), 0);
 }));
 
 test("Step and Back go call by call, and the badges follow", page(async ({ open }) => {

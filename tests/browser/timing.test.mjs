@@ -5,13 +5,13 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
 import { DIST, page, serveDist, shot } from "./lib.mjs";
-import { WINDOW, button, fix, openLive, says } from "./playground.mjs";
+import { WINDOW, button, chooseScenario, fix, openLive, says } from "./playground.mjs";
 import { main, openToday } from "./story.mjs";
 import { band, dragTo, filled, outcomes, pauseAIn, slider, summary } from "./timing.mjs";
 
 async function openPuzzle(open, options) {
   const tab = await openLive(open, options);
-  await tab.getByRole("combobox", { name: "Scenario" }).selectOption({ label: "The shortest pause" });
+  await chooseScenario(tab, "The shortest pause");
   await filled(tab);
   return tab;
 }
@@ -20,9 +20,11 @@ for (const [name, options] of [["Lease", WINDOW], ["ZooKeeper", PHONE], ["Redloc
   test(`${name}: a drag gives each outcome of the band, and the check removes the harm`, page(async ({ open }) => {
     const tab = await openLive(open, options);
     await pauseAIn(tab, name);
+    await button(tab, "Play freely").click();
     await button(tab, "Timing").click();
     await filled(tab);
-    assert.deepEqual(await outcomes(tab), ["safe", "lucky", "harm", "harm"]);
+    // In ZooKeeper, a still longer pause also meets a third client's deposit.
+    assert.deepEqual(await outcomes(tab), ["safe", "lucky", "harm", "harm", ...name === "ZooKeeper" ? ["harm"] : []]);
     for (const [index, words] of ["A still holds the lock", "Lucky", "A’s $10 is lost", "B’s $20 is lost"].entries()) {
       await dragTo(tab, band(tab).locator("li").nth(index));
       await summary(tab).getByText(words).waitFor();
@@ -44,10 +46,10 @@ test("the band is uncovered only where the learner has been, and the boundary is
   await slider(tab).press("ArrowLeft");
   await says(tab, "B’s $20 is lost");
   assert.deepEqual(await outcomes(tab), ["covered", "harm", "covered"]);
-  for (let seconds = 13; seconds >= 10; seconds -= 0.5) await slider(tab).press("ArrowLeft");
-  await says(tab, /^You found it\. The shortest harmful pause is 10\.1\ss\..*to finish and write/);
+  for (let seconds = 13; seconds >= 8.5; seconds -= 0.5) await slider(tab).press("ArrowLeft");
+  await says(tab, /^You found it\. The shortest harmful pause is 8\.9\d*\ss\..*to finish and write/);
   assert.deepEqual(await outcomes(tab), ["safe", "lucky", "harm", "harm"]);
-  assert.match(await main(tab).innerText(), /^Next/);
+  await tab.getByRole("option", { name: "The shortest pause ✓" }).waitFor({ state: "attached" });
 }));
 
 test("a press on an end of the handle moves it by one step", page(async ({ open }) => {
@@ -67,7 +69,7 @@ test("a tap tries one length, and the main button shows the answer", page(async 
   await says(tab, "No harm is done");
   assert.deepEqual(await outcomes(tab), ["covered", "safe", "covered"]);
   await main(tab).click();
-  await says(tab, /^The shortest harmful pause is 10\.1\ss/);
+  await says(tab, /^The shortest harmful pause is 8\.9\d*\ss/);
 }));
 
 test("in a lesson, the picture shows only what has happened, and a question covers the band", page(async ({ open }) => {
@@ -79,6 +81,14 @@ test("in a lesson, the picture shows only what has happened, and a question cove
   assert.deepEqual(await outcomes(tab), ["covered"]);
   const picture = await tab.getByRole("img", { name: "Timing diagram" }).textContent();
   assert.ok(picture.includes("$120") && !picture.includes("$110"), picture);
+}));
+
+test("a link to a lesson keeps the timing diagram in front", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/break-it.html#part=lost", WINDOW);
+  await tab.getByRole("button", { name: "Timing", exact: true }).click();
+  await tab.waitForURL(/view=timing/);
+  await tab.reload();
+  await filled(tab);
 }));
 
 test("a part that tells its story in the timing diagram has no band, until the learner changes the pause", page(async ({ open }) => {

@@ -35,9 +35,8 @@ for (const name of ["Lease", "ZooKeeper", "Redlock"]) {
   test(`${name}: the guided round is translated`, page(async ({ open }) => {
     const tab = await openLive(open);
     await tab.evaluate(translatePage);
-    await tab.getByRole("combobox", { name: "Speed" }).selectOption("4×");
     await tab.locator(".play-tabs").getByText(name).click();
-    for (const words of [/NOW PAUSE A/, /NOW WAKE A/, /NOW SWITCH ON/]) {
+    for (const words of [/NOW PAUSE A/, /NOW WAKE A/, /NOW LET THE STORAGE/]) {
       await says(tab, words);
       await check(tab, words.source);
       await tab.locator("#main").click();

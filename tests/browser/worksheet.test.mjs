@@ -65,7 +65,7 @@ test("a picture hides an answer that comes in the instant of its question", page
 test("a hand-out tells its run from the start, and leads back to the teachers' page", page(async ({ open }) => {
   const tab = await openToday(open, "handouts/break-it.html", { started: false });
   assert.match((await tab.locator(".prose").allTextContents()).join(), /A is paused/);
-  assert.match(await tab.locator("figure .still").textContent(), /Storage\s*100/);
+  assert.match(await tab.locator("figure .still").textContent(), /Storage\s*\$100/);
   assert.match(await tab.locator(".to-draw .still").textContent(), /Storage\s*120/);
   await tab.goto(`${TODAY.url}handouts/contention.html`);
   assert.ok(await tab.locator("figure .still").getAttribute("height") > 200);

@@ -195,6 +195,7 @@ mod documents;
 mod fuzz;
 mod playground {
     mod claims;
+    mod first_stories;
     mod folded_rows;
     mod free_captions;
     mod free_play;

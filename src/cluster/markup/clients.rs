@@ -1,10 +1,11 @@
 //! The clients: a card for each, or a dot for each of a crowd.
 
+use lockscope_core::judge::CellId;
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Element, tag};
 use lockscope_narrate::account::Attempt;
-use lockscope_narrate::span as span_words;
+use lockscope_narrate::{pictured_value, span as span_words};
 
 use super::html::{aloud, button, nothing, seconds, sentence, sentence_with_code, when, words};
 use super::nodes::{Press, press};
@@ -218,7 +219,10 @@ impl Painter<'_> {
                 return tag("p", "detail is-loss", [words("", &loss)]);
             }
             _ if client.goes_on_regardless => "its program goes on".into(),
-            (_, Some(value), _) => format!("has read {value}"),
+            (_, Some(value), _) => {
+                let value = pictured_value(self.run, CellId(0), value, self.now);
+                format!("has read {value}")
+            }
             _ if let Some(step) = step.filter(|step| !step.detail_on_card.is_empty()) => {
                 step.detail_on_card.into()
             }
@@ -228,6 +232,12 @@ impl Painter<'_> {
                 return tag("p", "detail", [words("", verb), words("unbroken", name)]);
             }
             _ if client.belief == Belief::Waits => self.awaited(client),
+            // Beside a lock's countdown, a newcomer takes the step's length for another one.
+            _ if let Some((verb, _)) =
+                client.timed_step.filter(|_| self.options.hides_commands) =>
+            {
+                verb.into()
+            }
             _ if let Some((verb, span)) = client.timed_step => {
                 format!("{verb} for {}", span_words(span).replace(' ', "\u{a0}"))
             }

@@ -7,6 +7,7 @@ use lockscope_narrate as narrate;
 use super::bands::{WHOLE, along, deed_button, placed};
 use super::html::{aloud, button, when, words};
 use super::painter::{Controls, Painter};
+use super::plain_labels::plain_label;
 use crate::hand::Act;
 use crate::offer::Thing;
 use crate::scene::Flight;
@@ -187,13 +188,15 @@ impl Painter<'_> {
     }
 
     fn pill(&self, flight: &Flight, is_held: bool) -> Element {
-        let (id, label) = (flight.id, &flight.label);
+        let id = flight.id;
+        let plain = self.options.hides_commands.then(|| plain_label(self.run, id)).flatten();
+        let label = plain.unwrap_or(&flight.label);
         let (from, to) = if flight.is_down { flight.wire } else { (flight.wire.1, flight.wire.0) };
         // The name has all visible words in their order, so that a voice command finds the button.
         let token = flight.token.filter(|_| self.shows_tokens);
         let figure = token.map(|token| format!("#{}", narrate::figure(self.run.names(), token)));
         let said = Vec::from_iter(
-            [Some(label.clone()), figure, flight.rider.clone()].into_iter().flatten(),
+            [Some(label.into()), figure, flight.rider.clone()].into_iter().flatten(),
         );
         let (said, from, to) = (said.join(", "), self.name(from), self.name(to));
         let what = format!("the message “{said}” from {from} to {to}");

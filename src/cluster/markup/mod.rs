@@ -18,6 +18,7 @@ mod members;
 mod menu;
 mod nodes;
 mod painter;
+mod plain_labels;
 mod queue;
 mod replication;
 mod rule;

@@ -34,6 +34,9 @@ pub struct Options {
     pub random_values: bool,
     /// A client does not show its own deadline, because the words have yet to explain it.
     pub hides_deadlines: bool,
+    /// A message to or from a lock service has a plain word in place of its command, and a client's
+    /// work has no length.
+    pub hides_commands: bool,
     /// Hides the random lock values on a quorum's servers, for use while the lesson's text does not
     /// mention them.
     pub hides_values: bool,

@@ -1,6 +1,6 @@
 //! The steps of the clients, with each one's badge on the step that it is in.
 
-use lockscope_core::internal::{Activity, Step};
+use lockscope_core::internal::Step;
 use lockscope_core::run::Run;
 use lockscope_diagram::{Element, hue_class, is_crowd, tag, text_tag};
 use lockscope_narrate::isolated;
@@ -25,14 +25,10 @@ pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], options: &Options) ->
     if algorithm.steps.is_empty() {
         return tag("div", "algorithm has-lines", programs(run, clients.iter().collect()));
     }
-    // A lease's steps (acquire, read, work, write, release) have no `Hold`. Their details mention the
-    // token, so they wait until the pictures show it.
-    let shows_details =
-        shows_tokens || algorithm.steps.iter().any(|step| step.activity == Activity::Hold);
     let items = algorithm.steps.iter().enumerate().map(|(index, step)| {
         let here = clients.iter().filter(|client| client.algorithm_step == Some(index));
         let here = Vec::from_iter(here);
-        let item = item(run, index, name(step, shows_details), &here);
+        let item = item(run, index, name(step, shows_tokens), &here);
         let recedes = here.iter().all(|client| options.recedes(client.node));
         if recedes && !here.is_empty() { item.with("data-recedes", "") } else { item }
     });
@@ -144,9 +140,11 @@ fn versions_of_line(run: &Run, group: &[&Client], index: usize) -> Vec<Element> 
     items
 }
 
-fn name(step: &Step, has_detail: bool) -> Element {
-    let detail = (has_detail && !step.detail.is_empty())
-        .then(|| tag("span", "step-detail", with_code(&format!(" {}", step.detail))));
+fn name(step: &Step, shows_tokens: bool) -> Element {
+    let names_token = shows_tokens && !step.detail_with_token.is_empty();
+    let detail = if names_token { step.detail_with_token } else { step.detail };
+    let detail =
+        (!detail.is_empty()).then(|| tag("span", "step-detail", with_code(&format!(" {detail}"))));
     tag("span", "step-name", with_code(step.name).chain(detail))
 }
 

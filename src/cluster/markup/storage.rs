@@ -63,10 +63,7 @@ impl Painter<'_> {
     fn value(&self, value: &Value, row: Option<&RowNote>) -> Element {
         let names = self.run.names();
         let is_only = names.cells.len() == 1;
-        // A second cell may count something other than money.
-        let plain = |n: i64| if is_only { narrate::amount(self.run, n) } else { n.to_string() };
-        let amount =
-            |n| narrate::cell_value(self.run, value.cell, n, self.now).unwrap_or_else(|| plain(n));
+        let amount = |number| narrate::pictured_value(self.run, value.cell, number, self.now);
         let name = format!("{} ", narrate::cell_label(self.run, value.cell));
         let note = match (value.expected, value.uncommitted, value.locked_by) {
             (_, Some((writer, new)), _) => words(

@@ -2,7 +2,7 @@
 
 use lockscope_core::internal::Check;
 use lockscope_core::judge::{Finding, Operation, Rejection, Testimony, Unmet, Write};
-use lockscope_core::sim::EventId;
+use lockscope_core::sim::{EventId, Micros};
 use lockscope_narrate::account::{Progress, Severity};
 use lockscope_narrate::{self as narrate, Tone, VERSION_RULE};
 
@@ -14,10 +14,13 @@ impl Teller<'_> {
         self.name(self.run.record.event(self.id).node)
     }
 
+    fn now(&self) -> Micros {
+        self.run.record.event(self.id).at
+    }
+
     pub fn accepts(&mut self, op: &Operation, write: &Write) {
-        let shown =
-            narrate::cell_value(self.run, op.cell, write.value, self.run.record.event(self.id).at);
-        let (node, value) = (op.section.client, shown.unwrap_or_else(|| write.value.to_string()));
+        let node = op.section.client;
+        let value = narrate::pictured_value(self.run, op.cell, write.value, self.now());
         let who = self.name(node);
         let has_retried = std::mem::take(&mut self.client(node).was_rejected);
         let lost = self.findings.iter().find_map(|finding| match finding {
@@ -66,7 +69,7 @@ impl Teller<'_> {
     }
 
     fn reads_carry_tokens(&self) -> bool {
-        self.run.setting_at("resource.reads", self.run.record.event(self.id).at) == "token"
+        self.run.setting_at("resource.reads", self.now()) == "token"
     }
 
     /// Whether the last thing to happen to the cell's value, before this write, was its writer's read.
@@ -91,9 +94,11 @@ impl Teller<'_> {
         let Some(title) = harm.map(|harm| harm.words(self.run, &|client| self.name(client))) else {
             return;
         };
-        let (sum, storage) = (self.ledger.sum(op, write), self.storage());
+        let sum = self.ledger.sum(self.run, op, write, self.now());
+        let erased = narrate::pictured_value(self.run, op.cell, old.value, self.now());
+        let storage = self.storage();
         let mut text =
-            format!("{who} wrote {sum} over {victim}’s {}, and {storage} accepted it.", old.value);
+            format!("{who} wrote {sum} over {victim}’s {erased}, and {storage} accepted it.");
         if self.client(op.section.client).ignores_loss {
             text += &format!(" {who}’s program did not check for a lost {}.", self.noun());
         }

@@ -227,18 +227,25 @@ impl<'r> Reading<'r> {
         })
     }
 
-    /// Keeps the holder that has just gone in its place, so that the learner sees why the next one wakes.
+    /// Keeps the holder that has just gone in its place, so that the learner sees why the next one
+    /// wakes. An expired entry stays for as long as its client thinks that it has the lock.
     fn add_gone(&self, lock: LockId, entries: &mut Vec<Entry>) {
         let record = &self.run.record;
-        let mut recent =
-            self.past().take_while(|(_, event)| event.at.plus(LINGER) >= self.moment.at);
-        let freed = recent.find_map(|(id, event)| match event.note()? {
-            Testimony::Free(grant, why) if event::lock(record, id, event) == Some(lock) => {
-                Some((id, event, event::grantee(record, *grant)?, why))
+        let is_stale = |grant| self.account.stale().any(|hold| hold.grant == grant);
+        let has_stale = self.account.stale().next().is_some();
+        let is_recent = |event: &Event<Testimony>| event.at.plus(LINGER) >= self.moment.at;
+        let mut past = self.past().take_while(|(_, event)| has_stale || is_recent(event));
+        let freed = past.find_map(|(id, event)| match event.note()? {
+            Testimony::Free(grant, why)
+                if event::lock(record, id, event) == Some(lock)
+                    && (is_recent(event) || is_stale(*grant)) =>
+            {
+                Some((id, event, *grant, why))
             }
             _ => None,
         });
-        let Some((id, event, client, why)) = freed else { return };
+        let Some((id, event, grant, why)) = freed else { return };
+        let Some(client) = event::grantee(record, grant) else { return };
         let before =
             record.events[..id.0 as usize].iter().rev().find_map(|event| match event.note()? {
                 Testimony::Line(of, seats) if *of == lock => {
@@ -248,6 +255,9 @@ impl<'r> Reading<'r> {
             });
         let Some(seat) = before.flatten() else { return };
         let gone = match why {
+            TruthEnd::Expired(_) if is_stale(grant) => {
+                News { text: self.expiry(), until: Micros(u64::MAX) }
+            }
             TruthEnd::Expired(_) => News::at(event, self.expiry()),
             _ => News { text: "deleted".into(), until: event.at.plus(RELEASED) },
         };

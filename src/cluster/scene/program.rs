@@ -47,8 +47,8 @@ pub(super) fn steps(
             steps.timed_step = match line.instr {
                 // A computed length is zero in its instruction, so the card shows the line.
                 Instr::Work(Micros::ZERO) | Instr::Sleep(Micros::ZERO) => None,
-                Instr::Work(span) => Some(("works", span)),
-                Instr::Sleep(span) => Some(("sleeps", span)),
+                Instr::Work(span) => Some(("working", span)),
+                Instr::Sleep(span) => Some(("sleeping", span)),
                 _ => None,
             };
         } else if cells_read.is_none() {

@@ -266,7 +266,7 @@ impl Reading<'_> {
             return format!("{who}: {}", lockscope_diagram::email_name(self.run, op.cell));
         }
         let shown = narrate::cell_value(self.run, op.cell, write.value, self.moment.at);
-        let sum = shown.unwrap_or_else(|| self.ledger.sum(op, write));
+        let sum = shown.unwrap_or_else(|| self.ledger.sum(self.run, op, write, self.moment.at));
         match names.homes.iter().filter(|other| Some(*other) == home).count() {
             // Several values leave no room for a verb.
             _ if names.cells.len() == 1 => format!("{who} {verb} {sum}"),

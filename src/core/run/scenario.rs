@@ -48,7 +48,7 @@ pub struct Scenario {
     /// Labels in place of the usual ones, by node id: `Redis 1` for `redis-a`.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub labels: Table<String, String>,
-    /// The sign before a lost amount, such as `$`.
+    /// The sign before an amount, such as `$`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
     /// The steps that programs can call, by name.

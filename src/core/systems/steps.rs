@@ -38,6 +38,8 @@ pub struct Step {
     pub name: &'static str,
     /// The words after the name, where there is room.
     pub detail: &'static str,
+    /// Replaces `detail` while the pictures show tokens, unless it is empty.
+    pub detail_with_token: &'static str,
     /// What the step's call is for, in plain sentences.
     pub purpose: &'static str,
     /// What the card of a client in this step says, if nothing else tells what it waits for.
@@ -49,6 +51,6 @@ impl Step {
         activity: Activity,
         [name, detail, purpose]: [&'static str; 3],
     ) -> Step {
-        Step { activity, name, detail, purpose, detail_on_card: "" }
+        Step { activity, name, detail, detail_with_token: "", purpose, detail_on_card: "" }
     }
 }

@@ -97,6 +97,8 @@ fn follows_conflict(run: &Run, reply: MsgId) -> bool {
 /// What it means when Redis answers a release or a renewal with a bare 1 or 0.
 fn meaning_of_count(run: &Run, reply: MsgId) -> Option<&'static str> {
     match cause(run, reply)? {
+        // One row stands for the replies of all independent servers, which may differ.
+        Testimony::Free(..) if run.names().deployment.is_independent() => None,
         Testimony::Free(..) => Some("deleted"),
         Testimony::Extend(..) => Some("renewed"),
         Testimony::Refuse(..) => Some("refused"),

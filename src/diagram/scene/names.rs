@@ -9,7 +9,7 @@ use lockscope_narrate as narrate;
 /// cells, or if the lesson gives the cell a label but no value format.
 pub(crate) fn value(run: &Run, verb: &str, cell: CellId, value: i64) -> String {
     let has_format = narrate::cell_value(run, cell, value, Micros::ZERO).is_some();
-    let value = narrate::shown_value(run, cell, value, Micros::ZERO);
+    let value = narrate::pictured_value(run, cell, value, Micros::ZERO);
     match run.names().cells.len() {
         0 | 1 if has_format || !narrate::has_label(run, cell) => format!("{verb}{value}"),
         _ => format!("{verb}{} = {value}", narrate::cell_label(run, cell)),

@@ -89,7 +89,7 @@ pub(super) fn frame(plot: &Plot, room: i32) -> Picture {
     let share = match (services.is_empty(), stores.is_empty()) {
         (true, _) => 0,
         (_, true) => 100,
-        _ if is_independent && has_long_writes => 58,
+        _ if has_long_writes && (is_independent || has_commands(plot.run) && room < SPACIOUS) => 58,
         // The sum behind a validity time needs a line of its own.
         _ if is_independent => 76,
         // Beside the cluster, a command and its reply need this much to share a line.

@@ -222,17 +222,15 @@ impl Wording<'_> {
         // The sum shows on which read a write rests.
         if let Some(Testimony::Write(op, write)) = said
             && !is_email(run, op.cell)
-            && let Some(start) = label.gloss.strip_suffix(&write.value.unsigned_abs().to_string())
-            && let sum = self.plot.ledger.sum(op, write)
-            && sum != write.value.to_string()
+            && let now = self.plot.sent(id).at
+            && let value = narrate::pictured_value(run, op.cell, write.value, now)
+            && let Some(start) = label.gloss.strip_suffix(&value)
         {
-            // Keep the currency symbol before the sum, but drop the result's minus sign.
-            let (words, signs) = start.split_at(start.rfind(' ').map_or(0, |space| space + 1));
-            label.gloss = format!("{words}{}{sum}", signs.replace(['-', '−'], ""));
+            label.gloss = format!("{start}{}", self.plot.ledger.sum(run, op, write, now));
         }
         // The request has already named the cell.
         if let Some(&Testimony::Serve(ref op, _, value)) = self.cause(id) {
-            label.gloss = narrate::shown_value(run, op.cell, value, self.plot.sent(id).at);
+            label.gloss = narrate::pictured_value(run, op.cell, value, self.plot.sent(id).at);
         }
         // A lock's random value is no token, and matters only to a storage that compares it.
         let operation = said.and_then(Testimony::operation);

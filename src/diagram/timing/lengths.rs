@@ -167,12 +167,20 @@ impl Lengths {
     /// The shortest length that does harm, to the millisecond. `None` while the band is incomplete,
     /// and if the run does harm at no length or without the fault.
     pub fn shortest_harmful(&self) -> Option<Micros> {
-        let first = self.first_harmful().filter(|first| *first > 0 && self.is_complete())?;
-        Some(self.trials[first].length)
+        self.shortest().filter(|(kind, _)| *kind == OutcomeKind::Harm).map(|(_, length)| length)
     }
 
-    fn first_harmful(&self) -> Option<usize> {
-        self.trials.iter().position(|trial| trial.outcome.kind == OutcomeKind::Harm)
+    /// Like [`Lengths::shortest_harmful`]. But if no length does harm, it is the shortest one at
+    /// which the storage rejects a write.
+    pub fn shortest(&self) -> Option<(OutcomeKind, Micros)> {
+        let first = self.first_serious().filter(|first| *first > 0 && self.is_complete())?;
+        Some((self.trials[first].outcome.kind, self.trials[first].length))
+    }
+
+    /// The index of the first trial that does harm, or else of the first with a rejected write.
+    fn first_serious(&self) -> Option<usize> {
+        let first = |kind| self.trials.iter().position(|trial| trial.outcome.kind == kind);
+        first(OutcomeKind::Harm).or_else(|| first(OutcomeKind::Rejected))
     }
 
     /// The next length to simulate, or `None` when done. The handle's positions come first. Then it
@@ -183,12 +191,11 @@ impl Lengths {
         if count <= self.steps {
             return Some(Micros(count * self.step.0).max(MILLISECOND));
         }
-        let first_harmful = self.first_harmful();
+        let first_serious = self.first_serious();
         self.trials.windows(2).enumerate().find_map(|(index, pair)| {
             let (shorter, longer) = (pair[0].length.0, pair[1].length.0);
-            let is_first_harm = first_harmful == Some(index + 1);
-            let precision =
-                if is_first_harm { MILLISECOND.0 } else { self.step.0 / PARTS_OF_A_STEP };
+            let is_shortest = first_serious == Some(index + 1);
+            let precision = if is_shortest { MILLISECOND.0 } else { self.step.0 / PARTS_OF_A_STEP };
             let middle = (shorter + longer) / 2 / MILLISECOND.0 * MILLISECOND.0;
             (pair[0].outcome != pair[1].outcome && longer - shorter > precision)
                 .then_some(Micros(middle))

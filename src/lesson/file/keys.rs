@@ -80,7 +80,7 @@ pub const KEYS: &[Key] = &[
         Some("{}"),
         "The names that learners read, by node id.",
     ),
-    key("scenario.currency", "text", Some("none"), "The sign before a lost amount, such as `$`."),
+    key("scenario.currency", "text", Some("none"), "The sign before an amount, such as `$`."),
     key(
         "scenario.tables",
         "table of lists of names",

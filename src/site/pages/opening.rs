@@ -36,6 +36,7 @@ pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>) -> Element {
         foot: vec![loading()],
         pictures: opening.pictures[0].clone(),
         caption: None,
+        steps: None,
     };
     tag("div", "opening", [tag("main", "stage-frame has-story", frame.regions())])
 }

@@ -7,7 +7,7 @@ use lockscope_diagram::Element;
 use lockscope_documents::prose::{tag, text_tag};
 use lockscope_homework::{self as homework, strings};
 use lockscope_lesson::Lesson;
-use lockscope_playground::Play;
+use lockscope_playground::{Play, markup};
 use lockscope_problem::Problem;
 use lockscope_state::problem::page_id;
 use lockscope_state::strings::playground::TO_ARTICLE;
@@ -175,19 +175,18 @@ fn hero(
     let links = (!course.links.is_empty()).then(|| tag("p", "course-links", links));
     let title = course.title.as_deref().unwrap_or(TITLE);
     let lead = course.lead.as_deref().unwrap_or(lead);
-    let mut heading = heading(title, lead);
-    if has_article {
-        heading.children.push(tag(
-            "p",
-            "to-article",
-            [text_tag("a", "", TO_ARTICLE).with("href", ARTICLE)],
-        ));
-    }
     let Some(play) = playground else {
+        let article = text_tag("a", "", TO_ARTICLE).with("href", ARTICLE);
+        let heading =
+            heading(title, lead).holding(has_article.then(|| tag("p", "to-article", [article])));
         return tag("div", "hero", [heading]).holding(button).holding(links);
     };
+    let heading = [
+        text_tag("h1", "", title).with("tabindex", "-1"),
+        markup::lead(lead, has_article.then_some(ARTICLE)),
+    ];
     // The program draws the heading again, and takes its words from these attributes.
-    let playground = tag("section", "", [still_playground(play, heading)])
+    let playground = tag("section", "", still_playground(play, heading))
         .with("id", "playground")
         .with("aria-label", PLAYGROUND)
         .with("data-title", title)

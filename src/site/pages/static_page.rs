@@ -78,9 +78,11 @@ fn around(
         meta("property", "og:description", about),
     ];
     let head: String = head.iter().map(html).collect();
-    let body: String = body.into_iter().map(|part| html(&part)).collect();
+    let body = Vec::from_iter(body);
+    let root_class = if body.contains(&app()) { " class=\"has-stage\"" } else { "" };
+    let body: String = body.iter().map(html).collect();
     format!(
-        "<!DOCTYPE html>\n<html lang=\"en\"><head>{head}{BUILD_TAGS}</head>\
+        "<!DOCTYPE html>\n<html lang=\"en\"{root_class}><head>{head}{BUILD_TAGS}</head>\
          <body>{header}{body}</body></html>\n"
     )
 }

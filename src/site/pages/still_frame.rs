@@ -3,35 +3,37 @@
 //! It has the classes of `src/web/view/frame/`, so that words and pictures keep their places.
 
 use lockscope_cluster::Options;
-use lockscope_diagram::{Element, leave_only_names, tag, text_tag, uncovered};
+use lockscope_diagram::{Element, leave_only_names, tag, uncovered};
 use lockscope_state::action::PageAction;
-use lockscope_state::{Action, State, strings};
+use lockscope_state::{Action, State};
 
 /// The diagram's box beside the cluster on a laptop. Other windows scale the still picture.
-const DIAGRAM_WIDTH: i32 = 555;
-const DIAGRAM_HEIGHT: i32 = 460;
+const DIAGRAM_WIDTH: i32 = 531;
+const DIAGRAM_HEIGHT: i32 = 516;
 
 /// What a page puts into the frame.
 pub struct StillFrame {
     pub top: Vec<Element>,
     pub body: Vec<Element>,
-    pub options: Vec<Element>,
-    pub foot: Vec<Element>,
-    pub pictures: Element,
     pub caption: Option<Element>,
+    pub foot: Vec<Element>,
+    pub options: Vec<Element>,
+    pub steps: Option<Element>,
+    pub pictures: Element,
 }
 
 impl StillFrame {
     /// The panel and the stage.
     pub fn regions(self) -> [Element; 2] {
+        let words = [tag("div", "panel-body", self.body), tag("div", "caption", self.caption)];
         let panel = [
             tag("div", "panel-top", self.top),
-            tag("div", "panel-body", self.body),
-            tag("div", "panel-options", self.options),
+            tag("div", "narration", words),
             tag("div", "panel-foot", self.foot),
+            tag("div", "panel-options", self.options),
+            tag("div", "panel-steps", self.steps),
         ];
-        let stage =
-            [self.pictures, tag("div", "caption", self.caption), tag("div", "transport", [])];
+        let stage = [self.pictures, tag("div", "transport", [])];
         [tag("div", "side-panel", panel), tag("div", "stage-area", stage)]
     }
 }
@@ -39,9 +41,9 @@ impl StillFrame {
 /// The pictures of a state. The style sheet leaves only the one in front where both do not fit.
 pub fn still_pictures(state: &State, options: &Options) -> Element {
     let (cluster, moment) = (state.show.cluster(), state.head.moment());
-    let titles = [strings::CLUSTER, strings::SEQUENCE_DIAGRAM].map(|name| text_tag("p", "", name));
     let (has_both, has_cluster_in_front) = (state.shows_both_pictures(), state.cluster().is_some());
-    let mut parts = vec![tag("div", "picture-titles", titles)];
+    // The row keeps the room of the tabs, which need the program.
+    let mut parts = vec![tag("div", "picture-row", [])];
     if has_both || has_cluster_in_front {
         let picture = tag("div", "cluster-box", [cluster.picture(moment, options)]);
         parts.push(tag("div", "cluster-scroll", [picture]));
@@ -58,7 +60,8 @@ pub fn still_pictures(state: &State, options: &Options) -> Element {
 
 fn still_diagram(state: &State, is_beside_cluster: bool) -> Element {
     let resize = PageAction::Resize { width: DIAGRAM_WIDTH, height: DIAGRAM_HEIGHT };
-    let sized = state.after(Action::Page(resize));
+    let mut sized = state.after(Action::Page(resize));
+    sized.mark_stop();
     let mut picture = (*sized.show.picture).clone();
     if is_beside_cluster {
         leave_only_names(&mut picture);

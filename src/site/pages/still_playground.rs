@@ -1,58 +1,91 @@
-//! The playground's first moment as static HTML. `static/playground.js` notes the presses on it.
+//! The playground's first story as static HTML, with one still for each of its stops.
+//!
+//! `static/playground.js` turns to the next still at each press, so the story need not wait for the program.
 
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_documents::handout::patterns;
-use lockscope_narrate::isolated;
-use lockscope_playground::{Play, markup, words};
-use lockscope_state::caption_markup::caption_markup;
-use lockscope_state::strings::playground as strings;
+use lockscope_playground::{Next, Play, markup, words};
 
 use super::still_frame::{StillFrame, still_pictures};
 
-/// The frame with a play in it, under the course's heading.
-pub fn still_playground(play: &Play, heading: Element) -> Element {
+/// Each still adds a few kilobytes to the start page, and an author's story may have any length.
+const MOST_STILLS: usize = 4;
+
+/// The frame with the first still, followed by a template for each further one. `heading` goes
+/// above the tabs.
+pub fn still_playground(play: &Play, heading: [Element; 2]) -> Vec<Element> {
+    let mut stops = vec![play.clone()];
+    while let Some(next) = stops.last().and_then(next_stop).filter(|_| stops.len() < MOST_STILLS) {
+        stops.push(next);
+    }
+    let mut frames =
+        stops.iter().enumerate().map(|(index, stop)| still(stop, index + 1 < stops.len()));
+    let first = frames.next().map(|mut frame| {
+        frame.top = heading.into_iter().chain([markup::tabs(play, 0)]).collect();
+        frame.foot.extend(notes());
+        let regions = frame.regions().into_iter().chain([patterns()]);
+        tag("div", "stage-frame play", regions).with("data-still", "").with("data-stage", "")
+    });
+    // In a template, the ids of a still do not clash with those of the one on screen.
+    first.into_iter().chain(frames.map(|frame| tag("template", "", frame.regions()))).collect()
+}
+
+/// The stop to which the main button leads. `None` at the end of the story.
+fn next_stop(play: &Play) -> Option<Play> {
+    let goes_on = play.offered_act().is_some() || play.asks_for_switch();
+    goes_on.then(|| play.at_stop_after_press())
+}
+
+fn still(play: &Play, has_next: bool) -> StillFrame {
     let (state, options) = (&play.state, play.options());
-    let frame = StillFrame {
-        top: [heading, markup::tabs(play, 0)].into_iter().chain(scenarios(play)).collect(),
-        body: Vec::from_iter(state.show.cluster().steps(state.head.moment(), &options)),
-        options: vec![markup::switch(play), markup::ways(play)],
-        foot: vec![main_button(play), markup::button("main-button", "reload", "Try again")],
-        pictures: still_pictures(state, &options),
-        caption: Some(caption(play).holding([patterns()])),
-    };
-    tag("div", "stage-frame play", frame.regions()).with("data-still", "").with("data-stage", "")
-}
-
-/// The list of scenarios, in the place that it will have.
-fn scenarios(play: &Play) -> Option<Element> {
-    let option = text_tag("option", "", isolated(play.scenario_title()?));
-    let list = tag("select", "", [option]).with("disabled", "");
-    Some(tag("label", "play-scenario", [text_tag("span", "aloud", strings::SCENARIO), list]))
-}
-
-fn main_button(play: &Play) -> Element {
-    let button = markup::button("main-button", "main", &play.main_label().unwrap_or_default());
-    match play.offered_act() {
-        Some(act) => button.with("data-act", act.text()),
-        None => button.with("disabled", "").with("hidden", ""),
+    let mut pictures = still_pictures(state, &options);
+    let turning_act = play.offered_act().filter(|_| has_next).map(|act| act.text());
+    disable_other_buttons(&mut pictures, turning_act.as_deref());
+    let words = tag("div", "caption-words", [markup::caption(play, &words(play))]);
+    StillFrame {
+        top: Vec::new(),
+        body: Vec::new(),
+        caption: Some(words.with("aria-live", "polite").with("aria-atomic", "true")),
+        foot: vec![main_button(play, has_next)],
+        options: Vec::from_iter(
+            play.offers_switch().then(|| markup::switch(play).with("disabled", "")),
+        ),
+        steps: state.show.cluster().steps(state.head.moment(), &options),
+        pictures,
     }
 }
 
-/// The first caption, and a note each for an early press, a failed download and a browser without
-/// scripts. The style sheet shows at most one of the notes, in the caption's place.
-fn caption(play: &Play) -> Element {
-    let note = |class, title, text| {
-        tag("p", class, [text_tag("strong", "", title), text_tag("span", "", text)])
-    };
-    let lines = [
-        caption_markup(&play.state, &words(play).caption, "The simulation is loading…"),
-        note("play-early", "Your press counts.", "The simulation is still loading."),
-        note("play-failed", "The simulation has not loaded.", "You can still read the lessons."),
-        note(
-            "play-no-script",
-            "This picture needs JavaScript to move.",
-            "One client holds the lock.",
-        ),
+/// Only the button that does the same as the main button works without the program.
+fn disable_other_buttons(element: &mut Element, act: Option<&str>) {
+    let does_act = |(name, value): &(&str, String)| *name == "data-act" && Some(&**value) == act;
+    if element.tag == "button" && !element.attributes.iter().any(does_act) {
+        element.attributes.push(("disabled", String::new()));
+    }
+    element.children.iter_mut().for_each(|child| disable_other_buttons(child, act));
+}
+
+/// It turns to the next still. After the last one, it asks for the next tab, or waits for the program.
+fn main_button(play: &Play, has_next: bool) -> Element {
+    let label = play.main_label().unwrap_or_default();
+    match play.next() {
+        _ if has_next => markup::button("main-button", "main", &label),
+        Some(Next::Tab(tab, _)) => {
+            markup::button("main-button", "tab", &label).with("data-tab", tab)
+        }
+        _ => markup::button("main-button", "wait", "Loading the simulation…")
+            .with("aria-disabled", "true"),
+    }
+}
+
+/// What the style sheet shows in place of the main button, if the story cannot go on.
+fn notes() -> [Element; 3] {
+    let failure = [
+        text_tag("span", "", "The simulation has not loaded. You can still read the lessons. "),
+        markup::button("link", "reload", "Try again"),
     ];
-    tag("div", "caption-words", lines).with("aria-live", "polite")
+    [
+        text_tag("p", "play-waiting", "The simulation is loading…").with("role", "status"),
+        tag("p", "play-failed", failure),
+        text_tag("p", "play-no-script", "This picture needs JavaScript to move."),
+    ]
 }

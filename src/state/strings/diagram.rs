@@ -11,7 +11,8 @@ pub const DIAGRAM: &str = "Diagram";
 pub const CLUSTER: &str = "Cluster";
 pub const SEQUENCE_DIAGRAM: &str = "Sequence diagram";
 pub const BOTH_PICTURES: &str = "Side by side";
-pub const ENLARGE: &str = "Enlarge";
+/// The hint above the sequence diagram. It is a term, whose meaning is the diagram's legend.
+pub const LEGEND_HINT: &str = "Reading the diagram";
 pub const REPLAY: &str = "Replay";
 pub const WAITS_RUN_FASTER: &str = "Waits run faster";
 pub const LOSE_MESSAGE: &str = "Lose this message";
@@ -53,10 +54,6 @@ pub fn diagram_name(step: usize, all: usize) -> String {
 /// The name of the story's picture, with the sentence of its newest event.
 pub fn story_picture_name(newest: Option<&str>) -> String {
     format!("{NO_DIAGRAM_NAME}. {}", newest.unwrap_or(AT_START))
-}
-
-pub fn enlarge(picture: &str) -> String {
-    format!("{ENLARGE} the {}", picture.to_ascii_lowercase())
 }
 
 /// `delayed` names the messages whose lines come down from those rows.

@@ -3,7 +3,10 @@
 
 pub const PLAY_FREELY: &str = "Play freely";
 pub const START_AGAIN: &str = "Start again";
-pub const NEXT: &str = "Next:";
+pub const COMPARE: &str = "Next: Compare the locks";
+pub const COMPARISON: &str = "Comparison of the locks";
+pub const START_COURSE: &str = "Start the course";
+pub const SAME_PAUSE: &str = "Try this pause on";
 pub const SCENARIO: &str = "Scenario";
 pub const LOADING: &str = "This lock service is loading…";
 pub const NOT_LOADED: &str = "That lock service has not loaded.";
@@ -16,9 +19,10 @@ pub const STEP: &str = "Step";
 pub const BACK: &str = "Back";
 pub const PARTITION: &str = "Partition";
 pub const HEAL: &str = "Heal";
-pub const CHOOSE_SIDE: &str = "Choose one side’s nodes.";
+pub const CHOOSE_SIDE: &str = "Choose what to cut off.";
 pub const CUT_OFF: &str = "Cut them off";
 pub const CANCEL: &str = "Cancel";
 pub const TO_COURSE: &str = "The course ↓";
-/// The link from the start page to the article.
+pub const ARTICLE: &str = "Read the article";
+/// The link to the article on a start page without a playground.
 pub const TO_ARTICLE: &str = "New to this? Read the article.";

@@ -45,6 +45,11 @@ pub fn harmful_anyway(noun: &str) -> String {
     format!("This run does harm even without this {noun}.")
 }
 
-pub fn shortest(noun: &str, length: Micros) -> String {
-    format!("Shortest harmful {noun}: {}", narrate::span(length))
+pub fn shortest(noun: &str, is_harmful: bool, length: Micros) -> String {
+    let length = narrate::span(length);
+    if is_harmful {
+        format!("Shortest harmful {noun}: {length}")
+    } else {
+        format!("Shortest {noun} with a rejection: {length}")
+    }
 }

@@ -5,7 +5,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use lockscope_state::action::PageAction;
-use lockscope_state::{Action, State, TimingChange, strings};
+use lockscope_state::{Action, Shown, State, TimingChange, strings};
 use yew::html::ImplicitClone;
 use yew::prelude::*;
 
@@ -23,6 +23,8 @@ pub enum Message {
     Action(Action),
     /// Whether the sequence diagram is now hidden (`true`) or shown beside the cluster.
     DiagramHidden(bool),
+    /// A press on one of the tabs above the pictures.
+    Picture(Shown),
     Timing(TimingChange),
 }
 
@@ -65,6 +67,7 @@ impl Reducible for PageStore {
         let state = match message {
             Message::Action(action) => return Rc::new(self.after(action)),
             Message::DiagramHidden(is_hidden) => self.state.with_diagram_hidden(is_hidden),
+            Message::Picture(choice) => self.state.with_picture(choice),
             Message::Timing(change) => self.state.with_timing(change),
         };
         Rc::new(PageStore { state: Rc::new(state), waiting: self.waiting.clone() })

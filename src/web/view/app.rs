@@ -17,7 +17,7 @@ use lockscope_state::address::Route;
 use lockscope_state::layout::Layout;
 use lockscope_state::own_file::{OwnFile, packed_lesson};
 use lockscope_state::race::OpenRace;
-use lockscope_state::{Destination, State, strings};
+use lockscope_state::{Destination, Shown, State, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -237,6 +237,9 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     let mut state = open(lesson, terms, &place)
         .map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);
+    if let Some(picture) = Shown::in_route(&site::route()) {
+        state = state.with_picture(picture);
+    }
     let story = story_chunk::load().await;
     // A failed download is tried again when there is something to save.
     if storage::has_work() {

@@ -11,7 +11,7 @@ use lockscope_state::script::Content;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
-use super::frame::{Panel, Stage};
+use super::frame::{Narration, Panel, Stage, caption};
 use super::page_effects::{
     use_address, use_class_view, use_focus, use_handout, use_help_link, use_live_region,
     use_preferences, use_question_guard,
@@ -78,7 +78,7 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
                 data-slide={state.slide().content.id(&state.lesson)}
                 data-playing={state.playback.playing.then_some("")}
             >
-                { panel(props, is_phone) }
+                { panel(props, &nodes, is_phone) }
                 { stage(props, &nodes, &animation) }
                 if let Some(chunk) = chunk {
                     { (chunk.workbench)(props, animation) }
@@ -116,25 +116,38 @@ fn overlays(StateProps { state, to }: &StateProps, waits: bool) -> Html {
     }
 }
 
-fn panel(props: &StateProps, is_phone: bool) -> Html {
+/// Whether the verdict is in a strip under the pictures. The sandbox's panel is full with its editor,
+/// and in class the verdict is too large for the panel.
+fn has_strip(state: &State) -> bool {
+    state.is_sandbox() || state.presenter.present
+}
+
+fn panel(props: &StateProps, nodes: &Nodes, is_phone: bool) -> Html {
     let state = &props.state;
-    // The sandbox's editor marks the clients' lines.
-    let has_steps = !is_phone && !state.is_sandbox();
     let needs_legend = state.shows_full_picture() && state.cluster().is_none();
+    let legend =
+        workbench_chunk::loaded().filter(|_| needs_legend).map(|chunk| (chunk.legend)(state));
     let sandbox = workbench_chunk::loaded().filter(|_| state.is_sandbox());
+    let has_verdict = state.shown_sweep().is_none() && !state.shows_claims() && !has_strip(state);
+    let (legend_in_body, narration) = if state.is_sandbox() {
+        (legend, None)
+    } else {
+        let caption = html! { if has_verdict { { caption(nodes, verdict(props)) } } };
+        // The legend takes the room of the steps.
+        let steps = legend.or_else(|| (!is_phone).then(|| steps(state, &state.cluster_options())));
+        (None, Some(Narration { caption, steps: steps.unwrap_or_default() }))
+    };
     let panel = Panel {
         top: html! { if !state.is_sandbox() { { contents(props) } } },
         body: html! {
             <>
                 { words(props) }
-                // The legend takes the room of the steps.
-                if let Some(chunk) = workbench_chunk::loaded().filter(|_| needs_legend) {
-                    { (chunk.legend)(state) }
-                } else if has_steps {
-                    { steps(state, &state.cluster_options()) }
+                if let Some(legend) = legend_in_body {
+                    { legend }
                 }
             </>
         },
+        narration,
         body_key: format!("{} {}", state.story.slide, strings::level(state.tasks.level)),
         options: html! {
             <>
@@ -159,21 +172,25 @@ fn stage(page: &StateProps, nodes: &Nodes, animation: &Shared<Animation>) -> Htm
         animation,
         options: state.cluster_options(),
         task: goal.unwrap_or_default(),
-        caption: html! {
-            <>
-                { verdict(page) }
-                // The sandbox's style sheet shows this in place of the verdict while a draft waits.
-                if state.is_sandbox() {
-                    <p class="picture-is-old">{ strings::PICTURE_IS_OLD }</p>
-                }
-            </>
-        },
+        caption: html! { if has_strip(state) { { caption(nodes, strip_words(page)) } } },
         tools: story_tools(page),
         // A task has its own *Undo*, and the story has *Previous*.
         has_undo: !state.shows_slide() && state.tasks.level.is_none(),
         on_renew: None,
     };
     stage.view()
+}
+
+fn strip_words(page: &StateProps) -> Html {
+    html! {
+        <>
+            { verdict(page) }
+            // The sandbox's style sheet shows this in place of the verdict while a draft waits.
+            if page.state.is_sandbox() {
+                <p class="picture-is-old">{ strings::PICTURE_IS_OLD }</p>
+            }
+        </>
+    }
 }
 
 /// The switch of the fix that the story offers. The workbench and a task have their own.

@@ -20,6 +20,7 @@ mod page_effects;
 mod playground;
 mod playground_chunk;
 mod playground_opening;
+mod playground_panel;
 mod playground_tabs;
 mod problem;
 mod quiz_result;

@@ -3,15 +3,16 @@
 use std::rc::Rc;
 
 use lockscope_core::sim::Micros;
-use lockscope_playground::{Play, Playground, Press, system_of};
+use lockscope_playground::{Mode, Play, Playground, Press, system_of};
 use lockscope_state::Action;
 use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
 use lockscope_state::model::{Stage, View};
 use wasm_bindgen_futures::spawn_local;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::browser::dispatch::Message;
+use crate::browser::dispatch::{Message, Shared};
 use crate::browser::lessons::{has_system, load_system};
 
 #[derive(Clone, Default)]
@@ -25,6 +26,14 @@ pub struct Tabs {
     pub links_opened: u32,
 }
 
+/// What the playground's stage and panel are drawn from.
+#[derive(Clone, Properties, PartialEq)]
+pub struct StageProps {
+    pub host: Element,
+    pub tabs: Shared<Tabs>,
+    pub change: UseReducerDispatcher<Tabs>,
+}
+
 /// The download of the system of a tab that the learner has pressed.
 #[derive(Clone, Copy, PartialEq)]
 pub enum TabDownload {
@@ -32,11 +41,21 @@ pub enum TabDownload {
     Failed,
 }
 
+/// What a tab shows when it opens.
+pub enum Content {
+    /// The play that the learner left there, or else the tab's first story.
+    Kept,
+    /// The tab's run with the pause of the tab that the learner comes from.
+    SamePause,
+    /// The play that the page's address leads to.
+    Opened(Play),
+}
+
 pub enum Change {
     Wanted(TabDownload),
-    Show(Rc<Playground>, usize, Option<Play>),
+    Show(Rc<Playground>, usize, Content),
     /// A tab's system has arrived. The learner may want another tab by now.
-    Loaded(Rc<Playground>, usize),
+    Loaded(Rc<Playground>, usize, Content),
     Scenario(String),
     Stage(Message),
     Press(Press, Micros),
@@ -60,7 +79,7 @@ impl Tabs {
         let (file, play) = (self.file.as_ref()?, self.play()?);
         let next = match play.state.lesson.edition == file.lesson.edition {
             true => play.in_scenario(name)?,
-            false => self.sized(Play::open(file, self.shown, play.is_free)?).in_scenario(name)?,
+            false => self.sized(Play::open(file, self.shown, play.mode)?).in_scenario(name)?,
         };
         if next.state.timing().is_shown {
             return Some(next);
@@ -69,6 +88,21 @@ impl Tabs {
         let has_both = browser::document()?.query_selector(".has-both").ok()?.is_some();
         let view = if next.needs_diagram() && !has_both { View::Diagram } else { View::Cluster };
         Some(next.after(Action::Select(SelectAction::View(view))))
+    }
+
+    /// The play with which a tab opens. Free play goes on from one tab to the next.
+    fn play_for(&self, file: &Rc<Playground>, tab: usize, content: Content) -> Option<Play> {
+        let mode = self.play().map_or(Mode::Story, |play| play.mode.for_new_story());
+        let kept = || match self.plays.get(tab).and_then(Option::as_ref) {
+            Some(kept) if kept.is_free() => Some(kept.clone()),
+            Some(kept) => Some(kept.in_mode(mode)),
+            None => Play::open(file, tab, mode),
+        };
+        Some(self.sized(match content {
+            Content::Kept => kept()?,
+            Content::SamePause => kept()?.with_pause_of(self.play()?)?,
+            Content::Opened(play) => play,
+        }))
     }
 }
 
@@ -81,25 +115,26 @@ impl Reducible for Tabs {
             Change::Wanted(download) => {
                 return Rc::new(Tabs { wanted: Some(download), ..next });
             }
-            Change::Loaded(file, tab) if self.wanted == Some(TabDownload::UnderWay { tab }) => {
-                return self.reduce(Change::Show(file, tab, None));
+            Change::Loaded(file, tab, content)
+                if self.wanted == Some(TabDownload::UnderWay { tab }) =>
+            {
+                return self.reduce(Change::Show(file, tab, content));
             }
             Change::Loaded(..) => return self,
-            Change::Show(file, tab, linked) => {
-                let is_free = self.play().is_some_and(|play| play.is_free);
+            Change::Show(file, tab, content) => {
                 next.plays.resize(file.lesson.variants.len().max(tab + 1), None);
-                let kept = next.plays[tab]
-                    .take()
-                    .map(|own| if is_free { own.press(Press::Free, Micros::ZERO) } else { own });
-                next.links_opened += u32::from(linked.is_some());
-                let play = linked.or(kept).or_else(|| Play::open(&file, tab, is_free));
+                next.links_opened += u32::from(matches!(content, Content::Opened(_)));
+                let play = self.play_for(&file, tab, content);
                 (next.file, next.shown, next.wanted) = (Some(file), tab, None);
-                play.map(|play| self.sized(play))
+                play
             }
             Change::Scenario(name) => self.in_scenario(&name).or_else(|| self.play().cloned()),
             Change::Stage(Message::Action(action)) => self.play().map(|play| play.after(action)),
             Change::Stage(Message::DiagramHidden(is_hidden)) => {
                 self.play().map(|play| play.with_diagram_hidden(is_hidden))
+            }
+            Change::Stage(Message::Picture(choice)) => {
+                self.play().map(|play| play.with_picture(choice))
             }
             Change::Stage(Message::Timing(change)) => {
                 self.play().map(|play| play.with_timing(change))
@@ -115,14 +150,19 @@ impl Reducible for Tabs {
 }
 
 /// Shows a tab, or first loads its system.
-pub fn open_tab(tab: usize, file: Rc<Playground>, to: UseReducerDispatcher<Tabs>) {
+pub fn open_tab(
+    tab: usize,
+    file: Rc<Playground>,
+    content: Content,
+    to: UseReducerDispatcher<Tabs>,
+) {
     if has_system(system_of(&file.lesson, tab)) {
-        return to.dispatch(Change::Show(file, tab, None));
+        return to.dispatch(Change::Show(file, tab, content));
     }
     to.dispatch(Change::Wanted(TabDownload::UnderWay { tab }));
     spawn_local(async move {
         to.dispatch(match load_system(system_of(&file.lesson, tab)).await {
-            Ok(_) => Change::Loaded(file, tab),
+            Ok(_) => Change::Loaded(file, tab, content),
             Err(_) => Change::Wanted(TabDownload::Failed),
         });
     });

@@ -235,6 +235,26 @@ fn a_playground_that_cannot_lose_money_fails_the_check_of_its_folder() {
 }
 
 #[test]
+fn scenarios_that_fail_on_the_newest_edition_get_the_newest_one_that_they_pass() {
+    let lesson = file("older-scenarios", "01-small.md", SMALL);
+    let check_with = |timeout: &str| {
+        let scenario = format!(
+            "[[scenarios]]\ntab = 'zookeeper'\nname = 'own'\ntitle = 'Own'\n[[scenarios.stops]]\n\
+             at = 'believe client-a'\nexpect = ['setting session.timeout {timeout}']"
+        );
+        file("older-scenarios", "playground.toml", &scenario);
+        let said = lockscope(&["check", lesson.parent().unwrap().to_str().unwrap()], b"");
+        (said.code, format!("{}{}", said.out, said.err))
+    };
+    let (code, printed) = check_with("10s");
+    assert!(code == Some(0) && !printed.contains("edition"), "{printed}");
+    let (code, printed) = check_with("4s");
+    assert!(code == Some(0) && printed.contains("The scenarios pass on edition 5"), "{printed}");
+    let (code, printed) = check_with("7s");
+    assert!(code == Some(2) && !printed.contains("edition"), "{printed}");
+}
+
+#[test]
 fn a_mistyped_key_of_the_course_fails_the_check_of_its_folder() {
     let lesson = file("with-bad-course", "01-small.md", SMALL);
     file("with-bad-course", "course.toml", "built_in_lesson = true\n");

@@ -148,13 +148,13 @@ fn its_words_tell_who_holds_who_watches_and_why_majorities_meet() {
             "break-it",
             "paused",
             "13.3s",
-            &["$110 should be $130 B wrote 100 + 20 erased A wrote 100 + 10"],
+            &["$110 should be $130 B wrote $100 + $20 erased A wrote $100 + $10"],
         ),
         (
             "break-it",
             "fixed",
             "13.26s",
-            &["only token 42 or higher", "token 41 A tried 100 + 10 rejected"],
+            &["only token 42 or higher", "token 41 A tried $100 + $10 rejected"],
         ),
         (
             "zookeeper-recipe",

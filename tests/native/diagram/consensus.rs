@@ -319,15 +319,15 @@ fn a_number_is_written_alike_on_plates_and_in_sentences_and_in_full_where_it_is_
         _ => None,
     });
     let plates: Set<&str> = plates.collect();
-    assert_eq!(plates.iter().copied().collect::<Vec<_>>(), ["(1,4)", "(1,7)", "(1,8)"]);
-    assert!(words(&picture).iter().any(|w| w.0 == "(1,4) < (1,8)"));
+    assert_eq!(plates.iter().copied().collect::<Vec<_>>(), ["4", "7", "8"]);
+    assert!(words(&picture).iter().any(|w| w.0 == "4 < 8"));
     let log = narrate::log(&run);
-    for said in ["Client A holds the lock (czxid (1,4))", "token (1,4) is lower than token (1,8)"] {
+    for said in ["Client A holds the lock (czxid 4)", "token 4 is lower than token 8"] {
         assert!(log.contains(said), "{said}\n{log}");
     }
     assert!(!log.contains("42949673"), "{log}");
     let known = knows(&run, |run, id| run.record.event(id).message().is_some());
-    assert!(known.iter().any(|k| k.contains("highest token for the lock (1,8) = 4294967304")));
+    assert!(known.iter().any(|k| k.contains("highest token for the lock 8 (in full: 4294967304)")));
     assert!(known.iter().any(|k| k.contains("leads zxid (1,") && k.contains(" = 0x1000000")));
     // A server shows its own czxid, even when clients use another token.
     let run = three("set lock.token sequence");

@@ -76,7 +76,7 @@ fn a_leaders_renewals_fold_although_each_has_a_new_version() {
 #[test]
 fn a_write_shows_its_sum_even_below_zero() {
     let skew = words(&run_with_terms(WRITE_SKEW, "base", &[]));
-    assert!(skew.contains("checking = $50 − 100"), "{skew}");
+    assert!(skew.contains("checking = $50 − $100"), "{skew}");
 }
 
 #[test]

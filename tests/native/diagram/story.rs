@@ -439,8 +439,12 @@ fn a_version_check_rejects_an_outdated_read_whoever_holds_the_lock() {
         .map(|id| ["power-off", "restart"].map(|verb| format!("at 1s {verb} redis-{id}")));
     let mut edits = Vec::from_iter(restarts.iter().flatten().map(String::as_str));
     edits.push("set resource.check version");
-    let rows =
-        ["B has a quorum", "write 100 + 10", "write 100 + 20", "rejected: its read is outdated"];
+    let rows = [
+        "B has a quorum",
+        "write $100 + $10",
+        "write $100 + $20",
+        "rejected: its read is outdated",
+    ];
     assert_in_order(&story(&tab("redlock", &edits), SIZES[0], &[]), &rows);
 }
 

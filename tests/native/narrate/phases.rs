@@ -34,7 +34,7 @@ fn a_change_of_the_servers_that_ends_a_grant_and_makes_the_next_leaves_no_gap() 
         case.client("client-b", "1s", work).edits("pause client-a before write#1 for 14s").run();
     let expected = [
         "The lock is free",
-        "Client A holds the lock (czxid (1,4))",
+        "Client A holds the lock (czxid 4)",
         "Client A and Client B both think they hold the lock",
     ];
     assert_eq!(titles(&run)[..2], expected[..2]);

@@ -30,7 +30,7 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
         expect![[r#"
              1.50 s  Client A is suspended for 20 s, so its monotonic clock stops.
             12.00 s  ZooKeeper C has not heard from Client A's session for 10.9 s. The session timeout is 10 s, so ZooKeeper C starts to expire the session.
-            12.10 s  Client A's session (czxid (1,4)) expires. Client A still thinks it holds the lock.
+            12.10 s  Client A's session (czxid 4) expires. Client A still thinks it holds the lock.
         "#]],
     );
     ends(
@@ -39,7 +39,7 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
         expect![[r#"
              5.00 s  Client A crashes. The lock service still lists Client A as the holder of the lock.
             16.00 s  ZooKeeper C has not heard from Client A's session for 11.9 s. The session timeout is 10 s, so ZooKeeper C starts to expire the session.
-            16.10 s  Client A's session (czxid (1,4)) expires. Client A had crashed while holding the lock.
+            16.10 s  Client A's session (czxid 4) expires. Client A had crashed while holding the lock.
         "#]],
     );
     ends(
@@ -51,7 +51,7 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
             3.983 s  Client A's “ping” message is held up because the link to ZooKeeper A is cut.
             8.250 s  Client A's “connect” message is held up because the link to ZooKeeper B is cut.
             12.00 s  ZooKeeper C has not heard from Client A's session for 10.9 s. The session timeout is 10 s, so ZooKeeper C starts to expire the session.
-            12.10 s  Client A's session (czxid (1,4)) expires.
+            12.10 s  Client A's session (czxid 4) expires.
         "#]],
     );
     // The client's server receives its pings but cannot forward them to the leader.
@@ -63,7 +63,7 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
             1.50 s  The link from ZooKeeper C to ZooKeeper A is cut.
             2.05 s  ZooKeeper C's “ping” message is held up because the link to ZooKeeper A is cut.
             6.00 s  ZooKeeper C has not heard from Client A's session for 4.9 s. The session timeout is 4 s, so ZooKeeper C starts to expire the session.
-            6.10 s  Client A's session (czxid (1,4)) expires. Client A still thinks it holds the lock.
+            6.10 s  Client A's session (czxid 4) expires. Client A still thinks it holds the lock.
         "#]],
     );
 }
@@ -82,7 +82,7 @@ fn two_sessions_that_end_have_each_their_own_reason() {
         expect![[r#"
              1.80 s  Client B is paused for 20 s.
             14.00 s  ZooKeeper C has not heard from Client B's session for 11.9 s. The session timeout is 10 s, so ZooKeeper C starts to expire the session.
-            14.10 s  Client B's session (czxid (1,6)) expires. Client B never learned that it had the lock.
+            14.10 s  Client B's session (czxid 6) expires. Client B never learned that it had the lock.
         "#]],
     );
 }
@@ -150,11 +150,11 @@ fn a_refusal_by_a_server_that_lags_says_so_and_what_keeps_it_back() {
         expect![[r#"
             1.05 s  The link from ZooKeeper C to ZooKeeper A is cut.
             1.06 s  ZooKeeper C's “proposal” message (zxid (1,4)) is held up because the link to ZooKeeper A is cut.
-            1.20 s  Client B's znode is the lowest, so Client B holds the lock (czxid (1,6)).
-            1.30 s  The resource asks the lock service whether token (1,6) belongs to the holder.
-            1.34 s  The resource rejects Client B's read of “x” because the lock service did not confirm token (1,6) as the holder's token. Client B is rejected even though it holds the lock. ZooKeeper A lags behind, so it does not know the new holder yet.
+            1.20 s  Client B's znode is the lowest, so Client B holds the lock (czxid 6).
+            1.30 s  The resource asks the lock service whether token 6 belongs to the holder.
+            1.34 s  The resource rejects Client B's read of “x” because the lock service did not confirm token 6 as the holder's token. Client B is rejected even though it holds the lock. ZooKeeper A lags behind, so it does not know the new holder yet.
 
-            The resource rejected the request because the lock service did not confirm token (1,6) as the holder's token. ZooKeeper A lagged behind, so it gave the resource an outdated answer.
+            The resource rejected the request because the lock service did not confirm token 6 as the holder's token. ZooKeeper A lagged behind, so it gave the resource an outdated answer.
         "#]],
     );
 }
@@ -175,10 +175,10 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
         1,
         expect![[r#"
             0.50 s  Client A asks for the lock (create2 /locks/lock/x-72057594039238657-lock-, ephemeral sequential).
-            0.66 s  Client A now thinks it holds the lock (czxid (1,4)).
-            1.66 s  Client B assumes that it holds the lock (czxid (1,6)). Client B sorts the queue by full name, so its own entry comes first. In fact, Client A (number 0) is ahead of Client B (number 1).
+            0.66 s  Client A now thinks it holds the lock (czxid 4).
+            1.66 s  Client B assumes that it holds the lock (czxid 6). Client B sorts the queue by full name, so its own entry comes first. In fact, Client A (number 0) is ahead of Client B (number 1).
             1.66 s  The servers do not list Client B as the holder.
-            1.66 s  Client B now thinks it holds the lock (czxid (1,6)). In fact, Client B is not the holder. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
+            1.66 s  Client B now thinks it holds the lock (czxid 6). In fact, Client B is not the holder. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
         "#]],
     );
     because(
@@ -188,12 +188,12 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
         2,
         expect![[r#"
             0.50 s  Client A asks for the lock (create2 /locks/lock/x-72057594039238657-lock-, ephemeral sequential).
-            1.66 s  Client B assumes that it holds the lock (czxid (1,6)). Client B sorts the queue by full name, so its own entry comes first. In fact, Client A (number 0) is ahead of Client B (number 1).
+            1.66 s  Client B assumes that it holds the lock (czxid 6). Client B sorts the queue by full name, so its own entry comes first. In fact, Client A (number 0) is ahead of Client B (number 1).
             1.66 s  The servers do not list Client B as the holder.
             1.68 s  The resource returns x = 0 to Client B. Client B is not the holder.
-            4.72 s  The resource accepts Client A's write (x = 1, token (1,4)).
-            5.70 s  Client B sends a write (x = 1) with token (1,6).
-            5.72 s  The resource accepts Client B's write (x = 1, token (1,6)). The write overwrites Client A's value 1, which Client B never read. The data is now inconsistent.
+            4.72 s  The resource accepts Client A's write (x = 1, token 4).
+            5.70 s  Client B sends a write (x = 1) with token 6.
+            5.72 s  The resource accepts Client B's write (x = 1, token 6). The write overwrites Client A's value 1, which Client B never read. The data is now inconsistent.
         "#]],
     );
     let runs_over = ensemble()
@@ -209,10 +209,10 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
         1,
         expect![[r#"
             0.50 s  Client A asks for the lock (create2 /locks/lock/da00-lock-, ephemeral sequential).
-            0.66 s  Client A now thinks it holds the lock (czxid (1,4)).
-            1.66 s  Client B assumes that it holds the lock (czxid (1,6)). The counter has overflowed, so Client B's number (-2147483648) is lower than Client A's (2147483647).
+            0.66 s  Client A now thinks it holds the lock (czxid 4).
+            1.66 s  Client B assumes that it holds the lock (czxid 6). The counter has overflowed, so Client B's number (-2147483648) is lower than Client A's (2147483647).
             1.66 s  The servers do not list Client B as the holder.
-            1.66 s  Client B now thinks it holds the lock (czxid (1,6)). In fact, Client B is not the holder. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
+            1.66 s  Client B now thinks it holds the lock (czxid 6). In fact, Client B is not the holder. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
         "#]],
     );
 }

@@ -30,12 +30,19 @@ pub struct Reality<'r> {
 }
 
 /// Questions and advice that claim nothing.
-const NO_CLAIM: [&str; 4] = [
+const NO_CLAIM: [&str; 6] = [
+    "Now the faults are up to you",
+    "You can pause a client, crash a server or partition the network",
     "The run begins",
     "It cannot know whether its request arrived",
     "Rewind it, or start again",
     "Now deliver the message",
 ];
+
+/// The number in a word such as `$110`.
+fn amount(word: &str) -> Option<i64> {
+    word.trim_start_matches('$').parse().ok()
+}
 
 const ON_LOCKS: &[Claim] = &[
     ("Nobody has the {}", |r, _| grants_at(r.past, r.now).is_empty()),
@@ -274,12 +281,11 @@ const ON_ACTIONS: &[Claim] = &[
 const ON_DATA: &[Claim] = &[
     ("{} wrote {} over {}’s {}, and the storage accepted it", |r, w| {
         let mut writes = r.writes().rev().skip_while(|(op, _)| op.section.client != r.node(w[0]));
-        let value =
-            |sum: &str| sum.split_whitespace().filter_map(|part| part.parse::<i64>().ok()).sum();
+        let value = |sum: &str| sum.split_whitespace().filter_map(amount).sum();
         let is_pair =
             |((new_op, new), (old_op, old)): ((&Operation, &Write), (&Operation, &Write))| {
                 (new_op.section.client, new.value) == (r.node(w[0]), value(w[1]))
-                    && (old_op.section.client, Ok(old.value)) == (r.node(w[2]), w[3].parse())
+                    && (old_op.section.client, Some(old.value)) == (r.node(w[2]), amount(w[3]))
             };
         writes.clone().zip(writes.by_ref().skip(1)).any(is_pair)
     }),
@@ -369,7 +375,7 @@ const ON_WHAT_IS_NEXT: &[Claim] = &[
     }),
     ("Now wake {}", |r, w| r.is_stopped && r.is_paused(r.node(w[0]))),
     ("Press “Play” to go on", |r, _| r.is_stopped && !r.future().is_empty()),
-    ("Now switch on the storage’s check", |r, _| !r.is_checking),
+    ("Now let the storage reject stale writes", |r, _| !r.is_checking),
     ("No further deposit arrives unless you change something", |r, _| {
         !r.future().iter().any(|event| matches!(event.note(), Some(Testimony::Accept(..))))
     }),
@@ -636,7 +642,7 @@ impl<'r> Reality<'r> {
     fn wrote(&self, name: &str, value: &str) -> Option<usize> {
         self.past.iter().rposition(|event| {
             matches!(event.note(), Some(Testimony::Accept(op, write, ..))
-                if op.section.client == self.node(name) && Ok(write.value) == value.parse())
+                if op.section.client == self.node(name) && Some(write.value) == amount(value))
         })
     }
 

@@ -14,7 +14,7 @@ use crate::support::lessons;
 use crate::ui::support::{next_slide, opened};
 
 /// The diagram's box beside the cluster, in a window of 1366 by 650 pixels.
-const LAPTOP: Action = Action::Page(PageAction::Resize { width: 554, height: 452 });
+const LAPTOP: Action = Action::Page(PageAction::Resize { width: 531, height: 516 });
 const CORE: [&str; 6] = [
     "lease-expiration",
     "fencing-tokens",
@@ -56,7 +56,7 @@ fn stops(mut learner: Learner) -> Vec<Learner> {
     loop {
         learner.watch(60_000.0);
         stops.push(learner.clone());
-        if learner.play.next_scenario().is_some() || learner.play.next_lesson().is_some() {
+        if learner.play.is_scenario_over() {
             return stops;
         }
         learner.press(Press::Main);
@@ -78,8 +78,7 @@ fn each_first_story_ends_with_few_rows_that_are_all_in_sight() {
         (ZOOKEEPER, "A: acquire gives lock-0, holds the lock"),
         (ZOOKEEPER, "C: acquire gives lock-2, waits for lock-1"),
         (ZOOKEEPER, "B: notified gives holds the lock"),
-        (ZOOKEEPER, "A: reconnect gives session lost"),
-        (REDLOCK, "B: 5 attempts gives refused"),
+        (REDLOCK, "B: 7 attempts gives refused"),
         (REDLOCK, "B: acquire gives 5 of 5, holds the lock"),
     ] {
         assert!(last(tab).iter().any(|own| own.starts_with(row)), "{row}: {:#?}", last(tab));
@@ -162,9 +161,8 @@ fn a_stage_without_a_diagram_lays_none_out_until_it_is_needed() {
 fn each_outcome_of_a_pause_spans_at_least_a_second() {
     let file = parsed(FILE);
     for tab in TABS {
-        let at = stops(Learner::guided(tab))[0].now;
         let outcome = |tenths: u32| {
-            let pause = [format!("at {at} pause client-a for {}ms", 100 * tenths)];
+            let pause = [format!("pause client-a before write#1 for {}ms", 100 * tenths)];
             let compiled = file.compile(&file.variants[tab].name, &pause).unwrap();
             Outcome::of(&lockscope::run::Run::of(compiled)).label
         };

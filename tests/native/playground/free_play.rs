@@ -86,22 +86,23 @@ fn without_a_leader_no_deleted_znode_comes_back() {
     let mut learner = Learner::free(ZOOKEEPER);
     let [stale, leader] = ["zk-a", "zk-c"].map(|id| learner.run().names().find(id).unwrap());
     let side = Side::default().toggled(A).toggled(stale);
-    for (second, act) in [(1, Act::Partition(side)), (9, Act::Crash(leader)), (11, Act::HealAll)] {
+    for (second, act) in [(1, Act::Partition(side)), (15, Act::Crash(leader)), (17, Act::HealAll)] {
         learner.playback(PlaybackAction::Seek(Micros::from_secs(second)));
         learner.act(act);
     }
-    for second in 12..16 {
+    for second in 18..22 {
         learner.playback(PlaybackAction::Seek(Micros::from_secs(second)));
         let state = &learner.play.state;
         let scene = state.show.cluster().scene(state.head.moment());
-        assert_ne!(scene.servers[0].queues[0].1[0].label, "lock-0", "at {second} s");
+        let first = scene.servers[0].queues[0].1.iter().find(|entry| entry.gone.is_none());
+        assert_ne!(first.unwrap().label, "lock-0", "at {second} s");
     }
 }
 
 #[test]
 fn a_waiter_that_a_restart_has_taken_from_the_queue_says_so() {
     let mut learner = Learner::free(LEASE);
-    learner.playback(PlaybackAction::Seek(Micros::from_millis(500)));
+    learner.playback(PlaybackAction::Seek(Micros::from_millis(700)));
     let notes = |learner: &Learner| {
         let state = &learner.play.state;
         state.show.cluster().scene(state.head.moment()).clients[1].condition.notes.clone()
@@ -125,6 +126,7 @@ fn a_follower_is_cut_off_from_the_other_follower_too_and_its_menu_heals_that() {
 fn faults_of_one_stopped_instant_share_its_time() {
     for tab in TABS {
         let mut learner = Learner::free(tab);
+        learner.press(Press::Free);
         learner.watch(300.0);
         learner.playback(PlaybackAction::Pause);
         let server = learner.run().names().of_kind(lockscope::run::NodeKind::Service).next();
@@ -162,7 +164,7 @@ fn a_shorter_ttl_ends_the_lease_sooner_and_outlasts_a_new_start() {
     learner.press(Press::Again);
     learner.act(Act::Pause(A));
     learner.watch_to_stop();
-    assert!(learner.now < Micros::from_secs(6), "{}", learner.now);
+    assert!(learner.now < Micros::from_secs(9), "{}", learner.now);
     assert_eq!(learner.play.asked_act(), Some(Act::Wake(A)));
 }
 
@@ -196,7 +198,7 @@ fn a_client_joins_now_up_to_five_and_leaves_the_past_as_it_was() {
 fn at_its_end_a_run_stops_and_says_why() {
     for tab in TABS {
         let mut learner = Learner::free(tab);
-        learner.watch_to_stop();
+        learner.watch(60_000.0);
         learner.playback(PlaybackAction::Play);
         learner.watch_to_stop();
         assert!(learner.words().contains("The run ends at 120 s"), "{}", learner.words());

@@ -27,14 +27,14 @@ pub fn follow_the_guide(learner: &mut Learner) {
     panic!("the guide does not lead to a harm");
 }
 
-/// One press on the switch at a harm must lead to the rejection, and end the guided round.
+/// One press on the switch at a harm must lead to the rejection.
 pub fn fence(learner: &mut Learner) {
     assert!(learner.missing_money() > 0 && !learner.is_playing());
     learner.press(Press::Switch);
     learner.watch_to_stop();
     assert!(learner.words().contains("write is rejected."), "{}", learner.words());
     assert_eq!(learner.missing_money(), 0);
-    assert!(learner.play.is_free && learner.play.is_checking());
+    assert!(learner.play.offers_switch() && learner.play.is_checking());
 }
 
 #[test]
@@ -42,8 +42,12 @@ pub fn fence(learner: &mut Learner) {
 fn two_presses_lose_money_and_one_more_saves_it_wherever_the_pause_begins() {
     for tab in TABS {
         let mut intro = Learner::guided(tab);
-        let intro_millis = intro.watch_to_stop();
-        assert!(intro.words().ends_with("Now pause A."), "{}", intro.words());
+        let intro_millis = intro.watch(60_000.0);
+        assert!(
+            intro.words().ends_with("Now pause A, just before it writes."),
+            "{}",
+            intro.words()
+        );
         for eighth in 0..=8 {
             let mut learner = Learner::guided(tab);
             learner.watch(intro_millis * f64::from(eighth) / 8.0);

@@ -8,7 +8,7 @@ use lockscope::lesson::{self, Lesson};
 use lockscope::run::Run;
 use lockscope::sim::{Micros, ProcId};
 use lockscope_cluster::Act;
-use lockscope_playground::{Play, Playground, Press, words};
+use lockscope_playground::{Mode, Play, Playground, Press, words};
 use lockscope_state::Action;
 use lockscope_state::action::PlaybackAction;
 use lockscope_state::progress::Progress;
@@ -60,11 +60,11 @@ impl Learner {
     }
 
     pub fn guided(tab: usize) -> Learner {
-        Learner::of(Play::open(&file(), tab, false).unwrap())
+        Learner::of(Play::open(&file(), tab, Mode::Story).unwrap())
     }
 
     pub fn free(tab: usize) -> Learner {
-        Learner::of(Play::open(&file(), tab, true).unwrap())
+        Learner::of(Play::open(&file(), tab, Mode::StoryWithControls).unwrap())
     }
 
     /// Each built-in scenario at its start.
@@ -162,7 +162,7 @@ impl Learner {
         millis
     }
 
-    /// All words under the stage.
+    /// All words in the panel.
     pub fn words(&self) -> String {
         let words = words(&self.play);
         let parts = [words.action, words.caption.title, words.caption.text, words.prompt];

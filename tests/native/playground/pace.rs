@@ -34,7 +34,7 @@ fn follow(mut learner: Learner) -> Vec<f64> {
     loop {
         legs.push(read_along(&mut learner, 60_000.0, &name));
         println!("{name} stops: {}", learner.words());
-        if learner.play.next_scenario().is_some() || learner.play.next_lesson().is_some() {
+        if learner.play.is_scenario_over() {
             return legs;
         }
         assert!(legs.len() < 9, "{name} leads nowhere");
@@ -51,10 +51,10 @@ fn each_caption_of_each_scenario_has_its_time() {
 
 #[test]
 fn each_first_scenario_soon_asks_for_a_press_and_ends_after_three() {
-    for (tab, first) in [(LEASE, 6_000.0), (ZOOKEEPER, 15_000.0), (REDLOCK, 15_000.0)] {
+    for (tab, first) in [(LEASE, 6_000.0), (ZOOKEEPER, 18_000.0), (REDLOCK, 16_000.0)] {
         let legs = follow(Learner::guided(tab));
         assert!(
-            legs.len() == 4 && legs[0] <= first && legs.iter().sum::<f64>() < 43_000.0,
+            legs.len() == 4 && legs[0] <= first && legs.iter().sum::<f64>() < 48_000.0,
             "{legs:?}"
         );
     }

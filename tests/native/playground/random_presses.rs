@@ -64,7 +64,7 @@ fn press_a_button(learner: &mut Learner, draw: Draw) -> String {
 }
 
 pub fn press_at_random(learner: &mut Learner, draw: Draw) -> String {
-    let is_free = learner.play.is_free;
+    let is_free = learner.play.is_free();
     if let Some(asked) = learner.play.asked_act().filter(|_| draw(1) == 0) {
         learner.act(asked);
         return format!("{asked:?}");

@@ -3,7 +3,7 @@
 use lockscope::diagram::{Mark, Shape};
 use lockscope::sim::Micros;
 use lockscope_cluster::Act;
-use lockscope_playground::{Play, Press, words};
+use lockscope_playground::{Mode, Play, Press, words};
 use lockscope_state::Action;
 use lockscope_state::action::{PageAction, PlaybackAction};
 
@@ -35,7 +35,7 @@ fn each_stop_is_reached_by_buttons_by_clicker_and_by_link_and_the_clicker_takes_
         TABS.iter().flat_map(|tab| file.scenarios_of(*tab).map(|own| (*tab, own)))
     {
         let mut learner = Learner::of(Learner::guided(tab).play.in_scenario(name).unwrap());
-        learner.watch(15_000.0);
+        learner.watch(60_000.0);
         for left in (0..counts.next().unwrap()).rev() {
             let said = learner.words();
             assert!(!learner.is_playing() && words(&learner.play).is_written, "{name}: {said}");
@@ -75,7 +75,7 @@ fn diagram(learner: &Learner) -> String {
 fn at_stop(tab: usize, name: &str, stop: usize) -> Learner {
     let mut learner = Learner::of(Learner::guided(tab).play.in_scenario(name).unwrap());
     learner.send(Action::Page(PageAction::Resize { width: 555, height: 460 }));
-    learner.watch(15_000.0);
+    learner.watch(60_000.0);
     (1..stop).for_each(|_| obey(&mut learner));
     learner
 }
@@ -146,9 +146,10 @@ fn a_file_without_scenarios_keeps_the_guided_round() {
     let file = read(SECOND_EDITION).unwrap();
     for tab in TABS {
         assert_eq!(file.scenarios_of(tab).count(), 0);
-        let mut learner = Learner::of(Play::open(&file, tab, false).unwrap());
+        let mut learner = Learner::of(Play::open(&file, tab, Mode::Story).unwrap());
         follow_the_guide(&mut learner);
         fence(&mut learner);
+        assert!(learner.play.is_free(), "nothing else follows");
     }
 }
 

@@ -81,10 +81,10 @@ fn strip(case: &Case) -> String {
 fn each_client_stands_on_its_step_and_no_step_shows_that_the_run_does_not_follow() {
     let on = |system| counters(system, "acquire; read x; work 5s; write x = x + 1; release", "1s");
     for (case, wanted) in [
-        (on("lease"), "work . In this step: A 4 write"),
+        (on("lease"), "on what was read . In this step: A 4 write"),
         (
             on("zookeeper"),
-            "is the lowest . In this step: A 4 Else watch the predecessor . In this step: B 5 Gone?",
+            "is the lowest . In this step: A 4 Else watch the predecessor with exists . In this step: B 5 Gone?",
         ),
         (
             on("zookeeper").set("lock.watch", "parent"),
@@ -92,7 +92,7 @@ fn each_client_stands_on_its_step_and_no_step_shows_that_the_run_does_not_follow
         ),
         (
             on("redlock").set("acquire.retry", "5s").set("acquire.jitter", "1s"),
-            "time left . In this step: A 4 Else unlock all and retry after a random wait . In this step: B",
+            "time left . In this step: A 4 Else unlock all its keys, and retry after a random wait . In this step: B",
         ),
         (on("redlock").set("redlock.failed", "leave"), "4 Else retry"),
         (

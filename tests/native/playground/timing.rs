@@ -38,7 +38,7 @@ fn drag(learner: &mut Learner, length: Micros) {
 /// A is paused at the first stop of a tab, and the timing diagram is open.
 fn paused(tab: usize) -> Learner {
     let mut learner = Learner::guided(tab);
-    learner.watch_to_stop();
+    learner.watch(60_000.0);
     learner.act(Act::Pause(A));
     learner.watch(60_000.0);
     open_timing(&mut learner);
@@ -166,7 +166,10 @@ fn one_undo_takes_back_a_whole_drag_with_the_presses_that_it_has_dropped() {
     (3..6).for_each(|seconds| drag(&mut learner, Micros::from_secs(seconds)));
     learner.send(Action::Drag(DragAction::LetGo));
     let edits = &learner.play.state.edits;
-    assert!(matches!(&edits[..], [only] if only.ends_with("pause client-a for 5s")), "{edits:?}");
+    assert!(
+        matches!(&edits[..], [only] if only == "pause client-a before write#1 for 5s"),
+        "{edits:?}"
+    );
     learner.send(Action::Edit(EditAction::Undo));
     assert_eq!(learner.play.state.edits, before);
 }
@@ -190,7 +193,7 @@ fn the_shortest_pause_opens_covered_and_leads_on_only_after_its_answer() {
     assert_eq!(learner.play.main_label().as_deref(), Some("Show me"));
     learner.press(Press::Main);
     assert_eq!(learner.play.state.timing().puzzle, Some(Puzzle::GivenUp));
-    assert!(learner.play.next_scenario().is_some() && !learner.play.state.covers_band());
+    assert!(learner.play.is_scenario_over() && !learner.play.state.covers_band());
     learner.press(Press::Again);
     assert!(learner.play.state.covers_band());
     let other = learner.play.in_scenario("base.late-write").unwrap();

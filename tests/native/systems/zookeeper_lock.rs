@@ -298,8 +298,8 @@ fn who_waits_is_told_for_whom_it_waits() {
     expect_test::expect![[r#"
         [
             "Client B's “create2” request is on its way to ZooKeeper A.",
-            "Client B is waiting behind Client A's entry in the queue for the lock. Client A (czxid (0,4)) holds the lock. The lock becomes free when the holder releases it.",
-            "Client C is waiting behind Client B's entry in the queue for the lock. Client A (czxid (0,4)) holds the lock. The lock becomes free when the holder releases it.",
+            "Client B is waiting behind Client A's entry in the queue for the lock. Client A (czxid 4) holds the lock. The lock becomes free when the holder releases it.",
+            "Client C is waiting behind Client B's entry in the queue for the lock. Client A (czxid 4) holds the lock. The lock becomes free when the holder releases it.",
             "Client B's “connect” request is held up until the link to ZooKeeper A is back up.",
             "Client B's “connect” request is held up until the link to ZooKeeper A is back up.",
         ]

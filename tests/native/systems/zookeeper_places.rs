@@ -144,8 +144,8 @@ fn a_client_that_waits_for_itself_says_so() {
     let words = [waits(&run, "client-a", 40_000), waits(&run, "client-b", 40_000)];
     expect_test::expect![[r#"
         [
-            "Client A is waiting behind its own earlier entry in the queue for the lock. Client A still holds the lock from an earlier request (czxid (0,4)), so it must wait until that lock is freed.",
-            "Client B is waiting behind Client A's entry in the queue for the lock. Client A (czxid (0,4)) holds the lock. The lock becomes free when the holder releases it.",
+            "Client A is waiting behind its own earlier entry in the queue for the lock. Client A still holds the lock from an earlier request (czxid 4), so it must wait until that lock is freed.",
+            "Client B is waiting behind Client A's entry in the queue for the lock. Client A (czxid 4) holds the lock. The lock becomes free when the holder releases it.",
         ]
     "#]]
     .assert_debug_eq(&words);

@@ -16,38 +16,35 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
             "It needs a quorum, and validity time left: the TTL, less the time taken and clock drift.",
         ],
     };
-    let (retry, detail_on_card) = match settings.choice("redlock.failed") {
-        "leave" => (["Else retry", "after a wait", "The attempt has failed."], "will retry"),
-        _ => (
-            [
-                "Else unlock all",
-                match settings.duration("acquire.jitter").0 {
-                    0 => "and retry after a wait",
-                    _ => "and retry after a random wait",
-                },
-                "After a failed attempt it deletes its own keys everywhere, so that they block nobody.",
-            ],
-            "deletes its own keys, and will retry",
-        ),
+    let retry = match settings.choice("redlock.failed") {
+        "leave" => ["Else retry", "after a wait", "The attempt has failed."],
+        _ => [
+            "Else unlock all",
+            match settings.duration("acquire.jitter").0 {
+                0 => "its keys, and retry after a wait",
+                _ => "its keys, and retry after a random wait",
+            },
+            "After a failed attempt it deletes its own keys everywhere, so that they block nobody.",
+        ],
     };
     vec![
         Step::new(Activity::NoteTime, ["Note the time", "", ""]),
         Step::new(
             Activity::Ask,
             [
-                "`SET NX PX`",
-                "a random value on every node, with a short timeout",
-                "Each node says OK only if it has no such key. The client counts the answers.",
+                "Ask every node",
+                "to store a key that expires, marked with a random id",
+                "Each node says OK only if it has no such key. The client waits only briefly, and counts the answers.",
             ],
         ),
         Step::new(Activity::Hold, hold),
-        Step { detail_on_card, ..Step::new(Activity::Retry, retry) },
+        Step { detail_on_card: "will retry", ..Step::new(Activity::Retry, retry) },
         Step::new(
             Activity::Release,
             [
                 "Unlock all",
-                "to release",
-                "Each node deletes the key only if it still has this client’s value.",
+                "keys with its id, to release",
+                "Each node deletes the key only if it still has this client’s id.",
             ],
         ),
     ]

@@ -16,7 +16,7 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
         _ => (
             [
                 "Else watch the predecessor",
-                "",
+                "with `exists`",
                 "Each waiter watches only the znode before its own, so a release wakes one client.",
             ],
             "Gone? List again",
@@ -27,7 +27,7 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
             Activity::Ask,
             [
                 "`create`",
-                "ephemeral sequential znode",
+                "an ephemeral, sequential znode",
                 "The znode’s number is its place in the queue. It goes when its session ends.",
             ],
         ),
@@ -35,7 +35,7 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
             Activity::List,
             [
                 "`getChildren`",
-                "",
+                "to list the queue",
                 "ZooKeeper grants nothing. The client sorts the list, and holds the lock if its znode is the lowest.",
             ],
         ),
@@ -53,7 +53,7 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
             Activity::Release,
             [
                 "`delete`",
-                "to release",
+                "its znode to release",
                 "Deleting the znode releases the lock, and fires the watches on it.",
             ],
         ),

@@ -74,7 +74,7 @@ impl System for ZooKeeper {
     }
 
     fn token_meaning(&self) -> Option<&'static str> {
-        Some("the znode’s transaction, as (epoch, counter)")
+        Some("the number of the change that made the znode")
     }
 
     fn rules(&self) -> &'static [Rules] {

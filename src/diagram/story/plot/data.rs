@@ -65,8 +65,7 @@ impl Plot<'_> {
             (note.sign, note.words) = (SignKind::StaleAccepted, "stale write accepted".into());
             note.stress(self.role_of(id, Role::Stale));
         } else if asked.and_then(Testimony::operation) != Some(op) {
-            let shown = narrate::cell_value(run, op.cell, write.value, note.at);
-            let value = shown.unwrap_or_else(|| write.value.to_string());
+            let value = narrate::pictured_value(run, op.cell, write.value, note.at);
             note.words = format!("{} = {value}", narrate::cell_label(run, op.cell));
         }
         note

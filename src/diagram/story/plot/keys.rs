@@ -1,6 +1,7 @@
 //! The keys of independent servers: a bar for each, and a note where one goes without a request.
 
-use lockscope_core::judge::TruthEnd;
+use lockscope_core::judge::{Testimony, TruthEnd};
+use lockscope_core::run::event;
 use lockscope_core::sim::{EventId, Micros, ProcId, What, sort, sort_by_key};
 
 use super::draft::Plot;
@@ -68,15 +69,33 @@ impl Plot<'_> {
             let mut servers = Vec::from_iter(keys.iter().map(|key| key.server));
             sort(&mut servers);
             let place = self.servers(&servers);
+            let is_everywhere = servers.len() == self.server_count();
+            if is_everywhere && let Some(index) = self.lost_quorum(last.client, end(last).at) {
+                self.notes[index].words =
+                    format!("{}’s lock expires on all nodes", self.name(last.client));
+                self.notes[index].date();
+                continue;
+            }
             let words = match self.name(last.client) {
-                owner if servers.len() == self.server_count() => {
-                    format!("{owner}’s keys have all expired")
-                }
+                owner if is_everywhere => format!("{owner}’s keys have all expired"),
                 owner => format!("{owner}’s key has expired on {place}"),
             };
             let note = self.say(end(last).event, &words);
             (note.at, note.sign, note.strong) = (end(last).at, SignKind::Expired, true);
         }
+    }
+
+    /// The note on the expiry of a client's quorum, if it comes right after `at`. One note can then
+    /// tell both.
+    fn lost_quorum(&self, client: ProcId, at: Micros) -> Option<usize> {
+        let record = &self.run.record;
+        self.notes.iter().position(|note| match record.event(note.event).note() {
+            Some(Testimony::Free(grant, TruthEnd::Expired(_))) => {
+                (at..=at.plus(self.slow)).contains(&note.at)
+                    && event::grantee(record, *grant) == Some(client)
+            }
+            _ => false,
+        })
     }
 
     fn tell_loss(&mut self, key: Key, event: EventId) {

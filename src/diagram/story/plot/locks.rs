@@ -7,7 +7,7 @@ use lockscope_core::judge::{
 };
 use lockscope_core::run::event;
 use lockscope_core::run::why::{forgotten, is_deleted_by_hand, is_presumed};
-use lockscope_core::sim::{CrashKind, EventId, Micros, Outcome, Table, What};
+use lockscope_core::sim::{CrashKind, Event, EventId, Micros, Outcome, Table, What};
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::is_regained;
 
@@ -139,6 +139,7 @@ impl Plot<'_> {
         let minor = checked
             || self.is_evident(sign.event)
             || self.repeats_failure(sign)
+            || self.is_disconnect_behind_write(sign.event)
             || matches!(
                 event.note(),
                 Some(
@@ -150,6 +151,22 @@ impl Plot<'_> {
             && !has_own_words
             && !self.is_about_unused_order(sign.event)
             && !sign.words.is_empty()
+    }
+
+    /// Whether a client's library notices a lost connection in the instant after the client has sent a
+    /// write, and leaves its belief as it is. The note would only split the write into two rows.
+    fn is_disconnect_behind_write(&self, id: EventId) -> bool {
+        let (events, event) = (&self.run.record.events, self.run.record.event(id));
+        if !matches!(event.note(), Some(Testimony::Session(SessionState::Unsure))) {
+            return false;
+        }
+        let (before, after) = events.split_at(id.0 as usize);
+        let is_now = |other: &&Event<Testimony>| other.at == event.at;
+        let is_own = |other: &&Event<Testimony>| other.node == event.node;
+        let mut before = before.iter().rev().take_while(is_now).filter(is_own);
+        let mut after = after.iter().take_while(is_now).filter(is_own);
+        before.any(|other| matches!(other.note(), Some(Testimony::Write(..))))
+            && !after.any(|other| matches!(other.note(), Some(Testimony::Doubt(..))))
     }
 
     /// A storage that takes claims compares values only for equality, so a lower one is no news.

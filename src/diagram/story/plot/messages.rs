@@ -64,8 +64,10 @@ impl Plot<'_> {
         let asked = record.event(record.sending(self.pairs.first_twin(request))).note();
         let mut causes = record.event(record.sending(reply)).causes.iter();
         let frees = causes.any(|id| matches!(record.event(id).note(), Some(Testimony::Free(..))));
+        // A release that fails shows the reply of every server, also of the one that ends the quorum.
+        let is_independent = self.run.names().deployment.is_independent();
         matches!(asked, Some(Testimony::Ask { ask: Ask::Release, .. }))
-            && (frees || self.run.names().deployment.is_independent() && !self.fails(request))
+            && if is_independent { !self.fails(request) } else { frees }
     }
 
     /// Whether a client soon learns that its release has been refused.

@@ -7,5 +7,5 @@ mod panel;
 mod stage;
 mod transport;
 
-pub use panel::{MainButton, Panel};
-pub use stage::Stage;
+pub use panel::{MainButton, Narration, Panel};
+pub use stage::{Stage, caption};

@@ -1,30 +1,51 @@
-//! The panel, which has what differs between pages, and the main button at its foot.
+//! The panel, which has what differs between pages, and the main button.
 
 use lockscope_narrate::isolated;
 use lockscope_state::strings;
 use yew::prelude::*;
 
-/// The panel's regions, from the top.
+/// The panel's regions.
 pub struct Panel {
     /// Says where the learner is. A phone has it above the picture.
     pub top: Html,
-    /// The words, the steps or the editor. Only this region scrolls.
+    /// A lesson's text, or the editor. It scrolls if it is long.
     pub body: Html,
     /// With another key, the body starts at its top again.
     pub body_key: String,
+    /// The main button.
+    pub foot: Html,
     /// The switches. A phone has them below its first screen.
     pub options: Html,
-    pub foot: Html,
+    /// `None` on a page with an editor, which needs the whole panel.
+    pub narration: Option<Narration>,
+}
+
+/// What the panel adds where it tells the story: the main button then follows the words, and the
+/// algorithm's steps take the room that is left.
+pub struct Narration {
+    /// The caption or the verdict, unless the stage has it.
+    pub caption: Html,
+    pub steps: Html,
 }
 
 impl Panel {
     pub fn view(self) -> Html {
+        let body = html! { <div class="panel-body" key={self.body_key}>{ self.body }</div> };
+        let foot = html! { <div class="panel-foot">{ self.foot }</div> };
+        let options = html! { <div class="panel-options">{ self.options }</div> };
         html! {
             <div class="side-panel">
                 <div class="panel-top">{ self.top }</div>
-                <div class="panel-body" key={self.body_key}>{ self.body }</div>
-                <div class="panel-options">{ self.options }</div>
-                <div class="panel-foot">{ self.foot }</div>
+                if let Some(Narration { caption, steps }) = self.narration {
+                    <div class="narration">{ body }{ caption }</div>
+                    { foot }
+                    { options }
+                    <section class="panel-steps" tabindex="0" aria-label={strings::frame::STEPS}>{ steps }</section>
+                } else {
+                    { body }
+                    { options }
+                    { foot }
+                }
             </div>
         }
     }

@@ -1,6 +1,6 @@
-//! The stage: the pictures, one caption, and the transport.
+//! The stage: the pictures and the transport.
 
-use lockscope_cluster::Options;
+use lockscope_cluster::{Controls, Options};
 use yew::prelude::*;
 
 use super::transport::{play_button, speed, step_button, undo_button};
@@ -10,6 +10,16 @@ use crate::view::stage::pictures::Pictures;
 use crate::view::stage::timeline::Timeline;
 use crate::view::workbench_chunk;
 
+/// The words about the moment. The timing diagram replaces them with its summary of the whole run.
+pub fn caption(nodes: &Nodes, words: Html) -> Html {
+    html! {
+        <div class="caption">
+            <div class="run-summary" role="status" ref={&nodes.summary} />
+            { words }
+        </div>
+    }
+}
+
 /// A run, and what its page adds to it.
 pub struct Stage<'p> {
     pub page: &'p StateProps,
@@ -18,6 +28,7 @@ pub struct Stage<'p> {
     pub options: Options,
     /// An exercise's goal or a problem's rules, which share the pictures' room.
     pub task: Html,
+    /// The strip under the pictures, for pages whose panel has no room for the caption.
     pub caption: Html,
     /// *Present*, *Share* and the like.
     pub tools: Html,
@@ -35,10 +46,7 @@ impl Stage<'_> {
             <div class={classes!("stage-area", has_no_run.then_some("has-no-run"))}>
                 <>{ self.task }</>
                 <div class="of-run" inert={is_old}>{ pictures }</div>
-                <div class="caption">
-                    <div class="run-summary" role="status" ref={&nodes.summary} />
-                    { self.caption }
-                </div>
+                <>{ self.caption }</>
                 <div class="transport">
                     <div class="transport-buttons">
                         { play_button(page, self.on_renew) }
@@ -49,8 +57,8 @@ impl Stage<'_> {
                     </div>
                     <div class="of-run" inert={is_old}><Timeline {page} nodes={nodes.clone()} /></div>
                     <div class="stage-tools">
-                        // The workbench has these two itself.
-                        if !page.state.workbench {
+                        // The workbench has these two itself, and a first story needs neither.
+                        if !page.state.workbench && self.options.controls != Controls::Few {
                             { speed(page, nodes) }
                             if self.has_undo && !is_old {
                                 { undo_button(page) }

@@ -98,6 +98,7 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
         body_key: String::new(),
         options: html! { <>{ variables(&replay.clients, &marks) }{ reminder(&programs, is_outdated) }</> },
         foot: attack_button(running, on_attack),
+        narration: None,
     };
     let style = panel_width(programs.texts.iter());
     translatable(html! {

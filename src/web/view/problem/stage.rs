@@ -17,7 +17,7 @@ use crate::browser::animation::use_animation;
 use crate::browser::dispatch::{Shared, use_page};
 use crate::browser::svg_nodes::node;
 use crate::view::dialogs::current::dialogs;
-use crate::view::frame::Stage;
+use crate::view::frame::{self, Stage};
 use crate::view::page_effects::use_live_region;
 use crate::view::stage::classroom::Classroom;
 use crate::view::terms::with_terms;
@@ -81,7 +81,7 @@ pub fn ProblemStage(
                 <section class="problem-aside" aria-label={strings::THE_PROBLEM} tabindex="0">{ rules(&packed.problem) }</section>
             }
         },
-        caption: html! { <div class="caption-words">{ words }</div> },
+        caption: frame::caption(&nodes, html! { <div class="caption-words">{ words }</div> }),
         tools: html! {
             <Classroom
                 id={packed.problem.id.clone()}

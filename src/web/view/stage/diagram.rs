@@ -50,6 +50,9 @@ pub struct DiagramProps {
     pub beside: Option<Pointed>,
     /// The client whose button time waits for.
     pub invited: Option<ProcId>,
+    /// Whether each client's head pauses and wakes it. A first story leaves that to the main button.
+    #[prop_or(true)]
+    pub has_client_buttons: bool,
 }
 
 #[component]
@@ -96,7 +99,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         {on_lane}
                         beside={props.beside}
                     />
-                    if !opens_form {
+                    if !opens_form && props.has_client_buttons {
                         { client_buttons(state, props.invited, props.beside.is_some(), &on_act) }
                     }
                     { hint(Edge::Upper, above.as_deref(), &props.nodes.scroll) }

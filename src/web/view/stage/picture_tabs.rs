@@ -1,82 +1,77 @@
-//! The names of the pictures: tabs where one is shown, and titles where two are.
+//! The row above the pictures: the tabs that choose among them, and a hint at the sequence diagram.
 
-use crate::view::terms::with_terms_of;
-use lockscope_state::model::View;
-use lockscope_state::strings;
+use lockscope_state::{Shown, strings};
 use yew::prelude::*;
 
-const PICTURES: [(View, &str); 2] =
-    [(View::Cluster, strings::CLUSTER), (View::Diagram, strings::SEQUENCE_DIAGRAM)];
+use crate::view::terms::with_terms_of;
 
-/// What fills the stage.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Shown {
-    One(View),
-    Both,
-    Timing,
-    /// A phone has no room for the steps beside a picture.
-    Steps,
-}
-
-impl Shown {
-    /// The id of its tab.
-    pub fn tab_id(self) -> &'static str {
-        match self {
-            Shown::One(View::Cluster) => "show-cluster",
-            Shown::One(View::Diagram) => "show-diagram",
-            Shown::Both => "show-both",
-            Shown::Timing => "show-timing",
-            Shown::Steps => "show-steps",
-        }
+/// The id of a picture's tab.
+pub fn tab_id(choice: Shown) -> &'static str {
+    match choice {
+        Shown::Cluster => "show-cluster",
+        Shown::Diagram => "show-diagram",
+        Shown::Both => "show-both",
+        Shown::Timing => "show-timing",
+        Shown::Steps => "show-steps",
     }
 }
 
-/// The row above the pictures. `third` is what it offers besides each picture alone.
-pub fn picture_tabs(
-    shown: Shown,
-    third: Option<Shown>,
-    has_timing: bool,
-    on_choice: &Callback<Shown>,
-) -> Html {
-    let choose = |choice: Shown| on_choice.reform(move |_: MouseEvent| choice);
-    if shown == Shown::Both {
-        return html! {
-            <div class="picture-titles">
-                for (view, name) in PICTURES {
-                    <p>
-                        { with_terms_of("", name.into()) }
-                        if view == View::Diagram {
-                            { row_hint() }
-                            if has_timing {
-                                <button type="button" class="to-timing" id={Shown::Timing.tab_id()} onclick={choose(Shown::Timing)}>
-                                    { strings::timing::TAB }
-                                </button>
-                            }
-                        }
-                        <button type="button" aria-label={strings::enlarge(name)} onclick={choose(Shown::One(view))}>
-                            { strings::ENLARGE }
+fn name(choice: Shown) -> &'static str {
+    match choice {
+        Shown::Cluster => strings::CLUSTER,
+        Shown::Diagram => strings::SEQUENCE_DIAGRAM,
+        Shown::Both => strings::BOTH_PICTURES,
+        Shown::Timing => strings::timing::TAB,
+        Shown::Steps => strings::frame::STEPS,
+    }
+}
+
+/// What the row offers.
+pub struct PictureTabs {
+    pub shown: Shown,
+    /// `Both` or `Steps`, if the window offers one of them.
+    pub extra: Option<Shown>,
+    pub has_timing: bool,
+    /// Whether to say that a press on a row adds a fault.
+    pub invites_faults: bool,
+}
+
+impl PictureTabs {
+    pub fn view(self, on_choice: &Callback<Shown>) -> Html {
+        let offered = |choice| self.extra.filter(|extra| *extra == choice);
+        let choices = [
+            offered(Shown::Both),
+            Some(Shown::Cluster),
+            Some(Shown::Diagram),
+            self.has_timing.then_some(Shown::Timing),
+            offered(Shown::Steps),
+        ];
+        let has_diagram = matches!(self.shown, Shown::Both | Shown::Diagram);
+        html! {
+            <div class="picture-row">
+                <div class="picture-tabs" role="group" aria-label={strings::PICTURE}>
+                    for choice in choices.into_iter().flatten() {
+                        <button
+                            type="button"
+                            key={tab_id(choice)}
+                            id={tab_id(choice)}
+                            aria-pressed={(choice == self.shown).to_string()}
+                            onclick={on_choice.reform(move |_| choice)}
+                        >
+                            { tab_name(name(choice)) }
                         </button>
+                    }
+                </div>
+                if has_diagram {
+                    <p class="diagram-hints">
+                        <span class="legend-hint">{ with_terms_of("", strings::LEGEND_HINT.into()) }</span>
+                        if self.invites_faults {
+                            <span class="row-hint">{ strings::frame::PRESS_A_ROW }<span>{ strings::frame::TO_ADD_A_FAULT }</span></span>
+                        }
                     </p>
                 }
             </div>
-        };
-    }
-    let third = third.map(|choice| {
-        (choice, if choice == Shown::Both { strings::BOTH_PICTURES } else { strings::frame::STEPS })
-    });
-    let tabs = PICTURES.into_iter().map(|(view, name)| (Shown::One(view), name));
-    let tabs = tabs.chain(has_timing.then_some((Shown::Timing, strings::timing::TAB))).chain(third);
-    html! {
-        <div class="picture-tabs" role="group" aria-label={strings::PICTURE}>
-            for (choice, name) in tabs {
-                <button type="button" id={choice.tab_id()} aria-pressed={(choice == shown).to_string()} onclick={choose(choice)}>
-                    { tab_name(name) }
-                </button>
-            }
-            if shown == Shown::One(View::Diagram) {
-                { row_hint() }
-            }
-        </div>
+        }
     }
 }
 
@@ -86,8 +81,4 @@ fn tab_name(name: &'static str) -> Html {
         Some((first, rest)) => html! { <>{ first }<span class="tab-rest">{ rest }</span></> },
         None => name.into(),
     }
-}
-
-fn row_hint() -> Html {
-    html! { <span class="row-hint">{ strings::frame::PRESS_A_ROW }<span>{ strings::frame::TO_ADD_A_FAULT }</span></span> }
 }

@@ -3,10 +3,9 @@
 use lockscope_cluster::{Controls, Options, Side};
 use lockscope_core::sim::{EventId, MsgId, ProcId};
 use lockscope_diagram::is_crowd;
-use lockscope_state::action::SelectAction;
 use lockscope_state::layout::Layout;
 use lockscope_state::model::View;
-use lockscope_state::{Action, State, TimingChange};
+use lockscope_state::{Shown, State};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -14,7 +13,7 @@ use super::cluster::MovingCluster;
 use super::diagram::Diagram;
 use super::heads::Pointed;
 use super::network::{PARTITION_ID, network_buttons};
-use super::picture_tabs::{Shown, picture_tabs};
+use super::picture_tabs::{PictureTabs, tab_id};
 use super::steps::steps;
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::dispatch::{Message, Shared, StateProps};
@@ -40,9 +39,20 @@ pub fn Pictures(props: &PicturesProps) -> Html {
     let (state, to) = (&page.state, &page.to);
     let (stage, ruler, pointed) = (use_node_ref(), use_node_ref(), use_state_eq(Pointed::default));
     let is_phone = browser::use_layout(Layout::Phone);
-    let third =
+    let extra =
         use_room(&stage, &ruler, state).then_some(Shown::Both).or(is_phone.then_some(Shown::Steps));
-    let (shown, on_choice) = use_shown(page, third);
+    let shown = state.shown_picture(extra);
+    let on_choice = use_callback(to.clone(), |choice, to| {
+        to.0.emit(Message::Picture(choice));
+        browser::keep_focus(tab_id(choice));
+    });
+    let is_first_story = props.options.controls == Controls::Few;
+    let tabs = PictureTabs {
+        shown,
+        extra,
+        has_timing: state.offers_timing(),
+        invites_faults: !is_first_story,
+    };
     // A button far below, such as the sandbox's, may have started time.
     browser::use_reveal("stage", state.playback.playing.then_some(()));
     let shows_both = shown == Shown::Both;
@@ -84,7 +94,7 @@ pub fn Pictures(props: &PicturesProps) -> Html {
             if has_cluster && offers_partition(state, &options) {
                 { network_buttons(page, animation, &side) }
             }
-            { picture_tabs(shown, third, state.offers_timing(), &on_choice) }
+            { tabs.view(&on_choice) }
             if has_cluster {
                 <div class="cluster-scroll" id={cluster_is_in_front.then_some("stage")} tabindex="-1">
                     <MovingCluster {page} {animation} options={options.clone()} on_side={side.setter()} />
@@ -93,7 +103,7 @@ pub fn Pictures(props: &PicturesProps) -> Html {
             if shown == Shown::Timing {
                 <TimingPicture {page} nodes={nodes.clone()} {animation} />
             } else if shows_both || !has_cluster {
-                <Diagram {state} {to} nodes={nodes.clone()} {animation} {beside} invited={options.invited} />
+                <Diagram {state} {to} nodes={nodes.clone()} {animation} {beside} invited={options.invited} has_client_buttons={!is_first_story} />
             }
             if is_phone {
                 { steps(state, &options) }
@@ -147,30 +157,6 @@ fn offers_partition(state: &State, options: &Options) -> bool {
         && !options.is_only_shown
         && !is_crowd(&state.show.run)
         && state.second_run().is_none()
-}
-
-/// What the stage shows, and the handler of its tabs. The learner's choice lasts as long as the
-/// stage offers it.
-#[hook]
-fn use_shown(page: &StateProps, third: Option<Shown>) -> (Shown, Callback<Shown>) {
-    let (state, chosen) = (&page.state, use_state_eq(|| None::<Shown>));
-    let view = state.selection.view;
-    let usual = state.shows_both_pictures().then_some(Shown::Both);
-    // After *Both*, a part or a key can still bring the diagram to the front.
-    let wanted = chosen.filter(|choice| *choice != Shown::Both || view == View::Cluster).or(usual);
-    let on_choice = use_callback((page.to.clone(), chosen.setter()), |choice, (to, chosen)| {
-        if choice == Shown::Timing {
-            to.0.emit(Message::Timing(TimingChange::Show));
-        } else {
-            chosen.set(Some(choice));
-            let front = if let Shown::One(view) = choice { view } else { View::Cluster };
-            to.dispatch(Action::Select(SelectAction::View(front)));
-        }
-        // The pressed button goes if the number of pictures changes.
-        browser::keep_focus(if choice == Shown::Both { "stage" } else { choice.tab_id() });
-    });
-    let timing = (state.timing().is_shown && state.offers_timing()).then_some(Shown::Timing);
-    (timing.or(wanted.filter(|_| wanted == third)).unwrap_or(Shown::One(view)), on_choice)
 }
 
 /// Whether both pictures of this run fit into the stage.

@@ -1,4 +1,4 @@
-//! The line under the picture: the verdict in a few words, or else who holds the lock.
+//! The line after a lesson's text: the verdict in a few words, or else who holds the lock.
 
 use lockscope_narrate::{self as narrate, Headline, Tone, isolated};
 use lockscope_state::action::PageAction;
@@ -48,7 +48,7 @@ fn content(props: &StateProps, event: u32) -> Html {
         // On the way to a story's next part, the holders change faster than anybody reads.
         (None, None) if is_asking || state.is_travelling() => html! {},
         (None, None) => {
-            html! { <p>{ isolated(&state.show.cluster().status(state.head.moment())) }</p> }
+            html! { <p class="holders">{ isolated(&state.show.cluster().status(state.head.moment())) }</p> }
         }
     }
 }

@@ -73,11 +73,9 @@ impl Handle {
         self.to.dispatch(Action::Drag(DragAction::LetGo));
     }
 
-    fn go_to_shortest(&self) {
-        if let Some(shortest) = self.shortest {
-            self.set(shortest);
-            self.let_go();
-        }
+    fn jump_to(&self, length: Micros) {
+        self.set(length);
+        self.let_go();
     }
 
     /// The question, the band and the handle, for a time axis of this many pixels.
@@ -114,9 +112,9 @@ impl Handle {
             <div class="figure-control" {style} aria-busy={(!lengths.is_complete()).to_string()}>
                 <p class="figure-question">
                     <span>{ isolated(&question) }</span>
-                    if let Some(shortest) = self.shortest.filter(|_| !is_covered) {
-                        <button type="button" class="link" onclick={move |_| jump.go_to_shortest()}>
-                            { strings::shortest(noun, shortest) }
+                    if let Some((kind, shortest)) = lengths.shortest().filter(|_| !is_covered) {
+                        <button type="button" class="link" onclick={move |_| jump.jump_to(shortest)}>
+                            { strings::shortest(noun, kind == OutcomeKind::Harm, shortest) }
                         </button>
                     }
                 </p>
@@ -163,7 +161,7 @@ pub fn use_puzzle(state: &State, handle: Option<Handle>) {
     use_effect_with(ending, move |ending| {
         if let Some((handle, ending)) = handle.zip(*ending) {
             handle.to.0.emit(Message::Timing(TimingChange::Puzzle(ending)));
-            handle.go_to_shortest();
+            handle.shortest.into_iter().for_each(|shortest| handle.jump_to(shortest));
         }
     });
 }

@@ -120,6 +120,7 @@ impl Reader {
             }
             "read" => {
                 let value = call.reply.and_then(|reply| reply.split(',').next());
+                let value = value.map(|value| value.trim_start_matches('$'));
                 self.expect("read", call.client, value, self.balance.to_string())
             }
             "write" => {
@@ -280,7 +281,7 @@ impl Reader {
                 let key = self.keys.remove(&node);
                 self.require("expiry", key.is_some_and(|(owner, _)| note.starts_with(owner)))?;
             }
-        } else if note.contains("keys have all expired") {
+        } else if note.contains("keys have all expired") || note.contains("expires on all nodes") {
             let keys = std::mem::take(&mut self.keys);
             let is_all = keys.len() == nodes_in("all nodes").len();
             self.require(
