@@ -13,6 +13,7 @@ use crate::last_action::last_action;
 use crate::mode::Mode;
 use crate::play::Play;
 use crate::scenario::Stop;
+use crate::scenario_file::MOST_LETTERS;
 
 const FREE_PLAY: &str = "Now the faults are up to you.";
 const WHAT_TO_TRY: &str = "You can pause a client, crash a server or partition the network.";
@@ -82,7 +83,20 @@ pub fn words(play: &Play) -> Words {
         let text = format!("{} {} {WHAT_TO_TRY}", caption.title, caption.text).replace("  ", " ");
         caption = Caption { tone: Tone::Calm, title: FREE_PLAY.into(), text };
     }
-    Words { action, prompt: prompt(play), caption, is_written: false }
+    shortened(Words { action, prompt: prompt(play), caption, is_written: false })
+}
+
+/// Leaves out the last sentence of generated words that are too long for a phone. It says how
+/// things stand, which the picture shows too.
+fn shortened(mut words: Words) -> Words {
+    let parts = [&words.action, &words.caption.title, &words.caption.text, &words.prompt];
+    let parts =
+        Vec::from_iter(parts.map(String::as_str).into_iter().filter(|part| !part.is_empty()));
+    if parts.join(" ").chars().count() > MOST_LETTERS {
+        let text = &mut words.caption.text;
+        text.truncate(text.rfind(". ").map_or(0, |end| end + 1));
+    }
+    words
 }
 
 /// Whether the learner has chosen free play, and has not done anything in it yet.

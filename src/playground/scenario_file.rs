@@ -19,7 +19,7 @@ use crate::tab;
 /// The title of a tab's own run, if the file gives it none.
 const GUIDED_ROUND: &str = "The holder pauses";
 /// A phone has room for this many letters below its picture.
-const MOST_LETTERS: usize = 200;
+pub(crate) const MOST_LETTERS: usize = 200;
 
 #[derive(Deserialize)]
 struct File {

@@ -26,8 +26,6 @@ for (const [size, options] of Object.entries(SIZES)) {
     await tool(tab, SHORTEST).click();
     await tab.getByRole("button", { name: /^Shortest harmful pause: 8\.901\ss/ }).click();
     assert.match((await editsOf(tab)).join(), /for (8901ms|8\.901s)$/);
-    // Otherwise the sticky header may lie over half of the main button.
-    await tab.evaluate(() => scrollTo(0, 0));
     await accessible(tab);
   }));
 

@@ -76,7 +76,10 @@ fn places_a_new_client(run: &Run, edit: &Edit) -> bool {
     let EditTarget::Links(ways) = &edit.target else { return false };
     let joiner = ways.pairs().first().and_then(|(one, _)| run.compiled.scenario.clients.get(*one));
     let start = joiner.and_then(|client| Micros::parse(client.start.as_ref()?));
-    edit.fault.word == "cut" && start.is_some() && start == edit.at()
+    // Without a partition to join, it is the learner who has cut the new client off.
+    let mut earlier = run.compiled.edits.iter().take_while(|other| !std::ptr::eq(*other, edit));
+    let is_cut = |edit: &Edit| edit.fault.word == "cut";
+    is_cut(edit) && start.is_some() && start == edit.at() && earlier.any(is_cut)
 }
 
 /// Describes a `cut` or `heal` edit. A single link is named by its two ends, and a partition by its
