@@ -35,6 +35,11 @@ const UNDECIDED = [
     why: "A box that scrolls cuts its words at its edge.",
   },
   {
+    where: ".narration + .panel-foot *",
+    keys: OVERLAP,
+    why: "It counts the hidden part of a picture that is scrolled sideways beside the panel.",
+  },
+  {
     where: ".handout code, .machine samp, .caption *",
     keys: OVERLAP,
     why: "An inline box in tight lines overlaps its neighbours.",

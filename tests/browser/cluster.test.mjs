@@ -76,7 +76,7 @@ test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({
   assert.equal(await focused(tab), "Wake A");
   await tab.keyboard.press("Space");
   await told(tab, "B’s $20 is gone");
-  await hears(tab, /^B’s \$20 is gone\. A wrote 100\s\+\s10 over B’s 120/);
+  await hears(tab, /^B’s \$20 is gone\. A wrote \$100\s\+\s\$10 over B’s \$120/);
 }));
 
 test("servers, wires and messages react to a press, and Undo takes it back", page(async ({ open }) => {

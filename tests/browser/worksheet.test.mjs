@@ -66,7 +66,7 @@ test("a hand-out tells its run from the start, and leads back to the teachers' p
   const tab = await openToday(open, "handouts/break-it.html", { started: false });
   assert.match((await tab.locator(".prose").allTextContents()).join(), /A is paused/);
   assert.match(await tab.locator("figure .still").textContent(), /Storage\s*\$100/);
-  assert.match(await tab.locator(".to-draw .still").textContent(), /Storage\s*120/);
+  assert.match(await tab.locator(".to-draw .still").textContent(), /Storage\s*\$120/);
   await tab.goto(`${TODAY.url}handouts/contention.html`);
   assert.ok(await tab.locator("figure .still").getAttribute("height") > 200);
   await tab.getByRole("link", { name: "Back to Teachers" }).click();
