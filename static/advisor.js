@@ -3,6 +3,7 @@
 
 import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
+import { counted } from "./pending.js";
 import { element } from "./site.js";
 import { applyTheme } from "./theme.js";
 
@@ -18,7 +19,7 @@ const WORDS = {
 };
 
 // The page names the module with its version.
-const { JOB, OWN_JOB, follow, mostLeft } = await import(document.getElementById("rules").href);
+const { JOB, OWN_JOB, follow, mostLeft } = await counted("rules", import(document.getElementById("rules").href));
 
 const advisor = document.querySelector(".advisor");
 const all = (selector, within = advisor) => [...within.querySelectorAll(selector)];
@@ -93,7 +94,7 @@ function markdownOf(design) {
 async function copyStatement(design) {
   const status = design.querySelector("[role=status]");
   try {
-    await navigator.clipboard.writeText(markdownOf(design));
+    await counted("copy", navigator.clipboard.writeText(markdownOf(design)));
     status.textContent = WORDS.copied;
   } catch {
     getSelection().selectAllChildren(design.querySelector(".statement"));

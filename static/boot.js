@@ -7,6 +7,7 @@ import { keepStillInFrame } from "./frame.js";
 import { fetchChunk, fetchFile, loadWorkbenchStyle, logIfUnexpected, startProgram } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
+import { begin, counted, end } from "./pending.js";
 import { built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, keepFullScreen, lessonFile, lessonOf, listed, noteOwner, urlOf } from "./site.js";
 import { applyTheme } from "./theme.js";
 import { followStageButtons } from "./stage.js";
@@ -26,7 +27,7 @@ const missing = new Set();
 /** Checks that a lesson which somebody added by hand exists, so the reader does not wait for the program in vain. */
 async function askFor(id) {
   try {
-    if ((await fetch(lessonFile(id), { method: "HEAD" })).status === 404) missing.add(id);
+    if ((await counted("lesson", fetch(lessonFile(id), { method: "HEAD" }))).status === 404) missing.add(id);
   } catch {
     // If this request fails, the program reports the problem.
   }
@@ -130,16 +131,16 @@ function rememberLesson() {
 /** A packed lesson. The quiz's file has all questions, and its page makes a lesson of a few. */
 async function fetchLesson(stem) {
   const response = await fetchFile(lessonFile(stem));
-  return "drawsRound" in built && stem === built.lesson ? (await import("./quiz.js")).roundOf(response) : response;
+  return "drawsRound" in built && stem === built.lesson ? (await counted("quiz", import("./quiz.js"))).roundOf(response) : response;
 }
 
-// The program's way to this script and its modules. `site.rs`, `storage.rs` and `students.rs` in `src/web/browser/` declare the same functions.
+// The program's way to this script and its modules. The `extern` blocks in `src/web/browser/` declare the same functions.
 globalThis.lockscope = {
   route: programRoute,
   fetchLesson,
   fetchPlayground: (edition) => fetchFile(edition ? `playground.${edition}.json` : built.playground),
-  savePicture: async (name) => (await import("./picture.js")).savePicture(name),
-  urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, findTerms,
+  savePicture: async (name) => (await counted("picture", import("./picture.js"))).savePicture(name),
+  urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, findTerms, begin, end,
   siteStorage, canStore, currentStudent, students, switchStudent, lookAtStudent, removeStudent,
   author: () => history.state?.by,
   // The script that loads the program's chunks calls these.
@@ -173,4 +174,4 @@ if ("inCourse" in built && window === window.top) {
 }
 
 // Without this, "Report a mistake" names only the page, and not the place in it.
-import("./report.js").catch(() => {});
+counted("report", import("./report.js")).catch(() => {});

@@ -25,6 +25,19 @@ const ADDRESS_DELAY_MS = 200;
 /** The `history.state` of an entry that was already shown. The browser restores its scroll position. */
 const VISITED = "visited";
 
+/**
+ * Like `counted` in `pending.js`. Importing that would delay the first figure by a round trip.
+ * @template T
+ * @param {string} what
+ * @param {Promise<T>} task
+ */
+function counted(what, task, delayMs = 0) {
+  const pending = /** @type {{ pendingWork?: Set<object> }} */ (globalThis).pendingWork ??= new Set();
+  const work = { what, delayMs };
+  pending.add(work);
+  return task.finally(() => pending.delete(work));
+}
+
 /** -1 for a point in the left third of a box, 1 for the right third, and 0 between them. */
 const endOf = (/** @type {DOMRect} */ box, /** @type {number} */ x) => Math.sign(Math.trunc(((x - box.left) / box.width - 0.5) * 6));
 
@@ -35,7 +48,7 @@ export class Figure {
   #shown;
   /** @type {Animation | undefined} */
   #playing;
-  #addressTimer = 0;
+  #choices = 0;
 
   /** @param {HTMLElement} root */
   constructor(root) {
@@ -104,8 +117,11 @@ export class Figure {
   /** Shows the value that the reader chose, and writes it to the URL after a short delay. */
   choose(index = this.index, design = this.design) {
     this.show(index, design);
-    clearTimeout(this.#addressTimer);
-    this.#addressTimer = setTimeout(() => history.replaceState(VISITED, "", this.fragment), ADDRESS_DELAY_MS);
+    const choice = ++this.#choices;
+    // eslint-disable-next-line no-restricted-globals -- it is counted
+    counted("address", new Promise((due) => { setTimeout(due, ADDRESS_DELAY_MS); }), ADDRESS_DELAY_MS).then(() => {
+      if (choice === this.#choices) history.replaceState(VISITED, "", this.fragment);
+    });
   }
 
   /**
@@ -280,7 +296,7 @@ function watchForEnd() {
   const [end, main] = [document.querySelector("#appendix, #sources")?.previousElementSibling, document.querySelector("main")];
   if (!end) return;
   new IntersectionObserver(([{ isIntersecting }]) => {
-    if (isIntersecting) import("./storage.js").then(({ markAsRead }) => markAsRead(main?.dataset.page ?? ""), () => {});
+    if (isIntersecting) counted("storage", import("./storage.js")).then(({ markAsRead }) => markAsRead(main?.dataset.page ?? ""), () => {});
   }).observe(end);
 }
 
@@ -300,7 +316,7 @@ async function copyField(figure, button) {
   const field = /** @type {HTMLInputElement} */ (figure.parts(".figure-share input")[Array.from(figure.parts(".figure-copy")).findIndex((own) => own === button)]);
   const status = figure.part(".share-status");
   try {
-    await navigator.clipboard.writeText(field.value);
+    await counted("copy", navigator.clipboard.writeText(field.value));
     status.textContent = "Copied.";
   } catch {
     // Plain HTTP has no clipboard.
@@ -317,7 +333,7 @@ async function copyField(figure, button) {
  * @param {(lecture: typeof import("./lecture.js")) => unknown} action
  */
 function forLecture(button, action) {
-  import("./lecture.js").then(action).catch(() => {
+  counted("lecture", import("./lecture.js").then(action)).catch(() => {
     const label = button.textContent;
     button.textContent = "That failed. Check the connection, and reload.";
     button.addEventListener("blur", () => { button.textContent = label; }, { once: true });
@@ -355,7 +371,7 @@ if (document.readyState === "loading") addEventListener("DOMContentLoaded", star
 else start();
 
 // The figures do not wait for the theme, and work without it.
-import("./theme.js").then(({ applyTheme }) => applyTheme(), () => {});
+counted("theme", import("./theme.js")).then(({ applyTheme }) => applyTheme(), () => {});
 
 // Without this, "Report a mistake" names only the page, and not the place in it.
-import("./report.js").catch(() => {});
+counted("report", import("./report.js")).catch(() => {});

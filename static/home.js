@@ -4,6 +4,7 @@
 // boot.js follows the address, and reports each change as a `route` event.
 
 import { loadAhead } from "./loader.js";
+import { counted } from "./pending.js";
 import { ROOT, built, element, fileUrl, lessonOf, listed, urlOf } from "./site.js";
 import { canStore, currentStudent, siteStorage, students, switchStudent } from "./storage.js";
 
@@ -113,7 +114,7 @@ function showStudents() {
 
 /** A lesson whose predictions went wrong is not yet done. */
 async function markMistakes() {
-  const lessons = await (await import("./revision.js")).lessonsToRevise();
+  const lessons = await (await counted("revision", import("./revision.js"))).lessonsToRevise();
   for (const mark of home.querySelectorAll(".card-facts .card-done")) {
     const count = lessons.filter((id) => id === mark.closest("a").dataset.lesson).length;
     if (count > 0) Object.assign(mark, { textContent: WORDS.toRevise(count), className: "card-done has-mistakes" });
@@ -246,7 +247,7 @@ let cameFromView = false;
 async function showHits() {
   const files = home.querySelector("#hits").dataset;
   if (!search) searchStatus.textContent = WORDS.searchLoads;
-  search ??= import(fileUrl(files.script)).then(({ loadSearch }) => loadSearch(files, views.get(SEARCH), field));
+  search ??= counted("search", import(fileUrl(files.script)).then(({ loadSearch }) => loadSearch(files, views.get(SEARCH), field)));
   try {
     (await search)(parameter("q"));
   } catch {
@@ -324,6 +325,7 @@ let preparedForChallenges;
 async function playgroundFirst() {
   const isLoading = () => document.querySelector(":root:not(.without-program) #playground:not([data-failed]) [data-still]");
   const latest = Date.now() + PLAYGROUND_FIRST_MS;
+  // eslint-disable-next-line no-restricted-globals -- loading ahead is not pending work
   while (isLoading() && Date.now() < latest) await new Promise((next) => { setTimeout(next, 100); });
 }
 
@@ -331,7 +333,7 @@ async function playgroundFirst() {
 async function prepareLessons() {
   const loaded = playgroundFirst().then(() => loadAhead());
   // The import fails if the reader has left the page meanwhile.
-  const offline = await import("./offline-status.js").catch(() => null);
+  const offline = await counted("offline status", import("./offline-status.js")).catch(() => null);
   await offline?.showOfflineStatus(home.querySelector("#offline"), home.querySelector("#save-offline"), loaded);
 }
 

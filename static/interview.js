@@ -3,6 +3,7 @@
 
 import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
+import { counted } from "./pending.js";
 import { showPlan } from "./plan.js";
 import { showRevision } from "./revision.js";
 import { applyTheme } from "./theme.js";
@@ -33,7 +34,7 @@ const WORDS = {
 };
 
 // The page names the module with its version.
-const { daysUntil, firstQuestion, nextQuestion, reviewed, waiting } = await import(document.getElementById("rules").href);
+const { daysUntil, firstQuestion, nextQuestion, reviewed, waiting } = await counted("rules", import(document.getElementById("rules").href));
 
 const byId = (id) => document.getElementById(id);
 const room = document.querySelector(".interview");
@@ -51,6 +52,7 @@ function showSeconds() {
 
 function runClock(on) {
   clearInterval(ticking);
+  // eslint-disable-next-line no-restricted-globals -- a running clock is not pending work
   ticking = on ? setInterval(() => { seconds += 1; showSeconds(); }, 1000) : undefined;
   byId("stop-clock").textContent = on ? WORDS.stopClock : WORDS.startClock;
 }
@@ -297,4 +299,4 @@ saveAfterFirstUse();
 if (!room.querySelector("iframe")) loadAhead();
 
 // Without this, "Report a mistake" names only the page, and not the place in it.
-import("./report.js").catch(() => {});
+counted("report", import("./report.js")).catch(() => {});

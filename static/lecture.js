@@ -2,6 +2,7 @@
 //
 // `figure.js` loads this on the first press. `style/article/lecture.css` has the look.
 
+import { counted } from "./pending.js";
 import { fillScreen, followStageButtons, present } from "./stage.js";
 
 /**
@@ -74,7 +75,7 @@ function listen() {
  * @param {Figure} figure
  */
 export async function downloadFigure({ root, fragment }) {
-  const { savePicture } = await import("./picture.js");
+  const { savePicture } = await counted("picture", import("./picture.js"));
   const slide = /** @type {HTMLElement} */ (root.cloneNode(true));
   for (const part of slide.querySelectorAll("script, .figure-actions")) part.remove();
   // A second radio button of the same name would take the reader's choice away.

@@ -2,6 +2,7 @@
 // Downloads and starts the program. It shows the progress, and explains a failed start.
 
 import { panicked, showPanic } from "./panic.js";
+import { after, counted } from "./pending.js";
 import { built, fileUrl, listed } from "./site.js";
 
 /** How long the download may stall before the page warns the reader. */
@@ -36,6 +37,7 @@ const canStart = hasWebAssembly && Boolean(built.wasm);
 // ---- Files ---------------------------------------------------------------------------------------------------------
 
 /** With these options, a request matches the page's preload in every engine. WebKit would otherwise download twice. */
+// eslint-disable-next-line no-restricted-syntax -- the task that reads the response is counted
 const request = (url, priority) => fetch(url, { mode: "no-cors", credentials: "include", priority });
 
 /** Requests that started before the program asked for them, by URL. */
@@ -130,11 +132,11 @@ async function count(response, onBytes) {
 
 /** Shows the download progress. Returns callbacks for new bytes and for the end of loading. */
 function progressDisplay(total) {
-  let timer;
+  let cancelWarning;
   let over = false;
   const waitForMore = () => {
-    clearTimeout(timer);
-    timer = setTimeout(() => showProblem(WORDS.stalled), STALL_MS);
+    cancelWarning?.();
+    cancelWarning = after("stall", STALL_MS, () => showProblem(WORDS.stalled));
   };
   waitForMore();
   return {
@@ -149,7 +151,7 @@ function progressDisplay(total) {
       byId("loading-words").textContent = WORDS.loading(Math.floor(progress.value * 100));
     },
     ended() {
-      clearTimeout(timer);
+      cancelWarning();
       over = true;
     },
   };
@@ -192,7 +194,7 @@ async function start(files, laterFiles) {
   try {
     if (!hasWebAssembly) throw new Explained(WORDS.noWebAssembly);
     if (!built.wasm) throw new Explained(WORDS.notCompiled);
-    const modules = built.modules.split(" ").map((file) => import(fileUrl(file)));
+    const modules = built.modules.split(" ").map((file) => counted("program", import(fileUrl(file))));
     const program = fetchModule(built.wasm).then((response) => {
       // Compiling the original response reports an aborted download.
       count(response.clone(), (bytes) => {
@@ -223,5 +225,5 @@ async function start(files, laterFiles) {
  * `laterFiles` follow the main module, so that the program works while they arrive.
  */
 export function startProgram(files, laterFiles = []) {
-  started ??= start(files, laterFiles);
+  started ??= counted("program", start(files, laterFiles));
 }

@@ -1,5 +1,6 @@
 // Asks the service worker to save the site, so that every lesson opens without a network.
 
+import { after } from "./pending.js";
 import { built, fileUrl } from "./site.js";
 
 /**
@@ -31,5 +32,5 @@ export function saveAfterFirstUse(save = saveSilently) {
   const used = new Promise((resolve) => {
     for (const use of ["click", "keydown"]) addEventListener(use, resolve, { once: true, capture: true });
   });
-  if (!savesData()) used.then(() => setTimeout(save, HEAD_START_MS));
+  if (!savesData()) used.then(() => after("offline", HEAD_START_MS, save));
 }

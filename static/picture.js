@@ -3,6 +3,8 @@
 // The cluster is HTML. Slide programs ignore HTML inside an SVG file, so this redraws each box and
 // each line of text as a plain SVG shape, at the place that the browser has given it.
 
+import { after, counted } from "./pending.js";
+
 const SVG = "http://www.w3.org/2000/svg";
 /** Nobody can press a slide. */
 const LEFT_OUT = ".aloud, .node-buttons, .wire:not(.is-cut) .scissors, .network, .node-title > .symbol, .menu-layer, .offer, .pill-choice, "
@@ -157,7 +159,8 @@ async function embeddedFonts() {
   const rules = [...document.styleSheets].filter(({ href }) => !href || href.startsWith(location.origin)).flatMap((sheet) => [...sheet.cssRules]);
   const faces = await Promise.allSettled(rules.filter((rule) => rule instanceof CSSFontFaceRule).map(async ({ cssText }) => {
     const [address = "", file = ""] = /url\([^)]*(fonts\/[^")]+)"?\)/.exec(cssText) ?? [];
-    const bytes = new Uint8Array(await (await fetch(new URL(file, import.meta.url))).arrayBuffer());
+    const content = await counted("font", fetch(new URL(file, import.meta.url)).then((font) => font.arrayBuffer()));
+    const bytes = new Uint8Array(content);
     return cssText.replace(address, `url(data:font/woff2;base64,${btoa(String.fromCharCode(...bytes))})`);
   }));
   return faces.map((face) => (face.status === "fulfilled" ? face.value : "")).join("\n");
@@ -232,5 +235,5 @@ export async function savePicture(name, figure) {
   const picture = figure ? pictureOf([figure], fonts) : stagePicture(fonts);
   const href = URL.createObjectURL(name.endsWith(".png") ? await asPng(picture) : picture.file);
   Object.assign(document.createElement("a"), { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_VALID_MS);
+  after("download", DOWNLOAD_VALID_MS, () => URL.revokeObjectURL(href));
 }

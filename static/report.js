@@ -2,6 +2,8 @@
 //
 // The build writes each link with its page's path. Only a script knows the moment of the run, which is in the fragment.
 
+import { counted } from "./pending.js";
+
 /** @param {Event} event */
 function nameThisMoment({ target }) {
   const link = target instanceof Element && target.closest("a[data-report]");
@@ -18,7 +20,7 @@ function nameThisMoment({ target }) {
 async function copy(field, button) {
   field.select();
   try {
-    await navigator.clipboard.writeText(field.value);
+    await counted("copy", navigator.clipboard.writeText(field.value));
     button.textContent = "Copied";
   } catch {
     // Plain HTTP has no clipboard. The text is selected, so the reader can copy it by hand.
@@ -33,5 +35,3 @@ if (text instanceof HTMLTextAreaElement && button instanceof HTMLElement) {
 }
 // The link can also be opened in a new tab, or copied, without a click.
 for (const name of ["pointerdown", "focusin", "click"]) addEventListener(name, nameThisMoment, true);
-
-export {};

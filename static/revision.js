@@ -1,5 +1,6 @@
 // Reads the learner's guesses from saved work, and lists the ideas to revise.
 
+import { counted } from "./pending.js";
 import { QUIZ, ideasToRevise, isInQuiz } from "./revision-rules.js";
 import { element, fileUrl } from "./site.js";
 import { siteStorage } from "./storage.js";
@@ -37,7 +38,7 @@ function guessesIn(work) {
 }
 
 /** @returns {Promise<AnswerKey>} */
-const loadKey = async () => (await fetch(fileUrl("revision/answers.json"), { cache: "no-cache" })).json();
+const loadKey = () => counted("answer key", fetch(fileUrl("revision/answers.json"), { cache: "no-cache" }).then((key) => key.json()));
 
 /** The site's answer key, and the guesses that it knows, the oldest first. Those of earlier releases have no date, and count as the oldest. */
 export async function loadLearner() {

@@ -1,6 +1,7 @@
 // @ts-nocheck
 // Shows the hits of the start page's search. home.js loads this script at the first search.
 
+import { counted } from "./pending.js";
 import { element } from "./site.js";
 
 const quoted = (text) => `“${text}”`;
@@ -92,11 +93,11 @@ const loadStyle = (href) => new Promise((onload, onerror) => {
 
 /** Loads the rest of the search. Returns the function that shows a query's hits in the view. */
 export async function loadSearch(files, view, field) {
-  const [index, { matchesIn, searcher }] = await Promise.all([
+  const [index, { matchesIn, searcher }] = await counted("search", Promise.all([
     fetch(files.index).then((response) => response.json()),
     import(`./${files.matching}`),
     loadStyle(files.style),
-  ]);
+  ]));
   const search = searcher(index);
   // A site with its own lessons may have nothing on some examples.
   const examples = index.examples.filter((example) => search(example).hits.length > 0);

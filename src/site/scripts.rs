@@ -3,7 +3,7 @@
 use super::files::{Files, content_hash};
 
 /// The modules of `static/` that other scripts import.
-pub const MODULES: [&str; 9] = [
+pub const MODULES: [&str; 10] = [
     "site.js",
     "loader.js",
     "panic.js",
@@ -13,6 +13,7 @@ pub const MODULES: [&str; 9] = [
     "stage.js",
     "terms.js",
     "theme.js",
+    "pending.js",
 ];
 
 /// The modules that a script imports only when it needs them.

@@ -17,7 +17,8 @@ use super::dom::window;
 pub fn flush_before_input() {
     let Some(window) = window() else { return };
     // One press can first change a field by leaving it, and then submit its form.
-    for name in ["keydown", "pointerdown", "submit"] {
+    // Yew's deferred work cannot be counted as pending, so whoever waits for rest sends `flush`.
+    for name in ["keydown", "pointerdown", "submit", "flush"] {
         let hand = Closure::<dyn FnMut(web_sys::Event)>::new(|event: web_sys::Event| {
             // Skip the flush for auto-repeat, so that many repeats can share one render.
             if !event.dyn_ref::<KeyboardEvent>().is_some_and(KeyboardEvent::repeat) {

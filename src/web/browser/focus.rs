@@ -1,6 +1,5 @@
 //! Moves the keyboard focus, and decides which element receives a key.
 
-use gloo_timers::callback::Timeout;
 use lockscope_state::layout::Layout;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, FocusOptions, HtmlElement, KeyboardEvent};
@@ -8,6 +7,7 @@ use web_sys::{Document, Element, FocusOptions, HtmlElement, KeyboardEvent};
 use super::device::{has_layout, is_framed};
 use super::dom::{document, inside};
 use super::flush::flush_renders;
+use super::pending;
 
 /// Whether the target element handles this key itself, instead of the playback shortcuts. Fields
 /// take all keys. Buttons and links take activation keys. A range takes movement keys.
@@ -34,7 +34,7 @@ fn after_render(act: impl FnOnce() + 'static) {
         flush_renders();
         act();
     };
-    Timeout::new(0, later).forget();
+    pending::after("focus", 0, later).forget();
 }
 
 /// Focuses an element after the pending render. While an action is waiting for the workbench's
@@ -44,7 +44,7 @@ pub fn focus_soon(id: &'static str) {
     after_render(move || {
         let is_waiting = || document()?.query_selector(".notice.waiting").ok()?;
         if !focus(id) && is_waiting().is_some() {
-            Timeout::new(RETRY_MILLIS, move || focus_soon(id)).forget();
+            pending::after("focus", RETRY_MILLIS, move || focus_soon(id)).forget();
         }
     });
 }
@@ -82,7 +82,7 @@ pub fn select_soon(id: String) {
 /// Selects a field's text after the pending render and before the next key. The render may replace
 /// the field by one with the same id. If it removes the field, the stage takes the focus.
 pub fn reselect(id: String) {
-    wasm_bindgen_futures::spawn_local(async move {
+    pending::spawn("focus", async move {
         flush_renders();
         if !select(&id) {
             keep_focus("stage");

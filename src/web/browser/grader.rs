@@ -10,7 +10,7 @@ use lockscope_state::problem::page_id;
 use super::adversary_workers::SearchProgress;
 use super::device::now;
 use super::worker_news::News;
-use super::{lessons, site};
+use super::{lessons, pending, site};
 
 /// Exercises run in the page itself, which must draw and take presses between them.
 const TURN_MS: u64 = 50;
@@ -93,7 +93,7 @@ impl Grader {
         let go_on = move || _ = grader.upgrade().inspect(Grader::take_turn);
         while self.collect_search() && !self.book.borrow().is_done() {
             if now() > begun + TURN_MS {
-                self.next_turn.replace(Some(Timeout::new(0, go_on)));
+                self.next_turn.replace(Some(pending::after("grading", 0, go_on)));
                 break;
             }
             let Some(job) = self.book.borrow_mut().step() else { continue };

@@ -10,8 +10,8 @@ use lockscope_playground::Playground;
 use lockscope_state::problem::PackedProblem;
 use lockscope_state::strings;
 
-use super::site;
 use super::transfer::text_of;
+use super::{pending, site};
 
 /// Fetches an edition of a lesson, and returns it with the JSON that it was parsed from. Falls back
 /// to the newest edition if `wanted` is `None` or is not on the site.
@@ -90,7 +90,7 @@ pub async fn load_system(name: &str) -> Result<(), NotLoaded> {
         return Ok(());
     }
     // This starts both downloads at once. The last line waits for the same one, and reports its failure.
-    wasm_bindgen_futures::spawn_local(async { _ = load_shapes().await });
+    pending::spawn("shapes", async { _ = load_shapes().await });
     Registry::load(name).await?;
     load_shapes().await
 }

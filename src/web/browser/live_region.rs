@@ -11,6 +11,7 @@ use web_sys::Element;
 use yew::NodeRef;
 
 use super::dispatch::{Dispatcher, Shared};
+use super::pending;
 use crate::browser;
 
 /// How long a notice is shown, in milliseconds.
@@ -41,8 +42,9 @@ impl LiveRegion {
         }
         if state.notices.notice.is_some() {
             let to = to.clone();
-            let over =
-                Timeout::new(NOTICE, move || to.dispatch(Action::Page(PageAction::HideNotice)));
+            let over = pending::after("notice", NOTICE, move || {
+                to.dispatch(Action::Page(PageAction::HideNotice))
+            });
             *self.notice.borrow_mut() = Some(over);
         }
         let verbosity = browser::settings().verbosity;
@@ -65,7 +67,7 @@ impl LiveRegion {
         let again = next.map(|at| {
             let weak = Rc::downgrade(self);
             // A timer may fire a little early.
-            Timeout::new(at.saturating_sub(now) as u32 + 1, move || {
+            pending::after("announcement", at.saturating_sub(now) as u32 + 1, move || {
                 if let Some(speaker) = weak.upgrade() {
                     speaker.turn();
                 }

@@ -9,6 +9,7 @@ use wasm_bindgen::JsValue;
 use web_sys::History;
 
 use super::dom::{document, window};
+use super::pending;
 use super::site::{self, route};
 
 /// The delay before writing the URL, in milliseconds.
@@ -46,7 +47,7 @@ impl ThrottledWrite {
         let now = Date::now();
         // The system clock may have been set back meanwhile.
         let early = APART.min((self.due.get() - AHEAD - now).max(0.0));
-        self.next.replace(Some((Timeout::new(early.max(WAITS) as u32, write), new)));
+        self.next.replace(Some((pending::after("address", early.max(WAITS) as u32, write), new)));
         early <= 0.0 && now - self.written.get() > 3.0 * WAITS
     }
 

@@ -20,6 +20,7 @@ mod measure;
 pub(super) mod own_file;
 mod page_scroll;
 pub(super) mod panel_feed;
+pub(super) mod pending;
 mod preferences;
 pub(super) mod site;
 pub(super) mod storage;

@@ -1,6 +1,5 @@
 //! Scrolls parts of the page into view. `diagram_scroll` scrolls inside the diagram.
 
-use gloo_timers::callback::Timeout;
 use lockscope_state::layout::Layout;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -8,10 +7,11 @@ use yew::{hook, use_effect_with, use_mut_ref};
 
 use super::device::{has_layout, is_framed};
 use super::dom::{document, scroll_to_nearest};
+use super::pending;
 
 /// Scrolls the element with this id into view after the pending render.
 pub fn reveal(id: &'static str) {
-    Timeout::new(0, move || {
+    pending::after("scroll", 0, move || {
         scroll_to_nearest(id);
     })
     .forget();
@@ -20,7 +20,7 @@ pub fn reveal(id: &'static str) {
 /// Scrolls the current program line to the middle of its container, after the pending render.
 /// Measuring the line earlier would force a full page layout within the frame.
 pub fn center_line_soon() {
-    Timeout::new(0, center_line).forget();
+    pending::after("scroll", 0, center_line).forget();
 }
 
 fn center_line() {
@@ -43,7 +43,7 @@ pub fn reveal_log_entry(selector: &'static str) {
         let by = (entry.bottom() - frame.bottom()).max(0.0).min(entry.top() - frame.top());
         log.set_scroll_top(log.scroll_top() + by.floor() as i32);
     };
-    Timeout::new(0, later).forget();
+    pending::after("scroll", 0, later).forget();
 }
 
 /// Scrolls the element with this id into view whenever `cause` changes to some value. Only a phone

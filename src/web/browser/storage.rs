@@ -24,7 +24,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use yew::{Callback, hook, use_effect_with};
 
 use super::dispatch::{Dispatcher, Shared, StateProps};
-use super::{listen, window};
+use super::{listen, pending, window};
 use crate::browser;
 
 /// The delay before saving a change, in milliseconds.
@@ -201,7 +201,7 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher, with_saving: WithSaving
         if keeps > 0 {
             let write = Callback::from(move |saving: &Saving| (saving.write)(&now, &sender));
             let write = Callback::from(move |()| with_saving(write.clone()));
-            NEXT.set(Some((rests.then(|| Timeout::new(WAITS, flush)), write)));
+            NEXT.set(Some((rests.then(|| pending::after("saving", WAITS, flush)), write)));
         }
     });
     let latest = state.clone();

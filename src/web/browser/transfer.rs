@@ -1,12 +1,12 @@
 //! Moves text into and out of the page: fetching, the clipboard, downloads and printing.
 
-use gloo_timers::callback::Timeout;
 use js_sys::{Array, Promise};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Response};
 
 use super::dom::{document, window};
+use super::pending;
 
 /// How long a download's address stays valid. Safari on iOS reads it only after the click has
 /// returned, and may ask the user first (WebKit bug 211234).
@@ -54,7 +54,10 @@ pub fn save(name: &str, kind: &str, text: &str) -> bool {
         anchor.set_download(name);
         anchor.click();
     }
-    Timeout::new(DOWNLOAD_VALID_MS, move || _ = web_sys::Url::revoke_object_url(&url)).forget();
+    pending::after("download", DOWNLOAD_VALID_MS, move || {
+        _ = web_sys::Url::revoke_object_url(&url)
+    })
+    .forget();
     anchor.is_some()
 }
 

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
+use super::pending::Pending;
 use super::worker::{Worker, cores};
 
 /// Each worker has its own copy of the simulation in memory.
@@ -26,6 +27,8 @@ struct Member {
     worker: Worker,
     /// In WebKit, one worker can take many seconds longer to start than the others.
     has_started: bool,
+    /// Its start, once a workload waits for that.
+    awaited_start: Option<Pending>,
     jobs: usize,
     /// How many of those jobs belong to an earlier workload.
     outdated: usize,
@@ -41,7 +44,7 @@ thread_local! {
 pub fn prepare() -> bool {
     let member = |index| {
         let worker = Worker::start("data-sweeper", move |reply| hear(index, reply))?;
-        Some(Member { worker, has_started: false, jobs: 0, outdated: 0 })
+        Some(Member { worker, has_started: false, awaited_start: None, jobs: 0, outdated: 0 })
     };
     MEMBERS.with_borrow_mut(|members| {
         members.extend((members.len()..cores().min(MOST_WORKERS)).map_while(member));
@@ -76,6 +79,9 @@ fn running() -> Option<Rc<dyn Workload>> {
 fn feed() {
     let Some(workload) = running() else { return };
     MEMBERS.with_borrow_mut(|members| {
+        for member in members.iter_mut().filter(|member| !member.has_started) {
+            member.awaited_start = Some(Pending::new("worker"));
+        }
         let has_room = |member: &&mut Member| member.has_started && member.jobs < JOBS_AHEAD;
         while let Some(member) = members.iter_mut().filter(has_room).min_by_key(|one| one.jobs)
             && let Some(job) = workload.next_job()
@@ -96,6 +102,7 @@ fn hear(index: usize, reply: Option<String>) {
         }
         (Some(member), Some(_)) => {
             member.has_started = true;
+            member.awaited_start = None;
             false
         }
         _ => {

@@ -30,7 +30,7 @@ use super::timing_chunk::{self, TimingChunk};
 use super::translation::translatable;
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
 use crate::browser::site::{self, show_panic};
-use crate::browser::{self, lessons, listen, own_file, storage, tab_memory};
+use crate::browser::{self, lessons, listen, own_file, pending, storage, tab_memory};
 
 /// Mounts the page. The static part stays on screen until a lesson has opened.
 pub fn start(story: Download<StoryChunk>, workbench: Download<WorkbenchChunk>) {
@@ -112,7 +112,7 @@ fn StartPage(props: &StartPageProps) -> Html {
     use_effect_with(props.visit, move |_| {
         let linked = Linked::read(&site::route());
         let Some(host) = host.filter(|_| is_first || linked.is_some()) else { return };
-        wasm_bindgen_futures::spawn_local(async move {
+        pending::spawn("playground", async move {
             match playground(&host, linked).await {
                 Some(stage) => setter.set(Some(create_portal(stage, host))),
                 None => _ = host.set_attribute("data-failed", ""),
@@ -182,7 +182,7 @@ fn Loader(props: &LoaderProps) -> Html {
     let setter = state.setter();
     let (id, place) = (props.id.clone(), props.place.clone());
     use_effect_with(*tries, move |_| {
-        wasm_bindgen_futures::spawn_local(async move {
+        pending::spawn("lesson", async move {
             let opened = open(&id, &place).await;
             site::show_app();
             setter.set(Some(opened));

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::translation::translatable;
 use crate::browser::dispatch::StateProps;
 use crate::browser::worker::Worker;
-use crate::browser::{self, own_file, storage};
+use crate::browser::{self, own_file, pending, storage};
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct OpenFileProps {
@@ -53,7 +53,7 @@ pub fn OpenFile(props: &OpenFileProps) -> Html {
         // The author chooses the same file again after each change.
         field.set_value("");
         let (props, setter, reader) = (props.clone(), setter.clone(), reader.clone());
-        wasm_bindgen_futures::spawn_local(async move {
+        pending::spawn("file", async move {
             let started = open(&file, props, setter.clone()).await.unwrap_or_else(|why| {
                 setter.set(strings::file_not_opened(&file.name(), &why).into());
                 None

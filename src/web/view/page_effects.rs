@@ -1,7 +1,6 @@
 //! Keeps the browser in step with the state: address, focus, preferences, timer, live region and
 //! printing.
 
-use gloo_timers::callback::Timeout;
 use lockscope_state::action::{PageAction, StoryAction};
 use lockscope_state::address::Route;
 use lockscope_state::model::DialogKind;
@@ -14,7 +13,7 @@ use super::workbench_chunk;
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::live_region::LiveRegion;
-use crate::browser::{listen, site, use_media};
+use crate::browser::{listen, pending, site, use_media};
 
 /// The URL tracks the state, so that a reload or a copied link restores it. A lesson's plain address
 /// stays until the learner moves on from the opening.
@@ -143,7 +142,7 @@ pub fn use_question_guard(props: &StateProps) {
     let to = props.to.clone();
     use_effect_with((props.state.story.slide, props.state.reading_ms()), move |&(slide, ms)| {
         let read = move || to.dispatch(Action::Story(StoryAction::Read(slide)));
-        let timer = ms.map(|ms| Timeout::new(ms, read));
+        let timer = ms.map(|ms| pending::after("question", ms, read));
         move || drop(timer)
     });
 }

@@ -7,13 +7,12 @@ use lockscope_playground::{Mode, Play, Playground, Press, system_of};
 use lockscope_state::Action;
 use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
 use lockscope_state::model::{Stage, View};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::browser::dispatch::{Message, Shared};
 use crate::browser::lessons::{has_system, load_system};
+use crate::browser::{self, pending};
 
 #[derive(Clone, Default)]
 pub struct Tabs {
@@ -160,7 +159,7 @@ pub fn open_tab(
         return to.dispatch(Change::Show(file, tab, content));
     }
     to.dispatch(Change::Wanted(TabDownload::UnderWay { tab }));
-    spawn_local(async move {
+    pending::spawn("system", async move {
         to.dispatch(match load_system(system_of(&file.lesson, tab)).await {
             Ok(_) => Change::Loaded(file, tab, content),
             Err(_) => Change::Wanted(TabDownload::Failed),

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use gloo_timers::callback::Interval;
 use lockscope_core::search::HarmCounts;
 use lockscope_documents::{patterns, race_legend, scoreboard};
 use lockscope_lesson::{RaceSearch, Standings};
@@ -16,10 +15,10 @@ use yew::prelude::*;
 use super::course_frame::course_frame;
 use super::race_track::{RacePhase, RaceTrack};
 use super::translation::translatable;
-use crate::browser;
 use crate::browser::dispatch::Shared;
 use crate::browser::site::url_of;
 use crate::browser::svg_nodes::node;
+use crate::browser::{self, pending};
 
 /// How long the search may keep the page from answering.
 const SLICE_MS: u64 = 10;
@@ -157,7 +156,7 @@ fn use_counts(open: &Shared<OpenRace>) -> Vec<HarmCounts> {
                 setter.set(search.counts.clone());
             }
         };
-        let timer = searching.then(|| Interval::new(0, slice));
+        let timer = searching.then(|| pending::in_slices("race", slice));
         move || drop(timer)
     });
     (*counts).clone()
@@ -170,7 +169,7 @@ fn copying(
 ) -> Callback<MouseEvent> {
     Callback::from(move |_: MouseEvent| {
         let (text, tell) = (text.clone(), tell.clone());
-        wasm_bindgen_futures::spawn_local(async move {
+        pending::spawn("copy", async move {
             tell.emit(if browser::copy(text).await { copied } else { strings::RACE_NOT_COPIED });
         });
     })

@@ -98,6 +98,7 @@ fn use_share(phase: &UseStateHandle<RacePhase>) -> u64 {
             WHOLE.. => set_phase.set(RacePhase::Over),
             share => set_share.set(share),
         };
+        #[expect(clippy::disallowed_methods, reason = "playback is not pending work")]
         let timer = (*phase == RacePhase::Running).then(|| Interval::new(FRAME_MS, frame));
         move || drop(timer)
     });

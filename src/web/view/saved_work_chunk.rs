@@ -7,12 +7,12 @@
 use std::cell::Cell;
 
 use lockscope_state::{Action, State};
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::storage_warning::StorageWarning;
 use super::workbench_chunk::Download;
 use crate::browser::dispatch::{Dispatcher, Message, StateProps};
+use crate::browser::pending;
 use crate::browser::storage::{self, Saving};
 
 /// The entry points of the chunk.
@@ -49,7 +49,7 @@ fn after_loading(then: impl FnOnce() + 'static) {
     if loaded().is_some() {
         return then();
     }
-    spawn_local(async move {
+    pending::spawn("saved work", async move {
         load().await;
         then();
     });

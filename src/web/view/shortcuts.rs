@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::story::controls::press_main;
 use super::story::end::MODEL_ANSWER_ID;
 use crate::browser::dispatch::StateProps;
-use crate::browser::{self, listen, tab_memory};
+use crate::browser::{self, listen, pending, tab_memory};
 
 /// Listens on the window, because keys must work with any focus or none.
 #[hook]
@@ -84,7 +84,7 @@ fn carry_out(command: KeyCommand, props: &StateProps) {
         KeyCommand::Main => press_main(props),
         KeyCommand::Link => {
             let (to, link) = (props.to.clone(), browser::site::url_of(&Route::of(&props.state)));
-            wasm_bindgen_futures::spawn_local(async move {
+            pending::spawn("copy", async move {
                 let copied = browser::copy(link).await;
                 let words = if copied { strings::LINK_COPIED } else { strings::LINK_NOT_COPIED };
                 to.dispatch(Action::Page(PageAction::Notice(words)));

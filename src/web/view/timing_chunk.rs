@@ -5,14 +5,14 @@ use std::cell::Cell;
 use lockscope_state::action::PageAction;
 use lockscope_state::layout::Layout;
 use lockscope_state::{Action, TimingChange, strings};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
 use super::translation::translatable;
 use super::workbench_chunk::Download;
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::dispatch::{Dispatcher, Message, Shared, StateProps};
-use crate::browser::{self, site};
+use crate::browser::{self, pending, site};
 
 /// The entry point of the chunk.
 pub struct TimingChunk {
@@ -39,7 +39,7 @@ pub fn TimingPicture(props: &TimingProps) -> Html {
     let fail = has_failed.setter();
     use_effect_with(*has_failed, move |has_failed| {
         if let Some(download) = DOWNLOAD.get().filter(|_| !has_failed && LOADED.get().is_none()) {
-            spawn_local(async move {
+            pending::spawn("timing", async move {
                 let style = JsFuture::from(site::load_workbench_style());
                 let chunk = download().await;
                 let has_style = style.await.is_ok();

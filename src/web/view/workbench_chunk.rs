@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 use crate::browser::animation::Animation;
 use crate::browser::dispatch::{Dispatcher, FULL_REDUCER, Reducer, Shared, StateProps};
-use crate::browser::{self, site};
+use crate::browser::{self, pending, site};
 
 /// The controls that need this chunk.
 const TOOLS: &str = "[data-tool], [href$='help.html'], .stage-tools > .switch, .story-end button";
@@ -110,7 +110,7 @@ pub fn use_workbench_chunk(wanted: bool, waiting: usize, to: &Dispatcher) {
     let (wanted, to) = (wanted || is_in_reach, to.clone());
     use_effect_with((wanted, waiting), move |&(wanted, waiting)| {
         if (wanted || waiting > 0) && loaded().is_none() {
-            wasm_bindgen_futures::spawn_local(async move {
+            pending::spawn("workbench", async move {
                 load().await;
                 to.dispatch(Action::Page(PageAction::WorkbenchLoadEnded));
             });

@@ -7,6 +7,7 @@ use lockscope_editor::{Change, after_backspace, after_typing};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use crate::browser::pending;
 use crate::browser::text_field::{apply, caret, is_changing};
 
 #[derive(Clone, PartialEq)]
@@ -55,7 +56,7 @@ impl Field {
             };
             // The indentation causes another `input` event, which must not start inside this one.
             let field = field.clone();
-            wasm_bindgen_futures::spawn_local(async move { field.change(indent) });
+            pending::spawn("indent", async move { field.change(indent) });
         })
     }
 }

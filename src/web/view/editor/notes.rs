@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use lockscope_editor::{Change, Dialect, Mistake, Note, Word, notes, strings};
 use yew::prelude::*;
 
 use super::code_text::with_code;
 use super::field::Field;
+use crate::browser::pending;
 
 /// How long the keys must rest before new notes show, in milliseconds. A half-typed line is no error.
 const REST: u32 = 600;
@@ -31,7 +31,7 @@ pub fn use_notes(
     let rest = rested.setter();
     use_effect_with((text.clone(), now.clone()), |(_, now)| {
         let now = now.clone();
-        let timer = Timeout::new(REST, move || rest.set(now));
+        let timer = pending::after("notes", REST, move || rest.set(now));
         move || drop(timer)
     });
     now.iter().filter(|note| rested.contains(note)).cloned().collect()

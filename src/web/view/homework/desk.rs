@@ -4,12 +4,11 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use lockscope_homework::{Assignment, HandedIn, named_assignments, strings};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
 use crate::browser::grader::{Grader, is_on_site};
-use crate::browser::homework_files;
+use crate::browser::{homework_files, pending};
 
 #[derive(Default)]
 pub struct Desk {
@@ -82,7 +81,7 @@ impl Desk {
         let desk = self.clone();
         self.awaited.update(|count| count + 1);
         self.redraw.emit(());
-        spawn_local(async move {
+        pending::spawn("homework", async move {
             work.await;
             desk.awaited.update(|count| count - 1);
             desk.redraw.emit(());

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::field::typed;
 use crate::browser::assignment::homework_url;
 use crate::browser::dispatch::Shared;
-use crate::browser::{self, site};
+use crate::browser::{self, pending, site};
 use crate::view::dialogs::frame::select_on_focus;
 use crate::view::editor::with_code;
 use crate::view::translation::translatable;
@@ -125,7 +125,7 @@ fn link(query: &str, copied: &UseStateHandle<Option<(String, bool)>>) -> Html {
     let (text, copied) = (url.clone(), copied.setter());
     let onclick = move |_| {
         let (text, copied) = (text.clone(), copied.clone());
-        wasm_bindgen_futures::spawn_local(async move {
+        pending::spawn("copy", async move {
             copied.set(Some((text.clone(), browser::copy(text).await)));
         });
     };

@@ -3,18 +3,17 @@
 
 use lockscope_homework::{Submission, strings};
 use lockscope_narrate::isolated;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
 use super::continue_from_file::{self, Owner};
 use super::signature::{NAME_ID, Signature};
 use super::wrong_name;
-use crate::browser;
 use crate::browser::dispatch::Shared;
 use crate::browser::grader::Grader;
 use crate::browser::homework_files::{chosen, use_drops};
 use crate::browser::students::{self, Student};
+use crate::browser::{self, pending};
 use crate::view::translation::translatable;
 
 /// The id of the message about the last change.
@@ -54,7 +53,7 @@ pub fn SharedComputer(
     let (ask, (opener, tell)) = (asked.setter(), (grader.clone(), on_change.clone()));
     let on_files = Callback::from(move |files: Vec<File>| {
         let (ask, grader, tell) = (ask.clone(), opener.clone(), tell.clone());
-        spawn_local(async move {
+        pending::spawn("file", async move {
             ask.set(None);
             let assignment = grader.book.borrow().assignment.clone();
             let file = match continue_from_file::read(files, &assignment).await {

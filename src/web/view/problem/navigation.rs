@@ -9,7 +9,7 @@ use lockscope_state::strings::{LINK_COPIED, problem as strings};
 use yew::prelude::*;
 
 use super::task::page_url;
-use crate::browser::{self, site};
+use crate::browser::{self, pending, site};
 use crate::view::homework::in_task::{assignment_link, is_homework, student_name};
 use crate::view::translation::translatable;
 use crate::view::widgets::close_popover;
@@ -82,7 +82,7 @@ pub fn CopyLink(CopyLinkProps { route }: &CopyLinkProps) -> Html {
     let value = url.clone();
     let onclick = move |_| {
         let (url, last) = (url.clone(), last.setter());
-        wasm_bindgen_futures::spawn_local(async move {
+        pending::spawn("copy", async move {
             last.set(Some((url.clone(), browser::copy(url).await)));
         });
     };

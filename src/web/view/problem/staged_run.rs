@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use lockscope_editor::MarkKind;
 use lockscope_problem::ShownRun;
 use lockscope_state::problem::{PackedProblem, ProblemLink, stage_of};
@@ -11,8 +10,8 @@ use yew::prelude::*;
 use super::attempt::Attempt;
 use super::programs::Programs;
 use super::stage::{ProblemStage, Replay};
-use crate::browser;
 use crate::browser::dispatch::Shared;
+use crate::browser::{self, pending};
 
 /// The stage follows the editor after this pause in typing. A run for each key would slow the keys.
 const FOLLOWS_AFTER_MS: u32 = 400;
@@ -56,7 +55,7 @@ pub fn use_stage(
         |texts| {
             let timer = texts
                 .clone()
-                .map(|texts| Timeout::new(FOLLOWS_AFTER_MS, move || follow.set(texts)));
+                .map(|texts| pending::after("stage", FOLLOWS_AFTER_MS, move || follow.set(texts)));
             move || drop(timer)
         },
     );

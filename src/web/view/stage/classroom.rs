@@ -8,7 +8,7 @@ use lockscope_state::strings::{self, share};
 use yew::prelude::*;
 
 use super::slides::PrintSlides;
-use crate::browser::{self, site};
+use crate::browser::{self, pending, site};
 use crate::view::course_frame::stage_frame;
 use crate::view::translation::translatable;
 use crate::view::widgets::close_popover;
@@ -33,7 +33,7 @@ impl Clipboard {
         let told = self.0.setter();
         Callback::from(move |_| {
             let ((text, copied), told) = (text(), told.clone());
-            wasm_bindgen_futures::spawn_local(async move {
+            pending::spawn("copy", async move {
                 told.set(match browser::copy(text.clone()).await {
                     true => (copied.into(), None),
                     false => (strings::NOT_COPIED.into(), Some(text)),
@@ -72,7 +72,7 @@ fn save_picture(id: &str, ending: &str, clipboard: &Clipboard) -> Callback<Mouse
     let (name, clipboard) = (format!("lockscope-{id}-stage.{ending}"), clipboard.clone());
     Callback::from(move |_| {
         let (name, clipboard) = (name.clone(), clipboard.clone());
-        wasm_bindgen_futures::spawn_local(async move {
+        pending::spawn("picture", async move {
             let saved = wasm_bindgen_futures::JsFuture::from(site::save_picture(&name)).await;
             let failed = |_| strings::PICTURE_NOT_SAVED.into();
             clipboard.tell(saved.map_or_else(failed, |_| strings::saved_as(&name)));

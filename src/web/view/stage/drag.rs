@@ -9,10 +9,10 @@ use lockscope_state::{Action, State, strings};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::browser::animation::{Animation, DragTarget};
 use crate::browser::dispatch::{Dispatcher, Shared};
 use crate::browser::svg_nodes::placed_at;
+use crate::browser::{self, pending};
 use crate::view::live_number::step;
 use crate::view::workbench::edits::{field, number_id};
 use crate::view::workbench_chunk::OpenNumber;
@@ -110,7 +110,7 @@ fn handle_field(state: &State, to: &Dispatcher, handle: &DragHandle, open: &Open
 
 /// Focuses an element after the pending render.
 fn focus_later(id: String) {
-    gloo_timers::callback::Timeout::new(0, move || {
+    pending::after("focus", 0, move || {
         browser::focus(&id);
     })
     .forget();

@@ -1,12 +1,11 @@
 //! The button that prints the run as slides. They are in the page only while the browser prints.
 
-use gloo_timers::callback::Timeout;
 use lockscope_diagram::Element;
 use lockscope_state::strings;
 use yew::prelude::*;
 
 use crate::browser::svg_nodes::node;
-use crate::browser::{self, listen};
+use crate::browser::{self, listen, pending};
 use crate::view::translation::translatable;
 
 #[derive(PartialEq, Properties)]
@@ -25,7 +24,8 @@ pub fn PrintSlides(props: &SlidesProps) -> Html {
             .filter(|_| is_printing)
             .map(|window| listen(&window, "afterprint", move |_| end.set(None)));
         // Printing blocks, and must not begin within a render.
-        let (start, host) = (is_printing.then(|| Timeout::new(0, browser::print)), host.clone());
+        let (start, host) =
+            (is_printing.then(|| pending::after("print", 0, browser::print)), host.clone());
         move || {
             drop((listener, start));
             host.iter().for_each(web_sys::Element::remove);

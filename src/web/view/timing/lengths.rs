@@ -3,7 +3,6 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo_timers::callback::Interval;
 use js_sys::Date;
 use lockscope_core::run;
 use lockscope_core::systems::Registry;
@@ -12,6 +11,7 @@ use lockscope_state::{State, TimedFault};
 use yew::prelude::*;
 
 use crate::browser::dispatch::Shared;
+use crate::browser::pending;
 
 /// How many milliseconds to simulate before yielding to the browser.
 const SLICE: f64 = 25.0;
@@ -39,7 +39,7 @@ pub fn use_lengths(state: &State, fault: Option<&TimedFault>) -> Option<SharedLe
     use_effect_with(unfinished.map(Shared), |unfinished| {
         let mut last_render = Date::now();
         let timer = unfinished.clone().map(|lengths| {
-            Interval::new(0, move || {
+            pending::in_slices("outcomes", move || {
                 let (mut lengths, until) = (lengths.borrow_mut(), Date::now() + SLICE);
                 while !lengths.is_complete() && Date::now() < until {
                     lengths.try_next();

@@ -1,7 +1,6 @@
 //! The view of the label exercise. The learner pins a label on a design, and the first harmful
 //! attack removes it.
 
-use gloo_timers::callback::Timeout;
 use lockscope_documents as documents;
 use lockscope_lesson::RunOutcome;
 use lockscope_narrate::isolated;
@@ -9,8 +8,8 @@ use lockscope_state::action::DebateAction;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
-use crate::browser;
 use crate::browser::dispatch::{Dispatcher, StateProps};
+use crate::browser::{self, pending};
 
 /// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
@@ -18,8 +17,11 @@ pub fn use_trial(state: &State, to: &Dispatcher) {
     let tried = state.trial.as_ref().filter(|_| state.tries()).map(|trial| trial.outcomes.len());
     let to = to.clone();
     use_effect_with(tried, move |tried| {
-        let next = tried
-            .map(|_| Timeout::new(0, move || to.dispatch(Action::Debate(DebateAction::TryAttack))));
+        let next = tried.map(|_| {
+            pending::after("attacks", 0, move || {
+                to.dispatch(Action::Debate(DebateAction::TryAttack))
+            })
+        });
         move || drop(next)
     });
 }

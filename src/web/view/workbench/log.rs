@@ -1,6 +1,5 @@
 //! The event log, of the whole run or of one node's perspective.
 
-use gloo_timers::callback::Timeout;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, ProcId};
 use lockscope_narrate::{self as narrate, isolated};
@@ -9,8 +8,8 @@ use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use super::why::answer;
-use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
+use crate::browser::{self, pending};
 use crate::view::evidence::behind;
 use crate::view::stage::selection::on_select;
 use crate::view::widgets::Choice;
@@ -160,7 +159,7 @@ fn use_jumps(past: usize, all: usize, plays: bool) -> bool {
     use_effect_with((past, jumps && !plays), move |(past, rests)| {
         let past = *past;
         let timer = rests.then(|| {
-            Timeout::new(RESTS, move || {
+            pending::after("log", RESTS, move || {
                 rested.replace(past);
                 again.force_update();
             })

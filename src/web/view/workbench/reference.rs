@@ -9,10 +9,10 @@ use lockscope_state::action::PageAction;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
-use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared};
 use crate::browser::site::file_url;
 use crate::browser::svg_nodes::node;
+use crate::browser::{self, pending};
 use crate::view::evidence::rule;
 use crate::view::translation::translatable;
 
@@ -39,7 +39,7 @@ fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
         let (to, text) = (to.clone(), machine.script());
         let onclick = Callback::from(move |_: MouseEvent| {
             let (to, text) = (to.clone(), text.clone());
-            wasm_bindgen_futures::spawn_local(async move {
+            pending::spawn("copy", async move {
                 let copied = browser::copy(text).await;
                 let words = if copied { strings::COMMANDS_COPIED } else { strings::COPY_REFUSED };
                 to.dispatch(Action::Page(PageAction::Notice(words)));
