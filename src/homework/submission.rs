@@ -72,7 +72,7 @@ impl Submission {
         if bytes.len() as u64 > input::MOST_BYTES {
             return Err(strings::TOO_LARGE.into());
         }
-        let text = input::text(bytes).unwrap_or_else(|_| ascii_of(bytes));
+        let text = input::text(bytes).unwrap_or_else(|_| input::ascii_of(bytes));
         if text.trim().is_empty() {
             return Err(strings::EMPTY.into());
         }
@@ -111,12 +111,6 @@ fn downloads(saved_work: &[u8]) -> Vec<Result<Submission, String>> {
         stored.filter(|(key, _)| key.starts_with(DOWNLOADED)).filter_map(|(_, text)| text.as_str());
     let all = Vec::from_iter(texts.map(|text| Submission::read(text.as_bytes())));
     if all.is_empty() { vec![Err(strings::WORK_WITHOUT_ANSWERS.into())] } else { all }
-}
-
-/// Recovers the ASCII of a code page, of UTF-32, or of UTF-16 without its mark.
-fn ascii_of(bytes: &[u8]) -> String {
-    let bytes = bytes.iter().copied().filter(|byte| *byte != 0).skip_while(|byte| *byte >= 0xfe);
-    String::from_utf8_lossy(&Vec::from_iter(bytes)).into()
 }
 
 /// The assignments that the files name. The one with the most students comes first, in the revision

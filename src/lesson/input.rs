@@ -85,6 +85,18 @@ pub fn text(bytes: &[u8]) -> Result<String, Undecoded> {
     Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
 }
 
+/// A text without its byte-order marks. It is for saved work, which may have any size and keeps its
+/// line endings, so that [`text`] does not fit.
+pub fn without_marks(text: &str) -> &str {
+    text.trim_start_matches('\u{feff}')
+}
+
+/// Recovers the ASCII of what [`text`] refuses: a code page, UTF-32, or UTF-16 without its mark.
+pub fn ascii_of(bytes: &[u8]) -> String {
+    let bytes = bytes.iter().copied().filter(|byte| *byte != 0).skip_while(|byte| *byte >= 0xfe);
+    String::from_utf8_lossy(&Vec::from_iter(bytes)).into()
+}
+
 fn limit(bytes: &[u8]) -> u64 {
     if is_exported_run(bytes) { MOST_JSON_BYTES } else { MOST_BYTES }
 }

@@ -272,7 +272,7 @@ impl SavedStore {
     ) -> Result<Vec<Imported>, String> {
         let text = std::str::from_utf8(file).map_err(|_| strings::NOT_UTF_8)?;
         let mut all = Vec::new();
-        for (id, new) in saved_format::read(text.trim_start_matches('\u{feff}'))? {
+        for (id, new) in saved_format::read(lockscope_lesson::input::without_marks(text))? {
             let lesson = self.hear(storage, &id);
             let (before, theirs) = (lesson.kept.branches.clone(), new.branches.clone());
             lesson.kept.branches = before.with_file(&theirs);

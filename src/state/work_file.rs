@@ -4,6 +4,7 @@
 //! `stored`, has progress, the interview's dates, programs and homework, by their keys in the storage.
 
 use lockscope_core::sim::Table;
+use lockscope_lesson::input;
 use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_narrate::Json;
 
@@ -135,7 +136,7 @@ pub fn open(
 /// The entries of a file's field `stored`, after checking each. `SavedStore::load` reports a
 /// file that is no JSON.
 fn read_entries(file: &[u8]) -> Result<Entries, String> {
-    let document = Json::parse(String::from_utf8_lossy(file).trim_start_matches('\u{feff}')).ok();
+    let document = Json::parse(input::without_marks(&String::from_utf8_lossy(file))).ok();
     let fields = match document.as_ref().and_then(|document| document.get(FIELD)) {
         None => return Ok(Entries::new()),
         Some(Json::Object(fields)) => fields,
